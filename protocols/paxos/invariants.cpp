@@ -62,8 +62,10 @@ void PromisesKept::after(const Servers<Replica>&, NodeId n, const Replica& r, Re
 
 void OneDecreeABallot::after(const Servers<Replica>&, NodeId n, const Replica& r, Report& report) {
   accepted_.each(n, r, [&](const Proposal& mine) {
-    const auto [first, is_new] = proposed_.try_emplace({mine.slot, mine.ballot}, mine.decree);
-    if (!is_new && first->second != mine.decree) {
+    // Nearly always it is the last one, or the next.
+    const auto hint = proposed_.empty() ? proposed_.end() : std::prev(proposed_.end());
+    const auto first = proposed_.try_emplace(hint, {mine.slot, mine.ballot}, mine.decree);
+    if (first->second != mine.decree) {
       report.fail("two decrees in one ballot and slot", {n},
                   fmt::format("{} accepted {}, and another acceptor something else of that slot "
                               "and ballot",

@@ -90,7 +90,7 @@ class SearchOperations {
   std::optional<std::uint32_t> step(std::uint32_t state, const Item& item) {
     const auto next = model_.step(states_[state], *calls_[item.call].op);
     if (!next) return std::nullopt;
-    return states_.id_of(model_, *next);
+    return item.read ? state : states_.id_of(model_, *next);
   }
 
   const Op& op(const Item& item) const { return *calls_[item.call].op; }

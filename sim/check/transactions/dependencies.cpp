@@ -16,6 +16,7 @@ class Builder {
     by_key();
   }
 
+  void reserve(const DependencyOptions& options);
   void lists();
   void registers();
   void sessions();
@@ -57,6 +58,12 @@ class Builder {
 };
 
 constexpr std::size_t kNowhere = ~std::size_t{0};
+
+/// Room for the edges of an ordinary history, which would else be moved again and again.
+void Builder::reserve(const DependencyOptions& options) {
+  const std::size_t a_transaction = (options.sessions ? 1U : 0U) + (options.real_time ? 3U : 0U);
+  d_.edges.reserve(facts_.order.size() + 2 * facts_.reads.size() + a_transaction * history_.size());
+}
 
 void Builder::place_orders() {
   place_.assign(history_.versions(), kNowhere);
@@ -199,6 +206,7 @@ void Builder::real_time() {
     bool returns = false;
   };
   std::vector<End> ends;
+  ends.reserve(2 * std::size_t{history_.size()});
   for (Id t = 0; t < history_.size(); ++t) {
     if (!facts_.committed[t]) continue;
     ends.push_back({history_[t].invoked, t, false});
@@ -270,6 +278,7 @@ void Builder::index_readers() {
 Dependencies dependencies_of(const History& history, const Facts& facts,
                              const DependencyOptions& options) {
   Builder builder(history, facts);
+  builder.reserve(options);
   if (history.options().model == Model::kList) {
     builder.lists();
   } else {
