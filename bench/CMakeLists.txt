@@ -17,4 +17,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set_source_files_properties(bare/contend.cpp PROPERTIES COMPILE_OPTIONS -ftree-slp-vectorize)
 endif()
 
+# A loop of two nanoseconds takes a fifth longer where it lies across three cache lines, and that
+# would depend on whatever is linked before it.
+set_source_files_properties(pieces.cpp PROPERTIES COMPILE_OPTIONS -falign-functions=64)
+
 add_subdirectory(peers)

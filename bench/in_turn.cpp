@@ -49,21 +49,32 @@ void add(std::vector<Measured>& all, const std::vector<Measured>& round) {
   }
 }
 
+using Sides = std::array<std::vector<Measured>, 2>;
+
+void add_rounds(Sides& sides, const std::array<std::string, 2>& programs, const std::string& figure,
+                int rounds) {
+  for (int round = 0; round < rounds; ++round) {
+    for (std::size_t i = 0; i < programs.size(); ++i) {
+      const std::size_t which = round % 2 == 0 ? i : 1 - i;  // nobody is always the first
+      add(sides[which], measure_once(programs[which], figure));
+    }
+    if (sides[0].empty()) return;  // a new figure: there is nothing to compare it with
+  }
+}
+
 }  // namespace
 
-std::array<std::vector<Measured>, 2> measure_in_turn(const std::array<std::string, 2>& programs,
-                                                     std::span<const std::string> figures,
-                                                     int rounds) {
-  std::array<std::vector<Measured>, 2> measured;
+Sides measure_in_turn(const std::array<std::string, 2>& programs,
+                      std::span<const std::string> figures, int rounds) {
+  Sides measured;
   for (const std::string& figure : figures) {
     const auto is_measured = [&](const Measured& m) { return m.what == figure; };
     if (std::any_of(measured[1].begin(), measured[1].end(), is_measured)) continue;
-    for (int round = 0; round < rounds; ++round) {
-      for (std::size_t i = 0; i < programs.size(); ++i) {
-        const std::size_t which = round % 2 == 0 ? i : 1 - i;  // nobody is always the first
-        add(measured[which], measure_once(programs[which], figure));
-      }
-    }
+    Sides sides;
+    add_rounds(sides, programs, figure, rounds);
+    // Of 200 intervals at 95 % some are off by chance. More rounds make a real loss only plainer.
+    if (compare(sides[0], sides[1]).suspects > 0) add_rounds(sides, programs, figure, 4 * rounds);
+    for (std::size_t i = 0; i < sides.size(); ++i) add(measured[i], sides[i]);
   }
   for (std::size_t i = 0; i < programs.size(); ++i) {
     if (measured[i].empty()) throw std::runtime_error(programs[i] + " measured nothing");

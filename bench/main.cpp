@@ -56,10 +56,19 @@ int measure(const Suite::Options& asked, const std::string& commit, const std::s
   return 0;
 }
 
-int measure_against(const std::string& program, const Suite::Options& options) {
+/// What was measured, and where its figures go; nowhere if `json` is empty.
+struct Kept {
+  std::string commit;
+  std::string json;
+};
+
+int measure_against(const std::string& program, const Suite::Options& options, const Kept& theirs,
+                    const Kept& ours) {
   const std::vector<std::string> names = everything().names(options.only);
   const auto [before, after] = measure_in_turn(
       {program, std::filesystem::read_symlink("/proc/self/exe")}, names, options.rounds);
+  if (!theirs.json.empty()) keep(theirs.json, theirs.commit, before);
+  if (!ours.json.empty()) keep(ours.json, ours.commit, after);
   return print(compare(before, after));
 }
 
@@ -69,6 +78,7 @@ int run(int argc, char** argv) {
   std::string commit;
   std::string json;
   std::string against;
+  Kept theirs;
   std::vector<std::string> files;
   app.add_option("--rounds", options.rounds, "How often each figure is measured")
       ->check(CLI::Range(1, 1000))
@@ -78,6 +88,8 @@ int run(int argc, char** argv) {
   app.add_option("--json", json, "Where the figures go");
   app.add_option("--against", against, "Another build of this program, measured in turn with it")
       ->check(CLI::ExistingFile);
+  app.add_option("--against-commit", theirs.commit, "As --commit, of the other build");
+  app.add_option("--against-json", theirs.json, "As --json, of the other build");
   app.add_option("--compare", files, "Two files that --json wrote")->expected(2);
   try {
     app.parse(argc, argv);
@@ -85,7 +97,7 @@ int run(int argc, char** argv) {
     return app.exit(e) == 0 ? 0 : 2;
   }
   if (!files.empty()) return print(compare(read_json(files[0]), read_json(files[1])));
-  if (!against.empty()) return measure_against(against, options);
+  if (!against.empty()) return measure_against(against, options, theirs, {commit, json});
   return measure(options, commit, json);
 }
 

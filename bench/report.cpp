@@ -195,6 +195,7 @@ Comparison compare(std::span<const Measured> before, std::span<const Measured> a
       const Interval range = ratio_interval(was, is);
       const std::string_view marked = mark(now, range);
       if (marked == "  WORSE") ++result.worse;
+      if (marked == "  WORSE" || marked == "  worse?") ++result.suspects;
       result.text +=
           fmt::format("{:<36} {:<10} {:>8} {:>8} {:<6} {:>+7.1f}%  {:>+6.1f}% .. {:>+6.1f}%{}\n",
                       now.what, s.name, number(median(old->values)), number(median(s.values)),

@@ -24,6 +24,7 @@ std::vector<Measured> read_json(const std::string& path);
 struct Comparison {
   std::string text;
   int worse = 0;
+  int suspects = 0;  // marked for the worse, corrected or not
 };
 Comparison compare(std::span<const Measured> before, std::span<const Measured> after);
 
