@@ -75,7 +75,7 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
                                ? "every seed ends as expected"
                                : "some seed violates " + swept.expect_violates;
   std::string inside;
-  if (summary.verdict(scenario) == Verdict::kUnknown) {
+  if (verdict_of(report, scenario) == Verdict::kUnknown) {
     ++suite.skipped;
     inside = outcome("skipped", "", "undecided", "");
   } else if (summary.verdict(scenario) == Verdict::kFail && suite.tests == 0) {

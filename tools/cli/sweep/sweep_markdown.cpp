@@ -54,12 +54,12 @@ std::string page(const SweepReport& report, std::size_t most) {
     scenarios.push_back(fmt::format("| {} | {} | {} | {} | {} | {} |\n",
                                     markdown_cell(summary.scenarios()[i].name), grouped(t.runs),
                                     grouped(t.pass), grouped(t.fail), grouped(t.unknown),
-                                    name_of(summary.verdict(i))));
+                                    name_of(verdict_of(report, i))));
   }
   std::string text = fmt::format(
       "## Sweep: {}\n\n| scenario | runs | passed | failed | undecided "
       "| verdict |\n|---|--:|--:|--:|--:|---|\n{}",
-      name_of(summary.verdict()), first_lines(scenarios, part, "| "));
+      name_of(verdict_of(report)), first_lines(scenarios, part, "| "));
   std::vector<std::string> groups;
   std::vector<std::string> commands;
   for (const FailureGroup* group : summary.groups()) {

@@ -106,13 +106,21 @@ std::string utf8(std::string_view text) {
   return Json::parse(quoted).get<std::string>();
 }
 
+Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scenario) {
+  const SweepSummary& summary = *report.summary;
+  const bool cut_short =
+      report.interrupted && report.bounded && summary.total().runs < report.total;
+  return worse(scenario ? summary.verdict(*scenario) : summary.verdict(),
+               cut_short ? Verdict::kUnknown : Verdict::kPass);
+}
+
 std::string sweep_text(const SweepReport& report) {
   const SweepSummary& summary = *report.summary;
   std::string text;
   for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
   const auto& scenarios = summary.scenarios();
   for (std::uint32_t i = 0; scenarios.size() > 1 && i < scenarios.size(); ++i) {
-    const Verdict verdict = summary.verdict(i);
+    const Verdict verdict = verdict_of(report, i);
     text += fmt::format("{} {}: {}\n", styled(verdict, fmt::format("{:<7}", name_of(verdict))),
                         scenarios[i].name, counts_text(summary.tallies()[i]));
   }
@@ -123,7 +131,7 @@ std::string sweep_text(const SweepReport& report) {
   }
   text += '\n' + missing_text(report);
   if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
-  const Verdict verdict = summary.verdict();
+  const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
                           : verdict == Verdict::kFail ? "FAIL"
                                                       : "UNKNOWN");
@@ -147,7 +155,7 @@ std::string sweep_json(const SweepReport& report) {
             {"memory", total.memory},
             {"seeds_per_s", static_cast<double>(report.here) / std::max(report.wall_s, 1e-6)},
             {"wall_s", report.wall_s},
-            {"verdict", name_of(report.summary->verdict())},
+            {"verdict", name_of(verdict_of(report))},
             {"complete", report.bounded && total.runs >= report.total},
             {"interrupted", report.interrupted}};
   json["seeds"] = {{"first", report.header->seeds.first}, {"last", report.header->seeds.last}};
@@ -166,7 +174,7 @@ std::string sweep_json(const SweepReport& report) {
          {"fail", t.fail},
          {"unknown", t.unknown},
          {"expect_violates", s.expect_violates.empty() ? Json(nullptr) : Json(s.expect_violates)},
-         {"verdict", name_of(report.summary->verdict(i))}});
+         {"verdict", name_of(verdict_of(report, i))}});
   }
   json["failures"] = Json::array();
   for (const FailureGroup* group : report.summary->groups()) {

@@ -1,6 +1,7 @@
 // What a sweep found: for people, for programs, for the pages of GitHub and GitLab.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,9 @@ std::string command_of(const SweepReport& report, const RunRow& row);
 /// `text` with U+FFFD for each byte that is no UTF-8, such as a Latin-1 file name's: for files that
 /// must be text.
 std::string utf8(std::string_view text);
+
+/// Of all, or of one scenario. A sweep that was interrupted before its last seed has not passed.
+Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scenario = {});
 
 std::string sweep_text(const SweepReport& report);
 std::string sweep_json(const SweepReport& report);

@@ -88,7 +88,7 @@ std::string sweep_page(const SweepReport& report, ResultStore& store) {
          {"drawn", report.header->swarm ? drawn.telling_of(row) : SweepJson()},
          {"run", is_shown ? run_of(report, row) : SweepJson()}});
   }
-  return page(fmt::format("Sweep: {}", name_of(report.summary->verdict())), "sweep.js",
+  return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",
               data.dump(-1, ' ', false, SweepJson::error_handler_t::replace));
 }
 
