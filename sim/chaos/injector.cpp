@@ -10,6 +10,7 @@ Injector::Injector(std::shared_ptr<const ChaosPlan> plan, std::uint64_t seed)
     : plan_(std::move(plan)),
       seed_(hash_of(seed, hash_text("chaos"))),
       firings_(plan_->size(), 0),
+      waits_(plan_->size()),
       effective_(plan_->size(), false) {}
 
 void Injector::start(World& world) {
@@ -21,6 +22,7 @@ void Injector::extend(World& world, std::shared_ptr<const ChaosPlan> plan) {
                  plan->size(), plan_->size());
   earlier_.push_back(std::exchange(plan_, std::move(plan)));
   firings_.push_back(0);
+  waits_.emplace_back();
   effective_.push_back(false);
   schedule_next(world, plan_->size() - 1);
 }
@@ -30,20 +32,44 @@ static Rng stream_of(std::uint64_t seed, const ChaosEntry& entry, std::uint32_t 
   return Rng(hash_of(seed, entry.stream, firing));
 }
 
-void Injector::schedule_next(World& world, std::size_t index) {
-  const ChaosEntry& entry = (*plan_)[index];
-  if (!entry.after.empty()) return;  // until it is triggered
-  const auto action = kFirstAction + static_cast<std::uint32_t>(index);
-  if (entry.at) {
-    if (firings_[index] != 0) return;
-    Rng rng = stream_of(seed_, entry, 0);
-    return world.schedule_action(*entry.at + rng.between({{}, entry.spread}), action);
-  }
-  Rng rng = stream_of(seed_, entry, firings_[index]);
+/// When an entry fires that has waited since then.
+static Time draw_due(const ChaosEntry& entry, Time since, Rng& rng) {
+  if (entry.at) return *entry.at + rng.between({{}, entry.spread});
   const Duration wait =
       entry.every_law ? entry.every_law->draw(rng.next()) : rng.between(entry.every);
-  const Time next = std::max(world.now(), entry.from) + wait;
-  if (next < entry.until) world.schedule_action(next, action);
+  return std::max(since, entry.from) + wait;
+}
+
+void Injector::schedule(World& world, std::size_t index, Time due) {
+  const ChaosEntry& entry = (*plan_)[index];
+  waits_[index].due = due;
+  if (entry.at || due < entry.until) {
+    world.schedule_action(due, kFirstAction + static_cast<std::uint32_t>(index));
+  }
+}
+
+void Injector::schedule_next(World& world, std::size_t index) {
+  const ChaosEntry& entry = (*plan_)[index];
+  waits_[index] = {.since = world.now()};
+  if (!entry.after.empty()) return;  // until it is triggered
+  if (entry.at && firings_[index] != 0) return;
+  Rng rng = stream_of(seed_, entry, firings_[index]);
+  schedule(world, index, draw_due(entry, world.now(), rng));
+}
+
+void Injector::reschedule(World& world) {
+  constexpr int kTries = 1000;  // of a wait that is nearly over, few draws are long enough
+  rescheduled_ = true;
+  for (std::size_t i = 0; i < waits_.size(); ++i) {
+    const Wait wait = waits_[i];
+    if (wait.due == Time::never() || wait.due <= world.now()) continue;
+    Rng rng = stream_of(hash_of(seed_, hash_text("wait")), (*plan_)[i], firings_[i]);
+    Time due = world.now();
+    for (int tries = 0; tries < kTries && due <= world.now(); ++tries) {
+      due = draw_due((*plan_)[i], wait.since, rng);
+    }
+    if (due > world.now() && due != wait.due) schedule(world, i, due);
+  }
 }
 
 void Injector::trigger(World& world, std::size_t entry) {
@@ -68,6 +94,7 @@ void Injector::act(World& world, std::uint32_t action) {
 
 void Injector::fire(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
+  if (rescheduled_ && entry.after.empty() && waits_[index].due != world.now()) return;
   Rng rng = stream_of(seed_, entry, firings_[index]);
   rng.next();  // when
   const Fault& fault = entry.one_of[rng.below(entry.one_of.size())];

@@ -37,6 +37,8 @@ class Injector {
   /// Whom it hits and when, from here on, is drawn anew; when each entry's next firing comes,
   /// stays.
   void redraw(std::uint64_t salt);
+  /// After redraw: when the next firings come is drawn anew, too, given that they have not yet.
+  void reschedule(World& world);
   /// The fault that would become this record does not happen.
   void leave_out(std::size_t record) { left_out_ = record; }
 
@@ -49,6 +51,13 @@ class Injector {
   static constexpr std::uint32_t kEndOfFault = 1U << 31;  // these two and a record's number
   static constexpr std::uint32_t kMoveOfFault = 1U << 30;
 
+  /// An entry's wait for its next firing.
+  struct Wait {
+    Time since;
+    Time due = Time::never();
+  };
+
+  void schedule(World& world, std::size_t entry, Time due);
   void schedule_next(World& world, std::size_t entry);
   void fire(World& world, std::size_t entry);
   void heal_now(World& world, Firing& firing);
@@ -59,11 +68,13 @@ class Injector {
   std::vector<std::shared_ptr<const ChaosPlan>> earlier_;  // whose faults may be under way
   std::uint64_t seed_;
   std::vector<std::uint32_t> firings_;  // of each entry
+  std::vector<Wait> waits_;
   std::vector<bool> effective_;
   std::vector<FaultRecord> records_;
   std::vector<UnderWay> under_way_;
   std::size_t left_out_ = ~std::size_t{0};
   bool healed_ = false;
+  bool rescheduled_ = false;  // actions cannot be cancelled: some come when nothing is due
 };
 
 }  // namespace seedbed

@@ -313,6 +313,7 @@ void Run::end() {
 void Run::redraw(std::uint64_t salt) {
   world_.redraw(salt);
   chaos_.redraw(salt);
+  chaos_.reschedule(world_);
 }
 
 void Run::inject(ChaosEntry entry) {
