@@ -68,6 +68,17 @@ std::size_t PayloadPool::living() const {
   return living;
 }
 
+std::uint64_t PayloadPool::living_bytes() const {
+  std::uint64_t bytes = 0;
+  for (std::size_t c = 0; c < kClasses; ++c) {
+    for (std::uint32_t number = kFirst; number < classes_[c].used; ++number) {
+      const PayloadHeader& h = *block(handle_of(c, number));
+      if (h.references != 0) bytes += h.bytes;
+    }
+  }
+  return bytes;
+}
+
 Payload PayloadPool::separate(Payload p) {
   if (header(p).references == 1) return p;
   const Payload copy = allocate(class_of(p));

@@ -157,6 +157,8 @@ class PayloadPool {
   Payload separate(Payload p);
   /// How many there are. O(1).
   std::size_t living() const;
+  /// What they would take on the wire, together. O(the most there ever were).
+  std::uint64_t living_bytes() const;
   /// Hints that it will soon be read.
   void fetch(Payload p) const { seedbed::fetch(block(p), block_size(class_of(p))); }
 

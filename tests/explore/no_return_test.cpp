@@ -1,6 +1,7 @@
 // Copies of a failing run that go on otherwise, and what decided its failure.
 #include "sim/explore/why/no_return.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
@@ -20,8 +21,8 @@ struct Failure {
   std::uint64_t digest = 0;
 };
 
-Failure failure_of(const std::string& regression) {
-  const std::string path = source_dir() + "/scenarios/regressions/" + regression;
+Failure failure_of(const std::string& file, const std::string& folder = "regressions") {
+  const std::string path = source_dir() + "/scenarios/" + folder + "/" + file;
   const auto scenario = std::make_shared<const Scenario>(*read_scenario_file(path, {}).scenario);
   seedbed::Run run(scenario);
   run.to_end();
@@ -87,6 +88,43 @@ TEST(PointOfNoReturn, IsNotThereWhereAllFail) {
   const Why found = why(f.scenario, f.violation, {.story = 0});
   EXPECT_FALSE(found.no_return.decided.has_value());
   EXPECT_FALSE(found.no_return.curve.empty());
+}
+
+/// The crash before it, at 1.595 s, only drew when the next would come.
+TEST(PointOfNoReturn, IsNotTheFaultBefore) {
+  const Failure f = failure_of("dual-write.yaml", "saga/mutants");
+  const Why found = why(f.scenario, f.violation, {.story = 0});
+  ASSERT_TRUE(found.turn.has_value());
+  EXPECT_EQ(found.turn->what, "crash for 44.1ms");
+}
+
+/// Two stand for election only if the timeouts that they draw at boot are close.
+TEST(PointOfNoReturn, MayBeAtTheVeryBeginning) {
+  const Failure f = failure_of("raft-forgets-vote.yaml");
+  const Why found = why(f.scenario, f.violation, {.story = 0});
+  ASSERT_TRUE(found.turn.has_value());
+  EXPECT_EQ(found.turn->what, "boot");
+}
+
+TEST(Recurrence, ChargesForACopyThatHasOneEventLeft) {
+  const Failure f = failure_of("executes-when-prepared.yaml", "pbft/mutants");
+  Recurrence recurs(f.scenario, f.violation);
+  EXPECT_TRUE(recurs.in(Past(f.scenario, f.violation.event).before(f.violation.event)));
+  EXPECT_GT(recurs.spent(), 500U) << "view changes are under way, with all their proofs";
+}
+
+/// After each of their crashes servers count up to 676 again, and pass 209, 235 and 239.
+TEST(Milestones, AreWhereANumberIsFirstReached) {
+  const Failure f = failure_of("commits-old-terms.yaml", "raft/mutants");
+  const Why found = why(f.scenario, f.violation, {.story = 0, .no_return = 0});
+  std::vector<std::string> changes;
+  for (const StoryLine& line : found.story) {
+    if (line.reason == StoryLine::Reason::kMilestone) changes.push_back(line.changed);
+  }
+  using ::testing::HasSubstr;
+  EXPECT_THAT(changes, ::testing::ElementsAre(
+                           HasSubstr("term 208 -> 209"), HasSubstr("term 234 -> 235"),
+                           HasSubstr("commit_index 675 -> 676"), HasSubstr("term 238 -> 239")));
 }
 
 TEST(PointOfNoReturn, KeepsToItsBudget) {

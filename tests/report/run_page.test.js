@@ -85,14 +85,17 @@ for (const [scenario, message, cause] of failures) {
   });
 }
 
-/** In the shrunken runs the story reaches back to the handler that has the broken rule. */
+/** The story reaches back to the handler that has the broken rule, in whole runs and in shrunken ones. */
 for (const [name, broken] of [
-  ["raft-commits-old-terms", /^AppendEntriesReply on n.*commit_index/s],
-  ["saga-dual-write", /^Command on n2.*journal/s],
-  ["chord-flawed-ring", /^(StabilizeTimer|State) on n.*successors/s],
+  ["raft/mutants/commits-old-terms", /^AppendEntriesReply on n5.*commit_index\s+675\s+676/s],
+  ["saga/mutants/dual-write", /^Event on n3.*journal\s+359/s],
+  ["chord/flawed-ring", /^State on n4.*successors\s+\[n6\]\s+\[n5 n6\]/s],
+  ["regressions/raft-commits-old-terms", /^AppendEntriesReply on n.*commit_index/s],
+  ["regressions/saga-dual-write", /^Command on n2.*journal/s],
+  ["regressions/chord-flawed-ring", /^(StabilizeTimer|State) on n.*successors/s],
 ]) {
   test(`${name}: keys walk back to the broken rule`, async () => {
-    const page = await browser.open(report(`scenarios/regressions/${name}.yaml`));
+    const page = await browser.open(report(`scenarios/${name}.yaml`));
     await page.clickOn(".violation button");
     for (let i = 0; i < 25; ++i) {
       await page.press("k");

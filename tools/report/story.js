@@ -10,6 +10,7 @@ const percent = ({ failed, of }) => `${Math.round((100 * failed) / of)}%`;
 const marks = [
   ["needed", /^without it/],
   ["missed", /^had it/],
+  ["milestone", /^first to reach/],
   ["end", /is violated$/],
 ];
 const markOf = ({ reason }) => marks.find(([, words]) => words.test(reason))?.[0] ?? "led";
@@ -19,9 +20,9 @@ function inWords({ what, changed, content }) {
   return [what, more && element("span", { class: "dim" }, ` ${more}`)];
 }
 
-function decision({ decided, missing }, show) {
+function decision({ decided, undecided, missing }, show) {
   if (missing) return element("p", { class: "dim" }, missing);
-  if (!decided) return element("p", {}, "No single event decided it.");
+  if (!decided) return element("p", {}, `${undecided[0].toUpperCase()}${undecided.slice(1)}.`);
   return element(
     "p",
     {},
@@ -52,7 +53,9 @@ export function story({ why }, show) {
     element(
       "p",
       { class: "marks dim" },
-      ["needed", "missed"].map((mark) => reasons.has(mark) && element("span", { class: mark }, reasons.get(mark))),
+      ["needed", "missed", "milestone"].map(
+        (mark) => reasons.has(mark) && element("span", { class: mark }, reasons.get(mark)),
+      ),
     ),
     decision(why, show),
   );

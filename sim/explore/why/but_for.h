@@ -26,6 +26,8 @@ class ButFor {
   bool fault_mattered(std::size_t fault);
 
  private:
+  Run copy_before(std::uint64_t event);
+
   const Past& past_;
   const Record& record_;
   Recurrence& recurs_;

@@ -36,6 +36,16 @@ std::string sent_in(const Record& record, std::uint64_t event) {
   return count > kMostMessages ? fmt::format("{} and {} more", text, count - kMostMessages) : text;
 }
 
+/// The first to go off of the timers that a handler set.
+std::string set_in(const Record& record, std::size_t handler) {
+  for (const Record::Handler& later : record.handlers()) {
+    if (later.cause != handler || later.kind != "timer") continue;
+    const Duration after = later.at - record.handlers()[handler].at;
+    return fmt::format("sets {} ({} later)", short_name(later), to_text(rounded(after)));
+  }
+  return "";
+}
+
 /// What is no handler: an event of the disk, which lets go what waited for it, or the end of a
 /// fault.
 std::string what_else(const Record& record, std::uint64_t event, Time at) {
@@ -78,17 +88,18 @@ StoryLine line_of_event(const Record& record, std::uint64_t event, Time at) {
     if (record.event_of(f) == event) return line_of_fault(record, f);
   }
   StoryLine line{.event = event, .at = at, .what = what_else(record, event, at)};
+  line.content = sent_in(record, event);
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
     const Record::Handler& handler = record.handlers()[h];
     if (handler.event != event) continue;
     line.node = handler.node;
     line.what = short_name(handler);
+    if (line.content.empty()) line.content = set_in(record, h);
     if (handler.message != MessageLog::kNone) {
       const NodeId from = record.messages()[handler.message].from;
       line.what += " from " + node_name(from, record.run().scenario().servers());
     }
   }
-  line.content = sent_in(record, event);
   for (std::size_t m = 0; m < record.messages().size() && !line.node; ++m) {
     if (record.sent(m).event == event) line.node = record.messages()[m].from;
   }

@@ -33,10 +33,11 @@ class Search {
  private:
   std::uint64_t spent() const { return recurs_.spent() - began_; }
 
-  /// From the last event on, twice as far each time.
+  /// From the last event on, four times as far each time, up to before the first.
   void look_back() {
-    for (std::uint64_t back = 1; back < last_ && spent() < budget_ * 2 / 5; back *= 2) {
-      if (ask(last_ - back).permille() <= kFewFail) return;
+    for (std::uint64_t back = 1; spent() < budget_ * 2 / 5; back *= 4) {
+      const std::uint64_t event = last_ - std::min(back, last_);
+      if (ask(event).permille() <= kFewFail || event == 0) return;
     }
   }
 
@@ -47,11 +48,13 @@ class Search {
   /// Of the same salt everywhere: neighbours differ in what happened between them, and not in luck.
   Futures futures(std::uint64_t event, std::uint64_t count, std::uint64_t salt,
                   std::uint64_t most) {
+    recurs_.charge(past_.distance(event + 1));
     const Run from = past_.before(event + 1);
     Futures found{.event = event, .at = from.world().now()};
     const std::uint64_t before = recurs_.spent();
     while (found.count < count) {
       if (found.count >= kFewest && recurs_.spent() - before > most) break;
+      if (found.count >= count / 3 && found.failed % found.count == 0) break;  // all, or none
       Run other = from;
       other.redraw(hash_of(salt, found.count));
       found.failed += recurs_.in(std::move(other));

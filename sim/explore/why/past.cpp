@@ -6,7 +6,7 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::uint64_t kNearest = 64;      // events before the last one; then four times as many
+constexpr std::uint64_t kNearest = 64;      // events before the last one; then twice as many
 constexpr std::uint32_t kMostNodes = 5000;  // of more there is no room for several copies
 
 void go_on(Run& run, std::uint64_t events) {
@@ -21,8 +21,8 @@ Past::Past(std::shared_ptr<const Scenario> scenario, std::uint64_t last) {
   kept_.emplace(0, run);
   if (run.world().nodes() > kMostNodes) return;
   std::uint64_t back = kNearest;
-  while (back * 4 < last) back *= 4;
-  for (; back >= kNearest && back < last; back /= 4) {
+  while (back * 2 < last) back *= 2;
+  for (; back >= kNearest && back < last; back /= 2) {
     go_on(run, last - back);
     kept_.emplace(run.world().events(), run);
   }
@@ -33,6 +33,10 @@ Run Past::before(std::uint64_t event) const {
   Run run = std::prev(kept_.upper_bound(event - 1))->second;
   go_on(run, event - 1);
   return run;
+}
+
+std::uint64_t Past::distance(std::uint64_t event) const {
+  return event - 1 - std::prev(kept_.upper_bound(event - 1))->first;
 }
 
 }  // namespace seedbed

@@ -19,6 +19,8 @@ class Past {
   Past(std::shared_ptr<const Scenario> scenario, std::uint64_t last);
 
   Run before(std::uint64_t event) const;
+  /// How many events that has to run again.
+  std::uint64_t distance(std::uint64_t event) const;
 
  private:
   std::map<std::uint64_t, Run>

@@ -11,6 +11,18 @@ namespace {
 constexpr Duration kLeastAfter = 50_ms;
 constexpr Duration kMostAfter = 500_ms;
 
+// What else takes time, in events.
+constexpr std::uint64_t kCopyOfANode = 16, kJudgedOperation = 4;
+constexpr std::uint64_t kBytesOfAnEvent = 64, kCopiedBytesOfAnEvent = 32;
+
+std::uint64_t cost_so_far(const World& world) {
+  return world.events() + world.messages().bytes / kBytesOfAnEvent;
+}
+
+std::uint64_t cost_of_a_copy(const World& world) {
+  return kCopyOfANode * world.nodes() + world.payloads().living_bytes() / kCopiedBytesOfAnEvent;
+}
+
 bool found_on_the_way(const Run& run, std::string_view check) {
   const auto& violations = run.violations();
   return std::any_of(violations.begin(), violations.end(),
@@ -53,16 +65,18 @@ bool Recurrence::fails_at_its_end(Run& run) const {
 }
 
 bool Recurrence::in(Run run) {
-  const std::uint64_t before = run.world().events();
+  spent_ += cost_of_a_copy(run.world());
+  const std::uint64_t before = cost_so_far(run.world());
   bool fails = false;
   if (judged_) {
     if (until_ != Time::never()) run.end_at(until_);
     fails = fails_at_its_end(run);
+    spent_ += kJudgedOperation * run.world().history().invocations();
   } else {
     while (!run.over() && run.world().next_event_at() <= until_) run.step();
     fails = found_on_the_way(run, check_);
   }
-  spent_ += run.world().events() - before;
+  spent_ += cost_so_far(run.world()) - before;
   return fails;
 }
 

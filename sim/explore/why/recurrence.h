@@ -17,8 +17,11 @@ class Recurrence {
  public:
   Recurrence(const std::shared_ptr<const Scenario>& scenario, const Violation& violation);
 
-  /// Lets `run` go on. What that cost, in events, is added to `spent`.
+  /// Lets `run` go on. What that cost is added to `spent`: its events, and as many as take the time
+  /// of copying it, of its large messages, and of judging its history.
   bool in(Run run);
+  /// Events that it took to come by a copy.
+  void charge(std::uint64_t events) { spent_ += events; }
   std::uint64_t spent() const { return spent_; }
   /// The failure is seen only by who looks at the whole history, at the end of the run.
   bool judged() const { return judged_; }

@@ -16,11 +16,12 @@ namespace seedbed {
 
 struct StoryLine {
   enum class Reason : std::uint8_t {
-    kEnd,     // what the story is about
-    kNeeded,  // without it the check holds
-    kMissed,  // had it arrived, the check would hold
-    kLed,     // it led to what follows
-    kIdle,    // and changed nothing, as long as the check failed
+    kEnd,        // what the story is about
+    kNeeded,     // without it the check holds
+    kMissed,     // had it arrived, the check would hold
+    kLed,        // it led to what follows
+    kIdle,       // and changed nothing, as long as the check failed
+    kMilestone,  // see milestones.h
   };
   std::uint64_t event = 0;  // its number in the run, as in a trace
   Time at;
@@ -35,6 +36,7 @@ struct StoryLine {
 struct Mattered {
   std::vector<bool> messages;  // without it, or of a lost one: with it
   std::vector<bool> faults;
+  std::vector<bool> milestones = {};  // by handler; may be empty
 };
 
 /// The handlers that happened before these, or are these.

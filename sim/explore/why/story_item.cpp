@@ -17,7 +17,7 @@ constexpr std::size_t kNowhere = MessageLog::kNone;
 // How much something has to do with the end. Of two that are alike the later one has more.
 constexpr int kUnit = 1000;
 constexpr int kTheEnd = 1000;
-constexpr int kFault = 400;
+constexpr int kFault = 400, kMilestone = 400;
 constexpr int kNeededForRole = 200, kNeededForChange = 150, kNeededAtAll = 100;
 constexpr int kLoss = 120;
 constexpr int kOnTheWay = 150;  // the last step before the end; each one before it less
@@ -42,7 +42,10 @@ class Items {
       if (happened && h == ends.front()) {
         add(h, StoryLine::Reason::kEnd, kTheEnd);
       } else if (is_needed(h)) {
-        add(h, StoryLine::Reason::kNeeded, weight_of_needed(record_.changes(h)));
+        add(h, StoryLine::Reason::kNeeded,
+            is_milestone(h) ? kMilestone : weight_of_needed(record_.changes(h)));
+      } else if (is_milestone(h)) {
+        add(h, StoryLine::Reason::kMilestone, kMilestone);
       } else {
         add(h, StoryLine::Reason::kLed, weight_of_other(h, past[h]));
       }
@@ -51,8 +54,9 @@ class Items {
     for (std::size_t m = 0; m < record_.messages().size(); ++m) {
       if (record_.messages()[m].lost && mattered_.messages[m]) add_loss(m);
     }
-    for (std::size_t f = 0; f < record_.faults().size(); ++f) {
-      if (mattered_.faults[f]) add_fault(f);
+    int later = 0;
+    for (std::size_t f = record_.faults().size(); f-- > 0;) {
+      if (mattered_.faults[f]) add_fault(f, later++);
     }
     return std::move(items_);
   }
@@ -62,6 +66,10 @@ class Items {
   const Record::Handler& handler(std::size_t h) const { return record_.handlers()[h]; }
   bool is_needed(std::size_t h) const {
     return handler(h).message != kNowhere && mattered_.messages[handler(h).message];
+  }
+
+  bool is_milestone(std::size_t h) const {
+    return h < mattered_.milestones.size() && mattered_.milestones[h];
   }
 
   /// From cause to cause. Timers that set themselves again and change nothing count once.
@@ -177,12 +185,14 @@ class Items {
     item.weight = kLoss * kUnit;
   }
 
-  void add_fault(std::size_t f) {
+  /// In a long run without any one fault all goes otherwise: the more came `later`, the less it
+  /// says.
+  void add_fault(std::size_t f, int later) {
     StoryItem& item = items_.emplace_back();
     item.name = record_.faults()[f].name;
     item.line = line_of_fault(record_, f);
     item.line.reason = StoryLine::Reason::kNeeded;
-    item.weight = kFault * kUnit;
+    item.weight = kFault * kUnit * 8 / (8 + later);
   }
 
   const Record& record_;

@@ -4,6 +4,7 @@
 
 #include "sim/explore/why/but_for.h"
 #include "sim/explore/why/event_line.h"
+#include "sim/explore/why/milestones.h"
 
 namespace seedbed {
 
@@ -75,8 +76,9 @@ Mattered find_out(const Past& past, const Record& record, Recurrence& recurs,
   return mattered;
 }
 
-std::vector<StoryLine> tell_of(const Record& record, const Violation& violation,
-                               const Mattered& mattered, std::size_t lines) {
+std::vector<StoryLine> tell_of(const Record& record, const Violation& violation, Mattered mattered,
+                               std::size_t lines) {
+  mattered.milestones = milestones(record, violation.message);
   const std::vector<std::size_t> ends = ends_of(record, violation);
   const bool happened = ends.size() == 1 && record.handlers()[ends[0]].event == violation.event;
   return tell(record, ends, happened, mattered, lines);
@@ -108,7 +110,11 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   found.story = tell_of(record, violation, mattered, budget.lines);
   found.no_return = no_return(past, recurs, last, budget.no_return);
   if (const auto& decided = found.no_return.decided) {
-    found.turn = line_of_event(record, decided->event(), decided->after.at);
+    const std::uint64_t event = decided->event();
+    const Time at = decided->after.at;
+    found.turn = event >= found.first_event
+                     ? line_of_event(record, event, at)
+                     : line_of_event(Record(past.before(event), event), event, at);
   }
   return found;
 }

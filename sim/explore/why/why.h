@@ -19,11 +19,11 @@
 
 namespace seedbed {
 
-/// Events that copies of the run may take, together. Not a time: the same seed has the same answer
-/// everywhere.
+/// What copies of the run may cost, together, in events (Recurrence::spent). Not a time: the same
+/// seed has the same answer everywhere.
 struct WhyBudget {
   std::uint64_t story = 600'000;
-  std::uint64_t no_return = 1'500'000;
+  std::uint64_t no_return = 1'800'000;
   std::size_t lines = 18;
 };
 

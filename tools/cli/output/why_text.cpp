@@ -25,7 +25,7 @@ std::size_t width() {
 }
 
 std::string_view mark_of(Reason reason) {
-  constexpr std::string_view kMarks[] = {">", "!", "+", " ", " "};
+  constexpr std::string_view kMarks[] = {">", "!", "+", " ", " ", "="};
   return kMarks[static_cast<std::size_t>(reason)];
 }
 
@@ -36,6 +36,7 @@ std::string reason_text(Reason reason, const std::string& check) {
     case Reason::kMissed: return "had it arrived, " + check + " would hold";
     case Reason::kLed: return "led to what follows";
     case Reason::kIdle: return "changed nothing";
+    case Reason::kMilestone: return "first to reach a number that the violation names";
   }
   return "";
 }
@@ -60,23 +61,33 @@ std::string line_of(const StoryLine& line, std::uint32_t servers, std::size_t wi
 
 std::string legend(const Why& found, const std::string& check) {
   std::string text;
-  for (const Reason reason : {Reason::kNeeded, Reason::kMissed}) {
+  for (const Reason reason : {Reason::kNeeded, Reason::kMissed, Reason::kMilestone}) {
     const bool used = std::ranges::any_of(found.story, [&](auto& l) { return l.reason == reason; });
-    if (used) text += fmt::format("  {} {}", mark_of(reason), reason_text(reason, check));
+    const std::string line = fmt::format("  {} {}", mark_of(reason), reason_text(reason, check));
+    if (used) text += styled(Style::kDim, line) + '\n';
   }
-  return text.empty() ? "" : styled(Style::kDim, text) + '\n';
+  return text;
 }
 
 int percent_of(const Futures& f) { return (f.permille() + 5) / 10; }
 
+/// Says no more than the futures have shown.
+std::string undecided_text(const NoReturn& n) {
+  if (n.curve.empty()) return "what decided it was not looked for";
+  const bool always = std::ranges::all_of(n.curve, [](auto& f) { return f.failed == f.count; });
+  const Futures& first = n.curve.front();
+  if (always && first.event == 0) return "no event decided it: it comes whatever else is drawn";
+  if (always) {
+    return fmt::format("decided by {:.3f}s already; the search went no further back",
+                       seconds_of(first.at));
+  }
+  return "no single event was found that decided it";
+}
+
 std::string no_return_text(const Why& found, std::uint32_t servers) {
   const NoReturn& n = found.no_return;
   if (!found.missing.empty()) return found.missing;
-  const auto always = [](const Futures& f) { return f.failed == f.count; };
-  if (!found.turn && std::ranges::all_of(n.curve, always)) {
-    return "no event decided it: it comes whatever else is drawn";
-  }
-  if (!found.turn) return "no single event decided it";
+  if (!found.turn) return undecided_text(n);
   std::string event = found.turn->node ? node_name(found.turn->node, servers) + " " : "";
   event += found.turn->what;
   if (!found.turn->content.empty()) event += ", " + found.turn->content;
@@ -147,6 +158,8 @@ std::string why_json(const WhyStory& story) {
     json["decided"] = line_json(*story.found.turn);
     json["decided"]["before"] = futures_json(decided->before);
     json["decided"]["after"] = futures_json(decided->after);
+  } else if (story.violation && story.found.missing.empty()) {
+    json["undecided"] = undecided_text(story.found.no_return);
   }
   json["futures"] = WhyJson::array();
   for (const Futures& f : story.found.no_return.curve) json["futures"].push_back(futures_json(f));
