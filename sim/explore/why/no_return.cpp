@@ -66,8 +66,10 @@ class Search {
   /// The middle of the steepest climb; 0: no two neighbours are far enough apart in their shares,
   /// or the steepest are neighbours in the run, too.
   std::uint64_t steepest() const {
-    if (curve_.size() < 2 || spent() >= budget_ * 4 / 5) return 0;
+    if (curve_.size() < 2) return 0;
     const auto [a, b] = climb();
+    const bool nearly_there = b->first - a->first <= 4;  // two more, or all was for nothing
+    if (spent() >= (nearly_there ? budget_ : budget_ * 4 / 5)) return 0;
     if (b->second.permille() - a->second.permille() < kClimb) return 0;
     return b->first - a->first > 1 ? a->first + (b->first - a->first) / 2 : 0;
   }
