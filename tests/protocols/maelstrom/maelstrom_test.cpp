@@ -193,7 +193,7 @@ TEST_F(Maelstrom, OperationsMayBeListedAsLongAsProgramsSettle) {
 TEST_F(Maelstrom, TheResultSaysHowFarItCanBeReplayed) {
   EXPECT_THAT(result_of(kEcho).notes, Contains(kReplaysExactly));
   const std::string alarm = std::string("import signal\nsignal.alarm(5)\n") + kEcho;
-  EXPECT_THAT(result_of(alarm).notes, Contains(HasSubstr("in doubt: a program an alarm was set")));
+  EXPECT_THAT(result_of(alarm).notes, Contains(HasSubstr("in doubt: a program set an alarm")));
 }
 
 }  // namespace
