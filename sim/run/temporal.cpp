@@ -124,6 +124,14 @@ void Temporal::on_idle() {
   if (next_ != nullptr) next_->on_idle();
 }
 
+void Temporal::on_miss() {
+  if (next_ != nullptr) next_->on_miss();
+}
+
+void Temporal::on_drop(const Event& message) {
+  if (next_ != nullptr) next_->on_drop(message);
+}
+
 void Temporal::arriving(const Event& event, const PayloadHeader* payload) {
   if (payload == nullptr) return;
   arriving_ = payload->type->name;

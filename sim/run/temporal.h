@@ -61,6 +61,8 @@ class Temporal final : public Observer {
   void on_turn(const Event& event, const PayloadHeader* payload) override;
   void on_defer(const PayloadHeader& payload, bool may_be_put_off) override;
   void on_idle() override;
+  void on_miss() override;
+  void on_drop(const Event& message) override;
 
  private:
   /// All that a copy has, too: not who observes.

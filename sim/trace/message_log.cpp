@@ -1,6 +1,7 @@
 #include "sim/trace/message_log.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace seedbed {
 
@@ -94,12 +95,24 @@ void MessageLog::on_idle() {
   Message& m = messages_[arrived_];
   if (world_.is_up(m.to) && !world_.network().is_cut(m.from, m.to)) {
     waiting_[last_].push_back(arrived_);
-  } else if (world_.network().streams()) {
-    under_way_[last_].emplace_front(now_, arrived_);  // it is sent again
   } else if (m.arrived == now_) {
     m.arrived.reset();
     m.cut = true;
   }
+}
+
+void MessageLog::on_miss() {
+  if (arrived_ == kNone) return;
+  messages_[arrived_].arrived.reset();
+  under_way_[last_].emplace_front(now_, std::exchange(arrived_, kNone));
+}
+
+void MessageLog::on_drop(const Event& message) {
+  const auto sent = under_way_.find({message.from, message.node, message.payload.value});
+  if (sent == under_way_.end()) return;
+  messages_[sent->second.front().second].cut = true;
+  sent->second.pop_front();
+  if (sent->second.empty()) under_way_.erase(sent);
 }
 
 void MessageLog::handle(const Event& event, const PayloadHeader* payload, std::size_t message) {

@@ -67,6 +67,8 @@ class MessageLog : public Observer {
   void on_turn(const Event& event, const PayloadHeader* payload) override;
   void on_defer(const PayloadHeader& payload, bool may_be_put_off) override;
   void on_idle() override;
+  void on_miss() override;
+  void on_drop(const Event& message) override;
 
  protected:
   /// The last one.

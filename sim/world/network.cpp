@@ -47,6 +47,13 @@ bool Network::hits(const Overlay& overlay, const MessageKey& key, std::uint64_t 
   return holds(overlay.nodes, key.from) || holds(overlay.nodes, key.to);
 }
 
+bool Network::is_lossy_by_fault(const MessageKey& key, std::uint64_t name_hash) const {
+  return std::any_of(overlays_.begin(), overlays_.end(), [&](const Overlay& o) {
+    const bool loses = o.kind == Overlay::Kind::kLoss || o.kind == Overlay::Kind::kCorrupt;
+    return loses && hits(o, key, name_hash);
+  });
+}
+
 template <class T>
 const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, NodeId from,
                           NodeId to, std::uint64_t name_hash) const {

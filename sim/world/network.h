@@ -65,6 +65,8 @@ class Network {
   Network(const NetworkConfig& config, std::uint64_t seed, std::uint32_t servers);
 
   Fate decide(const MessageKey& key, std::uint64_t name_hash) const;
+  /// Whether a fault is under way that may lose or corrupt such a message.
+  bool is_lossy_by_fault(const MessageKey& key, std::uint64_t name_hash) const;
   /// Nothing is lost, cut, repeated or queued: the fate of a message is its latency.
   bool is_calm() const { return calm_; }
   Duration latency(const MessageKey& key) const {

@@ -11,7 +11,8 @@
 //   is lost.
 //
 // The order needs memory: what a message waits for depends on those before it. But each one's
-// losses are draws of its own still, named by when it is sent again.
+// losses are draws of its own still, named by when it is sent again. They are drawn ahead, when it
+// is first sent; only while a fault loses messages, which may end at any time, each is an event.
 //
 //   Streams streams;
 //   Stream& stream = streams.of(from, to);
@@ -19,7 +20,9 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 
+#include "sim/world/decision.h"
 #include "sim/world/node.h"
 #include "sim/world/pending.h"
 
@@ -27,17 +30,31 @@ namespace seedbed {
 
 /// One direction of a link. Only its first message is among the world's events.
 struct Stream {
+  /// How far a message has come that is sent until it gets through.
+  struct Tries {
+    MessageKey last;
+    Duration waited = {};    // between the first and the last
+    bool undecided = false;  // the last one is drawn when it is due
+
+    /// One more; returns the timeout before it.
+    Duration repeat(Duration first_timeout) {
+      constexpr std::uint32_t kAgain = 1U << 31;  // no first send has this bit
+      const Duration timeout = waited + first_timeout;
+      waited += timeout;
+      last = {last.from, last.to, last.sent + timeout, last.nth | kAgain};
+      return timeout;
+    }
+  };
   struct Item {
-    Time at;  // of its arrival, if nothing holds it up
-    std::uint32_t tie = 0;
+    Time at;  // of its arrival, if nothing holds it up; or of its undecided try
+    Tries tries;
     bool given_up = false;  // it will never arrive, and the connection ends here
     Event event;
   };
   std::uint32_t connection = 0;  // its number, which its messages carry; 0: there never was one
   std::uint32_t from_life = 0;
   std::uint32_t to_life = 0;
-  bool under_way = false;  // its first message is
-  bool given_up = false;   // that one is
+  std::optional<Item> first;  // the message that is under way
   Time stalled_since = Time::never();
   Duration retry;
   Pending<Item> behind;

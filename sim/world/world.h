@@ -79,6 +79,10 @@ class Observer {
   /// No process ran at the last event: its node is down or busy, or the message was lost on the
   /// way.
   virtual void on_idle() {}
+  /// The message of the last event did not get through its stream, and is still under way.
+  virtual void on_miss() {}
+  /// A message that was under way in a stream is lost with its connection.
+  virtual void on_drop(const Event&) {}
 };
 
 class World {
@@ -251,13 +255,15 @@ class World {
   void send_among_traitors(const Site& from, const MessageKey& key, Event arrival);
   void send_to_process(const Site& from, MessageKey key, Event arrival);
   Payload corrupt(const MessageKey& key, Payload payload, Fate& fate);
-  Fate persist(MessageKey& key, const PayloadType& type) const;
+  Fate persist(Stream::Tries& tries, const PayloadType& type) const;
   Fate make_round_trips(std::uint32_t count, NodeId from, NodeId to, Time at) const;
   void wait_for_connection(const MessageKey& key, std::uint32_t bytes, Fate& fate);
   void send_in_stream(const Site& from, const MessageKey& key, Event arrival);
   void move_up(Stream& stream);
   void reset(Stream& stream);
+  void drop(const Event& message, bool given_up);
   bool arrive_in_stream(Event event, const Node& to);
+  bool send_again(Stream& stream);
   bool try_again(Stream& stream, const Event& event);
   TimerId arm(const Site& at, Duration local, Payload tag, bool may_be_put_off = false);
   bool put_off(const Site& at, TimerId timer, Duration local);

@@ -9,9 +9,7 @@ namespace seedbed {
 
 namespace {
 
-/// The how-manyth send of something sent again: no first send has this bit.
-constexpr std::uint32_t kAgain = 1U << 31;
-/// And that of a segment without data: no message has this bit.
+/// The how-manyth send of a segment without data: no message has this bit.
 constexpr std::uint32_t kEmpty = 1U << 30;
 
 constexpr PayloadType kSegment = {.name = "Segment", .id = hash_text("Segment")};
@@ -23,34 +21,33 @@ std::uint32_t life_of(const Node& n) {
 
 }  // namespace
 
-/// Sends it until it gets through: its fate when it does, or one that is lost. `key` becomes that
-/// of the last try.
-Fate World::persist(MessageKey& key, const PayloadType& type) const {
+/// Sends it until it gets through: its fate when it does, or one that is lost. What a fault may
+/// have lost is left undecided, with the first timeout for its delay.
+Fate World::persist(Stream::Tries& tries, const PayloadType& type) const {
   const StreamConfig& config = *network_.streams();
   const auto lost = [&](const Fate& fate) {
     return fate.lost || (fate.corrupted && type.flip == nullptr);
   };
-  const MessageKey first = key;
-  Fate fate = network_.decide(key, type.id);
-  Duration waited, timeout = config.retransmit;
-  while (lost(fate) && waited < config.reset_after) {
-    waited += timeout;
-    timeout += timeout;
-    key = {first.from, first.to, first.sent + waited, first.nth | kAgain};
-    fate = network_.decide(key, type.id);
+  Fate fate = network_.decide(tries.last, type.id);
+  while (lost(fate) && tries.waited < config.reset_after) {
+    tries.repeat(config.retransmit);
+    tries.undecided = network_.is_lossy_by_fault(tries.last, type.id);
+    fate = tries.undecided ? Fate{} : network_.decide(tries.last, type.id);
   }
   fate.lost = lost(fate);
   fate.duplicated = false;
-  fate.delay += waited;
+  fate.delay += tries.waited;
   return fate;
 }
 
-/// One after the other, of segments without data, each sent until it gets through.
+/// One after the other, of segments without data, each sent until it gets through. A fault costs
+/// each of them one timeout at most: if it lasts, the message behind them finds out.
 Fate World::make_round_trips(std::uint32_t count, NodeId from, NodeId to, Time at) const {
   Fate total;
   for (std::uint32_t i = 0; i < 2 * count; ++i) {
-    MessageKey key{from, to, at + total.delay, kEmpty | i};
-    const Fate fate = persist(key, kSegment);
+    Stream::Tries tries{{from, to, at + total.delay, kEmpty | i}};
+    const Fate fate = persist(tries, kSegment);
+    if (tries.undecided) total.delay += network_.decide(tries.last, kSegment.id).delay;
     total.lost |= fate.lost;
     total.delay += fate.delay;
     std::swap(from, to);
@@ -77,8 +74,8 @@ void World::wait_for_connection(const MessageKey& key, std::uint32_t bytes, Fate
 }
 
 void World::send_in_stream(const Site& from, const MessageKey& key, Event arrival) {
-  MessageKey last = key;
-  Fate fate = persist(last, *pool_.header(arrival.payload).type);
+  Stream::Tries tries{key};
+  Fate fate = persist(tries, *pool_.header(arrival.payload).type);
   if (network_.streams()->transport) {
     wait_for_connection(key, pool_.header(arrival.payload).bytes, fate);
   }
@@ -96,50 +93,69 @@ void World::send_in_stream(const Site& from, const MessageKey& key, Event arriva
   }
   const Time departs = now() + transmit(from, header.bytes);
   arrival.incarnation = stream.connection;
-  stream.behind.push({departs + fate.delay, tie_of(last), fate.lost, arrival});
-  if (!stream.under_way) move_up(stream);
+  stream.behind.push({departs + fate.delay, tries, fate.lost, arrival});
+  if (!stream.first) move_up(stream);
 }
 
 /// The first of those that wait sets out.
 void World::move_up(Stream& stream) {
-  stream.under_way = !stream.behind.empty();
-  if (!stream.under_way) return;
-  const Stream::Item first = stream.behind.pop();
-  stream.given_up = first.given_up;
-  scheduler_.at(std::max(now(), first.at), first.tie, first.event);
+  stream.first.reset();
+  if (stream.behind.empty()) return;
+  const Stream::Item& first = stream.first.emplace(stream.behind.pop());
+  scheduler_.at(std::max(now(), first.at), tie_of(first.tries.last), first.event);
 }
 
 /// Everything that waits is lost; what is under way will find that its connection is no more.
 void World::reset(Stream& stream) {
   while (!stream.behind.empty()) {
     const Stream::Item item = stream.behind.pop();
-    pool_.release(item.event.payload);
-    messages_.cut += item.given_up ? 0 : 1;  // that one is counted as lost
+    drop(item.event, item.given_up);
   }
   ++stream.connection;
-  stream.under_way = stream.given_up = false;
+  stream.first.reset();
   stream.stalled_since = Time::never();
+}
+
+/// One that was given up is counted as lost already.
+void World::drop(const Event& message, bool given_up) {
+  messages_.cut += given_up ? 0 : 1;
+  if (is_observed() && !given_up) observer_.pointer->on_drop(message);
+  pool_.release(message.payload);
 }
 
 /// True if the message is there now; else it was lost or is sent again.
 bool World::arrive_in_stream(Event event, const Node& to) {
   Stream& stream = streams_.of(event.from, event.node);
   const bool current = stream.connection == event.incarnation;
-  const bool lasts = current && !stream.given_up && to.state == Node::State::kUp &&
+  const bool given_up = current && stream.first->given_up;
+  const bool lasts = current && !given_up && to.state == Node::State::kUp &&
                      stream.to_life == life_of(to) && stream.from_life == life_of(node(event.from));
-  if (lasts && !network_.is_cut(event.from, event.node)) {
+  const bool undecided = lasts && stream.first->tries.undecided;
+  if (lasts && !undecided && !network_.is_cut(event.from, event.node)) {
     stream.stalled_since = Time::never();
     move_up(stream);
     return true;
   }
-  if (lasts && try_again(stream, event)) return false;
-  messages_.cut += current && stream.given_up ? 0 : 1;
-  pool_.release(event.payload);
+  if (is_observed()) observer_.pointer->on_miss();
+  if (lasts && (undecided ? send_again(stream) : try_again(stream, event))) return false;
+  drop(event, given_up);
   if (current) {
     reset(stream);
     connections_.close(event.from, event.node);
   }
   return false;
+}
+
+/// Draws the undecided try of the first message. False if that is lost, and was the last.
+bool World::send_again(Stream& stream) {
+  const StreamConfig& config = *network_.streams();
+  auto& [at, tries, given_up, event] = *stream.first;
+  const Fate fate = network_.decide(tries.last, pool_.header(event.payload).type->id);
+  tries.undecided = fate.lost || fate.corrupted;
+  if (tries.undecided && tries.waited >= config.reset_after) return false;
+  at += tries.undecided ? tries.repeat(config.retransmit) : fate.delay;
+  scheduler_.at(std::max(now(), at), tie_of(tries.last), event);
+  return true;
 }
 
 /// False if there were too many tries.

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "sim/run/run.h"
@@ -59,6 +60,44 @@ INSTANTIATE_TEST_SUITE_P(Scenarios, CausesIn,
                          [](const auto& tested) {
                            return test_name(tested.param.substr(0, tested.param.find('.')));
                          });
+
+/// A stream tries again where a message is lost or cut, and drops what waits when it is reset.
+TEST(Arrivals, InStreamsAreTheDeliveries) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    const auto scenario = read("raft/chaos.yaml", seed);
+    scenario->world.network.streams = StreamConfig{};
+    seedbed::Run run(scenario);
+    MessageLog log(run.world(), {});
+    run.observe(&log);
+    run.to_end();
+    const auto was_paused = [&](NodeId node, Time at) {
+      return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
+        return fault.info == &faults::kPause && fault.on == std::vector{node} && fault.at <= at &&
+               at <= fault.until;
+      });
+    };
+    std::vector<bool> handled(log.messages().size());
+    for (const MessageLog::Handler& h : log.handlers()) {
+      if (h.kind != "message") continue;
+      const MessageLog::Message& m = log.messages().at(h.message);
+      ASSERT_EQ(m.text, h.text);
+      ASSERT_TRUE(m.arrived == h.at || was_paused(m.to, h.at)) << m.text;
+      ASSERT_FALSE(handled[h.message]) << m.text;
+      handled[h.message] = true;
+    }
+    std::uint64_t cut = 0;
+    for (std::size_t i = 0; i < handled.size(); ++i) {
+      const MessageLog::Message& m = log.messages()[i];
+      cut += m.cut;
+      ASSERT_FALSE(m.cut && m.arrived) << m.text;
+      if (m.arrived && !handled[i]) {
+        ASSERT_TRUE(was_paused(m.to, *m.arrived)) << m.text;
+      }
+    }
+    EXPECT_GT(cut, 0U);
+    EXPECT_EQ(cut, run.world().messages().cut);
+  }
+}
 
 /// A vote waits for the disk, and is known all the same to follow from the request for it.
 TEST(Causes, OfWhatWaitedForTheDisk) {

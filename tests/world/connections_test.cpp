@@ -102,6 +102,19 @@ TEST(Connections, AHandshakeIsRepeatedWhereItIsLost) {
   EXPECT_GT(repeated, 10) << "seven messages, each of which is lost once in five times";
 }
 
+TEST(Connections, OpenWhenAFaultOfLossIsOver) {
+  ProbeWorld w = far_apart(Transport::kTcp);
+  const std::uint32_t loss = w.world.network().add_overlay(
+      {.kind = Overlay::Kind::kLoss, .chance = Probability::percent(100), .nodes = {false, true}});
+  w.act(1, kToSecond);
+  w.run_for(1_s);
+  w.world.network().remove(loss);
+  EXPECT_EQ(w.world.messages().delivered, 0U);
+  w.run_for(1_s);
+  EXPECT_EQ(w.world.messages().delivered, 1U);
+  EXPECT_EQ(way_of(w, kToFirst), 50_ms) << "it is open";
+}
+
 TEST(Connections, TheWindowDoublesWithEachRoundTrip) {
   ProbeWorld w = far_apart(Transport::kTcp);
   w.act(1, kBurst);

@@ -104,6 +104,35 @@ TEST(Stream, SurvivesAShortCutAndIsResetByALongOne) {
   EXPECT_EQ(w.world.living_payloads(), 0U);
 }
 
+TEST(Stream, SurvivesAShortFaultOfLossAndIsResetByALongOne) {
+  for (const Overlay::Kind kind : {Overlay::Kind::kLoss, Overlay::Kind::kCorrupt}) {
+    NetworkConfig network;
+    network.latency = Latency::constant(1_ms);
+    network.streams = StreamConfig{};
+    ProbeWorld w(2, senders(), config_with(network));
+    const auto lose_for = [&](Duration span) {
+      const std::uint32_t id = w.world.network().add_overlay(
+          {.kind = kind, .chance = Probability::percent(100), .nodes = {false, true}});
+      for (std::uint32_t i = 0; i < 5; ++i) w.act(1, i), w.run_for(1_ms);
+      w.run_for(span);
+      w.world.network().remove(id);
+      w.run_for(20_s);
+    };
+    lose_for(1_s);
+    ASSERT_EQ(w.probe(2).whats(), pings(0, 5));
+    EXPECT_EQ(w.probe(2).seen[1].at, Time{} + 1'401_ms) << "after timeouts of 200, 400 and 800 ms";
+    EXPECT_LE(w.probe(2).seen[5].at, Time{} + 1'405_ms) << "their timeouts ran at the same time";
+    lose_for(13_s);
+    EXPECT_EQ(w.probe(2).whats().size(), 6U) << "all that was in flight is lost";
+    EXPECT_EQ(w.world.messages().cut, 5U);
+    w.act(1, 7);
+    w.run_for(1_ms);
+    w.run_for(1_ms);
+    EXPECT_EQ(w.probe(2).whats().back(), "ping 7 from n1") << "a new connection";
+    EXPECT_EQ(w.world.living_payloads(), 0U);
+  }
+}
+
 TEST(Stream, ACrashOfEitherEndResetsIt) {
   for (const std::uint32_t victim : {1U, 2U}) {
     ProbeWorld w(2, senders(), config_with(fifo()));

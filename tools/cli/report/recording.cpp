@@ -44,6 +44,12 @@ class Counter : public Observer {
   void on_idle() override {
     if (log_ != nullptr) log_->on_idle();
   }
+  void on_miss() override {
+    if (log_ != nullptr) log_->on_miss();
+  }
+  void on_drop(const Event& message) override {
+    if (log_ != nullptr) log_->on_drop(message);
+  }
 
  protected:
   virtual void seen(std::size_t /*node*/, Time /*now*/) {}
