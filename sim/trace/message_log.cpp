@@ -57,7 +57,9 @@ std::size_t MessageLog::arrive(const Event& event, Time now) {
   const std::size_t message = found->second;
   due.erase(found);
   if (due.empty()) under_way_.erase(sent);
-  if (!messages_[message].arrived) messages_[message].arrived = now;
+  Message& m = messages_[message];
+  if (!m.arrived) m.arrived = now;
+  m.cut = false;  // a copy of it may have been
   return message;
 }
 

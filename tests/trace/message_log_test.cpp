@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/chaos/partition.h"
 #include "sim/run/run.h"
+#include "tests/support/probe.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::testing {
@@ -96,6 +98,31 @@ TEST(Arrivals, InStreamsAreTheDeliveries) {
     }
     EXPECT_GT(cut, 0U);
     EXPECT_EQ(cut, run.world().messages().cut);
+  }
+}
+
+TEST(Arrivals, OfADuplicateCountWhereTheFirstCopyWasCut) {
+  WorldConfig config = ProbeWorld::calm();
+  config.network.latency = Latency::uniform({1_ms, 50_ms});
+  config.network.duplicate = Probability::percent(100);
+  const auto pings = [](Probe&, Context& ctx) {
+    for (std::uint64_t i = 0; i < 40; ++i) ctx.send(NodeId{2}, Ping{i});
+  };
+  ProbeWorld w(2, {pings}, config);
+  MessageLog log(w.world, {});
+  w.world.observe(&log);
+  w.act(1, 0);
+  w.run_for(1_us);
+  const std::uint32_t cut = w.world.network().add_cut(cut_apart({NodeId{1}, NodeId{2}}));
+  w.run_for(25_ms);
+  w.world.network().remove(cut);
+  w.run_for(1_s);
+  const std::vector<std::string> seen = w.probe(2).whats();
+  ASSERT_EQ(log.messages().size(), 40U);
+  for (std::size_t i = 0; i < 40; ++i) {
+    const bool came = std::ranges::count(seen, fmt::format("ping {} from n1", i)) > 0;
+    EXPECT_EQ(log.messages()[i].arrived.has_value(), came) << i;
+    EXPECT_EQ(log.messages()[i].cut, !came) << i;
   }
 }
 
