@@ -42,11 +42,22 @@ struct MutantInfo {
   std::string_view breaks = "";  // the message or timer whose handler it changes
 };
 
+enum class InvariantKind : std::uint8_t {
+  /// What the protocol promises its users. It is checked in every run.
+  kTheorem,
+  /// A rule that the theorems rest on, which a bug breaks long before it does damage. It is left
+  /// out of scenarios that expect another violation, or whose faults exceed the fault model.
+  kRule,
+  /// What must have happened by the end of a run with a calm phase (`when_settled`).
+  kLiveness,
+};
+
 struct InvariantInfo {
   std::string_view name;
   std::string_view about;
   std::string_view source;
   bool at_end = false;  // told by the end of a run only: one that stopped early is undecided
+  InvariantKind kind = InvariantKind::kTheorem;
 };
 
 /// A figure of a run that papers publish.
@@ -159,8 +170,8 @@ struct Protocol {
   /// Says what is wrong with a set of parameters that are each within bounds, or "". `nodes`: the
   /// servers that the run begins with, or its groups, for who uses them.
   std::string_view (*validate)(std::span<const Value> parameters, std::uint32_t nodes) = nullptr;
-  /// How long after the last fault has ended the service may take to answer again; null: no
-  /// promise, and `recovery` is not checked. `asked`: some action of its own took effect.
+  /// How long after the last fault has ended the service may take to answer again; null: 10 s
+  /// in a run with a calm phase, else no promise. `asked`: some action of its own took effect.
   std::optional<Duration> (*recovery)(std::span<const Value> parameters, const WorldConfig& world,
                                       bool asked) = nullptr;
   /// A node's process before its first start.
@@ -207,6 +218,24 @@ struct Protocol {
   /// Why a history without a violation proves nothing yet, such as messages that still wait for a
   /// consumer, or "". The workload's checks can then fail, but not pass.
   std::string (*unfinished)(const World& world) = nullptr;
+  /// It stays safe when a server or its data is lost for good, but not available.
+  bool needs_every_server = false;
+  /// Why no liveness can be expected at the end of this run, or "". It replaces the rule that a
+  /// majority of the initial servers must be left.
+  std::string (*cannot_recover)(const World& world) = nullptr;
+
+  /// Whether the fault is within its fault model.
+  bool tolerates(const FaultInfo& fault) const {
+    const auto excludes = [&](const FaultInfo& f) {
+      return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
+    };
+    const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
+    if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
+    return !excludes(fault) && !(&fault == &faults::kReplay && excludes(faults::kDuplicate));
+  }
+  bool expects_traitors() const { return believes != nullptr || !traitors.empty(); }
+  /// Whether it promises to serve on after the permanent loss of some servers.
+  bool survives_losses() const { return recovery != nullptr && !needs_every_server; }
 
   constexpr bool offers(std::string_view service) const {
     if (service.empty()) return workload.empty();
@@ -243,7 +272,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 19;
+constexpr unsigned kPluginAbi = 20;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

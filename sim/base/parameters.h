@@ -43,8 +43,8 @@ struct Value {
 };
 
 /// One parameter: name, meaning, kind, default, the bounds that a value must lie in, and what a
-/// swarm tries: values as a scenario writes them, with " | " between; "" where it leaves the
-/// default.
+/// swarm tries: values as a scenario writes them, with " | " between. Without any, a swarm
+/// sometimes scales a number or a duration by 1/4 to 4.
 struct Parameter {
   std::string_view name;
   std::string_view about;
@@ -55,6 +55,9 @@ struct Parameter {
   /// Of kWord: what each number within the bounds is called.
   std::string_view (*word)(std::int64_t number) = nullptr;
 };
+
+/// The swarm values of a parameter that a swarm must leave as it is.
+inline constexpr std::string_view kNotDrawn = " | ";
 
 /// "150ms..300ms", "true", "0.5%", "64", "200/s": as a scenario would write it. Of a word, its
 /// number.

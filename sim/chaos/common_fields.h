@@ -23,6 +23,8 @@ inline constexpr std::string_view kNetem = "Linux tc-netem(8)";
 inline constexpr std::string_view kAsTwins = "twins";
 inline constexpr std::string_view kAsMute = "silent";
 inline constexpr std::string_view kAsLiar = "lies";
+inline constexpr std::string_view kAsForger = "forges";
+inline constexpr std::string_view kAsReplayer = "replays";
 
 /// "n1 n2".
 std::string text_of(const std::vector<NodeId>& nodes);

@@ -129,7 +129,7 @@ extern const FaultInfo kBetray;
 // Links.
 extern const FaultInfo kIsolate, kPartition, kOneWay, kCut, kFlap, kSwizzle;
 // Weather.
-extern const FaultInfo kLoss, kDelay, kDuplicate, kReorder, kCorrupt, kBandwidth;
+extern const FaultInfo kLoss, kDelay, kDuplicate, kReorder, kCorrupt, kBandwidth, kHold, kReplay;
 // Clocks.
 extern const FaultInfo kClockJump, kClockDrift, kClockFreeze;
 // Disks.

@@ -36,6 +36,8 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kReorder,
     &faults::kCorrupt,
     &faults::kBandwidth,
+    &faults::kHold,
+    &faults::kReplay,
     // Clocks.
     &faults::kClockJump,
     &faults::kClockDrift,

@@ -51,7 +51,10 @@ void Injector::schedule(World& world, std::size_t index, Time due) {
 void Injector::schedule_next(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
   waits_[index] = {.since = world.now()};
-  if (!entry.after.empty()) return;  // until it is triggered
+  if (!entry.after.empty() && !entry.repeats_after()) {
+    waits_[index].is_armed = firings_[index] == 0;
+    return;
+  }
   if (entry.at && firings_[index] != 0) return;
   Rng rng = stream_of(seed_, entry, firings_[index]);
   schedule(world, index, draw_due(entry, world.now(), rng));
@@ -61,7 +64,7 @@ void Injector::reschedule(World& world) {
   constexpr int kTries = 1000;  // of a wait that is nearly over, few draws are long enough
   rescheduled_ = true;
   for (std::size_t i = 0; i < waits_.size(); ++i) {
-    const Wait wait = waits_[i];
+    const Wait& wait = waits_[i];
     if (wait.due == Time::never() || wait.due <= world.now()) continue;
     Rng rng = stream_of(hash_of(seed_, hash_text("wait")), (*plan_)[i], firings_[i]);
     Time due = world.now();
@@ -72,8 +75,35 @@ void Injector::reschedule(World& world) {
   }
 }
 
-void Injector::trigger(World& world, std::size_t entry) {
-  world.schedule_action(world.now(), kFirstAction + static_cast<std::uint32_t>(entry));
+/// A nanosecond after the event, so that the same fault written down with `at` also follows it.
+constexpr Duration kRightAfter{1};
+
+void Injector::trigger(World& world, std::size_t entry, std::vector<NodeId> subjects) {
+  const ChaosEntry& planned = (*plan_)[entry];
+  Wait& wait = waits_[entry];
+  if (!std::exchange(wait.is_armed, false) || world.now() >= planned.until) return;
+  wait.is_triggered = true;
+  wait.subjects = std::move(subjects);
+  world.schedule_action(world.now() + (planned.repeats_after() ? kRightAfter : Duration{}),
+                        kFirstAction + static_cast<std::uint32_t>(entry));
+}
+
+void Injector::end_early(World& world, std::size_t entry) {
+  for (const UnderWay& u : under_way_) {
+    if (u.fault == nullptr || records_[u.record].entry != entry) continue;
+    world.schedule_action(world.now() + kRightAfter,
+                          kEndOfFault | static_cast<std::uint32_t>(u.record));
+  }
+}
+
+/// The fault with these servers wherever it says `it`.
+static Fault aimed_at(Fault fault, const std::vector<NodeId>& subjects) {
+  std::vector<Selector*> selectors = {&fault.who, &fault.link.from, &fault.link.to, &fault.on.who};
+  if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
+  for (Selector* selector : selectors) {
+    if (selector->kind == Selector::Kind::kSubject) selector->nodes = subjects;
+  }
+  return fault;
 }
 
 void Injector::act(World& world, std::uint32_t action) {
@@ -94,14 +124,17 @@ void Injector::act(World& world, std::uint32_t action) {
 
 void Injector::fire(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
-  if (rescheduled_ && entry.after.empty() && waits_[index].due != world.now()) return;
+  Wait& wait = waits_[index];
+  if (rescheduled_ && !wait.is_triggered && wait.due != world.now()) return;
+  if (!entry.after.empty() && !wait.is_triggered) return void(wait.is_armed = true);
   Rng rng = stream_of(seed_, entry, firings_[index]);
   rng.next();  // when
   const Fault& fault = entry.one_of[rng.below(entry.one_of.size())];
   const std::uint64_t length = rng.next();
   ++firings_[index];
 
-  Firing firing{.fault = fault, .rng = rng, .record = {}, .under_way = {}};
+  const Fault aimed = aimed_at(fault, wait.subjects);
+  Firing firing{.fault = aimed, .rng = rng, .record = {}, .under_way = {}};
   firing.record.at = world.now();
   firing.record.info = fault.info;
   firing.record.name = name_of(fault);

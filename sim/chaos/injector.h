@@ -30,8 +30,10 @@ class Injector {
   void act(World& world, std::uint32_t action);
   /// The same plan with one more entry at its end, which begins to count now.
   void extend(World& world, std::shared_ptr<const ChaosPlan> plan);
-  /// What an entry waited for (`after:`) has happened.
-  void trigger(World& world, std::size_t entry);
+  /// The condition `after:` of an entry holds, at these servers. It fires if it is waiting for that.
+  void trigger(World& world, std::size_t entry, std::vector<NodeId> subjects = {});
+  /// The condition `ends_after:` of an entry holds.
+  void end_early(World& world, std::size_t entry);
   /// Ends every fault that is under way, and fires no more.
   void heal(World& world);
   /// Whom it hits and when, from here on, is drawn anew; when each entry's next firing comes,
@@ -55,6 +57,9 @@ class Injector {
   struct Wait {
     Time since;
     Time due = Time::never();
+    bool is_armed = false;              // It fires as soon as its condition holds.
+    bool is_triggered = false;          // The condition has held,
+    std::vector<NodeId> subjects = {};  // at these servers.
   };
 
   void schedule(World& world, std::size_t entry, Time due);

@@ -28,6 +28,7 @@ struct Selector {
     kRandom,    // `count` servers, or a share; of a group or a role, if it names one
     kMinority,  // the largest random minority of the servers
     kMajority,  // the smallest random majority of the servers
+    kSubject,   // `it`: the server at which the entry's `after` condition came true
   };
   Kind kind = Kind::kAll;
   std::vector<NodeId> nodes;
@@ -135,6 +136,9 @@ struct ChaosEntry {
   std::string text;           // as written, for people
   std::optional<Latency> every_law;  // `every:`, by a law; `every` is its mean
   std::string after;                 // or: once, when this condition holds first
+  /// With `after` and `every`: after each wait, it fires when the condition next holds.
+  bool repeats_after() const { return !after.empty() && every.max > Duration{}; }
+  std::string ends_after;  // Its faults end early when this condition holds.
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

@@ -65,6 +65,7 @@ std::vector<NodeId> draw_some(const Selector& selector, const World& world, Pool
 std::vector<NodeId> resolve(const Selector& selector, const World& world, Rng& rng, Pool pool) {
   const std::uint64_t draw = rng.next();
   switch (selector.kind) {
+    case Selector::Kind::kSubject:  // the injector fills them in
     case Selector::Kind::kNodes: return selector.nodes;
     case Selector::Kind::kAll: return all_of(world, pool);
     case Selector::Kind::kRole: return highest_of_role(world, selector.role);

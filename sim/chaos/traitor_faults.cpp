@@ -13,7 +13,9 @@ constexpr FaultField kBetrayFields[] = {
     {"betray", &Fault::who, true, "who deceives the others"},
     {"how", &Fault::how, false,
      "twins: two processes under its name, each of which the others hear by turns; silent: it says "
-     "nothing; lies: in a `field`; or by rules that the protocol lists (twins)"},
+     "nothing; lies: in a `field`; forges: half of its messages have wrong numbers or too few "
+     "signatures; replays: it also sends messages that it sent or received earlier; or by rules "
+     "that the protocol lists (twins)"},
     {"switch", &Fault::turn, false, "of twins: how long a turn is (1s)"},
     {"field", &Fault::field, false,
      "of lies: the number or truth of this name is wrong in all its messages, unless it is signed"},
@@ -39,6 +41,10 @@ void begin_betray(World& world, Firing& firing) {
     how.way = Betrayal::Way::kRules;
   } else if (fault.how == kAsMute) {
     how.way = Betrayal::Way::kSilent;
+  } else if (fault.how == kAsForger) {
+    how.way = Betrayal::Way::kForges;
+  } else if (fault.how == kAsReplayer) {
+    how.way = Betrayal::Way::kReplays;
   }
   for (const NodeId n : firing.record.on) world.betray(n, how);
   firing.record.detail = fault.how.empty() ? kAsTwins : fault.how;

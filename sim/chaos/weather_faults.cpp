@@ -17,6 +17,9 @@ constexpr FaultField kOn = {"on", &Fault::on, false,
                             " | random | 3+ minority | { from: random, to: all }"};
 constexpr FaultField kOnly = {"only", &Fault::only, false, "only messages of this name", ""};
 
+constexpr std::string_view kLateMessages =
+    "Lamport 2001, Paxos Made Simple, section 2.1: the asynchronous model";
+
 constexpr std::string_view kChances = "1% | 5% | 20% | 50%";
 constexpr FaultField kLossFields[] = {
     {"loss", &Fault::chance, true, "how likely a message is lost", kChances}, kOn, kOnly, kFor};
@@ -46,6 +49,20 @@ constexpr FaultField kCorruptFields[] = {
 constexpr FaultField kBandwidthFields[] = {
     {"bandwidth", &Fault::rate, true, "of the uplinks, at most", "100kbps | 1Mbps"},
     {"on", &Fault::who, false, "whose uplinks; left out: everybody's", " | random | 3+ minority"},
+    kFor};
+
+constexpr std::string_view kCounts = "1 | 3 | 20";
+constexpr FaultField kHoldFields[] = {
+    {"hold", &Fault::entries, true, "how many messages are held: the next ones that match", kCounts,
+     1, 1'000'000},
+    kOn,
+    kOnly,
+    kFor};
+constexpr FaultField kReplayFields[] = {
+    {"replay", &Fault::entries, true, "how many messages are repeated: the next ones that match",
+     kCounts, 1, 1'000'000},
+    kOn,
+    kOnly,
     kFor};
 
 std::vector<bool> set_of(const std::vector<NodeId>& nodes) {
@@ -115,6 +132,18 @@ void begin_corrupt(World& world, Firing& firing) {
                 to_text(chance));
 }
 
+/// A stream delivers in order and once, so the fault finds nothing to do there.
+template <Overlay::Kind kind>
+void begin_keeping(World& world, Firing& firing) {
+  if (world.network().streams()) return;
+  const Fault& fault = firing.fault;
+  const std::string_view what = fault.entries == 1 ? "message" : "messages";
+  begin_weather(world, firing, {.kind = kind, .left = fault.entries},
+                fmt::format("{} {}", fault.entries, fault.only.empty() ? what : fault.only));
+}
+
+void end_keeping(World& world, const UnderWay& under_way) { world.release_messages(under_way.id); }
+
 void begin_bandwidth(World& world, Firing& firing) {
   const std::uint64_t rate = firing.fault.rate.bits;
   firing.record.on = resolve(firing.fault.who, world, firing.rng);
@@ -176,6 +205,28 @@ constinit const FaultInfo faults::kCorrupt = {
     .begin = begin_corrupt,
     .end = remove_weather,
     .weather = true,
+};
+
+constinit const FaultInfo faults::kHold = {
+    .name = "hold",
+    .about =
+        "The next few messages are held back until the fault ends, while later ones pass. With "
+        "`ends_after` they arrive just after a restart or an election. It does not affect streams.",
+    .source = kLateMessages,
+    .fields = kHoldFields,
+    .begin = begin_keeping<Overlay::Kind::kHold>,
+    .end = end_keeping,
+};
+
+constinit const FaultInfo faults::kReplay = {
+    .name = "replay",
+    .about =
+        "The next few messages arrive as usual, and once more when the fault ends: a late "
+        "duplicate. It does not affect streams.",
+    .source = kLateMessages,
+    .fields = kReplayFields,
+    .begin = begin_keeping<Overlay::Kind::kReplay>,
+    .end = end_keeping,
 };
 
 constinit const FaultInfo faults::kBandwidth = {

@@ -19,8 +19,20 @@
 //
 //   bool concerned(NodeId, const Server&)
 //       Whether anything that it looks at has changed. It runs after every event, so keep it short.
+//   void after(const Servers<Server>&, NodeId, const Server&, Report&)
+//       Checks the node that the last event touched.
 //   void at_end(const Servers<Server>&, Report&)
-//       Checks what only the end of a settled run can show.
+//       Checks what only the end of a run can show.
+//   void when_settled(const Servers<Server>&, Report&)
+//       Checks liveness: every live node has caught up, and everything started has finished. It is
+//       called at the end of a run with a calm phase, if the protocol's recovery promise holds.
+//   void on_fault(const Servers<Server>&, const FaultRecord&, Report&)
+//       Called after each fault or administrative action that took effect. An invariant whose
+//       assumptions the fault breaks calls `report.skip`, and is not evaluated again.
+//   static constexpr bool kSeesMessages = true;
+//       Lets `after` use `servers.handled<M>()`, `servers.sent<M>()` and `World::timer_due`.
+//   void configure(const Parameters&, const WorldConfig&)
+//       Called before the run.
 //   static std::string_view waived_by(const Parameters&)
 //       Why these parameters do not promise the invariant, or "". A waived invariant is evaluated
 //       only if the scenario names it under `check:`.
@@ -41,6 +53,8 @@
 #include "sim/world/world.h"
 
 namespace seedbed {
+
+struct FaultRecord;
 
 /// What an invariant has examined so far in a run.
 struct Coverage {
@@ -98,6 +112,37 @@ class Servers {
   }
   /// Counts the boots of a node.
   std::uint32_t incarnation(NodeId n) const { return world_.incarnation(n); }
+  /// Gives access to the time, the disks and the history.
+  const World& world() const { return world_; }
+
+  /// The message or timer that the last event handled; null if it is not an M, or at a boot.
+  template <class M>
+  const M* handled() const {
+    return as<M>(exchange().handled);
+  }
+  /// Who sent that message.
+  NodeId sender() const { return exchange().sender; }
+  /// The messages of this type that the handler sent, with their receivers. They may still be
+  /// waiting for the disk.
+  template <class M>
+  std::vector<std::pair<NodeId, const M*>> sent() const {
+    std::vector<std::pair<NodeId, const M*>> found;
+    for (const Exchange::Sent& sent : exchange().sent) {
+      if (const M* message = as<M>(sent.payload)) found.emplace_back(sent.to, message);
+    }
+    return found;
+  }
+  const Exchange& exchange() const {
+    SEEDBED_ASSERT(world_.records_exchanges(), "an invariant needs kSeesMessages to see messages");
+    return world_.exchange();
+  }
+  /// Null if the payload is not an M.
+  template <class M>
+  const M* as(Payload payload) const {
+    if (!payload) return nullptr;
+    const PayloadHeader& header = world_.payloads().header(payload);
+    return header.type == &kPayloadType<M> ? static_cast<const M*>(header.object()) : nullptr;
+  }
 
  private:
   const World& world_;
@@ -133,6 +178,12 @@ class WatchBase {
   virtual void look(const Touched& touched, Report& report) = 0;
   /// At all of them, when the run has come to its end.
   virtual void end(const World& world, Report& report) = 0;
+  /// These three call the optional members `configure`, `on_fault` and `when_settled`.
+  virtual void configure(std::span<const Value> /*parameters*/, const WorldConfig& /*world*/) {}
+  virtual void fault(const World& /*world*/, const FaultRecord& /*fault*/, Report& /*report*/) {}
+  virtual void settled(const World& /*world*/, Report& /*report*/) {}
+  /// Whether an invariant that is evaluated has `kSeesMessages`.
+  virtual bool sees_messages() const { return false; }
 
  protected:
   explicit WatchBase(const ProcessType& type) : type_(&type) {}
@@ -188,10 +239,58 @@ class Watch final : public WatchBase {
       }
     });
   }
+  void configure(std::span<const Value> parameters, const WorldConfig& world) override {
+    for_each([&]<class I>(I& invariant, std::size_t) {
+      if constexpr (requires { Watch::call(invariant, &I::configure, parameters, world); }) {
+        call(invariant, &I::configure, parameters, world);
+      }
+    });
+  }
+  void fault(const World& world, const FaultRecord& fault, Report& report) override {
+    for_each([&]<class I>(I& invariant, std::size_t i) {
+      if constexpr (requires { &I::on_fault; }) {
+        if (!asked_[i]) return;
+        report.asks(I::kName, &coverage_[i]);
+        invariant.on_fault(Servers<P>(world), fault, report);
+        asked_[i] = coverage_[i].skipped.empty();
+      }
+    });
+  }
+  bool sees_messages() const override {
+    std::size_t i = 0;
+    return ((asked_[i++] && kAsksForMessages<Invariants>) || ...);
+  }
+  void settled(const World& world, Report& report) override {
+    for_each([&]<class I>(I& invariant, std::size_t i) {
+      if constexpr (requires { &I::when_settled; }) {
+        if (!asked_[i]) return;
+        begin<I>(coverage_[i], report);
+        invariant.when_settled(Servers<P>(world), report);
+      }
+    });
+  }
 
  private:
   template <class I>
   static constexpr bool kReportsCoverage = requires { I::kVacuousIf; };
+
+  template <class I>
+  static constexpr bool kAsksForMessages = requires { I::kSeesMessages; };
+  template <class I>
+  static constexpr bool kHasAfter = requires { &I::after; };
+  template <class I>
+  static constexpr bool kChecksLater = requires { &I::when_settled; } || requires { &I::on_fault; };
+  template <class I>
+  static constexpr bool kChecksAtEnd = requires { &I::at_end; };
+  template <class I>
+  static constexpr bool kAfterIsCallable = requires(I& i, const Servers<P>& all, const P& one,
+                                                    Report& report) {
+    i.after(all, NodeId{}, one, report);
+  };
+  /// A misspelled or mistyped `after` must not compile, or the invariant would never run.
+  template <class I>
+  static constexpr bool kLooksAtEvents =
+      kHasAfter<I> || kAfterIsCallable<I> || !(kChecksLater<I> || kChecksAtEnd<I>);
 
   template <class I>
   static Coverage initial_coverage() {
@@ -205,6 +304,11 @@ class Watch final : public WatchBase {
   static std::string_view call(std::string_view (*waived_by)(const Parameters&),
                                std::span<const Value> values) {
     return waived_by(bind_parameters<Parameters>(values));
+  }
+  template <class I, class Base, class Parameters>
+  static void call(I& invariant, void (Base::*member)(const Parameters&, const WorldConfig&),
+                   std::span<const Value> values, const WorldConfig& world) {
+    (invariant.*member)(bind_parameters<Parameters>(values), world);
   }
   template <class Visit>
   void for_each(Visit visit) {
@@ -226,11 +330,13 @@ class Watch final : public WatchBase {
   template <class I>
   static void ask(I& invariant, Coverage& coverage, const Touched& touched, const P& process,
                   Report& report) {
-    if constexpr (requires { invariant.concerned(touched.node, process); }) {
-      if (!invariant.concerned(touched.node, process)) return;
+    if constexpr (kLooksAtEvents<I>) {
+      if constexpr (requires { invariant.concerned(touched.node, process); }) {
+        if (!invariant.concerned(touched.node, process)) return;
+      }
+      begin<I>(coverage, report);
+      invariant.after(Servers<P>(touched.world, touched.service), touched.node, process, report);
     }
-    begin<I>(coverage, report);
-    invariant.after(Servers<P>(touched.world, touched.service), touched.node, process, report);
   }
 
   std::tuple<Invariants...> invariants_;

@@ -6,6 +6,10 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/swarm_faults.h"
+#include "sim/explore/swarm_parameters.h"
+#include "sim/scenario/yaml/units.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed {
 
@@ -15,9 +19,10 @@ namespace {
 struct Weather {
   std::string_view path;
   std::string_view values;
+  bool is_harsh = true;  // Outside of storms it is drawn less often, so that the service works.
 };
 constexpr Weather kWeather[] = {
-    {"tie_break", "fifo | random"},
+    {"tie_break", "fifo | random", false},
     {"network.latency",
      " | 0.1ms..1ms | 1ms..20ms | { exponential: { mean: 3ms } } | "
      "{ lognormal: { median: 2ms, p99: 40ms } } | { pareto: { min: 1ms, alpha: 1.5 } }"},
@@ -30,102 +35,18 @@ constexpr Weather kWeather[] = {
      " | { skew: 50ms, drift: 500ppm } | { skew: 10s, drift: 0ppm } | "
      "{ skew: 1s, drift: 200ppm, ntp: { every: 2s } }"},
     {"cpu.per_message", " | 0us | 20us | 200us"},
-    {"disk.sync", " | 0ms | 0.1ms..0.5ms | 1ms..10ms"},
-    {"disk.torn", " | 0% | 20%"},
+    {"disk.sync", " | 0ms | 0.1ms..0.5ms | 1ms..10ms | 5ms..25ms", false},
+    {"disk.torn", " | 0% | 20%", false},
     {"disk.bandwidth", " | 1Mbps | 1Gbps"},
-    {"fault_points", " | { chance: 1% } | { chance: 20%, active: 25% }"},
+    {"fault_points", " | { chance: 1% } | { chance: 20%, active: 25% }", false},
 };
 
-/// The draws of one seed, each named by what it is for.
-class Draws {
- public:
-  explicit Draws(std::uint64_t seed) : key_(hash_of(seed, hash_text("swarm"))) {}
-  Rng of(std::string_view what) const { return Rng(hash_of(key_, hash_text(what))); }
-
- private:
-  std::uint64_t key_;
-};
-
-/// "" where so few nodes can have none of them.
-std::string_view one_of(std::string_view list, std::uint32_t nodes, Rng& rng) {
-  const std::vector<std::string_view> values = swarm_values(list, nodes);
-  return values.empty() ? "" : values[rng.below(values.size())];
-}
-
-bool is_tolerated(const Protocol& protocol, const FaultInfo& fault) {
-  const auto& beyond = protocol.beyond_its_model;
-  return std::find(beyond.begin(), beyond.end(), &fault) == beyond.end();
-}
-
-bool is_tolerated(const Protocol& protocol, std::string_view weather) {
-  const auto& beyond = protocol.weather_beyond_its_model;
-  return std::find(beyond.begin(), beyond.end(), weather) == beyond.end();
-}
-
-/// Who crashes has forgotten everything, and counts as failed until it is told: a minority may.
-bool forgets(const Protocol& protocol) {
-  const auto recovering = [](const RoleInfo& role) { return role.name == kRecovering; };
-  return std::any_of(protocol.roles.begin(), protocol.roles.end(), recovering);
-}
-
-/// To whole milliseconds, an even number of them: for people.
-Duration rounded(Duration d) { return std::max(2_ms * (d.count() / (2_ms).count()), 2_ms); }
-
-/// "at: 3s" or "every: 1s..3s, from: 2s, until: 18s": after a calm beginning and before a calm end.
-std::string draw_timing(const Scenario& scenario, bool once, Rng& rng) {
-  const Duration whole = scenario.duration;
-  const Duration from = rounded(whole / 10);
-  const Duration until = rounded(whole * 9 / 10);
-  if (once) return fmt::format("at: {}", to_text(rounded(rng.between({from, until}))));
-  constexpr std::int64_t kHowOften[] = {4, 12, 40};
-  const Duration gap = rounded(whole / kHowOften[rng.below(std::size(kHowOften))]);
-  return fmt::format("every: {}..{}, from: {}, until: {}", to_text(gap / 2), to_text(gap * 3 / 2),
-                     to_text(from), to_text(until));
-}
-
-/// "" where so few nodes cannot have it.
-std::string draw_fault(const Scenario& scenario, const FaultInfo& fault, std::uint32_t nodes,
-                       Rng& rng) {
-  std::string text = draw_timing(scenario, fault.once, rng);
-  if (forgets(*scenario.protocol)) text += ", keep: majority";
-  for (const FaultField& field : fault.fields) {
-    const std::string_view value = one_of(field.swarm, nodes, rng);
-    // Who crashes comes back with another clock, where clocks may differ at all.
-    if (field.name == "skew" && !is_tolerated(*scenario.protocol, "clocks")) continue;
-    if (!value.empty()) text += fmt::format(", {}: {}", field.name, value);
-    if (value.empty() && field.required) return "";
-  }
-  return text;
-}
-
-/// The entries of `chaos:`: some of what the scenario lists, and what is drawn beside it.
-std::vector<std::string> draw_chaos(const Scenario& scenario, std::uint32_t nodes,
-                                    const Draws& draws) {
-  const Protocol& protocol = *scenario.protocol;
-  const bool actions = draws.of("actions").chance(Probability::percent(25));
-  std::vector<std::string> entries;
-  const auto add = [&](std::string entry) { entries.push_back(std::move(entry)); };
-  for (const ChaosEntry& entry : scenario.chaos) {
-    if (draws.of(entry.text).chance(Probability::percent(50))) add(entry.text);
-  }
-  for (const FaultInfo* fault : all_faults()) {
-    if (fault->fields[0].swarm.empty() || !is_tolerated(protocol, *fault)) continue;
-    if (fault == &faults::kJoin && scenario.spares == 0) continue;
-    // Who is killed for good in a group that shrinks might have been its last majority.
-    if (fault->once && actions) continue;
-    Rng rng = draws.of(fault->name);
-    if (!rng.chance(Probability::percent(25))) continue;
-    const std::string drawn = draw_fault(scenario, *fault, nodes, rng);
-    if (!drawn.empty()) add(fmt::format("{{ id: swarm-{}, {} }}", fault->name, drawn));
-  }
-  for (const ProtocolAction& action : protocol.actions) {
-    Rng rng = draws.of(action.name);
-    if (!actions || !rng.chance(Probability::percent(50))) continue;
-    add(fmt::format("{{ id: swarm-{0}, {1}, {0}: random }}", action.name,
-                    draw_timing(scenario, false, rng)));
-  }
-  return entries;
-}
+constexpr std::string_view kMixes =
+    " | | { read: 15%, write: 55%, cas: 30% } | { read: 80%, write: 15%, cas: 5% } | "
+    "{ read: 40%, write: 25%, cas: 20%, delete: 15% }";
+constexpr std::string_view kMixesWithoutCas =
+    " | | { read: 20%, write: 80% } | { read: 85%, write: 15% } | "
+    "{ read: 50%, write: 30%, delete: 20% }";
 
 Setting* drawn(std::vector<Setting>& settings, std::string_view path) {
   const auto found = std::find_if(settings.begin(), settings.end(),
@@ -151,17 +72,39 @@ void suit_streams(std::vector<Setting>& settings) {
   if (strays) latency->value = "{ pareto: { min: 1ms, alpha: 3 } }";
 }
 
-/// Nothing in the scenario depends on how many there are.
-bool may_resize(const Scenario& scenario) {
-  return scenario.chaos.empty() && scenario.groups.empty() &&
-         scenario.world.network.links.empty() &&
-         scenario.world.network.topology.kind == TopologyKind::kComplete;
+bool names_nodes(const Fault& fault) {
+  const auto names = [](const Link& link) { return !link.from.nodes.empty() || !link.to.nodes.empty(); };
+  return !fault.who.nodes.empty() || !fault.on.who.nodes.empty() || names(fault.link) ||
+         (fault.on.link && names(*fault.on.link)) || !fault.partition.groups.empty();
 }
 
-std::uint32_t draw_nodes(const Protocol& protocol, Rng& rng) {
-  constexpr std::uint32_t kSizes[] = {3, 4, 5, 7};
+/// Nothing in the scenario depends on how many servers there are.
+bool may_resize(const Scenario& scenario) {
+  const NetworkConfig& network = scenario.world.network;
+  const auto is_specific = [](const ChaosEntry& entry) {
+    return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
+  };
+  return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
+         network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
+         !(scenario.workload && scenario.workload->calls.services);
+}
+
+/// Small clusters need the fewest faults to break, and run fastest.
+std::uint32_t draw_nodes(const Protocol& protocol, Rng rng) {
+  constexpr std::uint32_t kSizes[] = {1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7};
   const std::uint32_t most = protocol.max_nodes == 0 ? ~0U : protocol.max_nodes;
-  return std::clamp(kSizes[rng.below(std::size(kSizes))], protocol.min_nodes, most);
+  const std::uint32_t size = kSizes[rng.below(std::size(kSizes))];
+  const std::uint32_t least = protocol.expects_traitors() ? std::max(protocol.min_nodes, 4U) : protocol.min_nodes;
+  return std::min(size < least ? least + static_cast<std::uint32_t>(rng.below(3)) : size, most);
+}
+
+/// Whether the scenario gives this key of its workload a share of 0%.
+bool is_zero_share(WorkloadConfig config, std::string_view key) {
+  const auto& fields = config.kind->fields;
+  const auto field = std::ranges::find(fields, key, &WorkloadField::name);
+  if (field == fields.end()) return false;
+  const auto* share = std::get_if<WorkloadField::In<Probability>>(&field->member);
+  return share != nullptr && !(*share)(config);
 }
 
 /// Whether the paths are equal, or one of them leads into the other: `clocks` and `clocks.skew`.
@@ -180,21 +123,29 @@ const Value* value_in(const VariantInfo* variant, const Parameter& parameter) {
   return found == variant->settings.end() ? nullptr : &found->value;
 }
 
-/// Draws the settings of one seed. With an `objection`, it tries each draw before it keeps it.
+/// Draws the settings of one seed. With an `objection`, it tries the draws before it keeps them.
 class SwarmBuilder {
  public:
   SwarmBuilder(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
                SwarmObjection objection)
-      : scenario_(scenario), draws_(seed), pinned_(pinned), objection_(std::move(objection)) {}
+      : scenario_(scenario),
+        draws_(seed),
+        objection_(std::move(objection)),
+        nodes_(scenario.nodes),
+        values_(scenario.parameters) {
+    for (const Setting& setting : pinned) pinned_.push_back(setting.path);
+  }
 
   SwarmDraw build() && {
+    add_items();
     add_weather();
     const VariantInfo* variant = add_variant();
-    for (const Parameter& parameter : protocol().parameters) {
-      if (value_in(variant, parameter) == nullptr) add(choose(path_of(parameter), parameter.swarm));
-    }
-    add_chaos(add_nodes());
-    if (scenario_.workload) add(choose("workload.clients", " | 1 | 3 | 10"));
+    add_size();
+    add_parameters(variant);
+    if (scenario_.workload && scenario_.workload->listed.empty()) add_workload(*scenario_.workload);
+    add_chaos();
+    // A script has no further operations for a calm phase.
+    if (!scenario_.workload || scenario_.workload->listed.empty()) add(choose("calm", "auto"));
     turn_progress_off();
     return std::move(draw_);
   }
@@ -203,23 +154,31 @@ class SwarmBuilder {
   const Protocol& protocol() const { return *scenario_.protocol; }
 
   bool is_pinned(std::string_view path) const {
-    return std::ranges::any_of(pinned_, [&](const Setting& s) { return overlap(s.path, path); });
+    return std::ranges::any_of(pinned_, [&](const auto& pinned) { return overlap(pinned, path); });
+  }
+  bool is_drawn(std::string_view path) const {
+    return !is_pinned(path) &&
+           std::ranges::none_of(without_, [&](const auto& left) { return overlap(left, path); });
   }
 
-  /// One setting, or none if the path is pinned or the draw leaves it as it is.
+  /// One setting, or none if the path is not drawn or the draw leaves it as it is.
   std::vector<Setting> choose(const std::string& path, std::string_view values) const {
     Rng rng = draws_.of(path);
-    const std::string_view value = one_of(values, scenario_.nodes, rng);
-    if (value.empty() || is_pinned(path)) return {};
+    const std::string_view value = draw_value(values, nodes_, rng);
+    if (value.empty() || !is_drawn(path)) return {};
     return {{path, std::string(value)}};
   }
 
-  /// Whether the scenario accepts `more` on top of what was kept. If not, this records the reason.
-  bool accepts(const std::vector<Setting>& more, const Setting& named) {
-    if (!objection_) return true;
+  /// Why the scenario does not accept `more` on top of what was kept, or "".
+  std::string objection_to(const std::vector<Setting>& more) const {
+    if (!objection_) return "";
     std::vector<Setting> all = draw_.settings;
     all.insert(all.end(), more.begin(), more.end());
-    std::string reason = objection_(all);
+    return objection_(all);
+  }
+
+  bool accepts(const std::vector<Setting>& more, const Setting& named) {
+    std::string reason = objection_to(more);
     if (reason.empty()) return true;
     draw_.rejected.push_back({named, std::move(reason)});
     return false;
@@ -228,69 +187,214 @@ class SwarmBuilder {
   /// Keeps all of `group`, or none of it.
   bool add(const std::vector<Setting>& group) {
     if (group.empty() || !accepts(group, group.front())) return false;
-    draw_.settings.insert(draw_.settings.end(), group.begin(), group.end());
+    keep(group);
     return true;
   }
 
-  void add_weather() {
-    std::vector<Setting> chosen;
-    for (const Weather& weather : kWeather) {
-      if (!is_tolerated(protocol(), weather.path)) continue;
-      for (Setting& s : choose(std::string(weather.path), weather.values)) {
-        chosen.push_back(std::move(s));
-      }
-    }
-    suit_streams(chosen);
-    for (const Setting& setting : chosen) add({setting});
+  /// Keeps those of `settings` that the scenario accepts.
+  void add_each(const std::vector<Setting>& settings) {
+    if (objection_to(settings).empty()) return keep(settings);
+    for (const Setting& setting : settings) add({setting});
   }
 
-  /// The variant and its parameters, spelled out because the file's `with:` would otherwise
-  /// override them. The list is empty if the user has pinned one of them to another value.
-  std::vector<Setting> settings_of(const VariantInfo& variant) const {
-    std::vector<Setting> settings = {{"variant", std::string(variant.name)}};
+  void keep(const std::vector<Setting>& settings) {
+    for (const Setting& setting : settings) {
+      draw_.settings.push_back(setting);
+      apply(setting, values_);
+      if (setting.path != "nodes") continue;
+      const auto nodes = parse_integer(setting.value, 1, ~0U).value;
+      nodes_ = static_cast<std::uint32_t>(nodes.value_or(nodes_));
+    }
+  }
+
+  void apply(const Setting& setting, std::vector<Value>& values) const {
+    if (!setting.path.starts_with("with.")) return;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      const Parameter& parameter = protocol().parameters[i];
+      if (parameter.name != std::string_view(setting.path).substr(5)) continue;
+      values[i] = parse_parameter(parameter, setting.value).value_or(values[i]);
+    }
+  }
+
+  /// Asks the protocol itself, which is much faster than reading the scenario again.
+  bool is_valid(const std::vector<Setting>& settings, std::uint32_t nodes) const {
+    if (protocol().validate == nullptr) return true;
+    std::vector<Value> values = values_;
+    for (const Setting& setting : settings) apply(setting, values);
+    const bool by_group = protocol().use_groups != nullptr && !scenario_.groups.empty();
+    const auto groups = static_cast<std::uint32_t>(scenario_.groups.size());
+    return protocol().validate(values, by_group ? groups : nodes).empty();
+  }
+
+  /// The items of the scenario's `swarm:` that this seed has.
+  void add_items() {
+    for (std::size_t i = 0; i < scenario_.swarm.size(); ++i) {
+      const SwarmItem& item = scenario_.swarm[i];
+      if (!draws_.of(fmt::format("item {}", i)).chance(item.chance)) continue;
+      std::vector<Setting> settings;
+      for (const auto& [path, value] : item.set) settings.push_back({path, value});
+      const auto is_taken = [&](const Setting& setting) { return is_pinned(setting.path); };
+      if (std::ranges::any_of(settings, is_taken) || (!settings.empty() && !add(settings))) continue;
+      for (const Setting& setting : settings) pinned_.push_back(setting.path);
+      without_.insert(without_.end(), item.without.begin(), item.without.end());
+      for (const std::string& entry : item.chaos) {
+        const bool has_id = entry.starts_with("{ id:") || entry.find(", id:") != std::string::npos;
+        item_faults_.push_back(
+            has_id ? entry : fmt::format("{{ id: swarm-{},{}", item_faults_.size() + 1, entry.substr(1)));
+      }
+    }
+    if (std::ranges::count(without_, "parameters") > 0) without_.insert(without_.end(), {"with", "variant"});
+  }
+
+  void add_weather() {
+    const bool is_storm = draw_profile(draws_) == SwarmProfile::kStorm;
+    std::vector<Setting> chosen;
+    for (const Weather& weather : kWeather) {
+      const std::string path(weather.path);
+      if (std::ranges::count(protocol().weather_beyond_its_model, path) > 0) continue;
+      if (weather.is_harsh && !is_storm && !draws_.happens("has " + path, 40)) continue;
+      for (Setting& s : choose(path, weather.values)) chosen.push_back(std::move(s));
+    }
+    suit_streams(chosen);
+    add_each(chosen);
+  }
+
+  /// The variant's parameters, spelled out because the file's `with:` would otherwise override
+  /// them. There are none if one of them is pinned to another value.
+  std::optional<std::vector<Setting>> parameters_of(const VariantInfo& variant) const {
+    std::vector<Setting> settings;
     for (std::size_t i = 0; i < protocol().parameters.size(); ++i) {
       const Parameter& parameter = protocol().parameters[i];
       const Value* value = value_in(&variant, parameter);
       if (value == nullptr) continue;
-      const std::string text = to_text(parameter, *value);
-      if (!is_pinned(path_of(parameter))) {
-        settings.push_back({path_of(parameter), text});
-      } else if (text != to_text(parameter, scenario_.parameters[i])) {
-        return {};
+      if (is_drawn(path_of(parameter))) {
+        settings.push_back({path_of(parameter), to_text(parameter, *value)});
+      } else if (to_text(parameter, *value) != to_text(parameter, values_[i])) {
+        return std::nullopt;
       }
     }
     return settings;
   }
 
-  /// Returns the variant that the run will have: the drawn one, the scenario's, or null.
-  const VariantInfo* add_variant() {
-    const auto& variants = protocol().variants;
-    const std::uint64_t which = draws_.of("variant").below(variants.size() + 1);
-    if (which < variants.size() && !is_pinned("variant") && add(settings_of(variants[which]))) {
-      return &variants[which];
-    }
-    const auto own = std::ranges::find(variants, scenario_.variant, &VariantInfo::name);
-    return own == variants.end() ? nullptr : &*own;
+  const VariantInfo* find_variant(std::string_view name) const {
+    const auto found = std::ranges::find(protocol().variants, name, &VariantInfo::name);
+    return found == protocol().variants.end() ? nullptr : &*found;
   }
 
-  /// Returns the number of nodes that the run will have.
-  std::uint32_t add_nodes() {
-    if (!may_resize(scenario_) || is_pinned("nodes")) return scenario_.nodes;
-    Rng rng = draws_.of("nodes");
-    const std::uint32_t nodes = draw_nodes(protocol(), rng);
-    return add({{"nodes", fmt::format("{}", nodes)}}) ? nodes : scenario_.nodes;
+  /// Returns the variant that the run will have: an item's, the drawn one, the scenario's, or null.
+  const VariantInfo* add_variant() {
+    if (const Setting* of_item = drawn(draw_.settings, "variant")) {
+      const VariantInfo* variant = find_variant(of_item->value);
+      if (variant != nullptr) add(parameters_of(*variant).value_or(std::vector<Setting>{}));
+      return variant;
+    }
+    const auto& variants = protocol().variants;
+    const std::uint64_t which = draws_.of("variant").below(variants.size() + 1);
+    if (which < variants.size() && is_drawn("variant")) {
+      if (auto settings = parameters_of(variants[which]); settings && is_valid(*settings, nodes_)) {
+        settings->insert(settings->begin(), {"variant", std::string(variants[which].name)});
+        if (add(*settings)) return &variants[which];
+      }
+    }
+    return find_variant(scenario_.variant);
+  }
+
+  void add_size() {
+    if (!may_resize(scenario_) || !is_drawn("nodes") || !is_drawn("groups")) return;
+    if (!scenario_.groups.empty()) return add_group_sizes();
+    const std::uint32_t nodes = draw_nodes(protocol(), draws_.of("nodes"));
+    if (is_valid({}, nodes)) add({{"nodes", fmt::format("{}", nodes)}});
+  }
+
+  void add_group_sizes() {
+    constexpr std::uint32_t kSizes[] = {1, 2, 3, 3, 3, 3, 3, 3, 3, 5};
+    std::vector<Setting> settings;
+    std::uint32_t nodes = 0;
+    for (std::size_t i = 0; i < scenario_.groups.size(); ++i) {
+      const std::string path = fmt::format("groups[{}].count", i);
+      const std::uint32_t count = kSizes[draws_.of(path).below(std::size(kSizes))];
+      settings.push_back({path, fmt::format("{}", count)});
+      nodes += count;
+    }
+    if (add(settings)) nodes_ = nodes;
+  }
+
+  void add_parameters(const VariantInfo* variant) {
+    std::vector<Setting> settings;
+    for (std::size_t i = 0; i < values_.size(); ++i) {
+      const Parameter& parameter = protocol().parameters[i];
+      const std::string path = path_of(parameter);
+      if (value_in(variant, parameter) != nullptr || !is_drawn(path)) continue;
+      std::string value = draw_parameter(parameter, values_[i], nodes_, draws_.of(path));
+      if (!value.empty()) settings.push_back({path, std::move(value)});
+    }
+    if (!is_valid(settings, nodes_)) {
+      for (Setting& setting : std::exchange(settings, {})) {
+        settings.push_back(std::move(setting));
+        if (!is_valid(settings, nodes_)) settings.pop_back();
+      }
+    }
+    add_each(settings);
+  }
+
+  void add_workload(const WorkloadConfig& workload) {
+    std::vector<Setting> settings;
+    const auto draw = [&](std::string_view key, std::string_view values) {
+      for (Setting& s : choose(fmt::format("workload.{}", key), values)) settings.push_back(std::move(s));
+    };
+    draw("clients", " | 1 | 3 | 10");
+    // A real program is slow, and may not know every kind of operation.
+    if (protocol().real_programs || is_pinned("workload.kind")) return add_each(settings);
+    if (workload.rate_millihertz && workload.rates.empty()) draw("rate", rates(*workload.rate_millihertz));
+    for (const auto& [key, values] : workload.kind->swarm) {
+      if (!is_zero_share(workload, key)) draw(key, values);
+    }
+    if (workload.kind == &kKvWorkload) {
+      draw("mix", workload.mix.cas ? kMixes : kMixesWithoutCas);
+      if (workload.asks == Asks::kAny && draws_.happens("asks each", 35)) {
+        draw("asks", "each");
+        draw("probe", " | 20% | 100%");
+      }
+    }
+    add_each(settings);
+  }
+
+  /// Another load while there are faults; the calm phase has the usual one.
+  std::string rates(std::uint64_t usual) const {
+    constexpr std::uint64_t kPercents[] = {20, 100, 100, 100, 100, 100, 300, 300, 300, 1000};
+    const std::uint64_t percent = kPercents[draws_.of("load").below(std::size(kPercents))];
+    if (percent == 100) return "";
+    const auto text = [](std::uint64_t millihertz) {
+      return to_text(ValueKind::kRate, {static_cast<std::int64_t>(std::max<std::uint64_t>(millihertz, 1))});
+    };
+    return fmt::format("[{{ from: 0s, rate: {} }}, {{ from: {}, rate: {} }}]",
+                       text(usual * percent / 100), to_text(scenario_.duration), text(usual));
+  }
+
+  std::vector<std::string> chaos_entries() const {
+    std::vector<std::string> entries = item_faults_;
+    if (std::ranges::count(without_, "faults") > 0) return entries;
+    for (const ChaosEntry& entry : scenario_.chaos) {
+      if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
+    }
+    for (std::string& entry : draw_faults(scenario_, nodes_, without_, draws_)) {
+      entries.push_back(std::move(entry));
+    }
+    return entries;
   }
 
   /// An entry that the scenario rejects does not take the other faults with it.
-  void add_chaos(std::uint32_t nodes) {
+  void add_chaos() {
     if (is_pinned("chaos")) return;
-    std::vector<std::string> kept;
+    std::vector<std::string> kept = chaos_entries();
     const auto list = [&] { return Setting{"chaos", fmt::format("[{}]", fmt::join(kept, ", "))}; };
-    for (const std::string& entry : draw_chaos(scenario_, nodes, draws_)) {
-      kept.push_back(entry);
-      if (!accepts({list()}, {"chaos", entry})) kept.pop_back();
+    if (!objection_to({list()}).empty()) {
+      for (const std::string& entry : std::exchange(kept, {})) {
+        kept.push_back(entry);
+        if (!accepts({list()}, {"chaos", entry})) kept.pop_back();
+      }
     }
-    add({list()});
+    keep({list()});
   }
 
   /// A drawn fault may find no node to hit. The reader demands that reason in `about`.
@@ -304,9 +408,13 @@ class SwarmBuilder {
   }
 
   const Scenario& scenario_;
-  Draws draws_;
-  std::span<const Setting> pinned_;
+  SwarmDraws draws_;
   SwarmObjection objection_;
+  std::uint32_t nodes_;               // after the settings kept so far
+  std::vector<Value> values_;         // of the protocol's parameters, likewise
+  std::vector<std::string> pinned_;   // the paths that the user or an item has set
+  std::vector<std::string> without_;  // the faults and paths that an item leaves out
+  std::vector<std::string> item_faults_;
   SwarmDraw draw_;
 };
 

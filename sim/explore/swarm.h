@@ -20,9 +20,9 @@
 
 namespace seedbed {
 
-/// What seed draws on top of `scenario`. Left alone are the workload's kind and keys, the
-/// durations, faults beyond the protocol's model, and where the scenario's own faults name nodes,
-/// their number. Each thing has a stream of its own: a new fault or parameter moves no other draw.
+/// What seed draws on top of `scenario`. Left alone are the workload's kind, `duration` and
+/// `settle`, faults beyond the protocol's model, and where the scenario's own faults name nodes,
+/// their number. Every run gets a calm phase, in which liveness is checked.
 /// `progress` is off, because a drawn fault may find nobody: count over the sweep what took effect.
 std::vector<Setting> swarm_settings(const Scenario& scenario, std::uint64_t seed);
 /// Without those that contradict the scenario, or others that were drawn before them: fewer clients

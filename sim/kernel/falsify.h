@@ -4,6 +4,9 @@
 //   kv::Reply m{.value = 7};
 //   Falsifier lie("value", 2);
 //   m.describe(lie);                     // m.value == 9, lie.found()
+//
+// A forger changes random numbers instead, also in what it has signed itself, and it drops or
+// repeats signatures in lists of them. It cannot change what others have signed.
 #pragma once
 
 #include <concepts>
@@ -19,13 +22,16 @@ namespace seedbed {
 class Falsifier {
  public:
   Falsifier(std::string_view field, std::uint64_t by) : field_(field), by_(by) {}
+  Falsifier(NodeId forger, std::uint64_t bits) : by_(bits), forger_(forger) {}
   bool found() const { return found_; }
 
   /// `describe` is const, but its object is a copy that was made to be changed.
   template <class T>
   Falsifier& operator()(std::string_view name, const T& value) {
     if constexpr (std::integral<T>) {
-      if (name == field_) change(const_cast<T&>(value));
+      if (forger_ ? draw(8) == 0 : name == field_) change(const_cast<T&>(value));
+    } else if constexpr (kIsSigned<T>) {
+      if (value.by() == forger_) (*this)(name, *value);
     } else if constexpr (Describable<T> && std::is_aggregate_v<T>) {
       value.describe(*this);
     }
@@ -33,6 +39,9 @@ class Falsifier {
   }
   template <class T>
   Falsifier& operator()(std::string_view name, const std::vector<T>& items) {
+    if constexpr (kIsSigned<T>) {
+      if (forger_ && !items.empty() && draw(2) == 0) thin(const_cast<std::vector<T>&>(items));
+    }
     if constexpr (!std::same_as<T, bool>) {
       for (const T& item : items) (*this)(name, item);
     }
@@ -41,14 +50,35 @@ class Falsifier {
 
  private:
   template <class T>
+  static constexpr bool kIsSigned = requires(const T& value) {
+    value.by().value;
+    *value;
+  };
+
+  std::uint64_t draw(std::uint64_t below) {
+    by_ = scramble(by_ + kGolden);
+    return by_ % below;
+  }
+  /// Leaves fewer distinct signatures. The list is shorter, or filled up with copies.
+  template <class T>
+  void thin(std::vector<T>& items) {
+    const std::size_t size = items.size();
+    const std::uint64_t kept = draw(size);
+    const bool fills = kept > 0 && draw(2) == 0;
+    while (items.size() > kept) items.pop_back();
+    while (fills && items.size() < size) items.push_back(T(items.front()));
+    found_ = true;
+  }
+  template <class T>
   void change(T& value) {
-    const std::uint64_t sum = static_cast<std::uint64_t>(value) + by_;
+    const std::uint64_t sum = static_cast<std::uint64_t>(value) + (forger_ ? 1 + draw(3) : by_);
     value = static_cast<T>(std::same_as<T, bool> ? !value : sum);
     found_ = true;
   }
 
   std::string_view field_;
-  std::uint64_t by_;
+  std::uint64_t by_;  // of a forger: the state of its draws
+  NodeId forger_;
   bool found_ = false;
 };
 

@@ -79,6 +79,11 @@ class Scheduler {
     return payload;
   }
 
+  /// It has neither fired nor been cancelled.
+  bool is_pending(EventId id) const {
+    return id && id.record < records_.size() && records_[id.record].generation == id.generation;
+  }
+
   /// From now on it may be put off, too; `time` is what it was armed for.
   void may_be_put_off(EventId id, Time time) {
     if (id.record >= waits_.size()) waits_.resize(records_.size());

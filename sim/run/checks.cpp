@@ -43,6 +43,12 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (!is_selected(run.scenario(), info.name)) return because(kNotListed);
   CheckResult check = as_found(run, info.name);
   if (check.verdict == Verdict::kFail) return check;
+  if (const auto why = reason_to_omit(run.scenario(), info); !why.empty()) return because(why);
+  if (info.kind == InvariantKind::kLiveness) {
+    if (run.stopped_early() || run.measured())
+      return because(run.measured() ? kMeasured : kStopped);
+    if (const auto why = why_not_settled(run); !why.empty()) return because(why);
+  }
   const Coverage coverage = run.coverage(info.name);
   if (!coverage.skipped.empty()) return because(coverage.skipped);
   if (info.at_end && run.stopped_early()) return undecided(info.name, "always", kStopped);
@@ -62,7 +68,7 @@ CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& oper
 CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& operations) {
   const auto because = [](std::string_view why) { return unchecked("recovery", "run", why); };
   const Scenario& scenario = run.scenario();
-  if (scenario.protocol->recovery == nullptr) {
+  if (scenario.protocol->recovery == nullptr && scenario.calm == Duration{}) {
     return because("the protocol declares no recovery time");
   }
   if (!scenario.workload) return because("there is no workload");

@@ -67,7 +67,7 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
     result.rejected += op.completion == Completion::kFail && !op.timed_out;
   }
   result.longest_gap = longest_gap(run, operations, {});
-  result.curve = answered_over_time(operations, scenario.duration);
+  result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
 }
 
 }  // namespace seedbed

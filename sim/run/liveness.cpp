@@ -16,6 +16,29 @@ namespace seedbed {
 namespace {
 
 constexpr std::uint64_t kEnoughOnLossyNetworks = 10;
+constexpr Duration kUndeclaredRecoveryTime = 10_s;
+constexpr std::string_view kNoPromise =
+    "the protocol promises no recovery time under these settings";
+
+bool has_calm_phase(const Scenario& scenario) { return scenario.calm > Duration{}; }
+
+std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig world, bool asked) {
+  if (scenario.protocol->recovery == nullptr) return kUndeclaredRecoveryTime;
+  world.fault_phase = scenario.duration;
+  return scenario.protocol->recovery(scenario.parameters, world, asked);
+}
+
+bool had_action(const Run& run) {
+  return std::ranges::any_of(run.chaos().records(), [](const FaultRecord& fault) {
+    return fault.info == &faults::kAction && !fault.on.empty();
+  });
+}
+
+std::optional<Duration> recovery_time(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const bool is_calm = has_calm_phase(scenario);
+  return recovery_time(scenario, is_calm ? calmed(scenario.world) : scenario.world, had_action(run));
+}
 
 std::string entries_without_effect(const Run& run) {
   const ChaosPlan& plan = run.scenario().chaos;
@@ -36,7 +59,8 @@ bool is_lossy(const NetworkConfig& network) {
 Time end_of_faults(const Run& run) {
   const Time healed = Time{} + run.scenario().duration;
   const auto& excluded = run.scenario().protocol->beyond_its_model;
-  Time last;
+  Time last = run.world().backlog_until();
+  if (has_calm_phase(run.scenario())) return std::max(last, healed);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty()) continue;
     Time end = fault.until.value_or(fault.at);
@@ -66,9 +90,17 @@ std::set<NodeId> lost_servers(const Run& run) {
 std::string too_many_lost(const Run& run) {
   const Scenario& scenario = run.scenario();
   const std::uint32_t servers = run.world().initial_servers();
+  const Protocol& protocol = *scenario.protocol;
   const std::set<NodeId> lost = lost_servers(run);
+  if (!lost.empty() && !protocol.survives_losses()) {
+    return "a server or its data is permanently lost, and the protocol needs all of them";
+  }
+  if (protocol.cannot_recover != nullptr) return protocol.cannot_recover(run.world());
   if (lost.empty()) return "";
-  if (scenario.workload->kind == &kCallsWorkload) {
+  if (protocol.members != nullptr && had_action(run) && has_calm_phase(scenario)) {
+    return "a server is permanently lost, and the membership may have changed";
+  }
+  if (scenario.workload && scenario.workload->kind == &kCallsWorkload) {
     const auto& own = scenario.workload->calls.services;
     const calls::ServiceGraph graph = own ? *own : calls::ServiceGraph::gateway(servers);
     std::vector<std::uint32_t> gone(graph.size());
@@ -81,7 +113,7 @@ std::string too_many_lost(const Run& run) {
     }
     return "";
   }
-  const auto believes = scenario.protocol->believes;  // f + 1, where servers may lie
+  const auto believes = protocol.believes;  // f + 1, where servers may lie
   if (lost.size() < (believes != nullptr ? believes(servers) : (servers + 1) / 2)) return "";
   return fmt::format("{} of {} servers or their data are permanently lost", lost.size(), servers);
 }
@@ -180,11 +212,19 @@ CheckOutcome most_succeed_again(const Run& run, const RecoveryWindow& window,
 }
 
 CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
-                               const std::vector<const Operation*>& late, bool one_is_enough) {
+                               const std::vector<const Operation*>& late, std::size_t excused) {
   CheckResult check{"recovery", "run", Verdict::kPass, "", {}};
-  const auto is_unanswered = [](const Operation* op) { return !is_answered(*op); };
+  // "The outcome is unknown" is a response, too, as long as most requests get a better one.
+  const auto is_unknown = [](const Operation* op) {
+    return op->completion == Completion::kInfo && !op->timed_out && op->returned_at != Time::never();
+  };
+  const bool excuses_unknown =
+      has_calm_phase(run.scenario()) && 2 * std::ranges::count_if(late, is_unknown) < std::ssize(late);
+  const auto is_unanswered = [&](const Operation* op) {
+    return !is_answered(*op) && !(excuses_unknown && is_unknown(op));
+  };
   const auto unanswered = static_cast<std::size_t>(std::ranges::count_if(late, is_unanswered));
-  if (unanswered == 0 || (one_is_enough && unanswered < late.size())) return check;
+  if (unanswered <= excused) return check;
   const Operation& first = **std::ranges::find_if(late, is_unanswered);
   check.verdict = Verdict::kFail;
   check.violations.push_back(
@@ -199,6 +239,23 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
                    unanswered == 1 ? "" : fmt::format(", nor were {} others", unanswered - 1)),
        "the service did not come back"});
   return check;
+}
+
+/// Rejections count as responses, but a service that rejects everything has not recovered.
+void require_a_success(const Run& run, const RecoveryWindow& window,
+                       const std::vector<const Operation*>& late, CheckResult& check) {
+  if (check.verdict == Verdict::kFail || late.size() < kEnoughOnLossyNetworks) return;
+  if (std::ranges::count(late, Completion::kOk, &Operation::completion) > 0) return;
+  check.verdict = Verdict::kFail;
+  check.violations.push_back(
+      {"recovery",
+       run.world().now(),
+       run.world().events(),
+       {},
+       fmt::format("all faults had ended at {} and the service had {} to recover, but it rejected "
+                   "all {} requests since then",
+                   to_text(window.calm), to_text(window.bound), late.size()),
+       "the service rejects everything"});
 }
 
 }  // namespace
@@ -263,12 +320,8 @@ CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operat
   };
   const Scenario& scenario = run.scenario();
   if (std::string why = too_many_lost(run); !why.empty()) return because(std::move(why));
-  const auto& faults = run.chaos().records();
-  const bool asked = std::any_of(faults.begin(), faults.end(), [](const FaultRecord& fault) {
-    return fault.info == &faults::kAction && !fault.on.empty();
-  });
-  const auto bound = scenario.protocol->recovery(scenario.parameters, scenario.world, asked);
-  if (!bound) return because("the protocol promises no recovery time under these settings");
+  const std::optional<Duration> bound = recovery_time(run);
+  if (!bound) return because(std::string(kNoPromise));
   const RecoveryWindow window{end_of_faults(run), *bound,
                               run.world().now() - scenario.workload->timeout};
   std::vector<const Operation*> late;
@@ -277,14 +330,46 @@ CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operat
     if (window.contains(op)) late.push_back(&op);
   }
   // Lost messages and dead servers can use up the attempts of any one operation, or of a few.
-  const bool lossy = is_lossy(scenario.world.network) || has_lost_a_node(run);
+  const bool is_calm = has_calm_phase(scenario);
+  const bool lossy = is_calm ? !lost_servers(run).empty() || has_lost_a_node(run)
+                             : is_lossy(scenario.world.network) || has_lost_a_node(run);
   if (late.size() < (lossy ? kEnoughOnLossyNetworks : 1)) {
     return because(fmt::format("the run was too short: {} began {} or more after the last fault",
                                late.empty() ? "no operation" : "too few operations",
                                to_text(*bound)));
   }
   if (scenario.workload->kind->asks_once) return most_succeed_again(run, window, late);
-  return are_answered_again(run, window, late, lossy);
+  const std::size_t excused = !lossy ? 0 : is_calm ? late.size() / 2 : late.size() - 1;
+  CheckResult check = are_answered_again(run, window, late, excused);
+  if (is_calm) require_a_success(run, window, late, check);
+  return check;
+}
+
+std::string why_not_settled(const Run& run) {
+  if (std::string why = too_many_lost(run); !why.empty()) return why;
+  const std::optional<Duration> bound = recovery_time(run);
+  if (!bound) return std::string(kNoPromise);
+  if (run.world().now() - end_of_faults(run) >= *bound) return "";
+  return fmt::format("the run ended less than {} after the last fault", to_text(*bound));
+}
+
+Duration calm_for(const Scenario& scenario) {
+  constexpr std::int64_t kRequests = 30;
+  constexpr Duration kLeastTimeForRequests = 1_s;
+  const WorldConfig world = calmed(scenario.world);
+  const Duration recovery = std::max(recovery_time(scenario, world, false).value_or(Duration{}),
+                                     recovery_time(scenario, world, true).value_or(Duration{}));
+  // The backlog of a slow disk or link, and a stream's next retransmission, come after the fault.
+  const auto& streams = world.network.streams;
+  const Duration backlog = 1_s + (streams ? streams->reset_after / 2 : Duration{});
+  Duration requests = kLeastTimeForRequests;
+  if (const auto& workload = scenario.workload; workload && workload->rate_millihertz) {
+    const std::uint64_t rate =
+        workload->rates.empty() ? *workload->rate_millihertz : workload->rates.back().millihertz;
+    const auto millihertz = static_cast<std::int64_t>(std::max<std::uint64_t>(rate, 1));
+    requests = std::max(requests, 1'000_s * kRequests / millihertz);
+  }
+  return 100_ms * ((backlog + recovery + requests + 99_ms).count() / (100_ms).count());
 }
 
 }  // namespace seedbed

@@ -1,6 +1,7 @@
 // Whether anything happened at all, and went on happening: the checks of a run that is over.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "sim/run/figures.h"
@@ -15,7 +16,13 @@ namespace seedbed {
 CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operations);
 
 /// Once all faults have ended and the protocol's recovery time has passed, every operation gets a
-/// response. The scenario must have a workload, and the protocol a `recovery` function.
+/// response. The scenario must have a workload.
 CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations);
+
+/// Why the protocol does not promise to have recovered from this run's faults by now, or "".
+std::string why_not_settled(const Run& run);
+
+/// The length of `calm: auto`: enough for `recovery` to be checked in nearly every run.
+Duration calm_for(const Scenario& scenario);
 
 }  // namespace seedbed

@@ -15,7 +15,7 @@ namespace {
 
 /// The second half of the settled time, in which clients read back.
 Time settled_since(const Scenario& scenario) {
-  return Time{} + scenario.duration + scenario.settle / 2;
+  return scenario.final_reads_at();
 }
 
 /// The key of "[17 4]": an answer, with the owner's number.

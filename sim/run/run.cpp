@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <new>
 #include <typeinfo>
 
+#include "sim/run/liveness.h"
 #include "sim/run/result.h"
 #include "sim/workload/plan.h"
 #include "sim/workload/workload.h"
@@ -46,6 +48,25 @@ bool judges_clients_by(const Scenario& scenario, std::string_view check) {
          (!known->only_if_listed || scenario.checks);
 }
 
+std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant) {
+  if (invariant.kind == InvariantKind::kTheorem) return "";
+  if (invariant.kind == InvariantKind::kLiveness && scenario.calm == Duration{}) {
+    return "the scenario has no `calm` phase";
+  }
+  if (scenario.names(invariant.name) || scenario.expects_violation_of(invariant.name)) return "";
+  if (!scenario.expect_violates.empty()) return "the scenario expects another violation";
+  const Protocol& protocol = *scenario.protocol;
+  for (const ChaosEntry& entry : scenario.chaos) {
+    for (const Fault& fault : entry.one_of) {
+      const bool is_within = fault.info == &faults::kBetray
+                                 ? protocol.expects_traitors()
+                                 : protocol.tolerates(*fault.info) || fault.info->harm == Harm::kGone;
+      if (!is_within) return fmt::format("`{}` is outside the fault model", fault.info->name);
+    }
+  }
+  return "";
+}
+
 Run::Run(std::shared_ptr<const Scenario> scenario)
     : scenario_(std::move(scenario)),
       world_(scenario_->world, scenario_->nodes, scenario_->spares),
@@ -67,9 +88,8 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
       measures_.back()->between(Time{} + p.from, p.until ? Time{} + *p.until : Time::never());
     }
   }
-  const Time heal = Time{} + scenario_->duration;
-  world_.schedule_action(heal, kHeal);
-  world_.schedule_action(heal + scenario_->settle, kEnd);
+  world_.schedule_action(Time{} + scenario_->duration, kHeal);
+  world_.schedule_action(scenario_->end(), kEnd);
   chaos_.start(world_);
 }
 
@@ -119,7 +139,6 @@ void Run::add_clients() {
 
 void Run::add_workload() {
   if (!scenario_->workload) return;
-  const Time until = Time{} + scenario_->duration;
   WorkloadConfig config = *scenario_->workload;
   if (scenario_->protocol->real_programs) config.retry = config.timeout * 2;  // never
   if (const auto believes = scenario_->protocol->believes; config.believes == 0 && believes) {
@@ -132,8 +151,8 @@ void Run::add_workload() {
   }
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
-  const auto plan =
-      ClientPlan::make(config, scenario_->world.seed, until, until + scenario_->settle / 2);
+  const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
+                                     scenario_->final_reads_at());
   for (std::uint32_t i = 0; i < config.clients; ++i) {
     world_.add_node({config.kind->client(plan, i)});
   }
@@ -143,8 +162,9 @@ void Run::watch_invariants() {
   const Protocol& protocol = *scenario_->protocol;
   for (const MakeWatch make : protocol.watches) {
     WatchBase& watch = *watches_.emplace_back(make());
+    watch.configure(scenario_->parameters, scenario_->world);
     for (const InvariantInfo& info : protocol.invariants) {
-      if (!is_selected(*scenario_, info.name)) {
+      if (!is_selected(*scenario_, info.name) || !reason_to_omit(*scenario_, info).empty()) {
         watch.leave_out(info.name);
       } else if (scenario_->names(info.name)) {
         watch.be_strict(info.name);
@@ -152,6 +172,7 @@ void Run::watch_invariants() {
         watch.apply_waiver(info.name, scenario_->parameters);
       }
     }
+    if (watch.sees_messages()) world_.record_exchanges();
   }
   for (const InvariantInfo& info : protocol.invariants) {
     const bool watched = std::any_of(watches_.begin(), watches_.end(),
@@ -284,15 +305,31 @@ SEEDBED_HOT void Run::take_step() {
   } else if (step.ran != nullptr && step.node.value <= world_.servers()) {
     check_invariants(step);
   }
+  if (world_.records_exchanges()) world_.forget_exchange();
   if (temporal_ && !over_) [[unlikely]] {
     temporal_->after(world_, chaos_, step, report_);
-    for (const std::size_t place : temporal_->take_triggered()) {
-      const std::size_t trigger = place - scenario_->properties.size();
-      chaos_.trigger(world_, scenario_->triggers[trigger].entry);
-    }
+    fire_triggers(step);
     if (!report_.empty()) found_all(report_.take());
   }
   if (!measures_.empty() && !over_) take_measures(step.node);
+}
+
+void Run::fire_triggers(const Step& step) {
+  const auto is_server = [this](NodeId n) { return n && n.value <= world_.servers(); };
+  for (const std::size_t place : temporal_->take_triggered()) {
+    const Trigger& trigger = scenario_->triggers[place - scenario_->properties.size()];
+    if (trigger.ends) {
+      chaos_.end_early(world_, trigger.entry);
+    } else if (is_server(step.node)) {
+      chaos_.trigger(world_, trigger.entry, {step.node});
+    } else {
+      std::vector<NodeId> servers = temporal_->subjects();
+      std::erase_if(servers, std::not_fn(is_server));
+      std::ranges::sort(servers);
+      servers.erase(std::unique(servers.begin(), servers.end()), servers.end());
+      chaos_.trigger(world_, trigger.entry, std::move(servers));
+    }
+  }
 }
 
 /// Who booted, and who stopped, for whatever reason.
@@ -326,9 +363,19 @@ bool Run::measured() const {
 }
 
 void Run::act(std::uint32_t action) {
-  if (chaos_.owns(action)) return chaos_.act(world_, action);
+  if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kHeal) chaos_.heal(world_);
+  if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
   if (action == kEnd) end();
+}
+
+void Run::tell_faults() {
+  for (; faults_told_ < chaos_.records().size(); ++faults_told_) {
+    const FaultRecord& fault = chaos_.records()[faults_told_];
+    if (fault.on.empty()) continue;
+    for (Cloned<WatchBase>& watch : watches_) watch->fault(world_, fault, report_);
+  }
+  if (!report_.empty()) found_all(report_.take());
 }
 
 void Run::end() {
@@ -336,6 +383,9 @@ void Run::end() {
     if (!measure->value()) measure->end(world_);
   }
   for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
+  if (scenario_->calm > Duration{} && why_not_settled(*this).empty()) {
+    for (Cloned<WatchBase>& watch : watches_) watch->settled(world_, report_);
+  }
   if (!report_.empty()) found_all(report_.take());
   if (temporal_) {
     temporal_->end(world_, report_);

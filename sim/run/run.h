@@ -93,6 +93,8 @@ class Run {
   void check_invariants(const Step& step);
   void take_measures(NodeId touched);
   void tell_changes(const Step& step);
+  void fire_triggers(const Step& step);
+  void tell_faults();
   void end();
   void found_all(std::vector<Report::Finding> findings);
   void found(Report::Finding finding);
@@ -108,6 +110,7 @@ class Run {
   bool tells_changes_ = false;  // of servers, to the history
   std::uint64_t told_ = 0;      // role changes so far
   std::uint64_t moved_ = 0;     // the last event of step() at which time went on
+  std::size_t faults_told_ = 0;  // to the invariants
   StormWatch storms_;
   bool over_ = false;
   bool finished_ = false;
@@ -118,6 +121,8 @@ using Simulation = Run;
 
 /// Whether `check` was asked for: listed, or nothing was listed.
 bool is_selected(const Scenario& scenario, std::string_view check);
+/// Why the scenario does not evaluate an invariant that it selects, or "".
+std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant);
 /// Whether a check of what clients saw is: listed, or promised by the protocol where nothing is.
 bool judges_clients_by(const Scenario& scenario, std::string_view check);
 

@@ -10,19 +10,14 @@ namespace seedbed {
 
 namespace {
 
-/// All faults have healed and half of the time to settle is over: the clients read everything.
-Time read_back_time(const Scenario& scenario) {
-  return Time{} + scenario.duration + scenario.settle / 2;
-}
-
 /// A script has no reads but its own, so its last change gets the same time to spread.
 Time final_reads_from(const Scenario& scenario, std::span<const Operation> operations) {
-  if (scenario.workload->listed.empty()) return read_back_time(scenario);
+  if (scenario.workload->listed.empty()) return scenario.final_reads_at();
   Time last_change;
   for (const Operation& op : operations) {
     if (op.function != "read") last_change = std::max(last_change, op.invoked_at);
   }
-  return std::min(read_back_time(scenario), last_change + scenario.settle / 2);
+  return std::min(scenario.final_reads_at(), last_change + scenario.settle / 2);
 }
 
 /// The levels of `model` at which the scenario checks its history, or else the workload's defaults.
@@ -33,7 +28,7 @@ std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryC
   for (const WorkloadCheck& check : config.kind->checks) {
     std::string level(config.kind->judged_as == nullptr ? check.name : check.level);
     if (check.level_of != nullptr) {
-      level = check.level_of(config, read_back_time(scenario));
+      level = check.level_of(config, scenario.final_reads_at());
     } else if (level.empty() && !model.levels.empty()) {
       level = model.levels.front();
     }

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "protocols/protocol.h"
@@ -40,10 +41,19 @@ struct Steadiness {
   Duration from;
 };
 
-/// `after:` of an entry of `chaos:`.
+/// `after:` or `ends_after:` of an entry of `chaos:`.
 struct Trigger {
   std::size_t entry = 0;
   temporal::Formula when;
+  bool ends = false;
+};
+
+/// An item of `swarm:`: what a share of a swarm's runs have together. All values are YAML text.
+struct SwarmItem {
+  Probability chance = Probability::percent(25);
+  std::vector<std::pair<std::string, std::string>> set;  // paths and values, as `--set` takes them
+  std::vector<std::string> chaos;                        // entries beside the drawn ones
+  std::vector<std::string> without;                      // faults and paths that are not drawn
 };
 
 /// How a run took its process with it, as whoever outlived that knows.
@@ -86,6 +96,13 @@ struct Scenario {
   ComparisonPlan compare;              // for `bench`; no run depends on it
   /// The rest of `violates: [a, b]`, whose first check is `expect_violates`. Ignored without that.
   std::vector<std::string> expect_also;
+  /// Between `duration` and `settle`: faults have ended, the network is reliable, clients continue.
+  Duration calm;
+  std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
+
+  Time clients_stop() const { return Time{} + duration + calm; }
+  Time final_reads_at() const { return clients_stop() + settle / 2; }
+  Time end() const { return clients_stop() + settle; }
 
   /// The checks that must fail. No other check may.
   std::vector<std::string> expected_violations() const {

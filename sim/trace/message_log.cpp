@@ -79,13 +79,14 @@ void MessageLog::on_send(const MessageKey& key, const PayloadHeader& message, co
                                      .name = message.type->name,
                                      .lost = fate.lost && !cut,
                                      .cut = cut,
-                                     .duplicated = fate.duplicated,
+                                     .duplicated = fate.duplicated || fate.replayed,
                                      .handler = disk_is_done_ ? cause_of(payload) : running_,
                                      .number = sent_++});
   message.type->text(message.object(), m.text);
   if (m.lost || m.cut) return;
   const Key place{key.from, key.to, payload.value};
   under_way_[place].emplace_back(key.sent + fate.delay, messages_.size() - 1);
+  if (fate.replayed) under_way_[place].emplace_back(Time::never(), messages_.size() - 1);
   if (fate.duplicated) {
     under_way_[place].emplace_back(key.sent + fate.duplicate_delay, messages_.size() - 1);
   }

@@ -18,7 +18,8 @@ void TextTrace::on_send(const MessageKey& key, const PayloadHeader& message, con
   } else if (fate.lost) {
     line_ += "  lost";
   } else {
-    line_ += "  " + to_text(fate.delay);
+    line_ += fate.held ? "  held" : "  " + to_text(fate.delay);
+    if (fate.replayed) line_ += " and again when the fault ends";
     if (fate.duplicated) line_ += " and again " + to_text(fate.duplicate_delay);
   }
   line_ += '\n';

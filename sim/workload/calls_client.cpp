@@ -29,6 +29,10 @@ constexpr WorkloadField kCallsFields[] = {
      "of all other nodes"},
 };
 
+constexpr WorkloadDraw kCallsDraws[] = {
+    {"writes", " | 5% | 90%"},
+};
+
 }  // namespace
 
 constinit const Workload kCallsWorkload = {
@@ -47,6 +51,7 @@ constinit const Workload kCallsWorkload = {
     .complaint = calls_complaint,
     .fields = kCallsFields,
     .asks_once = true,
+    .swarm = kCallsDraws,
 };
 
 void CallsClient::start(Context& ctx, const Recovered&) {

@@ -31,8 +31,8 @@ extern const Workload kKvWorkload;
 
 enum class KeyDistribution : std::uint8_t { kUniform, kZipf, kHot };
 
-/// Which server a client asks first: the one that answered last, whichever that was, or its own.
-enum class Asks : std::uint8_t { kAny, kNear };
+/// Which server a client asks first: the one that answered last, its own, or each one in turn.
+enum class Asks : std::uint8_t { kAny, kNear, kEach };
 
 /// One operation written down: nothing about it is drawn.
 struct ListedOperation {
@@ -164,6 +164,7 @@ struct WorkloadConfig {
   std::optional<Duration> retry;  // until an operation is asked again; none: a fifth of the timeout
   DocumentsConfig documents;
   Probability hot;  // kHot: the share of the first key
+  Probability probe;  // that an acknowledged write is followed at once by one read per server
 
   Duration retry_after() const { return retry.value_or(std::max(timeout / 5, kLeastRetry)); }
   static constexpr Duration kLeastRetry = 1_us;

@@ -67,6 +67,12 @@ constexpr WorkloadField kFields[] = {
     {"values", in<&WorkloadConfig::documents, &DocumentsConfig::values>,
      "edits are about the numbers from 1 to this (26)", 1}};
 
+constexpr WorkloadDraw kDocumentsDraws[] = {
+    {"removes", " | 5% | 50%"},
+    {"jumps", " | 1% | 60%"},
+    {"values", " | | 2"},
+};
+
 }  // namespace
 
 }  // namespace documents
@@ -88,6 +94,7 @@ constinit const Workload kDocumentsWorkload = {
     .fields = documents::kFields,
     .asks_once = true,
     .may_be_rejected = "remove",
+    .swarm = documents::kDocumentsDraws,
 };
 
 }  // namespace seedbed

@@ -21,8 +21,15 @@
 
 namespace seedbed {
 
+/// The timer after which a client reads a key that it has just written.
+struct ProbeKey {
+  static constexpr std::string_view kName = "ProbeKey";
+  kv::Key key = 0;
+  constexpr void describe(auto& d) const { d("key", key); }
+};
+
 class KvClient : public Process<KvClient, kv::Reply, kv::SessionOpened, NextOperation, AskAgain,
-                                GiveUp, ReadBack> {
+                                GiveUp, ReadBack, ProbeKey> {
  public:
   /// `number` counts the clients from 0.
   KvClient(std::shared_ptr<const ClientPlan> plan, std::uint32_t number)
@@ -35,6 +42,7 @@ class KvClient : public Process<KvClient, kv::Reply, kv::SessionOpened, NextOper
   void on(Context& ctx, const AskAgain& m);
   void on(Context& ctx, const GiveUp& m);
   void on(Context& ctx, const ReadBack&);
+  void on(Context& ctx, const ProbeKey& m);
 
  private:
   struct Open {
@@ -45,6 +53,7 @@ class KvClient : public Process<KvClient, kv::Reply, kv::SessionOpened, NextOper
     std::optional<kv::SessionId> session;  // under which it was first asked, and always is
     bool reads_back = false;               // at the end, when nobody writes any more
     bool turned_away = false;              // by whom it asked last, who knows nobody better
+    bool is_probe = false;                 // It is extra, and not a step of a closed loop.
     std::uint32_t asks = 0;
     std::vector<std::pair<NodeId, kv::Reply>> heard;  // where one answer is not believed
     TimerId ask_again;
@@ -54,7 +63,8 @@ class KvClient : public Process<KvClient, kv::Reply, kv::SessionOpened, NextOper
   void await_next(Context& ctx);
   kv::Command draw_command();
   kv::Command next_command();
-  void begin(Context& ctx, const kv::Command& command);
+  void begin(Context& ctx, const kv::Command& command, bool is_probe = false);
+  void probe(Context& ctx, std::uint64_t write, kv::Key key);
   void ask(Context& ctx, std::uint64_t sequence, NodeId server);
   void send_signed(Context& ctx, Open& open, const kv::Request& request);
   bool is_believed(Open& open, NodeId server, const kv::Reply& m) const;

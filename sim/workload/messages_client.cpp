@@ -54,6 +54,10 @@ constexpr WorkloadField kMessagesFields[] = {
     {"keys", in<&WorkloadConfig::keys>, "how many things messages are about (4)", 1},
     kDistributionField};
 
+constexpr WorkloadDraw kMessagesDraws[] = {
+    {"keys", " | 1 | 20"},
+};
+
 }  // namespace
 
 constinit const Workload kMessagesWorkload = {
@@ -73,6 +77,7 @@ constinit const Workload kMessagesWorkload = {
     .judged_as = messages_judged_as,
     .fields = kMessagesFields,
     .of_one_server = kDrain,
+    .swarm = kMessagesDraws,
 };
 
 void MessagesClient::start(Context& ctx, const Recovered&) {

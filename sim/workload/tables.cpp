@@ -126,6 +126,13 @@ constexpr WorkloadField kTablesFields[] = {
      "row"},
 };
 
+constexpr WorkloadDraw kTablesDraws[] = {
+    {"keys", " | 1 | 12"},
+    {"puts", " | 60%"},
+    {"finds", " | 40%"},
+    {"joins", " | 40%"},
+};
+
 }  // namespace
 
 }  // namespace tables
@@ -146,6 +153,7 @@ constinit const Workload kTablesWorkload = {
     .complaint = tables::tables_complaint,
     .fields = tables::kTablesFields,
     .asks_once = true,
+    .swarm = tables::kTablesDraws,
 };
 
 }  // namespace seedbed

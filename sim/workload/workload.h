@@ -66,6 +66,12 @@ inline constexpr WorkloadField kKeysField = {"keys", in<&WorkloadConfig::keys>, 
 inline constexpr WorkloadField kDistributionField = {"distribution", in<>,
                                                      "which keys are asked for (uniform)"};
 
+/// A key of a workload, and its values as `Parameter::swarm` lists them.
+struct WorkloadDraw {
+  std::string_view key;
+  std::string_view values;
+};
+
 struct Workload {
   std::string_view name;
   std::string_view about;
@@ -108,6 +114,9 @@ struct Workload {
   std::string_view observers = {};
   /// A function that a correct server may reject every time, such as removing an absent element.
   std::string_view may_be_rejected = {};
+  /// What a swarm tries for its keys. A share that is 0% in the scenario stays 0%, because the
+  /// protocol may not support that kind of operation.
+  std::span<const WorkloadDraw> swarm = {};
 };
 
 extern const Workload kBankWorkload;

@@ -181,6 +181,12 @@ struct WorldConfig {
   CpuConfig cpu;
   DiskConfig disk;
   FaultPointConfig fault_points;
+  /// How long faults may last. It is set only for `Protocol::recovery`, where timeouts back off.
+  Duration fault_phase;
 };
+
+/// The same world in a calm phase: no message is lost, duplicated, corrupted or reordered, latency
+/// has no long tail, and no fault point is taken.
+WorldConfig calmed(WorldConfig config);
 
 }  // namespace seedbed

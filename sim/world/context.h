@@ -105,7 +105,7 @@ class Context {
   /// Departs at once, durable or not. For where a paper allows it, and says why it is safe.
   template <Described M>
   [[gnu::always_inline]] void send_unsynced(Address to, M message) {
-    world_.send_now(site_, to, world_.pool_.make(std::move(message)));
+    world_.send_unsynced(site_, to, world_.pool_.make(std::move(message)));
   }
   template <Described M>
   [[gnu::always_inline]] void send_unsynced(NodeId to, M message) {
@@ -117,7 +117,7 @@ class Context {
   void multicast_unsynced(const Nodes& to, M message) {
     const Payload payload = world_.pool_.make(std::move(message));
     world_.pool_.retain(payload, static_cast<std::uint32_t>(to.size()));
-    for (const NodeId n : to) world_.send_now(site_, {n, service()}, payload);
+    for (const NodeId n : to) world_.send_unsynced(site_, {n, service()}, payload);
     world_.pool_.release(payload);
   }
 

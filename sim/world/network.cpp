@@ -54,6 +54,21 @@ bool Network::is_lossy_by_fault(const MessageKey& key, std::uint64_t name_hash) 
   });
 }
 
+const Overlay* Network::keeper_of(const MessageKey& key, std::uint64_t name_hash) {
+  for (Overlay& overlay : overlays_) {
+    if (overlay.left == 0 || !hits(overlay, key, name_hash)) continue;
+    --overlay.left;
+    return &overlay;
+  }
+  return nullptr;
+}
+
+void Network::reconfigure(NetworkConfig config) {
+  config.decisions = config_.decisions;  // decide_too may have added some
+  config_ = std::move(config);
+  weather_changed();
+}
+
 template <class T>
 const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, NodeId from,
                           NodeId to, std::uint64_t name_hash) const {
@@ -133,6 +148,8 @@ void Network::apply_overlay(const Overlay& overlay, std::uint64_t bits, Fate& fa
   switch (overlay.kind) {
     case Overlay::Kind::kLoss: fate.lost |= happens; break;
     case Overlay::Kind::kCorrupt: fate.corrupted |= happens; break;
+    case Overlay::Kind::kHold:
+    case Overlay::Kind::kReplay:            // see keeper_of
     case Overlay::Kind::kBandwidth: break;  // no matter of one message: see rate_of
     case Overlay::Kind::kDuplicate: fate.duplicated |= happens; break;
     case Overlay::Kind::kReorder:

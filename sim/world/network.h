@@ -25,13 +25,24 @@ struct Fate {
   bool corrupted = false;  // a bit of it flips; most messages have a checksum, and are lost
   Duration delay;
   Duration duplicate_delay;
+  bool held = false;      // It sets out only when a fault ends.
+  bool replayed = false;  // It sets out again when a fault ends.
 };
 
 /// Weather that a fault adds: hits messages of one name (any, if 0) from or to `nodes`, except
 /// those of clients, if they are spared; or, where it is that of a link, messages from `nodes` to
 /// `to`.
 struct Overlay {
-  enum class Kind : std::uint8_t { kLoss, kDelay, kDuplicate, kReorder, kCorrupt, kBandwidth };
+  enum class Kind : std::uint8_t {
+    kLoss,
+    kDelay,
+    kDuplicate,
+    kReorder,
+    kCorrupt,
+    kBandwidth,
+    kHold,
+    kReplay,
+  };
   std::uint32_t id = 0;
   std::uint64_t stream = 0;  // its draws are its own
   Kind kind = Kind::kLoss;
@@ -42,6 +53,7 @@ struct Overlay {
   std::vector<bool> to;     // of a link; empty: of nodes
   bool spares_clients = true;
   std::uint64_t rate = 0;  // kBandwidth: bits per second of the uplinks of `nodes`, at most
+  std::uint64_t left = 0;  // kHold, kReplay: how many more messages it takes
 };
 
 /// Nodes fall into classes, and messages between some pairs of classes are cut. Class 0 is
@@ -67,6 +79,12 @@ class Network {
   Fate decide(const MessageKey& key, std::uint64_t name_hash) const;
   /// Whether a fault is under way that may lose or corrupt such a message.
   bool is_lossy_by_fault(const MessageKey& key, std::uint64_t name_hash) const;
+  /// Whether a fault acts on single messages or on uplinks.
+  bool has_overlays() const { return !overlays_.empty(); }
+  /// The overlay that holds or replays this message, and counts it now; null if there is none.
+  const Overlay* keeper_of(const MessageKey& key, std::uint64_t name_hash);
+  /// Changes the latency and the chances of loss and the like; the rest must be the same.
+  void reconfigure(NetworkConfig config);
   /// Nothing is lost, cut, repeated or queued: the fate of a message is its latency.
   bool is_calm() const { return calm_; }
   Duration latency(const MessageKey& key) const {

@@ -5,6 +5,7 @@
 //   Event oldest = inbox.pop();
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <utility>
 #include <vector>
@@ -28,6 +29,10 @@ class Pending {
       head_ = 0;
     }
     return value;
+  }
+  template <class Pred>
+  bool contains(Pred pred) const {
+    return std::any_of(items_.begin() + static_cast<std::ptrdiff_t>(head_), items_.end(), pred);
   }
   /// Removes the first that satisfies `pred`; false if none does.
   template <class Pred>

@@ -66,6 +66,8 @@ class ProcessBase {
   virtual void measured_fields(const World& /*world*/, FieldSink& /*sink*/) const {}
   /// The names of the messages and tags that it lists, one after the other; "" after the last.
   virtual std::string_view handled(std::size_t /*i*/) const { return {}; }
+  /// Whether the handler of `handled(i)` takes an envelope, which makes it a message for certain.
+  virtual bool has_sender(std::size_t /*i*/) const { return false; }
 
  protected:
   ProcessBase() = default;
@@ -148,8 +150,17 @@ class Process : public ProcessBase {
                                                                               ""};
     return kNames[i];
   }
+  bool has_sender(std::size_t i) const final {
+    constexpr std::array<bool, sizeof...(Messages) + 1> kHas = {!ignores_sender<Messages>()...,
+                                                                false};
+    return kHas[i];
+  }
 
  private:
+  template <class M>
+  static constexpr bool ignores_sender() {
+    return requires(Derived & self, Context & ctx, const M& message) { self.on(ctx, message); };
+  }
   static constexpr std::array<std::uint64_t, sizeof...(Messages)> kIds = {
       hash_text(Messages::kName)...};
   static constexpr unsigned kShift = detail::places_shift(sizeof...(Messages));

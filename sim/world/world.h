@@ -6,6 +6,7 @@
 //   while (auto step = world.step()) ...          // one event; what it touched
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -21,6 +22,7 @@
 #include "sim/world/config.h"
 #include "sim/world/connections.h"
 #include "sim/world/disk.h"
+#include "sim/world/exchange.h"
 #include "sim/world/faults/clock_fault.h"
 #include "sim/world/faults/disk_fault.h"
 #include "sim/world/faults/fault_points.h"
@@ -157,6 +159,23 @@ class World {
     return Recovered(service(node(n), s).storage.get());
   }
 
+  /// No write of the process waits for the disk, so `durable` has all that it has written.
+  bool is_synced(NodeId n, ServiceId s = {}) const { return !service(node(n), s).dirty(); }
+  /// From the calm phase on, this is the `calmed` configuration.
+  const WorldConfig& config() const { return config_; }
+  /// When the calm phase began; none before that.
+  std::optional<Time> calm_since() const { return calm_since_; }
+
+  /// Call this before the first event. It makes `exchange` and `timer_due` available.
+  void record_exchanges() { records_exchanges_ = true; }
+  bool records_exchanges() const { return records_exchanges_; }
+  /// What the handler of the last event received and sent, until `forget_exchange`.
+  const Exchange& exchange() const { return exchange_; }
+  void forget_exchange();
+  /// When a timer of this node fires, unless a clock fault moves it; now if it waits for the
+  /// processor; none if it has fired or was cancelled.
+  std::optional<Time> timer_due(NodeId n, TimerId timer) const;
+
   /// Clients write through this, so the history learns the event without a cost to other events.
   History& history() {
     history_.begin_event(events_);
@@ -203,6 +222,13 @@ class World {
   std::uint64_t lose_tail(NodeId n, std::uint64_t count);
   /// So many bits flip on the disk, anywhere. Returns how many: 0 where nothing is durable.
   std::uint64_t rot_bits(NodeId n, std::uint64_t count, Rng draws);
+  /// Removes an overlay that holds or replays messages. Those that it kept set out now.
+  void release_messages(std::uint32_t overlay);
+  /// Begins the calm phase: from now on the configuration is `calmed`.
+  void calm_down();
+  /// A slow sync, an uplink's backlog or a stalled stream can outlast the fault that caused it. The
+  /// last of them so far ends at this time.
+  Time backlog_until() const { return backlog_until_; }
   /// A way to deceive the others that a protocol has: from then on `deceiver` of that name.
   void add_deceiver(std::string_view name, std::shared_ptr<const ProcessBase> rules) {
     deceivers_.emplace_back(name, std::move(rules));
@@ -230,6 +256,12 @@ class World {
     Observer* pointer = nullptr;
   };
 
+  struct KeptMessage {
+    std::uint32_t overlay = 0;
+    Duration latency;
+    Event arrival;
+  };
+
   Node& node(NodeId n) {
     SEEDBED_ASSERT(n.value - 1 < nodes_.size(), "there is no node {}", n.value);
     return nodes_[n.value - 1];
@@ -247,7 +279,12 @@ class World {
 
   // What a process does, on its behalf.
   [[gnu::always_inline]] void send(const Site& from, Address to, Payload payload) {
+    if (records_exchanges_) [[unlikely]] note_sent(to.node, payload, false);
     if (from.service.dirty()) return send_when_synced(from, to, payload);
+    send_now(from, to, payload);
+  }
+  [[gnu::always_inline]] void send_unsynced(const Site& from, Address to, Payload payload) {
+    if (records_exchanges_) [[unlikely]] note_sent(to.node, payload, true);
     send_now(from, to, payload);
   }
   void send_when_synced(const Site& from, Address to, Payload payload);
@@ -258,6 +295,8 @@ class World {
   void send_in_weather(const Site& from, MessageKey key, Event arrival);
   void send_among_traitors(const Site& from, const MessageKey& key, Event arrival);
   void send_to_process(const Site& from, MessageKey key, Event arrival);
+  void keep(const MessageKey& key, const Event& arrival, Fate& fate);
+  void note_backlog(Time until) { backlog_until_ = std::max(backlog_until_, until); }
   Payload corrupt(const MessageKey& key, Payload payload, Fate& fate);
   Fate persist(Stream::Tries& tries, const PayloadType& type) const;
   Fate make_round_trips(std::uint32_t count, NodeId from, NodeId to, Time at) const;
@@ -326,10 +365,17 @@ class World {
   bool is_unreadable(const Site& at) const;
   DiskMoment moment(const Site& at) const { return {config_.seed, {at.id, at.service_id}, now()}; }
 
+  // world_exchanges.cpp
+  void note_handled(NodeId from, Payload payload);
+  void note_sent(NodeId to, Payload payload, bool unsynced);
+  void note_timer(TimerId timer, Time due);
+
   // world_traitors.cpp
   void add_twin(NodeId id);
   bool is_heard(const Site& from, NodeId to) const;
   Payload as_told(const MessageKey& key, Payload payload);
+  void remember(NodeId traitor, const MessageKey& key, Payload payload);
+  void replay_to(const Site& from, const MessageKey& key, Event arrival);
 
   // world_events.cpp
   std::uint32_t number_of(std::shared_ptr<const ProcessBase> prototype);
@@ -378,6 +424,12 @@ class World {
   ObserverPointer observer_;
   std::uint64_t syncs_ = 0;
   std::string failed_in_;
+  std::vector<KeptMessage> kept_;
+  Time backlog_until_;
+  std::optional<Time> calm_since_;
+  bool records_exchanges_ = false;
+  Exchange exchange_;
+  std::vector<Time> timer_dues_;  // by the scheduler's record, while exchanges are recorded
 };
 
 }  // namespace seedbed

@@ -229,6 +229,7 @@ void World::boot(NodeId id, std::uint32_t after) {
 bool World::start(const Site& at) {
   if (is_unreadable(at)) return crash_for_a_while(at), false;
   services_.start(at.service, *prototypes_[at.service.prototype]);
+  if (records_exchanges_) forget_exchange();
   Context ctx(*this, at);
   at.service.process->boot(ctx, Recovered(at.service.storage.get()));
   settle(at, ctx.work_);
@@ -245,6 +246,8 @@ SEEDBED_HOT const Service* World::handle(const Event& event, Node& n, PayloadHea
   if (event.kind() == Event::Kind::kSync) return finish_sync(at), nullptr;
   Context ctx(*this, at);
   const Envelope envelope{{event.from, event.from_service()}};
+  if (records_exchanges_) [[unlikely]]
+    note_handled(event.from, event.payload);
   try {
     at.service.process->handle(ctx, envelope, *payload);
   } catch (...) {
@@ -329,6 +332,7 @@ void World::send_to_process(const Site& from, MessageKey key, Event arrival) {
   Duration queued;
   if (!network_.unlimited()) queued = enqueue(from, header.bytes, fate);
   if (fate.corrupted) arrival.payload = corrupt(key, arrival.payload, fate);
+  if (network_.has_overlays() && !loopback && !cut && !fate.lost) keep(key, arrival, fate);
   if (observer_.pointer != nullptr) {
     observer_.pointer->on_send(key, pool_.header(arrival.payload), fate, cut);
   }
@@ -342,6 +346,7 @@ void World::send_to_process(const Site& from, MessageKey key, Event arrival) {
     pool_.retain(arrival.payload);
     scheduler_.at(now() + queued + fate.duplicate_delay, tie, arrival);
   }
+  if (fate.held) return pool_.release(arrival.payload);
   scheduler_.at(now() + queued + fate.delay, tie, arrival);
 }
 
@@ -360,6 +365,7 @@ Payload World::corrupt(const MessageKey& key, Payload payload, Fate& fate) {
 Duration World::transmit(const Site& from, std::uint32_t bytes) {
   Time& free = from.node.uplink_free;
   free = std::max(now(), free) + network_.transmission(from.id, bytes);
+  if (network_.has_overlays()) note_backlog(free);
   return free - now();
 }
 
@@ -388,6 +394,8 @@ TimerId World::arm(const Site& at, Duration local, Payload tag, bool may_be_put_
                                         .payload = tag,
                                         .incarnation = at.node.incarnation});
   if (may_be_put_off) scheduler_.may_be_put_off(timer, due);
+  if (records_exchanges_) [[unlikely]]
+    note_timer(timer, due);
   return timer;
 }
 
@@ -395,7 +403,11 @@ TimerId World::arm(const Site& at, Duration local, Payload tag, bool may_be_put_
 bool World::put_off(const Site& at, TimerId timer, Duration local) {
   if (config_.tie_break == TieBreak::kRandom) return false;
   SEEDBED_ASSERT(local.count() >= 0, "a timer {} ns in the past", -local.count());
-  return scheduler_.put_off(timer, clock(at.id).due(now(), local));
+  const Time due = clock(at.id).due(now(), local);
+  if (!scheduler_.put_off(timer, due)) return false;
+  if (records_exchanges_) [[unlikely]]
+    note_timer(timer, due);
+  return true;
 }
 
 bool World::disarm(Node& n, TimerId timer) {
@@ -420,7 +432,10 @@ void World::begin_sync(const Site& at) {
   const auto when = static_cast<std::uint64_t>(now().count());
   Duration takes = pick(hash_on(storage.sync_key(), when), config_.disk.sync);
   if (config_.disk.bandwidth != 0) takes += writing(storage.syncing_bytes());
-  if (!disk_faults_.empty()) takes += slowness(disk_faults_, moment(at));
+  if (!disk_faults_.empty()) {
+    takes += slowness(disk_faults_, moment(at));
+    note_backlog(now() + takes);
+  }
   scheduler_.at(now() + takes, 0,
                 {.head = {Event::Kind::kSync, at.service_id},
                  .node = at.id,

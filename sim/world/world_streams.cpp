@@ -92,6 +92,7 @@ void World::send_in_stream(const Site& from, const MessageKey& key, Event arriva
     stream.to_life = to_life;
   }
   const Time departs = now() + transmit(from, header.bytes);
+  if (network_.has_overlays()) note_backlog(departs + fate.delay);
   arrival.incarnation = stream.connection;
   stream.behind.push({departs + fate.delay, tries, fate.lost, arrival});
   if (!stream.first) move_up(stream);
@@ -154,6 +155,7 @@ bool World::send_again(Stream& stream) {
   tries.undecided = fate.lost || fate.corrupted;
   if (tries.undecided && tries.waited >= config.reset_after) return false;
   at += tries.undecided ? tries.repeat(config.retransmit) : fate.delay;
+  note_backlog(at);
   scheduler_.at(std::max(now(), at), tie_of(tries.last), event);
   return true;
 }
@@ -167,7 +169,9 @@ bool World::try_again(Stream& stream, const Event& event) {
   }
   const Time end = stream.stalled_since + config.reset_after;
   if (now() >= end) return false;
-  scheduler_.at(std::min(now() + stream.retry, end), 0, event);
+  const Time next = std::min(now() + stream.retry, end);
+  note_backlog(next);
+  scheduler_.at(next, 0, event);
   stream.retry += stream.retry;
   return true;
 }

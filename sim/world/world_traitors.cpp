@@ -9,12 +9,23 @@ namespace seedbed {
 namespace {
 
 constexpr ServiceId kTwin{1};
+constexpr std::size_t kMostRemembered = 64;
 /// Of a traitor's processes, whatever they run: no invariant looks at those.
 constexpr ProcessType kDeceives{};
 
 auto find_traitor(auto& traitors, NodeId n) {
   return std::find_if(traitors.begin(), traitors.end(),
                       [n](const Traitor& t) { return t.node == n; });
+}
+
+bool betrays_by(const std::vector<Traitor>& traitors, NodeId n, Betrayal::Way way) {
+  const auto traitor = find_traitor(traitors, n);
+  return traitor != traitors.end() && !traitor->repents && traitor->how.way == way;
+}
+
+std::uint64_t draw_for(std::uint64_t seed, std::string_view what, const MessageKey& key) {
+  return hash_of(seed, hash_text(what), key.from.value,
+                 static_cast<std::uint64_t>(key.sent.count()), key.nth);
 }
 
 }  // namespace
@@ -88,6 +99,16 @@ bool World::is_heard(const Site& from, NodeId to) const {
 
 /// A lie is a payload of its own, for a broadcast is one payload for all.
 Payload World::as_told(const MessageKey& key, Payload payload) {
+  if (betrays_by(traitors_, key.from, Betrayal::Way::kForges)) {
+    const std::uint64_t bits = draw_for(config_.seed, "forges", key);
+    if (bits % 2 == 0) return payload;
+    const Payload own = pool_.separate(payload);
+    PayloadHeader& header = pool_.header(own);
+    Falsifier forger(key.from, bits);
+    header.type->falsify(header.object(), forger);
+    if (forger.found()) header.digest = hash_of(header.digest, bits);
+    return own;
+  }
   const auto liar = find_traitor(traitors_, key.from);
   if (liar == traitors_.end() || liar->repents || liar->how.way != Betrayal::Way::kLies) {
     return payload;
@@ -104,6 +125,31 @@ Payload World::as_told(const MessageKey& key, Payload payload) {
   return own;
 }
 
+/// Keeps a sample of the messages to servers that a replaying traitor sends or is sent.
+void World::remember(NodeId traitor, const MessageKey& key, Payload payload) {
+  if (key.to.value > servers_ || !betrays_by(traitors_, traitor, Betrayal::Way::kReplays)) return;
+  std::vector<Payload>& remembered = find_traitor(traitors_, traitor)->remembered;
+  const std::uint64_t place = draw_for(config_.seed, "remembers", key) % (4 * kMostRemembered);
+  if (remembered.size() < kMostRemembered) {
+    pool_.retain(remembered.emplace_back(payload));
+  } else if (place < kMostRemembered) {
+    pool_.retain(payload);
+    pool_.release(std::exchange(remembered[place], payload));
+  }
+}
+
+/// One in four of a replaying traitor's messages to servers is accompanied by an earlier one.
+void World::replay_to(const Site& from, const MessageKey& key, Event arrival) {
+  if (key.to.value > servers_ || !betrays_by(traitors_, key.from, Betrayal::Way::kReplays)) return;
+  const std::vector<Payload>& remembered = find_traitor(traitors_, key.from)->remembered;
+  const std::uint64_t place = draw_for(config_.seed, "replays", key) % (4 * remembered.size());
+  if (place >= remembered.size()) return;
+  arrival.payload = remembered[place];
+  pool_.retain(arrival.payload);
+  ++messages_.sent;
+  send_to_process(from, {key.from, key.to, key.sent, from.node.counts.next_send(now())}, arrival);
+}
+
 /// Nobody can tell twins apart: what either says comes from the node, and what the node is told
 /// both hear, each after a latency of its own: otherwise they would always say the same.
 void World::send_among_traitors(const Site& from, const MessageKey& key, Event arrival) {
@@ -116,6 +162,9 @@ void World::send_among_traitors(const Site& from, const MessageKey& key, Event a
   }
   arrival.head = Event::Kind::kMessage;
   arrival.payload = as_told(key, arrival.payload);
+  remember(key.from, key, arrival.payload);
+  remember(key.to, key, arrival.payload);
+  replay_to(from, key, arrival);
   if (node(key.to).services > 1) {
     pool_.retain(arrival.payload);
     Event other = arrival;

@@ -45,10 +45,12 @@ enum class Happens : std::uint8_t {
   kInvoke,
   kOk,
   kFail,
-  kInfo
+  kInfo,
+  kChanged,  // a described field of a server
 };
 inline constexpr std::string_view kHappensWords[] = {
-    "sent", "delivered", "fired", "fault", "over", "becomes", "invoke", "ok", "fail", "info"};
+    "sent",   "delivered", "fired", "fault", "over",   "becomes",
+    "invoke", "ok",        "fail",  "info",  "changed"};
 /// Of the workload's functions: any of them.
 inline constexpr std::string_view kAnyOperation = "operation";
 

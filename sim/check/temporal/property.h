@@ -14,7 +14,7 @@
 
 namespace seedbed::temporal {
 
-/// kTrigger judges nothing: it tells when its condition holds first (Watch::take_triggered).
+/// kTrigger judges nothing: it tells whenever its condition holds (Watch::take_triggered).
 enum class Operator : std::uint8_t { kAlways, kSometimes, kEventually, kLeadsTo, kTrigger };
 constexpr std::string_view name_of(Operator o) {
   constexpr std::string_view kNames[] = {"always", "sometimes", "eventually", "leads_to", "after"};

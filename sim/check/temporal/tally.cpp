@@ -78,6 +78,14 @@ std::string text_of(const FieldValue& value) {
 
 }  // namespace
 
+std::uint64_t hash_of_field(const World& world, NodeId n, const std::string& field) {
+  const ProcessBase* process = world.process(n);
+  if (process == nullptr) return 0;
+  const std::vector<std::string> names = {field};
+  const Asked asked(names, *process, world);
+  return hash_of(hash_text(asked[0].word), static_cast<std::uint64_t>(asked[0].number));
+}
+
 bool Tally::look(const World& world, NodeId n) {
   State now = kOutside;
   if (const ProcessBase* process = world.process(n)) {

@@ -36,4 +36,7 @@ class Tally {
   std::uint32_t holds_ = 0;
 };
 
+/// Of a described field of a server that is up; 0 if it has no such field.
+std::uint64_t hash_of_field(const World& world, NodeId n, const std::string& field);
+
 }  // namespace seedbed::temporal

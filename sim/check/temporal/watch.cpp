@@ -92,7 +92,7 @@ void Watch::look(const World& world, NodeId touched, Report& report) {
 void Watch::look_at_all(const World& world, Report& report) {
   pass_quiet_time(world, report);
   for (std::uint32_t n = 1; n <= is_up_.size(); ++n) touch(world, {n});
-  if (changed_ || uses_time_ || world.now() > next_close_) judge(world, report);
+  judge(world, report);  // A trigger may have begun to wait for a condition that already holds.
 }
 
 /// A comparison of time can change a formula's value between two events, and the next event can
@@ -120,6 +120,18 @@ void Watch::touch(const World& world, NodeId n) {
     changed_ = true;
   }
   for (Tally& tally : tallies_) changed_ |= tally.look(world, n);
+  for (Flag& flag : flags_) {
+    if (flag.atom->happens == Happens::kChanged && up) see_change(world, n, flag);
+  }
+}
+
+void Watch::see_change(const World& world, NodeId n, Flag& flag) {
+  flag.seen.resize(is_up_.size());
+  const std::uint64_t value = hash_of_field(world, n, flag.atom->word);
+  const auto before = std::exchange(flag.seen[n.value - 1], value);
+  if (!before || *before == value) return;
+  flag.up = lowers_ = changed_ = true;
+  who_.push_back(n);
 }
 
 void Watch::judge(const World& world, Report& report) {
@@ -139,9 +151,12 @@ void Watch::judge_one(const World& world, std::size_t i, Report& report) {
   if (state.settled) return;
   if (property.is == Operator::kLeadsTo) return lead(world, i);
   const bool holds_now = holds(property.what, world);
+  if (property.is == Operator::kTrigger) {
+    if (holds_now) triggered_.push_back(i), subjects_ = who_;
+    return;
+  }
   if (property.is != Operator::kAlways) {
     state.settled = holds_now;
-    if (holds_now && property.is == Operator::kTrigger) triggered_.push_back(i);
     return;
   }
   if (!holds_now && state.held) {

@@ -38,8 +38,10 @@ class Watch {
   void look(const World& world, NodeId touched, Report& report);
   /// The same where any of them may be touched.
   void look_at_all(const World& world, Report& report);
-  /// The triggers whose condition held for the first time, by their places among the properties.
+  /// The triggers whose condition has just held, by their places among the properties.
   std::vector<std::size_t> take_triggered() { return std::exchange(triggered_, {}); }
+  /// The nodes that were involved in what made them hold.
+  const std::vector<NodeId>& subjects() const { return subjects_; }
   /// The run has come to its end: what had to happen until now has, or never did.
   void end(const World& world, Report& report);
   /// As it stands. What was not violated is a pass after the end only, or where nothing is open.
@@ -49,6 +51,7 @@ class Watch {
   struct Flag {
     const Formula* atom;
     bool up = false;
+    std::vector<std::optional<std::uint64_t>> seen = {};  // of kChanged: the field, by server
   };
   /// Of a property.
   struct State {
@@ -65,6 +68,7 @@ class Watch {
   static void number(Formula& formula, std::uint32_t& tallies, std::uint32_t& flags);
   void pass_quiet_time(const World& world, Report& report);
   void touch(const World& world, NodeId n);
+  void see_change(const World& world, NodeId n, Flag& flag);
   void judge(const World& world, Report& report);
   void judge_one(const World& world, std::size_t i, Report& report);
   void lead(const World& world, std::size_t i);
@@ -80,6 +84,7 @@ class Watch {
   std::vector<Flag> flags_;
   std::vector<State> states_;
   std::vector<std::size_t> triggered_;
+  std::vector<NodeId> subjects_;
   std::vector<NodeId> who_;  // whom the present happenings are about
   std::uint32_t up_ = 0;
   std::vector<bool> is_up_;

@@ -26,6 +26,7 @@ struct Timing {
   std::optional<Range<Duration>> every;
   std::optional<Latency> every_law;
   std::string after;
+  std::string ends_after;
   std::optional<Duration> from;
   std::optional<Duration> until;
   std::string id;
@@ -36,12 +37,22 @@ void fields(F& f, Timing& timing) {
   f("at", timing.at, "when, once; of a range, a time is drawn");
   f("every", timing.every, "how long until it happens, again and again",
     DrawnForm{1_ns, &timing.every_law});
-  f("after", timing.after, "a condition: once, when it holds first, such as becomes leader",
+  f("after", timing.after,
+    "a condition, such as becomes leader: once, when it first holds; with every, when it next "
+    "holds after each wait. The fault may name that server as `it`",
+    TextForm{true});
+  f("ends_after", timing.ends_after, "a condition: the fault ends early when it holds",
     TextForm{true});
   f("from", timing.from, "with every: not before this");
   f("until", timing.until, "with every: not from this on");
   f("id", timing.id, "a name; the entry's random draws depend on it alone", NameForm{});
   f("keep", timing.keep, "how many servers it must leave running", ChoiceForm<Kept>{kKept});
+}
+
+/// The `every` of a flap is its own.
+bool repeats_after(const YamlNode& entry) {
+  return entry.find("after") != nullptr && entry.find("every") != nullptr &&
+         entry.find("flap") == nullptr;
 }
 
 /// When and what: the rules between an entry's keys.
@@ -56,7 +67,7 @@ void check_timing(const Cursor& at, const Timing& timing) {
   };
   if (node.find("at") != nullptr && once == "after") {
     at.nearest("at").key_error("a fault has one time: `at` or `after`");
-  } else if (node.find(once) != nullptr) {
+  } else if (node.find(once) != nullptr && !repeats_after(node)) {
     // `every` is a key of flap, too.
     if (node.find("flap") == nullptr) refuse_with_at("every");
     refuse_with_at("from");
@@ -87,6 +98,7 @@ struct EntryForm {
     Reader reader(at);
     Timing timing;
     fields(reader, timing);
+    who->has_subject = at.node().find("after") != nullptr;
     if (at.node().find("one_of") != nullptr) {
       one_of(reader, out);
       reader.finish("one_of", keys_of_entries());
@@ -101,9 +113,11 @@ struct EntryForm {
       out.at = Time{} + timing.at->min;
       out.spread = timing.at->max - timing.at->min;
     }
-    if (timing.every && !timing.at) out.every = *timing.every;
+    const bool repeats = timing.after.empty() ? !timing.at : repeats_after(at.node());
+    if (timing.every && repeats) out.every = *timing.every;
     out.every_law = timing.every_law;
     out.after = timing.after;
+    out.ends_after = timing.ends_after;
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
     out.text = to_line(at.node());
@@ -119,7 +133,6 @@ struct EntryForm {
     s.exactly_one.back().emplace_back("one_of");
     s.at_least_one.push_back({"at", "every", "after"});  // two, of a flap: its every is its own
     s.cases.push_back({"at", "", {}, {"after", "from", "until"}});
-    s.cases.push_back({"after", "", {}, {"from", "until"}});
     return s;
   }
 };

@@ -9,6 +9,7 @@
 #include "sim/scenario/keys/decisions_form.h"
 #include "sim/scenario/keys/progress_form.h"
 #include "sim/scenario/keys/published_form.h"
+#include "sim/scenario/keys/swarm_form.h"
 #include "sim/scenario/keys/world_fields.h"
 
 namespace seedbed {
@@ -20,6 +21,19 @@ constexpr std::int64_t kMostServers = 1'000'000;
 constexpr Choice<OnViolation> kOnViolation[] = {
     {"stop", OnViolation::kStop, "the run ends with its first violation"},
     {"continue", OnViolation::kContinue, "the run goes on to its end"},
+};
+
+constexpr Choice<bool> kAutomatic[] = {
+    {"auto", true, "the protocol's recovery time, and time for some 30 requests"}};
+
+struct CalmForm {
+  void read(const Cursor& at, Draft& draft) const {
+    draft.calm_is_auto = at.node().is_scalar() && at.node().text == kAutomatic[0].name;
+    if (!draft.calm_is_auto) DurationForm{}.read(at, draft.scenario.calm);
+  }
+  Shape shape() const {
+    return Shape::either({DurationForm{}.shape(), ChoiceForm<bool>{kAutomatic}.shape()});
+  }
 };
 }  // namespace
 
@@ -89,6 +103,10 @@ void fields(F& f, Draft& d) {
     IntegerForm{0, kMostServers});
   f("duration", s.duration, "how long the run is; then faults heal, and it settles",
     DurationForm{1_ns});
+  f("calm", d,
+    "after the duration: how long clients continue without faults on a reliable network, so that "
+    "liveness can be checked; auto: as long as the protocol needs to recover (0s)",
+    CalmForm{});
   f("settle", s.settle, "how long the end is, without faults");
   f("seed", s.world.seed, "the seed of every draw; --seed wins", IntegerForm{});
   f("tie_break", s.world.tie_break, "which of two events at the same time comes first",
@@ -111,6 +129,8 @@ void fields(F& f, Draft& d) {
   f("published", s.published, "what a paper found, for bench to compare with",
     PublishedForm{s.protocol});
   f("compare", s.compare, "what bench sets side by side: settings, faults, seeds", CompareForm{});
+  f("swarm", s.swarm, "settings and faults that --swarm draws together in a share of its runs",
+    SwarmForm{s.protocol});
   f("on_violation", s.on_violation, "whether the run stops at a violation, or continues",
     ChoiceForm<OnViolation>{kOnViolation});
   f("decisions", s.world.network.decisions, "what becomes of single messages",

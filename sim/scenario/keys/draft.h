@@ -22,6 +22,7 @@ struct Draft {
   std::optional<std::uint32_t> nodes;
   std::optional<std::vector<NodeGroup>> groups;
   std::optional<WorkloadConfig> workload;
+  bool calm_is_auto = false;
   const Errors* errors = nullptr;  // found so far; null while the schema is written
 };
 

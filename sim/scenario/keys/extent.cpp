@@ -26,14 +26,15 @@ Duration middle(Range<Duration> range) { return range.min + (range.max - range.m
 void check_open_loop(const Cursor& workload, const Scenario& s) {
   constexpr Uint128 kThousandthsOfNanoseconds = 1'000'000'000'000;
   const Uint128 asked = Uint128{*s.workload->rate_millihertz} *
-                        static_cast<std::uint64_t>(s.duration.count()) / kThousandthsOfNanoseconds;
+                        static_cast<std::uint64_t>((s.duration + s.calm).count()) /
+                        kThousandthsOfNanoseconds;
   if (std::min<Uint128>(asked, s.workload->operations.value_or(~std::uint64_t{0})) <=
       kMostOperationsInAll) {
     return;
   }
   const Cursor at = workload.nearest("rate");
   at.error(fmt::format("{} for {} are more operations than a run can hold: at most {}",
-                       at.node().text, to_text(s.duration), kMostOperationsInAll));
+                       at.node().text, to_text(s.duration + s.calm), kMostOperationsInAll));
 }
 
 /// Each client waits for its answer, which takes several messages and, but for lookups, syncs.
@@ -44,7 +45,7 @@ void check_closed_loop(const Cursor& workload, const Scenario& s) {
   const Duration each =
       s.workload->think +
       (s.world.network.latency.mean() + sync + s.world.cpu.per_message) * kManySteps;
-  const Uint128 asked = Uint128{times_in(s.duration, each)} * s.workload->clients;
+  const Uint128 asked = Uint128{times_in(s.duration + s.calm, each)} * s.workload->clients;
   if (std::min<Uint128>(asked, s.workload->operations.value_or(~std::uint64_t{0})) <=
       kMostOperationsInAll) {
     return;
@@ -62,7 +63,7 @@ void check_faults(const Cursor& root, const Scenario& s) {
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
     const ChaosEntry& entry = s.chaos[i];
     std::uint64_t count = 1;
-    if (!entry.at && entry.after.empty()) {
+    if (!entry.at && (entry.after.empty() || entry.repeats_after())) {
       const Time end = std::min(entry.until, Time{} + s.duration);
       count = times_in(end - entry.from, middle(entry.every));
     } else if (entry.one_of[0].info == &faults::kFlap) {

@@ -13,7 +13,8 @@ namespace seedbed {
 namespace {
 
 // The keys of an entry that say when; a fault has none of these names.
-constexpr std::string_view kTiming[] = {"at", "after", "every", "from", "until", "id", "one_of"};
+constexpr std::string_view kTiming[] = {"at",    "after", "every",  "from",
+                                        "until", "id",    "one_of", "ends_after"};
 
 constexpr Choice<bool> kEverything[] = {{"all", true, "every fault that is under way"}};
 
@@ -193,7 +194,9 @@ void check_way(const Cursor& at, const Fault& fault, const Who& who) {
     return;
   }
   std::vector<std::string_view> ways = {kAsMute};
-  if (!who.protocol->real_programs) ways.push_back(kAsTwins);  // those cannot be copied
+  if (!who.protocol->real_programs) {  // those cannot be copied, and their messages are opaque
+    ways.insert(ways.end(), {kAsTwins, kAsForger, kAsReplayer});
+  }
   for (const TraitorInfo& traitor : who.protocol->traitors) ways.push_back(traitor.name);
   if (std::find(ways.begin(), ways.end(), how) != ways.end()) return;
   if (how == kAsLiar) return at.missing("field", "which field of its messages is wrong");

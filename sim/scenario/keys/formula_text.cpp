@@ -238,7 +238,7 @@ class FormulaParser {
     return {.kind = Formula::Kind::kHappens, .happens = happens, .word = std::string(name.text)};
   }
 
-  std::pair<std::string, const std::vector<std::string_view>&> names_of(Happens happens) const {
+  std::pair<std::string, std::vector<std::string_view>> names_of(Happens happens) const {
     switch (happens) {
       case Happens::kFired:
       case Happens::kSent:
@@ -246,6 +246,11 @@ class FormulaParser {
       case Happens::kFault:
       case Happens::kOver: return {"fault", words_.faults};
       case Happens::kBecomes: return {"role of " + words_.protocol, words_.roles};
+      case Happens::kChanged: {
+        std::vector<std::string_view> fields;
+        for (const auto& field : words_.fields) fields.push_back(field.name);
+        return {"field of " + words_.protocol, fields};
+      }
       default: return {"operation of the workload", words_.functions};
     }
   }

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/run/liveness.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/extent.h"
@@ -206,7 +207,7 @@ void check_workload(const Cursor& root, Draft& draft) {
 /// Once it is known how long the run settles.
 void check_operations(const Cursor& root, const Scenario& s) {
   if (s.workload && root.errors().clean("workload") && root.errors().clean("duration")) {
-    check_listed(root.nearest("workload"), *s.workload, Time{} + s.duration + s.settle);
+    check_listed(root.nearest("workload"), *s.workload, s.end());
   }
 }
 
@@ -280,14 +281,18 @@ void check_expectation(const Cursor& root, const Scenario& s) {
 /// Conditions of faults, in the words of the protocol.
 void read_triggers(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !root.errors().clean("chaos")) return;
+  std::optional<PropertyWords> words;
+  const auto read = [&](std::size_t entry, const std::string& condition, bool ends) {
+    if (condition.empty()) return;
+    if (!words) words = words_of_properties(*s.protocol);
+    auto parsed = parse_formula(condition, *words);
+    if (parsed.value) return s.triggers.push_back({entry, std::move(*parsed.value), ends});
+    const Cursor at = root.nearest("chaos").item(entry);
+    at.nearest(ends ? "ends_after" : "after").error(std::move(parsed.error));
+  };
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
-    if (s.chaos[i].after.empty()) continue;
-    auto parsed = parse_formula(s.chaos[i].after, words_of_properties(*s.protocol));
-    if (parsed.value) {
-      s.triggers.push_back({i, std::move(*parsed.value)});
-    } else {
-      root.nearest("chaos").item(i).nearest("after").error(std::move(parsed.error));
-    }
+    read(i, s.chaos[i].after, false);
+    read(i, s.chaos[i].ends_after, true);
   }
 }
 
@@ -300,6 +305,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   choose_parameters(root, draft);
   check_workload(root, draft);
   choose_for_programs(root, draft.scenario);
+  if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);
   check_times(root, draft.scenario);
   read_triggers(root, draft.scenario);

@@ -227,6 +227,11 @@ void read_word_for(const Cursor& at, std::string_view word, const Who& who, Sele
   out.kind = Selector::Kind::kNodes;
   if (add_named(at, word, who, out.nodes) != Named::kNo) return;
   if (who.protocol != nullptr && read_role(word, *who.protocol, out)) return;
+  if (word == "it") {
+    out.kind = Selector::Kind::kSubject;
+    if (!who.has_subject) at.error("`it` is the server at which `after` came true; add `after`");
+    return;
+  }
   unknown_name(at, word, who, false);
 }
 
@@ -277,6 +282,7 @@ std::optional<std::uint64_t> most_of(const Selector& selector, const Who& who) {
     case Selector::Kind::kNodes: return selector.nodes.size();
     case Selector::Kind::kAll: return who.nodes;
     case Selector::Kind::kRole: return 1;
+    case Selector::Kind::kSubject:
     case Selector::Kind::kRoleAll: return std::nullopt;
     case Selector::Kind::kRandom:
       if (!selector.share) return selector.count;

@@ -34,6 +34,8 @@ struct Who {
   /// Nodes named so far, over the whole plan: a group of a million named ten thousand times is a
   /// plan that nobody can hold.
   mutable std::size_t named = 0;
+  /// The entry that is being read has an `after`, so `it` means a server.
+  mutable bool has_subject = false;
 
   std::uint32_t servers() const { return nodes + spares; }
   /// "n6 to n7".

@@ -58,6 +58,7 @@ void check_listed(const Cursor& workload, const WorkloadConfig& config, Time end
 inline constexpr Choice<Asks> kAsks[] = {
     {"any", Asks::kAny, "the one that answered last, wherever it is"},
     {"near", Asks::kNear, "its own, the nearest, until that does not answer"},
+    {"each", Asks::kEach, "the next one in turn, for every operation"},
 };
 inline constexpr Choice<TxnModel> kTxnModels[] = {
     {"list-append", TxnModel::kListAppend, "appends to lists, and reads of whole lists"},

@@ -8,9 +8,11 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/kernel/payload.h"
 
 namespace seedbed {
 
@@ -18,10 +20,12 @@ class ProcessBase;
 
 struct Betrayal {
   enum class Way : std::uint8_t {
-    kTwins,   // a second process under its name: each receiver hears one of them at a time
-    kSilent,  // it sends nothing
-    kRules,   // it restarts by `rules` of its own
-    kLies,    // one `field` is wrong in all that it sends
+    kTwins,    // a second process under its name: each receiver hears one of them at a time
+    kSilent,   // it sends nothing
+    kRules,    // it restarts by `rules` of its own
+    kLies,     // one `field` is wrong in all that it sends
+    kForges,   // half of its messages have wrong numbers or too few signatures
+    kReplays,  // it also sends messages that it sent or received earlier
   };
   Way way = Way::kTwins;
   Duration turn{1'000'000'000};  // of twins: for how long who hears one goes on to hear it
@@ -35,7 +39,8 @@ struct Traitor {
   Betrayal how;
   std::uint32_t prototype = 0;  // what it was before
   bool repents = false;
-  bool has_lied = false;  // some message had the field
+  bool has_lied = false;                 // some message had the field
+  std::vector<Payload> remembered = {};  // a sample of its messages so far, if it replays them
 };
 
 }  // namespace seedbed

@@ -34,7 +34,7 @@ double seconds_of(Duration d) { return static_cast<double>(d.count()) / 1e9; }
 
 std::string line(const Run& run, double wall_s) {
   const Scenario& scenario = run.scenario();
-  const double whole = seconds_of(scenario.duration + scenario.settle);
+  const double whole = seconds_of(scenario.end() - Time{});
   const double done = seconds_of(run.world().now() - Time{});
   const double share = whole > 0 ? done / whole : 1;
   const auto events = static_cast<double>(run.world().events());

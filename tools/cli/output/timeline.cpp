@@ -102,7 +102,9 @@ void add_violations(const Run& run, const Result& result, std::vector<Moment>& m
   }
   const Time healed = Time{} + run.scenario().duration;
   if (run.world().now() >= healed) {
-    moments.push_back({healed, styled(Style::kDim, "everything heals; the workload stops")});
+    moments.push_back({healed, styled(Style::kDim, run.scenario().calm > Duration{}
+                                                       ? "all faults end; the clients continue"
+                                                       : "everything heals; the workload stops")});
   }
 }
 

@@ -29,7 +29,7 @@ OperationsJson percentile_json(std::vector<Duration>& latencies, Probability fra
 
 /// Number by number, what happened in each slice of the run.
 OperationsJson over_time(const std::vector<Operation>& operations, const Scenario& scenario) {
-  const Duration whole = scenario.duration + scenario.settle;
+  const Duration whole = scenario.end() - Time{};
   const std::int64_t slice =
       std::max<std::int64_t>(1, whole.count() / static_cast<std::int64_t>(kTimeSlices));
   const auto slice_of = [&](Time t) {

@@ -208,7 +208,7 @@ class States {
 Recording record(const std::shared_ptr<const Scenario>& scenario, const Moments& moments,
                  std::uint64_t most) {
   Recording recording;
-  const Duration whole = scenario->duration + scenario->settle;
+  const Duration whole = scenario->end() - Time{};
   recording.slice = std::max(Duration{1}, whole / std::int64_t{Recording::kSlices});
   Activity activity(recording, moments);
   {

@@ -1,0 +1,393 @@
+#include "sim/explore/swarm_faults.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys/formula_text.h"
+#include "sim/scenario/yaml/units.h"
+
+namespace seedbed {
+
+namespace {
+
+/// Values for keys of a fault, instead of those that its row lists. "" leaves the key out.
+using FaultKeys = std::map<std::string_view, std::string>;
+using FaultKinds = std::initializer_list<const FaultInfo*>;
+
+/// From less than a message's latency to several typical timeouts.
+constexpr std::string_view kShort = "1ms..10ms | 5ms..100ms | 50ms..500ms | 200ms..1s | 1ms..1s";
+/// Long enough for the others to notice.
+constexpr std::string_view kNoticeable = "50ms..500ms | 200ms..1s | 300ms..2s";
+
+std::string time_text(Duration d) {
+  return to_text(std::max(1_ms * (d.count() / (1_ms).count()), 1_ms));
+}
+
+class FaultDrawer {
+ public:
+  FaultDrawer(const Scenario& scenario, std::uint32_t nodes, std::span<const std::string> without,
+              const SwarmDraws& draws)
+      : scenario_(scenario),
+        protocol_(*scenario.protocol),
+        nodes_(nodes),
+        without_(without),
+        draws_(draws) {}
+
+  std::vector<std::string> draw() && {
+    choose_window();
+    const SwarmProfile profile = draw_profile(draws_);
+    rng_ = draws_.of("faults");
+    switch (profile) {
+      case SwarmProfile::kQuiet: break;
+      case SwarmProfile::kLight: add_light_faults(); break;
+      case SwarmProfile::kChurn: add_churn(); break;
+      case SwarmProfile::kAimed: add_aimed_faults(); break;
+      case SwarmProfile::kStorm: add_storm(); break;
+    }
+    if (profile != SwarmProfile::kQuiet) {
+      add_opening_fault();
+      add_losses();
+      add_traitor();
+    }
+    add_joins();
+    add_actions();
+    return std::move(entries_);
+  }
+
+ private:
+  // --- Profiles
+
+  void add_light_faults() {
+    std::vector<const FaultInfo*> kinds(all_faults().begin(), all_faults().end());
+    std::erase_if(kinds, [&](const FaultInfo* kind) { return !is_transient(*kind); });
+    for (std::uint64_t i = rng_.below(3) + 1; i > 0 && !kinds.empty(); --i) {
+      const FaultInfo& kind = *pick(kinds);
+      const std::string timing = kind.once ? once() : times(3, 8);
+      add(kind, timing, {{"for", value(kShort)}});
+    }
+    if (percent(50)) add_outages(3, 8);
+  }
+
+  void add_churn() {
+    for (std::uint64_t i = rng_.below(3) + 1; i > 0; --i) add_outages(8, 60);
+    if (percent(50)) add_outages(20, 200, role_change());
+    if (percent(30)) add_message_faults();
+    if (percent(30)) add_late_messages();
+  }
+
+  /// The background outages make the protocol send its rarer messages.
+  void add_aimed_faults() {
+    add_outages(4, 20);
+    for (std::uint64_t i = rng_.below(3) + 2; i > 0; --i) {
+      const std::uint64_t which = rng_.below(100);
+      if (which < 45) {
+        add_outages(8, 100, event());
+      } else if (which < 65) {
+        add_message_faults();
+      } else {
+        add_late_messages();
+      }
+    }
+  }
+
+  void add_storm() {
+    for (const FaultInfo* kind : all_faults()) {
+      rng_ = draws_.of(kind->name);
+      if (!is_transient(*kind) || !percent(22)) continue;
+      FaultKeys keys;
+      if (percent(30)) keys["for"] = value(kShort);
+      add(*kind, kind->once ? once() : times(4, 40), keys);
+    }
+  }
+
+  // --- Building blocks
+
+  /// Takes a node out of service for a short time: the one at which `condition` came true, if any.
+  void add_outages(std::int64_t least, std::int64_t most, const std::string& condition = "") {
+    using namespace faults;
+    const std::string who = !condition.empty() && percent(85) ? "it" : victim();
+    const FaultInfo* kind =
+        pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
+                      &kIsolate, &kPause, &kOneWay, &kPartition});
+    if (kind == nullptr) return;
+    const bool restarts = kind == &kCrash || kind == &kTornWrite;
+    FaultKeys keys = {{"for", value(restarts ? kShort : kNoticeable)}};
+    if (kind == &kOneWay) {
+      const std::string others = value("all | all | random | majority");
+      keys[kind->name] = percent(50) ? link(who, others) : link(others, who);
+    } else if (kind != &kPartition) {
+      keys[kind->name] = who;
+    }
+    // In most runs the outages leave time in which the service works.
+    const Duration longest = parse_range(keys["for"]).value.value_or(Range<Duration>{}).max;
+    const bool is_relentless = draws_.happens("relentless", 30);
+    std::string timing = times(least, most, is_relentless ? Duration{} : longest * 3 / 2);
+    if (!condition.empty()) timing += ", after: " + condition;
+    add(*kind, timing, keys);
+  }
+
+  /// Each firing disturbs one of a few message types.
+  void add_message_faults() {
+    using namespace faults;
+    const FaultInfo* kind = pick_allowed({&kLoss, &kLoss, &kLoss, &kDelay, &kDuplicate, &kReorder});
+    if (kind == nullptr) return;
+    FaultKeys keys = {{"on", scope()}, {"for", value(kNoticeable)}};
+    if (kind == &kLoss || kind == &kDuplicate) keys[kind->name] = value("100% | 100% | 70% | 30%");
+    add_for_some_messages(*kind, times(4, 20), keys);
+  }
+
+  /// Messages arrive in another era: after a restart, or after roles have changed.
+  void add_late_messages() {
+    const FaultInfo* kind = pick_allowed({&faults::kHold, &faults::kReplay});
+    if (kind == nullptr) return;
+    std::string timing = times(8, 60);
+    if (percent(70)) timing += ", ends_after: " + (percent(50) ? restart() : role_change());
+    const FaultKeys keys = {{"on", scope()}, {"for", value("50ms..1s | 500ms..5s | 500ms..5s")}};
+    percent(50) ? add_for_some_messages(*kind, timing, keys) : add(*kind, timing, keys);
+  }
+
+  /// Some protocols decide everything in their first milliseconds.
+  void add_opening_fault() {
+    using namespace faults;
+    rng_ = draws_.of("opening");
+    const FaultInfo* kind =
+        pick_allowed({&kLoss, &kLoss, &kDelay, &kCrash, &kPartition, &kIsolate});
+    if (kind == nullptr || from_ > Duration{}) return;
+    FaultKeys keys = {{"for", value(kind == &kCrash ? kShort : kNoticeable)}};
+    if (kind == &kLoss) keys[kind->name] = value("30% | 50%");
+    add(*kind, fmt::format("at: 0s..{}", to_text(percent(50) ? Duration{} : until_ / 100)), keys);
+  }
+
+  /// Servers or data that are lost for good. Where that ends the promise of liveness, it is rare.
+  void add_losses() {
+    using namespace faults;
+    const std::uint32_t chance = protocol_.survives_losses() && nodes_ >= 3 ? 14 : 2;
+    rng_ = draws_.of("gone");
+    if (const FaultInfo* kind = pick_allowed({&kKill, &kKill, &kLeave}); kind && percent(chance)) {
+      add(*kind, once(), {{kind->name, nodes_ >= 3 && percent(50) ? "minority" : one_victim()}});
+    }
+    rng_ = draws_.of("damage");
+    const FaultInfo* kind = pick_allowed({&kLoseTail, &kLoseTail, &kBitRot, &kMisdirect});
+    if (kind == nullptr || !percent(chance)) return;
+    add(*kind, once(), {{kind->name, one_victim()}, {"for", value(kShort)}});
+  }
+
+  void add_traitor() {
+    rng_ = draws_.of("traitor");
+    if (!protocol_.expects_traitors() || !allows(faults::kBetray) || !percent(70)) return;
+    std::vector<std::string_view> ways = {"twins", "silent", "forges", "forges", "replays"};
+    for (const TraitorInfo& traitor : protocol_.traitors) ways.push_back(traitor.name);
+    const std::string who = one_victim();
+    add_entry("betray", fmt::format("at: 0s..{}, keep: two_thirds, betray: {}, how: {}",
+                                    to_text(scenario_.duration / 4), who, pick(ways)));
+  }
+
+  void add_joins() {
+    rng_ = draws_.of("join");
+    if (scenario_.spares == 0 || !allows(faults::kJoin) || !percent(50)) return;
+    add(faults::kJoin, times(3, 12), {});
+  }
+
+  void add_actions() {
+    if (!draws_.happens("actions", 50)) return;
+    for (const ProtocolAction& action : protocol_.actions) {
+      rng_ = draws_.of(action.name);
+      if (is_left_out(action.name) || !percent(55)) continue;
+      std::vector<std::string> requests;
+      for (int i = 0; i < 3; ++i) {
+        const std::string who =
+            percent(60) ? one_victim()
+                        : value("random | 2+ random(2) | 3+ random(3) | majority | all");
+        requests.push_back(fmt::format("{{ {}: {} }}", action.name, who));
+      }
+      std::string timing = times(3, 40);
+      if (percent(25)) timing += ", after: " + role_change();
+      add_entry(action.name, fmt::format("{}, one_of: [{}]", timing, fmt::join(requests, ", ")));
+    }
+  }
+
+  // --- When
+
+  /// Faults start after a warm-up, or at time zero, or are packed into the start of the run.
+  void choose_window() {
+    const std::uint64_t which = draws_.of("window").below(100);
+    from_ = which < 60 ? scenario_.duration / 10 : Duration{};
+    until_ = which < 90 ? scenario_.duration : scenario_.duration / 10;
+  }
+
+  std::string once() const {
+    return fmt::format("at: {}..{}", to_text(from_), to_text(until_ * 9 / 10));
+  }
+
+  /// About `least` to `most` times within the window, and if it can, at least `pause` apart.
+  std::string times(std::int64_t least, std::int64_t most, Duration pause = {}) {
+    const std::int64_t counts[] = {least, (2 * least + most) / 3, most};
+    const Duration window = until_ - from_;
+    const Duration gap = std::max(window / pick(counts), std::min(pause, window / 4));
+    return fmt::format("every: {}..{}, from: {}, until: {}", time_text(gap / 2),
+                       time_text(gap * 3 / 2), to_text(from_), to_text(until_));
+  }
+
+  static std::string restart() { return "over crash or over torn_write"; }
+
+  std::string role_change() {
+    if (protocol_.roles.empty()) return restart();
+    return fmt::format("becomes {}",
+                       percent(65) ? protocol_.roles[0].name : pick(protocol_.roles).name);
+  }
+
+  /// Something that changes the state of one server, or shows that it has changed.
+  std::string event() {
+    const std::uint64_t which = rng_.below(100);
+    if (which < 10) return role_change();
+    if (which < 15) return restart();
+    if (which < 35 || names().empty()) {
+      return "changed " + pick(words_of_properties(protocol_).fields).name;
+    }
+    const Name name = pick(names());
+    if (!name.is_message) return fmt::format("fired {0} or delivered {0}", name.text);
+    return fmt::format("{} {}", percent(55) ? "sent" : "delivered", name.text);
+  }
+
+  // --- Whom
+
+  std::string one_victim() {
+    if (protocol_.roles.empty() || percent(45)) return "random";
+    if (percent(55)) return std::string(protocol_.roles[0].name);
+    return fmt::format("random(1 {})", pick(protocol_.roles).name);
+  }
+  std::string victim() {
+    return percent(80) ? one_victim() : value("2+ random(2) | 3+ minority | majority | all");
+  }
+  static std::string link(const std::string& from, const std::string& to) {
+    return fmt::format("{{ from: {}, to: {} }}", from, to);
+  }
+  std::string scope() {
+    const std::uint64_t which = rng_.below(100);
+    if (which < 30) return "";
+    if (which < 40 && scenario_.workload) return "c1";
+    const std::string who = one_victim();
+    if (which < 60) return who;
+    const std::string others = value("all | random");
+    return which < 80 ? link(who, others) : link(others, who);
+  }
+
+  /// What the protocol's process handles: a message for certain, or else probably a timer.
+  struct Name {
+    std::string_view text;
+    bool is_message = false;
+  };
+  const std::vector<Name>& names() {
+    if (!names_.empty()) return names_;
+    const std::unique_ptr<ProcessBase> process = protocol_.make(scenario_.parameters);
+    for (std::size_t i = 0; !process->handled(i).empty(); ++i) {
+      const Name name{process->handled(i), process->has_sender(i)};
+      names_.insert(names_.end(), name.is_message ? 3 : 1, name);  // Messages are drawn more often.
+    }
+    return names_;
+  }
+
+  // --- Entries
+
+  bool is_left_out(std::string_view name) const { return std::ranges::count(without_, name) > 0; }
+  bool allows(const FaultInfo& kind) const {
+    const bool needs_delays = &kind == &faults::kHold || &kind == &faults::kReplay;
+    return protocol_.tolerates(kind) && !is_left_out(kind.name) &&
+           !(needs_delays && scenario_.world.network.streams);
+  }
+  bool is_transient(const FaultInfo& kind) const {
+    return allows(kind) && kind.harm == Harm::kNone && &kind != &faults::kJoin &&
+           !kind.fields[0].swarm.empty();
+  }
+  const FaultInfo* pick_allowed(FaultKinds kinds) {
+    std::vector<const FaultInfo*> allowed(kinds);
+    std::erase_if(allowed, [&](const FaultInfo* kind) { return !allows(*kind); });
+    return allowed.empty() ? nullptr : pick(allowed);
+  }
+
+  /// "crash: random, for: 1s", or "" if the cluster is too small for this fault.
+  std::string fault_text(const FaultInfo& kind, const FaultKeys& keys) {
+    const auto& fixed = protocol_.weather_beyond_its_model;
+    const bool has_exact_clocks = std::ranges::count(fixed, "clocks") > 0 || is_left_out("clocks");
+    std::vector<std::string> parts;
+    for (const FaultField& field : kind.fields) {
+      if (field.name == "skew" && has_exact_clocks) continue;
+      const auto given = keys.find(field.name);
+      const std::string text = given != keys.end() ? given->second : value(field.swarm);
+      if (text.empty() && field.required) return "";
+      if (!text.empty()) parts.push_back(fmt::format("{}: {}", field.name, text));
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+  }
+
+  /// A server that forgets everything in a crash counts as failed until it has recovered.
+  std::string with_limit(const std::string& timing) const {
+    const bool forgets = std::ranges::count(protocol_.roles, kRecovering, &RoleInfo::name) > 0;
+    return forgets ? timing + ", keep: majority" : timing;
+  }
+
+  void add(const FaultInfo& kind, const std::string& timing, const FaultKeys& keys) {
+    const std::string fault = fault_text(kind, keys);
+    if (!fault.empty()) add_entry(kind.name, fmt::format("{}, {}", with_limit(timing), fault));
+  }
+
+  void add_for_some_messages(const FaultInfo& kind, const std::string& timing, FaultKeys keys) {
+    if (names().empty()) return add(kind, timing, keys);
+    std::vector<std::string> alternatives;
+    for (std::uint64_t i = rng_.below(3) + 1; i > 0; --i) {
+      keys["only"] = pick(names()).text;
+      alternatives.push_back(fmt::format("{{ {} }}", fault_text(kind, keys)));
+    }
+    add_entry(kind.name,
+              fmt::format("{}, one_of: [{}]", with_limit(timing), fmt::join(alternatives, ", ")));
+  }
+
+  void add_entry(std::string_view name, const std::string& text) {
+    const int nth = ++uses_[name];
+    const std::string suffix = nth == 1 ? "" : fmt::format("-{}", nth);
+    entries_.push_back(fmt::format("{{ id: swarm-{}{}, {} }}", name, suffix, text));
+  }
+
+  // --- Draws. No call has two arguments that draw, because compilers differ in their order.
+
+  bool percent(std::uint32_t p) { return rng_.chance(Probability::percent(p)); }
+  std::string value(std::string_view list) { return std::string(draw_value(list, nodes_, rng_)); }
+  template <class Items>
+  std::ranges::range_value_t<Items> pick(const Items& items) {
+    return items[rng_.below(std::size(items))];
+  }
+
+  const Scenario& scenario_;
+  const Protocol& protocol_;
+  std::uint32_t nodes_;
+  std::span<const std::string> without_;
+  const SwarmDraws& draws_;
+  Rng rng_;
+  Duration from_;  // Faults begin between these two times.
+  Duration until_;
+  std::vector<Name> names_;
+  std::map<std::string_view, int> uses_;
+  std::vector<std::string> entries_;
+};
+
+}  // namespace
+
+SwarmProfile draw_profile(const SwarmDraws& draws) {
+  const std::uint64_t which = draws.of("profile").below(100);
+  if (which < 4) return SwarmProfile::kQuiet;
+  if (which < 20) return SwarmProfile::kLight;
+  if (which < 42) return SwarmProfile::kChurn;
+  return which < 80 ? SwarmProfile::kAimed : SwarmProfile::kStorm;
+}
+
+std::vector<std::string> draw_faults(const Scenario& scenario, std::uint32_t nodes,
+                                     std::span<const std::string> without,
+                                     const SwarmDraws& draws) {
+  return FaultDrawer(scenario, nodes, without, draws).draw();
+}
+
+}  // namespace seedbed

@@ -1,0 +1,36 @@
+// The calm phase of a run, in which the network is as reliable as liveness requires: the time after
+// the "global stabilization time" of Dwork, Lynch and Stockmeyer 1988.
+#include "sim/world/world.h"
+
+namespace seedbed {
+
+static Latency without_tail(const Latency& latency) {
+  const Duration usual = latency.quantile(Probability::percent(90));
+  if (latency.draw(~std::uint64_t{0}) <= usual * 2) return latency;
+  return Latency::uniform({latency.draw(0), usual});
+}
+
+WorldConfig calmed(WorldConfig config) {
+  NetworkConfig& network = config.network;
+  network.latency = without_tail(network.latency);
+  network.loss = {};
+  network.duplicate = network.corrupt = {};
+  network.reorder = {};
+  for (LinkConfig& link : network.links) {
+    if (link.latency) link.latency = without_tail(*link.latency);
+    link.loss.reset();
+    link.duplicate.reset();
+    link.reorder.reset();
+    link.corrupt.reset();
+  }
+  config.fault_points.chance = {};
+  return config;
+}
+
+void World::calm_down() {
+  calm_since_ = now();
+  config_ = calmed(std::move(config_));
+  network_.reconfigure(config_.network);
+}
+
+}  // namespace seedbed
