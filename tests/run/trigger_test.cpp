@@ -60,6 +60,44 @@ TEST(Trigger, AConditionThatNamesNothingIsRefusedInItsPlace) {
   EXPECT_EQ(result.errors[0].path, "chaos[0].after");
 }
 
+TEST(Trigger, WithEveryItFiresAgainAtTheServerWhereItHappened) {
+  const ReadResult result = read("{ every: 1ms, after: becomes leader, crash: it, for: 10ms }");
+  seedbed::Run run(std::make_shared<const Scenario>(*result.scenario));
+  run.to(Time{} + 9_s);
+  std::vector<std::pair<Time, NodeId>> elected;
+  std::vector<std::pair<Time, NodeId>> crashed;
+  const auto& changes = run.world().role_changes();
+  for (std::uint64_t i = 1; i <= changes.last_index(); ++i) {
+    if (changes[i].role == "leader") elected.emplace_back(changes[i].at + 1_ns, changes[i].node);
+  }
+  for (const FaultRecord& fault : run.chaos().records()) {
+    crashed.emplace_back(fault.at, fault.on.at(0));
+  }
+  EXPECT_GT(crashed.size(), 20U);
+  EXPECT_EQ(crashed, elected);
+}
+
+TEST(Trigger, AChangedFieldNamesItsServer) {
+  const auto faults = faults_of("{ every: 2s, after: changed commit_index, pause: it, for: 1ms }");
+  ASSERT_EQ(faults.size(), 4U);
+  for (const FaultRecord& fault : faults) EXPECT_EQ(fault.on.size(), 1U);
+  EXPECT_TRUE(faults_of("{ every: 2s, after: changed epoch, pause: it, for: 1ms }").empty())
+      << "the first leader stays";
+}
+
+TEST(Trigger, AFaultEndsWhenItsConditionHolds) {
+  const auto faults = faults_of("{ at: 2s, isolate: leader, for: 7s, ends_after: becomes leader }");
+  ASSERT_EQ(faults.size(), 1U);
+  EXPECT_GT(*faults[0].until, Time{} + 2'100_ms);
+  EXPECT_LT(*faults[0].until, Time{} + 3_s);
+}
+
+TEST(Trigger, ItMeansNobodyWithoutACondition) {
+  const ReadResult result = read("{ at: 1s, crash: it }");
+  ASSERT_EQ(result.errors.size(), 1U);
+  EXPECT_EQ(result.errors[0].path, "chaos[0].crash");
+}
+
 TEST(Trigger, LengthsAndPausesMayFollowALaw) {
   const auto crashes =
       faults_of("{ every: { exponential: 500ms }, crash: random, for: { weibull: 100ms } }");
