@@ -135,7 +135,7 @@ class FaultDrawer {
     using namespace faults;
     const FaultInfo* kind = pick_allowed({&kLoss, &kLoss, &kLoss, &kDelay, &kDuplicate, &kReorder});
     if (kind == nullptr) return;
-    FaultKeys keys = {{"on", scope()}, {"for", value(kNoticeable)}};
+    FaultKeys keys = {{"for", value(kNoticeable)}};
     if (kind == &kLoss || kind == &kDuplicate) keys[kind->name] = value("100% | 100% | 70% | 30%");
     add_for_some_messages(*kind, times(4, 20), keys);
   }
@@ -266,13 +266,14 @@ class FaultDrawer {
   static std::string link(const std::string& from, const std::string& to) {
     return fmt::format("{{ from: {}, to: {} }}", from, to);
   }
-  std::string scope() {
+  /// A single link seldom carries a given type of message, so faults on one type need a wide scope.
+  std::string scope(bool is_wide = false) {
     const std::uint64_t which = rng_.below(100);
     if (which < 30) return "";
     if (which < 40 && scenario_.workload) return "c1";
     const std::string who = one_victim();
     if (which < 60) return who;
-    const std::string others = value("all | random");
+    const std::string others = is_wide ? "all" : value("all | random");
     return which < 80 ? link(who, others) : link(others, who);
   }
 
@@ -337,6 +338,7 @@ class FaultDrawer {
 
   void add_for_some_messages(const FaultInfo& kind, const std::string& timing, FaultKeys keys) {
     if (names().empty()) return add(kind, timing, keys);
+    keys["on"] = scope(/*is_wide=*/true);
     std::vector<std::string> alternatives;
     for (std::uint64_t i = rng_.below(3) + 1; i > 0; --i) {
       keys["only"] = pick(names()).text;

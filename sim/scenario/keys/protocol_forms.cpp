@@ -183,7 +183,7 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
   for (const Workload* workload : workloads) {
     for (const WorkloadCheck& check : workload->checks) words.push_back({check.name, check.about});
   }
-  if (!workloads.empty() && judged.protocol->recovery != nullptr) {
+  if (!workloads.empty()) {
     words.push_back({kRecoveryCheck, "the service is back some time after the last fault"});
   }
   for (const InvariantInfo& info : judged.protocol->invariants) {
@@ -219,10 +219,6 @@ struct CheckNameForm {
                                  [&](const InvariantInfo& i) { return i.name == name; });
     if (!own && is_of_workloads(name) && judged.workloads().empty()) {
       return at.error(fmt::format("{} judges a workload, and there is none", name));
-    }
-    if (name == kRecoveryCheck && judged.protocol->recovery == nullptr) {
-      return at.error(
-          fmt::format("{} does not say how long its recovery takes", judged.protocol->name));
     }
     std::vector<Word> words = check_words(judged, built_in);
     for (const temporal::Property& p : properties) words.push_back({p.name, "of this scenario"});

@@ -278,6 +278,15 @@ void check_expectation(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_recovery_time(const Cursor& root, const Scenario& s) {
+  if (s.protocol == nullptr || s.protocol->recovery != nullptr || s.calm > Duration{}) return;
+  if (!root.errors().none()) return;
+  if (!s.names(kRecoveryCheck) && !s.expects_violation_of(kRecoveryCheck)) return;
+  root.nearest(s.names(kRecoveryCheck) ? "check" : "expect")
+      .error(fmt::format("{} declares no recovery time, so `recovery` requires `calm: auto`",
+                         s.protocol->name));
+}
+
 /// Conditions of faults, in the words of the protocol.
 void read_triggers(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !root.errors().clean("chaos")) return;
@@ -311,6 +320,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   read_triggers(root, draft.scenario);
   check_steadiness(root, draft.scenario);
   check_expectation(root, draft.scenario);
+  check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
 }
 
