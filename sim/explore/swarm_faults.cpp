@@ -109,7 +109,8 @@ class FaultDrawer {
   /// Takes a node out of service for a short time: the one at which `condition` came true, if any.
   void add_outages(std::int64_t least, std::int64_t most, const std::string& condition = "") {
     using namespace faults;
-    const std::string who = !condition.empty() && percent(85) ? "it" : victim();
+    const std::string who =
+        !condition.empty() && percent(85) && !protocol_.real_programs ? "it" : victim();
     const FaultInfo* kind =
         pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
                       &kIsolate, &kPause, &kOneWay, &kPartition});
@@ -227,6 +228,8 @@ class FaultDrawer {
   std::string times(std::int64_t least, std::int64_t most, Duration pause = {}) {
     const std::int64_t counts[] = {least, (2 * least + most) / 3, most};
     const Duration window = until_ - from_;
+    // Each restart of a real program costs as much as a whole run of a simulated one.
+    if (protocol_.real_programs) pause = window;
     const Duration gap = std::max(window / pick(counts), std::min(pause, window / 4));
     return fmt::format("every: {}..{}, from: {}, until: {}", time_text(gap / 2),
                        time_text(gap * 3 / 2), to_text(from_), to_text(until_));
@@ -245,6 +248,7 @@ class FaultDrawer {
     const std::uint64_t which = rng_.below(100);
     if (which < 10) return role_change();
     if (which < 15) return restart();
+    if (protocol_.real_programs) return scenario_.workload ? "ok operation" : restart();
     if (which < 35 || names().empty()) {
       return "changed " + pick(words_of_properties(protocol_).fields).name;
     }
@@ -283,7 +287,8 @@ class FaultDrawer {
     bool is_message = false;
   };
   const std::vector<Name>& names() {
-    if (!names_.empty()) return names_;
+    // The messages of real programs are opaque.
+    if (!names_.empty() || protocol_.real_programs) return names_;
     const std::unique_ptr<ProcessBase> process = protocol_.make(scenario_.parameters);
     for (std::size_t i = 0; !process->handled(i).empty(); ++i) {
       const Name name{process->handled(i), process->has_sender(i)};
