@@ -86,9 +86,10 @@ TEST(Recovery, IsForProtocolsThatPromiseIt) {
   const std::string errors =
       errors_of("protocol: sleeper\nworkload: { kind: kv }\ncheck: [recovery]\n");
   EXPECT_NE(
-      errors.find("test.yaml:3:9: check[0]: sleeper does not say how long its recovery takes"),
+      errors.find("check: sleeper declares no recovery time, so `recovery` requires `calm: auto`"),
       std::string::npos)
       << errors;
+  EXPECT_EQ(errors_of("protocol: sleeper\nworkload: {}\ncalm: auto\ncheck: [recovery]\n"), "");
 }
 
 }  // namespace
