@@ -146,6 +146,10 @@ class SwarmBuilder {
     add_chaos();
     // A script has no further operations for a calm phase.
     if (!scenario_.workload || scenario_.workload->listed.empty()) add(choose("calm", "auto"));
+    const auto& invariants = protocol().invariants;
+    if (std::ranges::count(invariants, InvariantKind::kRule, &InvariantInfo::kind) > 0) {
+      add(choose("rules", "true"));
+    }
     turn_progress_off();
     return std::move(draw_);
   }

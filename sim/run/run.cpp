@@ -54,6 +54,7 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
     return "the scenario has no `calm` phase";
   }
   if (scenario.names(invariant.name) || scenario.expects_violation_of(invariant.name)) return "";
+  if (invariant.kind == InvariantKind::kRule && !scenario.rules) return "`rules: true` is not set";
   if (!scenario.expect_violates.empty()) return "the scenario expects another violation";
   const Protocol& protocol = *scenario.protocol;
   for (const ChaosEntry& entry : scenario.chaos) {

@@ -99,6 +99,7 @@ struct Scenario {
   /// Between `duration` and `settle`: faults have ended, the network is reliable, clients continue.
   Duration calm;
   std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
+  bool rules = false;            // Invariants of the kind kRule are evaluated, too.
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }

@@ -168,8 +168,9 @@ TEST(Calm, LivenessInvariantsNeedItAndTheirAssumptions) {
 
 TEST(Rules, SeeMessagesAndLeaveExpectedViolationsAlone) {
   const auto outcome = [](const Protocol& protocol, const std::string& rest) {
-    return outcome_of(calm_scenario(protocol, rest), "answers");
+    return outcome_of(calm_scenario(protocol, "rules: true\n" + rest), "answers");
   };
+  EXPECT_THAT(outcome_of(calm_scenario(kSilent, kCrash), "answers"), HasSubstr("is not set"));
   EXPECT_EQ(outcome(kServing, kCrash), "pass");
   EXPECT_EQ(outcome(kSilent, kCrash), "a request got no reply");
   EXPECT_THAT(outcome(kSilent, kCrash + "expect: { violates: progress }"),

@@ -213,7 +213,9 @@ void Script::set(const std::string& name, const std::string& text, Scenario& sce
   if (name == "mutant") {
     scenario.mutant = text;
     for (const MutantInfo& mutant : protocol_.mutants) {
-      if (mutant.name == text) return;
+      if (mutant.name != text) continue;
+      scenario.expect_violates = mutant.dies_by;  // If that is a rule, it is evaluated.
+      return;
     }
     throw std::runtime_error("no mutant " + text);
   }

@@ -123,6 +123,8 @@ void fields(F& f, Draft& d) {
   const Judged judged{s.protocol, d.workload ? d.workload->kind : nullptr, d.errors == nullptr};
   f("check", s, "the checks to run, and properties of your own; no check listed: all that apply",
     CheckForm{judged});
+  f("rules", s.rules,
+    "also check the protocol's internal rules, which finds bugs sooner and takes longer (false)");
   f("expect", s, "pass, or the checks that must fail", ExpectForm{judged, s.properties});
   f("progress", s, "off where no operation can succeed; or the longest time without a success",
     ProgressForm{});
