@@ -81,6 +81,7 @@ std::string difference(const SweepHeader& a, const SweepHeader& b) {
   }
   if (a.compares != b.compares) return "their command: one is of bench, the other of sweep";
   if (a.swarm != b.swarm) return "--swarm, which one has and the other has not";
+  if (a.like != b.like) return "the seed whose settings they use (--like)";
   if (a.scenarios.size() != b.scenarios.size()) {
     return fmt::format("the number of scenarios, {} and {}", a.scenarios.size(),
                        b.scenarios.size());
@@ -134,6 +135,7 @@ std::optional<ResultStore> ResultStore::open(const std::string& path) {
     throw StoreError(path + ": is no database of this version's sweeps");
   }
   store.read_header();
+  store.exercised_.add(store.value_of("exercised"));
   return store;
 }
 
@@ -146,6 +148,7 @@ void ResultStore::write_header(const SweepHeader& header) {
   set("version", header.version);
   set("program", hex(header.program));
   set("swarm", header.swarm ? "1" : "0");
+  if (header.like) set("like", std::to_string(*header.like));
   if (header.compares) set("compares", "1");
   set("first_seed", std::to_string(header.seeds.first));
   set("last_seed", std::to_string(header.seeds.last));
@@ -181,6 +184,7 @@ void ResultStore::read_header() {
   header_.version = value_of("version");
   header_.program = number(value_of("program"), 16);
   header_.swarm = value_of("swarm") == "1";
+  if (const std::string like = value_of("like"); !like.empty()) header_.like = number(like);
   header_.compares = value_of("compares") == "1";
   header_.seeds = {number(value_of("first_seed")), number(value_of("last_seed"))};
   header_.shard = {number(value_of("shard")), number(value_of("shards"))};
@@ -250,7 +254,15 @@ bool ResultStore::add(const RunRow& row) {
     figures.bind(1, header_.scenarios[row.job.scenario].name).bind(2, as_signed(row.job.seed));
     figures.bind(3, row.figures).run();
   }
+  if (added) add_exercised(row.exercised);
   return added;
+}
+
+void ResultStore::add_exercised(std::string_view record) {
+  if (!exercised_.add(record)) return;
+  begin_writing();
+  const std::string all = exercised_.record();
+  Statement(db_, "INSERT OR REPLACE INTO sweep VALUES ('exercised', ?)").bind(1, all).run();
 }
 
 void ResultStore::add_straggler(const Straggler& straggler) {
@@ -347,6 +359,7 @@ ResultStore open_part(const std::string& path) {
 void add_part(ResultStore& all, const std::string& path) {
   ResultStore part = open_part(path);
   for (const Straggler& straggler : part.stragglers()) all.add_straggler(straggler);
+  all.add_exercised(part.exercised().record());
   part.each([&](const RunRow& row) {
     if (all.add(row)) return;
     const std::optional<RunRow> known = all.find(row.job);

@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/explore/exercised.h"
 #include "sim/explore/sqlite.h"
 #include "sim/explore/sweep_summary.h"
 
@@ -31,6 +32,7 @@ struct SweepHeader {
   std::vector<SweptScenario> scenarios;
   bool compares = false;  // `bench`: each run has figures
   std::vector<std::string> plugins = {};  // as --plugin named them, for the commands that it prints
+  std::optional<std::uint64_t> like = {};  // Every run has the swarm's settings for this seed.
 };
 
 /// The first thing that tells two sweeps apart, whatever their seeds, shards and builds; "" if
@@ -52,6 +54,8 @@ class ResultStore {
   bool add(const RunRow& row);
   /// Lasts from the next commit on, and until the run is added.
   void add_straggler(const Straggler& straggler);
+  /// Lasts from the next commit on. `add` calls it with the record of its run.
+  void add_exercised(std::string_view record);
   void commit();
   /// Moves what is committed from the log into the file itself, so far as no reader needs it there.
   void checkpoint();
@@ -63,6 +67,7 @@ class ResultStore {
   void each(const std::function<void(const RunRow&)>& visit);
   /// By seed.
   std::vector<Straggler> stragglers();
+  const Exercised& exercised() const { return exercised_; }
 
  private:
   explicit ResultStore(Database db) : db_(std::move(db)) {}
@@ -78,6 +83,7 @@ class ResultStore {
 
   Database db_;
   SweepHeader header_;
+  Exercised exercised_;
   std::unique_ptr<Statement> insert_;
   bool extended_ = false;  // it has the tables that the first release did not have
   std::pair<std::string, std::int64_t> last_coverage_;  // and its id: most runs have the same

@@ -25,7 +25,7 @@ Ending ending_of(Verdict verdict) {
 /// What goes over the pipe ahead of the texts.
 struct Fixed {
   std::uint64_t seed, digest, fingerprint, events, ok, fail, info, wall_us;
-  std::uint64_t figures, coverage;  // bytes of text
+  std::uint64_t figures, coverage, exercised;  // bytes of text
   std::int64_t simulated_ns;
   std::uint32_t scenario, check, message, settings;  // the last three: bytes of text
   std::uint8_t ending, has_digest, has_fingerprint, padding[5];
@@ -115,6 +115,7 @@ std::string encode(const RunRow& row) {
   fixed.wall_us = row.wall_us;
   fixed.figures = row.figures.size();
   fixed.coverage = row.coverage.size();
+  fixed.exercised = row.exercised.size();
   std::string bytes(sizeof fixed, '\0');
   std::memcpy(bytes.data(), &fixed, sizeof fixed);
   bytes += shortened(row.check);
@@ -122,6 +123,7 @@ std::string encode(const RunRow& row) {
   bytes += shortened(row.settings);
   bytes += row.figures;
   bytes += row.coverage;
+  bytes += row.exercised;
   return bytes;
 }
 
@@ -131,7 +133,7 @@ std::optional<RunRow> decode(std::string_view bytes) {
   std::memcpy(&fixed, bytes.data(), sizeof fixed);
   bytes.remove_prefix(sizeof fixed);
   const std::uint64_t texts = std::uint64_t{fixed.check} + fixed.message + fixed.settings;
-  const bool whole = texts + fixed.figures + fixed.coverage == bytes.size();
+  const bool whole = texts + fixed.figures + fixed.coverage + fixed.exercised == bytes.size();
   if (!whole || fixed.ending >= kEndings.size()) return std::nullopt;
   RunRow row;
   row.job = {fixed.seed, fixed.scenario};
@@ -142,7 +144,8 @@ std::optional<RunRow> decode(std::string_view bytes) {
   row.message = bytes.substr(fixed.check, fixed.message);
   row.settings = bytes.substr(fixed.check + fixed.message, fixed.settings);
   row.figures = bytes.substr(texts, fixed.figures);
-  row.coverage = bytes.substr(texts + fixed.figures);
+  row.coverage = bytes.substr(texts + fixed.figures, fixed.coverage);
+  row.exercised = bytes.substr(texts + fixed.figures + fixed.coverage);
   row.events = fixed.events;
   row.simulated_ns = fixed.simulated_ns;
   row.ok = fixed.ok;

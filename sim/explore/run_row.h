@@ -38,6 +38,8 @@ struct RunRow {
   std::uint64_t wall_us = 0;
   std::string figures;  // of a comparison: run_figures.h
   std::string coverage;  // which checks it evaluated: coverage.h
+  /// Of a swarm run: exercised.h. A store keeps the union of these records, and not each one.
+  std::string exercised;
 
   bool operator==(const RunRow&) const = default;
 };

@@ -66,6 +66,8 @@ struct ScenarioOptions {
   std::optional<std::uint64_t> after;  // another seed, which runs first in the same process
   std::string timeout = {};            // a duration; "": the default (limits.h)
   std::string memory = {};             // a size; "": a share of what the machine has
+  /// With `swarm`: the seed that draws the settings, instead of the run's own.
+  std::optional<std::uint64_t> like = {};
 
   /// The same options again, as arguments for another process.
   std::vector<std::string> arguments() const;
@@ -101,8 +103,12 @@ class ScenarioSource {
   /// swarm draws.
   std::shared_ptr<Scenario> read(std::span<const Setting> more = {}) const;
 
+  struct Swarmed {
+    SwarmDraw draw;
+    std::shared_ptr<Scenario> scenario;  // It has the drawn settings and the seed.
+  };
   /// What swarm draws for this seed of the scenario, as read without it.
-  SwarmDraw swarm(const Scenario& scenario, std::uint64_t seed) const;
+  Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const;
 
   /// The same before the scenario has rejected any of it. This does not read the file.
   std::vector<Setting> unchecked_swarm(const Scenario& scenario, std::uint64_t seed) const;
@@ -112,6 +118,7 @@ class ScenarioSource {
 
  private:
   ReadResult try_to_read(std::span<const Setting> more) const;
+  std::shared_ptr<Scenario> scenario_in(ReadResult read) const;
 
   ScenarioOptions options_;
   std::string path_;  // of the file that `options_` names
@@ -129,6 +136,8 @@ std::string repeat_command(const ScenarioOptions& options, std::uint64_t seed,
                            std::string_view command = "run");
 /// "tools/seedbed verify FILE --set ... --seeds N": what tells where its histories part.
 std::string verify_command(const ScenarioOptions& options, std::uint64_t seed);
+/// "tools/seedbed sweep FILE --set ... --like N": runs more seeds with this seed's swarm settings.
+std::string like_command(ScenarioOptions options, std::uint64_t seed);
 /// What has it run again in gdb, which stops when this event begins.
 std::string debug_command(const ScenarioOptions& options, std::uint64_t seed, std::uint64_t event);
 

@@ -90,6 +90,16 @@ function checks() {
   return [section("Checks", table(headings, rows))];
 }
 
+/** The parts of each protocol that no run of a swarm exercised. */
+function gaps() {
+  const rows = (result.not_exercised ?? []).flatMap((gap) =>
+    Object.entries(data.headings)
+      .filter(([key]) => gap[key].length > 0)
+      .map(([key, heading]) => [gap.protocol, heading, gap[key].join(", ")]),
+  );
+  return rows.length === 0 ? [] : [section("Not exercised", table(["protocol", "kind", "names"], rows))];
+}
+
 /** What the swarm had switched on where it failed this way, and not where it passed. */
 function drawn({ failed, passed, features }) {
   if (features.length === 0) {
@@ -130,6 +140,7 @@ function failure(group, i) {
     ),
     command(cheapest.command, "Again:"),
     command(more.shrink, "Smaller:"),
+    cheapest.like_command && command(cheapest.like_command, "More seeds:"),
     more.drawn && drawn(more.drawn),
     place,
   );
@@ -155,4 +166,5 @@ function readMessage(run, group) {
   return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.message;
 }
 
-document.querySelector("#page").replaceChildren(summary(), scenarios(), ...result.failures.map(failure), ...checks());
+const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...gaps()];
+document.querySelector("#page").replaceChildren(...sections);

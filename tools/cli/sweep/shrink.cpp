@@ -118,7 +118,9 @@ Reproduction start_of(const ShrinkOptions& options) {
   const std::shared_ptr<const Scenario> scenario = load(options.scenario);
   std::vector<Setting> drawn;
   const ScenarioSource source(options.scenario);
-  if (options.scenario.swarm) drawn = source.swarm(*source.read(), scenario->world.seed).settings;
+  if (options.scenario.swarm) {
+    drawn = source.swarm(*source.read(), scenario->world.seed).draw.settings;
+  }
   return {options.scenario.file, source.tree(drawn), scenario->world.seed, nullptr};
 }
 

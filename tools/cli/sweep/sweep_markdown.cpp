@@ -1,5 +1,6 @@
 // A sweep as markdown, for the page of a job on GitHub.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
@@ -84,9 +85,23 @@ std::string checks_markdown(const SweepSummary& summary, std::size_t most) {
          first_lines(rows, most, "| ");
 }
 
+std::string gaps_markdown(const SweepReport& report, std::size_t most) {
+  std::vector<std::string> rows;
+  for (const ProtocolGaps& gaps : report.gaps) {
+    for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
+      if (gaps.names[i].empty()) continue;
+      const std::string names = fmt::format("{}", fmt::join(gaps.names[i], ", "));
+      rows.push_back(fmt::format("| {} | {} | {} |\n", markdown_cell(gaps.protocol),
+                                 kPartKinds[i].heading, markdown_cell(names)));
+    }
+  }
+  if (rows.empty()) return "";
+  return "\n| protocol | not exercised | names |\n|---|---|---|\n" + first_lines(rows, most, "| ");
+}
+
 std::string page(const SweepReport& report, std::size_t most) {
   const SweepSummary& summary = *report.summary;
-  const std::size_t part = most / 6;  // for each of five lists, and for what is around them
+  const std::size_t part = most / 7;  // for each of six lists, and for what is around them
   std::vector<std::string> scenarios;
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
     const Tally& t = summary.tallies()[i];
@@ -111,7 +126,11 @@ std::string page(const SweepReport& report, std::size_t most) {
                     markdown_cell(first.message)));
     commands.push_back(command_of(report, group->cheapest) + "\n");
   }
-  const std::string checks = checks_markdown(summary, part);
+  if (!groups.empty()) {
+    const std::string like = like_command(report, *summary.groups()[0]);
+    if (!like.empty()) commands.push_back("# More seeds with the same settings:\n" + like + "\n");
+  }
+  const std::string checks = checks_markdown(summary, part) + gaps_markdown(report, part);
   if (groups.empty()) return text + checks;
   return fmt::format(
       "{}\n| check | fingerprint | seeds | first | cheapest | what |\n|---|---|--:|--:|--:|---|\n"

@@ -74,6 +74,45 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
                      styled(Style::kDim, command_of(report, group.cheapest)));
 }
 
+/// Suggests --like for the first group, if that is an unexpected failure.
+std::string like_text(const SweepReport& report) {
+  const std::vector<const FailureGroup*> groups = report.summary->groups();
+  if (groups.empty() || groups[0]->unexpected == 0) return "";
+  const std::string command = like_command(report, *groups[0]);
+  if (command.empty()) return "";
+  return fmt::format("to try more seeds with the settings of seed {}:\n  {}\n\n",
+                     groups[0]->cheapest.job.seed, styled(Style::kDim, command));
+}
+
+std::string gaps_text(const SweepReport& report) {
+  constexpr std::size_t kWidthInALog = 80;
+  std::string text;
+  for (const ProtocolGaps& gaps : report.gaps) {
+    std::string lists;
+    for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
+      if (gaps.names[i].empty()) continue;
+      lists += fmt::format("  {}: {}\n", kPartKinds[i].heading, fmt::join(gaps.names[i], ", "));
+    }
+    text += fmt::format("not exercised{}:{}\n{}",
+                        report.gaps.size() > 1 ? " in " + gaps.protocol : "",
+                        lists.empty() ? " nothing that the protocol declares" : "", lists);
+  }
+  const std::size_t width = screen_width(stdout);
+  return wrapped(shown(text), width == 0 ? kWidthInALog : width);
+}
+
+Json gaps_json(const SweepReport& report) {
+  Json list = Json::array();
+  for (const ProtocolGaps& gaps : report.gaps) {
+    Json entry{{"protocol", gaps.protocol}};
+    for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
+      entry[std::string(kPartKinds[i].key)] = gaps.names[i];
+    }
+    list.push_back(std::move(entry));
+  }
+  return list.empty() ? Json(nullptr) : list;
+}
+
 std::string missing_text(const SweepReport& report) {
   const Tally total = report.summary->total();
   if (!report.bounded || total.runs >= report.total) return "";
@@ -138,6 +177,7 @@ ScenarioOptions options_of(const SweepReport& report, const RunRow& row) {
   options.file = scenario.file;
   options.settings = lines_of(scenario.settings);
   options.swarm = report.header->swarm;
+  options.like = report.header->like;
   options.mutant = scenario.mutant;
   options.plugins = report.plugins;
   return options;
@@ -151,6 +191,11 @@ std::string command_of(const SweepReport& report, const RunRow& row) {
   const ScenarioOptions options = options_of(report, row);
   return row.check == kOutlivesCheck ? verify_command(options, row.job.seed)
                                      : repeat_command(options, row.job.seed);
+}
+
+std::string like_command(const SweepReport& report, const FailureGroup& group) {
+  if (!report.header->swarm || report.header->like) return "";
+  return like_command(options_of(report, group.cheapest), group.cheapest.job.seed);
 }
 
 std::string utf8(std::string_view text) {
@@ -212,6 +257,7 @@ std::string sweep_text(const SweepReport& report) {
   const SweepSummary& summary = *report.summary;
   std::string text;
   for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
+  text += like_text(report);
   for (const Straggler& straggler : summary.stragglers()) {
     text += fmt::format("{}\n  {}\n\n", styled(Style::kYellow, straggler_text(report, straggler)),
                         styled(Style::kDim, command_of(report, straggler.job)));
@@ -223,6 +269,7 @@ std::string sweep_text(const SweepReport& report) {
                         scenarios[i].name, counts_text(summary.tallies()[i]));
   }
   text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
+  text += gaps_text(report);
   text += counts_text(summary.total());
   if (report.here > 0) {
     text += fmt::format("; {} in {}, {:.0f}/s", grouped(report.here), rough_time(report.wall_s),
@@ -273,10 +320,13 @@ std::string sweep_json(const SweepReport& report) {
          {"checks", checks_json(report.summary->checks(i))}});
   }
   json["checks"] = checks_json(report.summary->checks());
+  json["not_exercised"] = gaps_json(report);
+  json["like"] = report.header->like ? Json(*report.header->like) : Json(nullptr);
   json["stragglers"] = stragglers_json(report);
   json["failures"] = Json::array();
   for (const FailureGroup* group : report.summary->groups()) {
     const RunRow& first = group->first();
+    const std::string like = like_command(report, *group);
     json["failures"].push_back({{"scenario", scenario_of(report, first).name},
                                 {"seed", first.job.seed},
                                 {"check", first.check},
@@ -290,7 +340,8 @@ std::string sweep_json(const SweepReport& report) {
                                  {{"scenario", scenario_of(report, group->cheapest).name},
                                   {"seed", group->cheapest.job.seed},
                                   {"events", group->cheapest.events},
-                                  {"command", command_of(report, group->cheapest)}}},
+                                  {"command", command_of(report, group->cheapest)},
+                                  {"like_command", like.empty() ? Json(nullptr) : Json(like)}}},
                                 {"command", command_of(report, first)}});
   }
   // A message may hold bytes of a protocol that are no text.

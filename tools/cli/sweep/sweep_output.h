@@ -23,6 +23,7 @@ struct SweepReport {
   bool interrupted = false;
   bool budgeted = false;     // --budget was given
   std::string missing = {};  // of joined databases: which runs are in none of them
+  std::vector<ProtocolGaps> gaps = {};  // What a swarm did not exercise; empty without a record.
 };
 
 /// What makes the scenario of one of its runs, but for the seed.
@@ -31,6 +32,9 @@ ScenarioOptions options_of(const SweepReport& report, const RunRow& row);
 std::string command_of(const SweepReport& report, Job job);
 /// The same, or the command that shows its failure.
 std::string command_of(const SweepReport& report, const RunRow& row);
+/// The command that runs more seeds with the settings of the group's cheapest one. It is "" unless
+/// each seed of the sweep drew its own.
+std::string like_command(const SweepReport& report, const FailureGroup& group);
 
 /// `text` with U+FFFD for each byte that is no UTF-8, such as a Latin-1 file name's: for files that
 /// must be text.

@@ -94,6 +94,8 @@ std::string sweep_page(const SweepReport& report, ResultStore& store) {
                  {"swarm", report.header->swarm},
                  {"extent", extent_text(report)},
                  {"failures", SweepJson::array()}};
+  for (const auto& [key, heading] : kPartKinds) data["headings"][std::string(key)] = heading;
+  const bool settings_differ = report.header->swarm && !report.header->like;
   Drawn drawn(store);
   std::size_t runs = 0;
   for (const FailureGroup* group : report.summary->groups()) {
@@ -103,7 +105,7 @@ std::string sweep_page(const SweepReport& report, ResultStore& store) {
     runs += is_shown ? 1 : 0;
     data["failures"].push_back(
         {{"shrink", repeat_command(options_of(report, row), row.job.seed, "shrink")},
-         {"drawn", report.header->swarm ? drawn.telling_of(row) : SweepJson()},
+         {"drawn", settings_differ ? drawn.telling_of(row) : SweepJson()},
          {"run", is_shown ? run_of(report, row) : SweepJson()}});
   }
   return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",

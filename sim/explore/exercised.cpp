@@ -1,0 +1,124 @@
+#include "sim/explore/exercised.h"
+
+#include <algorithm>
+
+#include "sim/base/hash.h"
+
+namespace seedbed {
+
+HandlerWatch::HandlerWatch(Run& run) : run_(run), servers_(run.scenario().servers()) {
+  const Scenario& scenario = run.scenario();
+  // The process that stands in for a real program has none of that program's handlers.
+  if (scenario.protocol->real_programs) return;
+  const auto server = scenario.protocol->make(scenario.parameters);
+  for (std::size_t i = 0; !server->handled(i).empty(); ++i) {
+    listed_.push_back(server->handled(i));
+    unhandled_.push_back(hash_text(listed_.back()));
+  }
+  run.observe(this);
+}
+
+bool HandlerWatch::was_handled(std::string_view type) const {
+  return std::ranges::find(unhandled_, hash_text(type)) == unhandled_.end();
+}
+
+void HandlerWatch::on_event(std::uint64_t /*number*/, Time /*at*/, const Event& event,
+                            const PayloadHeader* payload, std::uint64_t /*digest*/) {
+  on_turn(event, payload);
+}
+
+void HandlerWatch::on_turn(const Event& event, const PayloadHeader* payload) {
+  last_was_new_ = false;
+  if (payload == nullptr || event.node.value > servers_) return;
+  const auto found = std::ranges::find(unhandled_, payload->type->id);
+  if (found == unhandled_.end()) return;
+  last_was_new_ = true;
+  last_ = *found;
+  unhandled_.erase(found);
+}
+
+void HandlerWatch::on_idle() {
+  if (last_was_new_) unhandled_.push_back(last_);
+  last_was_new_ = false;
+}
+
+std::string exercised_by(const Scenario& scenario, const Result& result,
+                         const HandlerWatch& handlers) {
+  const auto& [checks, parameters, messages, fault_points, counters] = kPartKinds;
+  const Protocol& protocol = *scenario.protocol;
+  std::string record;
+  const auto add = [&](const PartKind& kind, std::string_view name, std::string_view value) {
+    for (const std::string_view field : {protocol.name, kind.key, name}) (record += field) += '\t';
+    (record += value) += '\n';
+  };
+  const auto used = [](bool is_used) { return is_used ? "" : "0"; };
+
+  for (const CheckResult& check : result.checks) {
+    add(checks, check.name, used(check.verdict != Verdict::kUnknown));
+  }
+  for (const NotChecked& check : result.not_checked) add(checks, check.name, used(false));
+  for (std::size_t i = 0; i < protocol.parameters.size(); ++i) {
+    const Parameter& parameter = protocol.parameters[i];
+    if (parameter.kind == ValueKind::kCommand) continue;
+    add(parameters, parameter.name, to_text(parameter, scenario.parameters[i]));
+  }
+  for (const std::string_view type : handlers.listed()) {
+    add(messages, type, used(handlers.was_handled(type)));
+  }
+  // A result lists no fault points if the run had them turned off.
+  for (const FaultPointInfo& point : protocol.fault_points) {
+    add(fault_points, point.name, used(false));
+  }
+  for (const FaultPointCount& point : result.fault_points) {
+    add(fault_points, point.name, used(point.taken > 0));
+  }
+  for (const auto& [name, count] : result.metrics) add(counters, name, used(count > 0));
+  return record;
+}
+
+bool Exercised::add(std::string_view record) {
+  bool changed = false;
+  while (!record.empty()) {
+    const std::string_view line = record.substr(0, record.find('\n'));
+    record.remove_prefix(std::min(line.size() + 1, record.size()));
+    const std::string_view part = line.substr(0, line.rfind('\t') + 1);
+    const std::string_view value = line.substr(part.size());
+    const auto known = values_.find(part);
+    if (known == values_.end()) {
+      values_.emplace(part, value);
+      changed = true;
+    } else if (!known->second.empty() && known->second != value) {
+      known->second.clear();
+      changed = true;
+    }
+  }
+  return changed;
+}
+
+std::string Exercised::record() const {
+  std::string text;
+  for (const auto& [part, value] : values_) text += part + value + '\n';
+  return text;
+}
+
+std::vector<ProtocolGaps> Exercised::gaps() const {
+  std::vector<ProtocolGaps> all;
+  for (const auto& [part, value] : values_) {
+    std::string_view rest = part;
+    const auto next_field = [&rest] {
+      const std::string_view field = rest.substr(0, rest.find('\t'));
+      rest.remove_prefix(std::min(field.size() + 1, rest.size()));
+      return field;
+    };
+    const std::string_view protocol = next_field();
+    const std::string_view kind = next_field();
+    const std::string_view name = next_field();
+    if (all.empty() || all.back().protocol != protocol) all.push_back({std::string(protocol), {}});
+    for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
+      if (kPartKinds[i].key == kind && !value.empty()) all.back().names[i].emplace_back(name);
+    }
+  }
+  return all;
+}
+
+}  // namespace seedbed

@@ -1,0 +1,88 @@
+// Which parts of a protocol the runs of a swarm sweep exercised: checks, parameters, handlers,
+// fault points and counters. Its size depends on the protocols, and not on the number of runs.
+//
+//   HandlerWatch handlers(run);
+//   run.to_end();
+//   Exercised exercised;
+//   exercised.add(exercised_by(run.scenario(), judge(run), handlers));   // once for each run
+//   for (const ProtocolGaps& gaps : exercised.gaps()) ...
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+/// Observes a run for as long as it exists, and notes which message and timer types the servers
+/// handle.
+class HandlerWatch final : public Observer {
+ public:
+  explicit HandlerWatch(Run& run);
+  ~HandlerWatch() override { run_.observe(nullptr); }
+  HandlerWatch(const HandlerWatch&) = delete;
+  HandlerWatch& operator=(const HandlerWatch&) = delete;
+
+  /// The types that the protocol's process lists.
+  const std::vector<std::string_view>& listed() const { return listed_; }
+  bool was_handled(std::string_view type) const;
+
+  void on_event(std::uint64_t number, Time at, const Event& event, const PayloadHeader* payload,
+                std::uint64_t digest) override;
+  void on_turn(const Event& event, const PayloadHeader* payload) override;
+  void on_idle() override;
+
+ private:
+  Run& run_;
+  std::uint32_t servers_;
+  std::vector<std::string_view> listed_;
+  std::vector<std::uint64_t> unhandled_;  // The ids of listed types.
+  bool last_was_new_ = false;             // The last event removed `last_` from `unhandled_`.
+  std::uint64_t last_ = 0;
+};
+
+/// The record of one run. Each line has a protocol, a kind of part, the part's name and its value,
+/// separated by tabs. The value is empty if the part was exercised, and is otherwise the setting of
+/// a parameter, or 0.
+std::string exercised_by(const Scenario& scenario, const Result& result,
+                         const HandlerWatch& handlers);
+
+struct PartKind {
+  std::string_view key;      // This names the kind in records and in JSON.
+  std::string_view heading;  // This introduces the parts of this kind that were not exercised.
+};
+inline constexpr std::array kPartKinds = {
+    PartKind{"checks", "checks never evaluated"},
+    PartKind{"parameters", "parameters never varied"},
+    PartKind{"messages", "messages and timers never handled"},
+    PartKind{"fault_points", "fault points never reached or taken"},
+    PartKind{"counters", "counters that stayed 0"},
+};
+
+/// What no run of one protocol exercised.
+struct ProtocolGaps {
+  std::string protocol;
+  std::array<std::vector<std::string>, kPartKinds.size()> names;  // Sorted, and by kind.
+};
+
+/// The result depends neither on the order of the records nor on how often each is added.
+class Exercised {
+ public:
+  /// Takes the record of a run, or of many. Returns whether that changed anything.
+  bool add(std::string_view record);
+  /// The record of all runs together. A part that has had two values counts as exercised.
+  std::string record() const;
+  /// One entry for each protocol that has a record, sorted by name.
+  std::vector<ProtocolGaps> gaps() const;
+
+ private:
+  std::map<std::string, std::string, std::less<>> values_;  // The key is the rest of the line.
+};
+
+}  // namespace seedbed
