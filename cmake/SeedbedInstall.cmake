@@ -17,6 +17,7 @@ install(TARGETS ${libraries} seedbed EXPORT SeedbedTargets
 if(TARGET seedbed_chance)  # the program looks for it in ../lib/seedbed
   install(TARGETS seedbed_chance LIBRARY DESTINATION lib/seedbed)
 endif()
+install(PROGRAMS tools/mutate RENAME seedbed-mutate TYPE BIN)
 
 install(DIRECTORY sim DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/seedbed
         FILES_MATCHING PATTERN *.h)
@@ -70,7 +71,7 @@ replays exactly. The suggested packages are needed only to write a protocol.")
       GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS python3)  # The example programs in scenarios/maelstrom need it.
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS python3)  # seedbed-mutate and the example programs need it.
   set(CPACK_DEBIAN_PACKAGE_SUGGESTS "cmake, g++, libboost-graph-dev, libfmt-dev, libgtest-dev, \
 libsqlite3-dev, libyaml-cpp-dev, make | ninja-build")
   set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/debian_policy.cmake)
