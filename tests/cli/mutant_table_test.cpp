@@ -36,10 +36,11 @@ MutantHunt hunt_mutant(const std::string& swarm, std::string_view mutant, std::u
   const double start = cpu_seconds_of_children();
   MutantHunt hunt;
   while (hunt.check.empty() && hunt.cpu_seconds < kCpuSecondsPerMutant) {
-    const Outcome sweep = seedbed(fmt::format(
-        "sweep {} --mutant {} --until-failure --jobs 1 --json --seeds {}..{} --budget {:.0f}ms",
-        swarm, mutant, first + hunt.seeds, kMostSeed,
-        1000 * std::max(kCpuSecondsPerMutant - hunt.cpu_seconds, 0.5)));
+    const Outcome sweep =
+        seedbed(fmt::format("sweep {} --mutant {} --until-failure --jobs 1 --memory 2GiB --json "
+                            "--seeds {}..{} --budget {:.0f}ms",
+                            swarm, mutant, first + hunt.seeds, kMostSeed,
+                            1000 * std::max(kCpuSecondsPerMutant - hunt.cpu_seconds, 0.5)));
     hunt.cpu_seconds = cpu_seconds_of_children() - start;
     if (sweep.out.empty()) throw std::runtime_error(sweep.err);
     const auto result = nlohmann::json::parse(sweep.out);

@@ -28,7 +28,7 @@ class Mutate : public ::testing::Test {
     std::ofstream(folder_ / name) << text;
   }
   Outcome in_folder(const std::string& command) const {
-    return shell("cd '" + folder_ / "" + "' && export TMPDIR=\"$PWD/tmp\" && " + command);
+    return shell("cd '" + folder_ / "" + "' && export TMPDIR=\"$PWD/tmp\" SEEDBED= && " + command);
   }
   Outcome mutate(const std::string& arguments) const {
     return in_folder("SEEDBED='" + binary() + "' '" + source_dir() + "/tools/mutate' " + arguments);
