@@ -24,7 +24,13 @@ void add_faults(std::string_view list, std::set<std::string>& out) {
     constexpr std::string_view kDrawn = "{ id: swarm-";
     if (entry.starts_with(kDrawn)) {
       entry.remove_prefix(kDrawn.size());
-      entry = entry.substr(0, entry.find(','));
+      // A fault from the scenario's `swarm:` has a number for a name, so its text stands for it.
+      const std::size_t comma = entry.find(',');
+      if (entry.find_first_not_of("0123456789") == comma) {
+        out.emplace("{" + std::string(entry.substr(comma + 1)));
+        continue;
+      }
+      entry = entry.substr(0, comma);
     }
     out.emplace(entry);
   }
