@@ -18,12 +18,12 @@ constexpr FaultField kClockJumpFields[] = {
 
 constexpr FaultField kClockDriftFields[] = {
     {"clock_drift", &Fault::who, true, "whose clocks run at another rate",
-     "random | minority | all"},
+     "random | 3+ minority | all"},
     {"by", &Fault::drift_ppb, true, "how much faster, such as 500ppm or -200ppm..200ppm",
      "-500ppm..500ppm | 200ppm"},
     kFor};
 constexpr FaultField kClockFreezeFields[] = {
-    {"clock_freeze", &Fault::who, true, "whose clocks stand still", "random | minority | all"},
+    {"clock_freeze", &Fault::who, true, "whose clocks stand still", "random | 3+ minority | all"},
     kFor};
 
 /// Of whoever is up: a clock is its machine's, and stays wrong when the node restarts.
