@@ -4,6 +4,8 @@
 
 namespace seedbed {
 
+static constexpr Duration kLongestSlowSync = 1_s;
+
 static Latency without_tail(const Latency& latency) {
   const Duration usual = latency.quantile(Probability::percent(90));
   if (latency.draw(~std::uint64_t{0}) <= usual * 2) return latency;
@@ -31,6 +33,16 @@ void World::calm_down() {
   calm_since_ = now();
   config_ = calmed(std::move(config_));
   network_.reconfigure(config_.network);
+  // Overlapping `disk_slow` faults can make one sync last longer than the rest of the run.
+  const Time latest = now() + kLongestSlowSync;
+  if (backlog_until_ <= latest) return;
+  const auto is_stuck = [&](const Event& event, Time due) {
+    return event.kind() == Event::Kind::kSync && due > latest;
+  };
+  for (auto sync : scheduler_.lift(is_stuck)) {
+    sync.time = latest;
+    scheduler_.put_back(sync);
+  }
 }
 
 }  // namespace seedbed

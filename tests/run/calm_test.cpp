@@ -147,6 +147,9 @@ TEST(Calm, TheRecoveryTimeStartsWhenASlowSyncIsOver) {
                                                     "chaos: [{ at: 0s, disk_slow: n1, by: 20s }, "
                                                     "{ at: 1s, crash: n1, for: 10ms }]");
   EXPECT_THAT(outcome_of(scenario, "recovery"), HasSubstr("the run was too short"));
+  seedbed::Run run(scenario);
+  run.to(Time{} + 3'100_ms);
+  EXPECT_TRUE(run.world().is_synced({1})) << "the calm phase cuts that sync short";
 }
 
 TEST(Calm, AutoCoversTheRecoveryTimeAndThirtyRequests) {
