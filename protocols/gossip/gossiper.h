@@ -61,6 +61,11 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   std::uint64_t checksum() const { return checksum_; }
   /// The last cycle that it began.
   std::int64_t cycle() const { return cycle_; }
+  /// The cycle in which its monotonic clock reads `now`.
+  std::int64_t cycle_at(Time now) const;
+  /// Whether the timer for its next cycle is set.
+  bool awaits_cycle() const { return awaits_cycle_; }
+  const std::vector<NodeId>& newcomers() const { return newcomers_; }
   /// How often it gave a value to the application.
   std::uint32_t deliveries() const { return deliveries_; }
   /// What the application was given and has not taken back.
@@ -105,7 +110,6 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   broadcast::Outcome retract(Context& ctx, Value value);
 
   // rumours.cpp
-  std::int64_t cycle_at(Time now) const;
   void await_cycle(Context& ctx);
   void make_hot(Context& ctx, Value value);
   void pass_cycle(Context& ctx);

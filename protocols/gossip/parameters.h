@@ -38,15 +38,15 @@ struct Parameters {
     p("k", k, "how soon a site loses interest in a rumour; 0: never", 0U, 1'000'000U,
       "1 | 2 | 3 | 5");
     p("cycle", cycle, "how often a site contacts another one", 1_ms, 3'600'000_ms,
-      "50ms | 100ms | 300ms");
+      "50ms | 100ms | 100ms");
     p("in_step", in_step, "all sites begin their cycles at the same time on their clocks",
       "true | false");
     p("anti_entropy", anti_entropy,
       "how often a site compares all it has with another one; 0s: never", Duration{}, kYear,
-      "500ms | 1s | 2s");
+      "250ms | 500ms | 500ms | 500ms");
     p("recent", recent,
       "updates younger than this are exchanged before checksums are compared (the paper's tau)",
-      Duration{}, kYear, "0s | 1s | 10s");
+      Duration{}, kYear, "0s | 300ms | 1s | 1s | 10s");
     p("certificate_life", certificate_life,
       "after so long all sites but the retention sites drop a death certificate", 1_ms, kYear);
     p("dormant_life", dormant_life, "after so much longer these drop it, too", Duration{}, kYear);
@@ -54,7 +54,7 @@ struct Parameters {
       1'000U);
     p("durable", durable, "what a site knows survives its crashes");
     p("fanout", fanout, "how many contacts a site makes in a cycle, each with a random site", 1U,
-      1'000U);
+      1'000U, "1 | 1 | 1 | 2");
   }
 };
 

@@ -5,9 +5,12 @@
 
 #include "protocols/gossip/fault_points.h"
 #include "protocols/gossip/invariants.h"
+#include "protocols/gossip/liveness_invariants.h"
 #include "protocols/gossip/measures.h"
 #include "protocols/gossip/mutants.h"
+#include "protocols/gossip/rule_invariants.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::gossip {
 
@@ -23,8 +26,26 @@ constexpr std::array kInvariants = {
                   .about = "sooner or later every site loses interest in a rumour",
                   .source = "Demers et al. 1987, section 1.4",
                   .at_end = true},
+    InvariantInfo{.name = UpdatesAreApplied::kName,
+                  .about = "a site's database follows from its disk and the updates it received",
+                  .source = "Demers et al. 1987, sections 1.1 and 2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = RumourMongering::kName,
+                  .about = "a site spreads its hot rumours, and loses interest as configured",
+                  .source = "Demers et al. 1987, section 1.4",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = AntiEntropy::kName,
+                  .about = "two sites exchange exactly the updates in which they differ",
+                  .source = "Demers et al. 1987, section 1.3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = Converged::kName,
+                  .about = "at the end all sites have the same database, and their timers run",
+                  .source = "Demers et al. 1987, section 1.3",
+                  .kind = InvariantKind::kLiveness},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Gossiper, DeliveredOnce, Quiescence>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<Gossiper, DeliveredOnce, Quiescence, UpdatesAreApplied, RumourMongering,
+                AntiEntropy, Converged>};
 
 constexpr std::array kMutants = {
     MutantInfo{"resets-wrongly",
@@ -101,6 +122,11 @@ std::string_view validate(std::span<const seedbed::Value> parameters, std::uint3
   return "";
 }
 
+/// A site replies without waiting for another one, so it only has to restart.
+std::optional<Duration> recovery(std::span<const seedbed::Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + slowest_message(world);
+}
+
 constexpr std::array kTopics = {
     TopicInfo{
         "gossip",
@@ -135,6 +161,7 @@ constinit const Protocol kProtocol = {
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Gossiper>,
     .topics = kTopics,
 };

@@ -4,6 +4,27 @@ about: A calm group that `sweep --swarm` gives each seed its own faults, weather
 protocol: gossip
 nodes: 6
 spares: 2
-duration: 15s
-settle: 120s
-workload: { kind: broadcast, clients: 3, rate: 20/s, retracts: 15%, timeout: 5s }
+duration: 8s
+settle: 16s
+workload: { kind: broadcast, clients: 3, rate: 10/s, retracts: 15%, timeout: 1s }
+swarm:
+  # Long periods need a long time to settle.
+  - chance: 4%
+    set: { with.cycle: 300ms, with.anti_entropy: 2s, settle: 70s }
+  # Death certificates become dormant and awaken. Every site retains them, because the faults may
+  # cut off any site for longer than they live. Section 2 of the paper assumes close clocks.
+  - chance: 25%
+    set: { with.certificate_life: 1500ms, with.retention_sites: 200, workload.retracts: 40%, spares: 0 }
+    chaos: [{ at: 1s..3s, isolate: random, for: 2s..5s }]
+    without: [join, clocks, clock_jump, clock_freeze]
+  # Certificates are dropped for good. That is safe only if they reach every site in their lifetime.
+  - chance: 8%
+    set:
+      { with.certificate_life: 3s, with.dormant_life: 2s, with.retention_sites: 1, with.anti_entropy: 100ms, with.durable: false,
+        settle: 6s }
+    without: [faults, network, clocks]
+  # Rumours alone reach every site if no site loses interest or forgets them in a crash.
+  - chance: 4%
+    set:
+      { variant: push-pull, with.k: 0, with.anti_entropy: 0s, with.certificate_life: 1h, workload.rate: 2/s, settle: 6s }
+    without: [faults]
