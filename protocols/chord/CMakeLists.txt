@@ -1,2 +1,3 @@
 seedbed_protocol(chord SOURCES deployment.cpp fingers.cpp invariants.cpp join.cpp lookup.cpp
-                 measures.cpp protocol.cpp stabilize.cpp store.cpp successors.cpp)
+                 lookup_invariants.cpp measures.cpp protocol.cpp ring_invariants.cpp stabilize.cpp
+                 store.cpp successors.cpp)

@@ -31,11 +31,13 @@ void Fingers::fix(const Circle& circle, Id self, Id start, NodeId found) {
   auto last = first;
   // Nothing lies between the start and the end of the circle where `found` comes before the start.
   const bool round = distance < start;
-  while (last != nodes_.end() && (round || circle.distance(self, circle.id_of(*last)) < distance)) {
+  // `found` stands for every start up to its distance, so no other finger precedes the next start.
+  const Id next = std::bit_ceil(distance + 1);
+  while (last != nodes_.end() && (round || circle.distance(self, circle.id_of(*last)) < next)) {
     ++last;
   }
   const auto at = nodes_.erase(first, last);
-  if (!round && (at == nodes_.end() || *at != found)) nodes_.insert(at, found);
+  if (!round) nodes_.insert(at, found);
 }
 
 std::size_t Fingers::nearer_than(const Circle& circle, Id self, Id way) const {

@@ -21,7 +21,7 @@ class Fingers {
   /// As they are in the ring of the founders.
   static Fingers of(const FoundedRing& ring, Id self);
 
-  /// The successor of self + `start` is `found`: who was thought to lie in between is not there.
+  /// The successor of self + `start` is `found`, which replaces the fingers that it stands for.
   void fix(const Circle& circle, Id self, Id start, NodeId found);
   /// How many of them lie nearer than `way`.
   std::size_t nearer_than(const Circle& circle, Id self, Id way) const;

@@ -146,7 +146,7 @@ void Node::on(Context& ctx, const Envelope& from, const Pong& m) {
 
 void Node::on(Context& ctx, const Envelope&, const Found& m) {
   const auto found = open_.find(m.number);
-  if (found == open_.end() || found->second.asked) return;
+  if (found == open_.end() || found->second.asked || found->second.serves) return;
   Lookup ended = std::move(found->second);
   close(ctx, m.number);
   ended.hops = m.hops;
@@ -248,6 +248,7 @@ void Node::on(Context& ctx, const LookUpTimer&) {
 void Node::on(Context& ctx, const FixFingersTimer&) {
   ctx.after(parameters().fix_fingers, FixFingersTimer{});
   if (successors_.empty()) return;
+  fingers_.fix(circle(), id_, 1, successors_.front());
   const Id nearest = circle().distance(id_, circle().id_of(successors_.front()));
   const auto first = static_cast<std::uint32_t>(std::bit_width(nearest));
   if (++next_finger_ >= circle().bits() || next_finger_ < first) next_finger_ = first;

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <vector>
@@ -93,6 +94,15 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   std::uint32_t changes() const { return changes_; }
   const Fingers& fingers() const { return fingers_; }
   bool holds(lookup::Key key) const { return blocks_ && blocks_->contains(key); }
+  /// Null if it has never had a block.
+  const std::set<lookup::Key>* blocks() const { return blocks_ ? &*blocks_ : nullptr; }
+  /// The number of the lookup that it began last.
+  LookupNumber last_lookup() const { return last_lookup_; }
+  std::size_t open_lookups() const { return open_.size(); }
+  /// The identifier that a lookup is for, unless it has ended.
+  std::optional<Id> open_key(LookupNumber number) const {
+    return open_.contains(number) ? std::optional(open_.at(number).key) : std::nullopt;
+  }
   std::uint32_t lookups_ended() const { return lookups_ended_; }
   const Ended& last_ended() const { return last_ended_; }
 

@@ -1,13 +1,17 @@
 // The entry of Chord in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
 
 #include "protocols/chord/invariants.h"
+#include "protocols/chord/lookup_invariants.h"
 #include "protocols/chord/measures.h"
 #include "protocols/chord/mutants.h"
 #include "protocols/chord/node.h"
+#include "protocols/chord/ring_invariants.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::chord {
 
@@ -30,9 +34,30 @@ constexpr std::array kInvariants = {
                   "left alone, every node that is up comes to stand on it, between its true "
                   "neighbours",
                   "Stoica et al. 2003, Theorem IV.3; Zave 2017, section 6", true},
+    InvariantInfo{.name = RingMaintenance::kName,
+                  .about = "a node changes and reports its pointers as the rules prescribe",
+                  .source = "Stoica et al. 2003, Figure 6; Zave 2017, section 4",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = Routing::kName,
+                  .about = "a member routes a key to its owner or its closest preceding node",
+                  .source = "Stoica et al. 2003, Figure 5",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = LookupsFollowRoutes::kName,
+                  .about = "a lookup follows routes, backtracks, and reports what it found",
+                  .source = "Stoica et al. 2003, sections IV.C and IV.E.3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = BlocksAreReplicated::kName,
+                  .about = "a member keeps its blocks and copies them to its neighbours",
+                  .source = "Dabek et al. 2001, section 4.2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = Converged::kName,
+                  .about = "at the end successor lists, fingers and replicas are exact",
+                  .source = "Stoica et al. 2003, section IV.E",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Node, AtLeastOneRing, AtMostOneRing, OrderedRing, ConnectedAppendages, IdealRing>};
+    &make_watch<Node, AtLeastOneRing, AtMostOneRing, OrderedRing, ConnectedAppendages, IdealRing,
+                RingMaintenance, Routing, LookupsFollowRoutes, BlocksAreReplicated, Converged>};
 
 constexpr std::array kMutants = {
     MutantInfo{"finger-as-owner", "takes the finger that follows a key for its owner", "lookup",
@@ -129,6 +154,30 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return "";
 }
 
+/// A node gives up its dead successors one after the other, and then its dead predecessor. A
+/// recursive lookup cannot pass a dead finger, so it also needs one round of fix_fingers.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto p = bind_parameters<Parameters>(values);
+  const Duration shortest_wait = std::min({p.stabilize, p.check_predecessor, p.rpc_timeout});
+  if (slowest_message(world) * 2 >= shortest_wait) return std::nullopt;
+  if (p.recursive && p.fix_fingers.count() == 0) return std::nullopt;
+  const Duration neighbours = (p.stabilize * p.successors + p.check_predecessor) * (p.patience + 1);
+  const Duration join = p.rpc_timeout * 4;
+  return neighbours + join + (p.recursive ? p.fix_fingers * p.id_bits : Duration{});
+}
+
+/// The corrected ring needs its base. The original one may break when any node is given up.
+std::string cannot_recover(const World& world) {
+  const Picture picture = picture_of(Servers<Node>(world));
+  const std::uint32_t base = picture.members.empty() ? 0 : picture.members.front()->ring().base();
+  for (NodeId n{1}; n.value <= base; ++n.value) {
+    if (!world.is_up(n)) return "a node of the stable base is permanently lost";
+  }
+  bool has_failures = world.messages().cut + world.messages().lost > 0;
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) has_failures |= world.incarnation(n) > 1;
+  return base == 0 && has_failures ? "the original protocol may not recover from failures" : "";
+}
+
 void deploy(ProcessBase& process, const Deployment& deployment) {
   Node& node = static_cast<Node&>(process);
   const Parameters parameters = node.parameters();
@@ -184,10 +233,12 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .measures = kMeasures,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Node>,
     .deploy = deploy,
     .owner = owner,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::chord

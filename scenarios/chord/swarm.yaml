@@ -1,18 +1,39 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: swarm
 about: >-
-  A calm ring that `sweep --swarm` gives each seed its own faults and weather; half of the seeds have spares that
-  join and members that leave, are killed or crash around the stable base.
+  A calm ring that `sweep --swarm` gives each seed its own faults, weather and size. In most seeds, spares join
+  and members leave or are killed around the stable base.
 protocol: chord
 variant: zave
 with: { successors: 2 }
-nodes: 8
+nodes: 5
 spares: 3
-duration: 15s
-settle: 40s
-workload: { kind: lookup, clients: 3, rate: 20/s, keys: 1000, timeout: 3s }
-chaos:
-  - { every: 2s..5s, from: 1s, until: 12s, join: random }
-  - { at: 4s..10s, leave: n4 }
-  - { at: 4s..10s, kill: n5 }
-  - { every: 1s..4s, from: 1s, until: 14s, crash: [n6, n7], for: 500ms..4s }
+duration: 8s
+settle: 6s
+workload: { kind: lookup, clients: 3, rate: 10/s, keys: 1000, timeout: 3s }
+swarm:
+  # The original protocol is correct as long as nodes only join (Stoica et al. 2003, Theorem IV.3).
+  - chance: 10%
+    set: { with.corrected: false, with.founders: 1, nodes: 4 }
+    chaos: [{ every: 500ms..2s, join: random }]
+    without: [faults, network]
+  # It also survives departures without concurrent joins, down to a ring of one node.
+  - chance: 4%
+    set: { with.corrected: false, with.founders: 0, with.successors: 3, nodes: 3 }
+    chaos: [{ at: 1s..4s, kill: n2 }, { at: 1s..7s, one_of: [{ leave: n3 }, { kill: n3 }] }]
+    without: [faults, network]
+  # Lookups take several hops only in a larger ring.
+  - chance: 7%
+    set: { nodes: 14, with.stabilize: 250ms, settle: 8s }
+    chaos:
+      - { at: 1s..7s, leave: n5 }
+      - { at: 1s..7s, kill: [n6, n7] }
+      - { every: 1s..3s, crash: random(3), for: 100ms..3s }
+  # The base is n1 to n4 at most, and is never lost for good.
+  - chance: 40%
+    set: { nodes: 7 }
+    chaos:
+      - { every: 1s..3s, join: random }
+      - { at: 1s..7s, leave: n5 }
+      - { at: 1s..7s, one_of: [{ leave: n6 }, { kill: n6 }] }
+      - { every: 1s..4s, crash: n7, for: 10ms..4s }

@@ -13,4 +13,4 @@ workload: { kind: lookup, clients: 1, rate: 10/s, keys: 1000 }
 chaos:
   - { at: 3s, kill: n4 }
   - { at: 6s, kill: n5 }
-expect: { violates: [at_least_one_ring, ideal_ring] }
+expect: { violates: [at_least_one_ring, ideal_ring, recovery] }
