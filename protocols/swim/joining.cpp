@@ -12,6 +12,9 @@ void Server::start(Context& ctx, const Recovered&) {
   most_ = ctx.most_servers();
   members_ = Members(first_);
   if (self_.value > first_) members_.set(self_, {});
+  // Acknowledgements of an earlier life's probes may still arrive, so this one uses other numbers.
+  const auto life = static_cast<std::uint64_t>(ctx.true_now().count());
+  if (life > 0) sequence_ = static_cast<std::uint32_t>(ctx.draw("first probe", life) >> 33);
   const Duration phase = p_.aligned ? Duration{} : ctx.rng().between({{}, p_.period - 1_ns});
   ctx.after(phase, ProtocolPeriod{});
   if (p_.sync.count() > 0 || self_.value > first_) ctx.after({}, SyncTimer{});

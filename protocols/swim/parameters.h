@@ -31,7 +31,7 @@ struct Parameters {
       3'600'000_ms);
     p("ping_timeout", ping_timeout,
       "so long after a ping without an answer others are asked to ping", 1_ms, 3'600'000_ms);
-    p("helpers", helpers, "k: how many are asked", 0U, 100U, "1 | 3");
+    p("helpers", helpers, "k: how many are asked", 0U, 100U, "0 | 1 | 3 | 3");
     p("suspicion", suspicion,
       "a suspected member has this times log10(n) periods to speak up, one period at least; 0: "
       "whose probe fails is declared dead at once",
@@ -42,8 +42,10 @@ struct Parameters {
     p("piggyback", piggyback, "so many pieces of news on a message at most", 1U, 1'000U,
       "2 | 6 | 20");
     p("round_robin", round_robin,
-      "probes all members in a random order, and then in another one; else any, every time");
-    p("aligned", aligned, "the periods of all members begin together, as analyses assume");
+      "probes all members in a random order, and then in another one; else any, every time",
+      "true | true | true | false");
+    p("aligned", aligned, "the periods of all members begin together, as analyses assume",
+      "false | true");
     p("sync", sync,
       "how often a member exchanges all that it knows with one that it has ever heard of, dead or "
       "not; 0s: never, so that who is declared dead by mistake stays so",

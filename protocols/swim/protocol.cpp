@@ -6,6 +6,8 @@
 #include "protocols/swim/invariants.h"
 #include "protocols/swim/measures.h"
 #include "protocols/swim/mutants.h"
+#include "protocols/swim/rule_invariants.h"
+#include "sim/world/leader_timeouts.h"
 #include "protocols/swim/server.h"
 
 namespace seedbed::swim {
@@ -34,10 +36,19 @@ constexpr std::array kInvariants = {
     InvariantInfo{RetransmissionBound::kName,
                   "a member sends a piece of news lambda log n times at most",
                   "Das, Gupta and Motivala 2002, sections 4.1 and 5"},
+    InvariantInfo{.name = ProbesAreTrue::kName,
+                  .about = "a member accuses a target exactly if its probe was not answered",
+                  .source = "Das, Gupta and Motivala 2002, section 3.1",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = UpdatesAreApplied::kName,
+                  .about = "a member accepts and spreads exactly the overriding updates",
+                  .source = "Das, Gupta and Motivala 2002, sections 4.1 and 4.2",
+                  .kind = InvariantKind::kRule},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Server, OwnIncarnations, NoResurrection, Refutation, SuspectedFirst,
-                SuspicionsExpire, RoundRobin, RetransmissionBound>};
+                SuspicionsExpire, RoundRobin, RetransmissionBound, ProbesAreTrue,
+                UpdatesAreApplied>};
 
 constexpr std::array kMutants = {
     MutantInfo{"no-refutation", "goes on as before when it hears that it is suspected",
@@ -99,6 +110,11 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
   return "";
 }
 
+/// A member replies without waiting for another one, so it only has to restart.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + slowest_message(world);
+}
+
 constexpr std::array kTopics = {
     TopicInfo{"SWIM", "gossip membership", "",
               "scenarios/swim/crashes.yaml: all members learn of every crash within a bound"},
@@ -129,6 +145,7 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .measures = kMeasures,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
 };

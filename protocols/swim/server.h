@@ -68,6 +68,8 @@ class Server : public Process<Server, Ping, Ack, PingReq, Nack, Sync, ProtocolPe
   NodeId pinged() const { return pinged_; }
   /// Of its latest ping.
   std::uint32_t sequence() const { return sequence_; }
+  /// The timer after which it asks others for help with that ping.
+  TimerId ping_timeout() const { return probe_.timeout; }
   /// No server will ever have a higher id.
   std::uint32_t most() const { return most_; }
 

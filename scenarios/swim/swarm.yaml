@@ -6,5 +6,5 @@ with: { period: 400ms, ping_timeout: 150ms, sync: 1s }
 nodes: 5
 spares: 2
 duration: 15s
-settle: 60s
+settle: 40s
 workload: { kind: membership, clients: 3, rate: 10/s }
