@@ -1,2 +1,2 @@
-seedbed_protocol(plumtree SOURCES invariants.cpp membership.cpp protocol.cpp recovery.cpp tree.cpp
-                 views.cpp)
+seedbed_protocol(plumtree SOURCES invariants.cpp membership.cpp protocol.cpp recovery.cpp
+                 rule_invariants.cpp tree.cpp views.cpp)

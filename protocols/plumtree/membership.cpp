@@ -135,7 +135,8 @@ void Peer::join(Context& ctx) {
 /// never get back to an overlay whose views are full.)
 void Peer::replace_failed(Context& ctx) {
   if (!joined_) join(ctx);
-  if (!joined_ || views_.is_full()) return;
+  // All its elders may be lost for good, so it does not wait for them alone.
+  if ((!joined_ && ++join_attempts_ <= kPatience) || views_.is_full()) return;
   if (asked_) {
     if (ctx.now() - asked_at_ <= parameters_->suspect) return;
     views_.forget(asked_);

@@ -48,7 +48,7 @@ struct Parameters {
     p("recovery", recovery,
       "how often a node compares what it has with any other it knows of, for what no link of the "
       "overlay brought; 0s: never, as in the papers",
-      Duration{}, 3'600'000_ms, "1s | 2s");
+      Duration{}, 3'600'000_ms, "500ms | 1s");
     p("durable", durable, "what a node has delivered survives its crashes");
   }
 };

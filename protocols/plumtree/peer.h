@@ -68,6 +68,10 @@ class Peer : public Process<Peer, broadcast::Request, Join, ForwardJoin, Neighbo
   const Views& views() const { return views_; }
   const FlatMap<Value, Received>& received() const { return received_; }
   std::uint64_t deliveries() const { return deliveries_; }
+  std::uint64_t checksum() const { return checksum_; }
+  /// How many values were announced to it and have not arrived.
+  std::size_t waiting() const { return announced_.size(); }
+  bool is_waiting_for(Value value) const { return announced_.contains(value); }
 
   void describe(auto& d) const {
     d("active", views_.active().size())("passive", views_.passive().size())(
@@ -112,6 +116,7 @@ class Peer : public Process<Peer, broadcast::Request, Join, ForwardJoin, Neighbo
   static constexpr std::uint32_t kPatience = 10;
   std::uint32_t refused_ = 0;  // how often in a row somebody had no room for it
   bool joined_ = false;
+  std::uint32_t join_attempts_ = 0;
   NodeId elder_;  // by way of whom it joins
   NodeId asked_;  // to be a neighbour
   Time asked_at_;

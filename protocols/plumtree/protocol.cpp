@@ -6,7 +6,9 @@
 #include "protocols/plumtree/fault_points.h"
 #include "protocols/plumtree/invariants.h"
 #include "protocols/plumtree/mutants.h"
+#include "protocols/plumtree/rule_invariants.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::plumtree {
 
@@ -21,8 +23,17 @@ constexpr std::array kInvariants = {
     InvariantInfo{PartialViews::kName,
                   "both views are bounded, no node is in both, and none in its own",
                   "Leitao, Pereira and Rodrigues, DSN 2007, section 4"},
+    InvariantInfo{.name = TreeIsMaintained::kName,
+                  .about = "values are pushed or announced, and links are pruned and grafted",
+                  .source = "Leitao, Pereira and Rodrigues, SRDS 2007, section 4",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = OverlayIsRepaired::kName,
+                  .about = "at the end every node has live neighbours and waits for no value",
+                  .source = "Leitao, Pereira and Rodrigues, DSN 2007, section 4.3",
+                  .kind = InvariantKind::kLiveness},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Peer, DeliveredOnce, PartialViews>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<Peer, DeliveredOnce, PartialViews, TreeIsMaintained, OverlayIsRepaired>};
 
 constexpr std::array kMutants = {
     MutantInfo{"never-grafts", "never asks for what was announced and does not come", "agreement",
@@ -47,6 +58,11 @@ constexpr std::array kMetrics = {
 /// A node trusts its disk.
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
+
+/// A node replies without waiting for another one, so it only has to restart.
+std::optional<Duration> recovery(std::span<const seedbed::Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + slowest_message(world);
+}
 
 constexpr std::array kTopics = {
     TopicInfo{"Plumtree", "epidemic broadcast tree", "",
@@ -81,6 +97,7 @@ constinit const Protocol kProtocol = {
     .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
     .fault_points = fault_points::kAll,
+    .recovery = recovery,
     .make = kMake<Peer>,
     .topics = kTopics,
 };

@@ -4,6 +4,10 @@ about: A calm group that `sweep --swarm` gives each seed its own faults, weather
 protocol: plumtree
 nodes: 6
 spares: 2
-duration: 15s
-settle: 120s
-workload: { kind: broadcast, clients: 3, rate: 20/s, timeout: 5s }
+duration: 10s
+settle: 40s
+workload: { kind: broadcast, clients: 3, rate: 10/s, timeout: 1s }
+swarm:
+  # Only in a larger overlay are views full and trees several links deep.
+  - chance: 15%
+    set: { nodes: 12 }
