@@ -6,6 +6,8 @@
 #include "protocols/heartbeat/invariants.h"
 #include "protocols/heartbeat/measures.h"
 #include "protocols/heartbeat/mutants.h"
+#include "protocols/heartbeat/rule_invariants.h"
+#include "sim/world/leader_timeouts.h"
 #include "protocols/heartbeat/server.h"
 
 namespace seedbed::heartbeat {
@@ -20,9 +22,13 @@ constexpr std::array kInvariants = {
                   "Chandra and Toueg 1996, strong completeness"},
     InvariantInfo{HeardIsTrusted::kName, "who was heard right now is trusted",
                   "Chandra and Toueg 1996, eventual strong accuracy"},
+    InvariantInfo{.name = SuspicionsAreJustified::kName,
+                  .about = "a member suspects exactly the peers that are late or have left",
+                  .source = "Chandra and Toueg 1996, section 2.2",
+                  .kind = InvariantKind::kRule},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, LateIsSuspected, HeardIsTrusted>};
+    &make_watch<Server, LateIsSuspected, HeardIsTrusted, SuspicionsAreJustified>};
 
 constexpr std::array kMutants = {
     MutantInfo{"never-suspects", "trusts whom it does not hear", LateIsSuspected::kName,
@@ -55,6 +61,11 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
   const auto p = bind_parameters<Parameters>(values);
   if (!p.phi && p.timeout < p.interval) return "timeout must be at least one interval";
   return "";
+}
+
+/// A member replies without waiting for another one, so it only has to restart.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + slowest_message(world);
 }
 
 constexpr std::array kTopics = {
@@ -92,6 +103,7 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .measures = kMeasures,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
 };

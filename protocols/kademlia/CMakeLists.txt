@@ -1,2 +1,2 @@
 seedbed_protocol(kademlia SOURCES blocks.cpp deployment.cpp invariants.cpp lookup.cpp lookups.cpp
-                 node.cpp protocol.cpp routing_table.cpp rpc.cpp)
+                 node.cpp protocol.cpp routing_table.cpp rpc.cpp rule_invariants.cpp)

@@ -8,6 +8,7 @@
 //   blocks.cpp    STORE, republishing, handing over
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -55,6 +56,11 @@ class Node : public Process<Node, Ping, Pong, FindNode, Found, Store, Stored, lo
   const Space& space() const { return deployed_->space; }
   const RoutingTable& table() const { return table_; }
   const FlatMap<std::uint64_t, Block>& blocks() const { return blocks_; }
+  /// How many requests of clients it has not answered yet.
+  std::ptrdiff_t client_requests() const {
+    return std::ranges::count(searches_, Purpose::kClient,
+                              [](const auto& search) { return search.second.purpose; });
+  }
   /// Who was the last to be seen, or to be silent, and how many were so far.
   struct Last {
     NodeId node;

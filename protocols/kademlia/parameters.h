@@ -22,9 +22,9 @@ struct Parameters {
 
   constexpr void parameters(auto& p) {
     constexpr Duration kYear(31'536'000'000'000'000);
-    p("k", k, "contacts of a bucket, and nodes that have a block", 1U, 64U, "8 | 20");
+    p("k", k, "contacts of a bucket, and nodes that have a block", 1U, 64U, "2 | 3 | 8 | 20");
     p("alpha", alpha, "requests of a lookup that are under way at a time", 1U, 64U, "1 | 3");
-    p("id_bits", id_bits, "of node ids and keys", 16U, 64U, "32 | 64");
+    p("id_bits", id_bits, "of node ids and keys", 16U, 64U, "16 | 32 | 64");
     p("rpc_timeout", rpc_timeout, "after which a request is sent again", 1_ms, 60'000_ms);
     p("tries", tries, "how often a request is sent before its receiver counts as silent", 1U, 20U);
     p("refresh", refresh,

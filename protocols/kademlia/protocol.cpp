@@ -7,6 +7,8 @@
 #include "protocols/kademlia/invariants.h"
 #include "protocols/kademlia/mutants.h"
 #include "protocols/kademlia/node.h"
+#include "protocols/kademlia/rule_invariants.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::kademlia {
 
@@ -30,9 +32,18 @@ constexpr std::array kInvariants = {
     InvariantInfo{Findable::kName,
                   "in the end a block that anybody has is at one of the k nodes closest to it",
                   "Maymounkov and Mazieres 2002, section 2.5", true},
+    InvariantInfo{.name = RequestsAreServed::kName,
+                  .about = "a node records each sender and responds from its routing table",
+                  .source = "Maymounkov and Mazieres 2002, sections 2.2 and 2.3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = Converged::kName,
+                  .about = "at the end neighbours know each other and blocks have k replicas",
+                  .source = "Maymounkov and Mazieres 2002, sections 2.3 and 2.5",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Node, RightBucket, LeastRecentFirst, EvictedIfSilent, ClosestFirst, Findable>};
+    &make_watch<Node, RightBucket, LeastRecentFirst, EvictedIfSilent, ClosestFirst, Findable,
+                RequestsAreServed, Converged>};
 
 constexpr std::array kMutants = {
     MutantInfo{"signed-distance", "compares distances as signed numbers", ClosestFirst::kName,
@@ -64,6 +75,14 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   const auto p = bind_parameters<Parameters>(values);
   if (p.id_bits < 32 && nodes >= 1U << p.id_bits) return "id_bits are too few for so many nodes";
   return "";
+}
+
+/// A lookup waits for a failed contact until it counts as silent. The requests that were pending
+/// when the faults ended take that long, and a restarted node repeats its join after two timeouts.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto p = bind_parameters<Parameters>(values);
+  if (slowest_message(world) * 2 >= p.rpc_timeout * p.tries) return std::nullopt;
+  return p.rpc_timeout * (p.tries + 2);
 }
 
 void deploy(ProcessBase& process, const Deployment& deployment) {
@@ -116,6 +135,7 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Node>,
     .deploy = deploy,
     .owner = owner,

@@ -7,6 +7,7 @@
 #include "protocols/push_sum/invariants.h"
 #include "protocols/push_sum/measures.h"
 #include "protocols/push_sum/mutants.h"
+#include "protocols/push_sum/rule_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::push_sum {
@@ -24,8 +25,13 @@ constexpr std::array kInvariants = {
                   .about = "all estimates agree within 1 % at the end",
                   .source = "Kempe, Dobra and Gehrke 2003, theorem 3.1",
                   .at_end = true},
+    InvariantInfo{.name = SharesAreTransferred::kName,
+                  .about = "each share is half of the mass, durable, and taken exactly once",
+                  .source = "Kempe, Dobra and Gehrke 2003, section 2",
+                  .kind = InvariantKind::kRule},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Summer, MassConservation, Convergence>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<Summer, MassConservation, Convergence, SharesAreTransferred>};
 
 constexpr std::array kMutants = {
     MutantInfo{"keeps-both-halves", "gives half of what it has, and keeps it, too",

@@ -5,6 +5,6 @@ protocol: heartbeat
 with: { timeout: 3s }
 nodes: 5
 spares: 2
-duration: 15s
-settle: 60s
+duration: 10s
+settle: 40s
 workload: { kind: membership, clients: 3, rate: 10/s }

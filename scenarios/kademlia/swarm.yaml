@@ -5,6 +5,10 @@ protocol: kademlia
 with: { tries: 8 }
 nodes: 5
 spares: 2
-duration: 10s
-settle: 30s
-workload: { kind: lookup, clients: 3, rate: 20/s, keys: 100, timeout: 2s }
+duration: 8s
+settle: 20s
+workload: { kind: lookup, clients: 3, rate: 10/s, keys: 100, timeout: 5s }
+swarm:
+  # Buckets fill up, and lookups take several hops, only if there are many more than k nodes.
+  - chance: 15%
+    set: { nodes: 12, with.k: 3 }

@@ -4,5 +4,5 @@ about: A calm group that `sweep --swarm` gives each seed its own faults, weather
 protocol: push_sum
 nodes: 6
 spares: 2
-duration: 15s
-settle: 120s
+duration: 10s
+settle: 60s
