@@ -10,3 +10,4 @@ duration: 2s
 settle: 2s
 network: { duplicate: 30% }
 workload: { kind: lookup, clients: 1, rate: 10/s, keys: 100, puts: 50% }
+check: [lookups_follow_routes]

@@ -12,3 +12,4 @@ network: { latency: 100ms }
 chaos:
   - { at: 120ms, kill: n2 }
   - { at: 140ms, crash: n1, for: 20ms }
+check: [probes_are_true]
