@@ -26,7 +26,7 @@ struct Parameters {
     p("placement", placement,
       "who owns a shard: 0 a hash ring, 1 jump hash over the members by rising id, 2 rendezvous "
       "hashing, 3 a hash ring with bounded loads, 4 ranges of keys, which are split and merged",
-      0U, 4U);
+      0U, 4U, "0 | 4");
     p("points", points, "of each member on the hash ring", 1U, 10'000U, "1 | 20");
     p("load_factor", load_factor,
       "with bounded loads: of the mean number of shards a member has this many percent at the most",
@@ -43,6 +43,8 @@ struct Parameters {
   bool by_range() const { return method() == Placement::kRange; }
   /// So many heartbeats it is between two reports of how often ranges are asked for.
   static constexpr std::uint32_t kBeatsOfLoad = 10;
+  /// The longest wait, in heartbeats, before an unanswered Move is repeated.
+  static constexpr std::uint32_t kBeatsBetweenMoves = 16;
   /// That a range may be asked in that time.
   std::uint64_t most_requests() const {
     const auto period = static_cast<std::uint64_t>(heartbeat.count()) * kBeatsOfLoad;

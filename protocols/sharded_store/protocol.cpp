@@ -7,8 +7,10 @@
 #include "protocols/sharded_store/invariants.h"
 #include "protocols/sharded_store/measures.h"
 #include "protocols/sharded_store/mutants.h"
+#include "protocols/sharded_store/rule_invariants.h"
 #include "protocols/sharded_store/server.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::sharded_store {
 
@@ -41,9 +43,24 @@ constexpr std::array kInvariants = {
                   "in the end each shard is where the last configuration wants it, unless somebody "
                   "is down",
                   kSource, true},
+    InvariantInfo{.name = MemoryMatchesDisk::kName,
+                  .about = "a server's configuration and holdings follow from its disk",
+                  .source = kSource,
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = MoveRules::kName,
+                  .about = "members change as requested, shards are sent to their owners, and an "
+                           "unanswered Move is repeated",
+                  .source = kSource,
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "after a calm phase, every server knows the last configuration and "
+                           "holds only the shards that it owns",
+                  .source = kSource,
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, OneConfiguration, OneOwner, MovedWhole, Covers, ShardKept, Settled>};
+    &make_watch<Server, OneConfiguration, OneOwner, MovedWhole, Covers, ShardKept, Settled,
+                MemoryMatchesDisk, MoveRules, CaughtUp>};
 
 constexpr std::array kMutants = {
     MutantInfo{"answers-while-giving", "answers for a shard that it is giving away",
@@ -126,6 +143,16 @@ constexpr std::array kMeasures = {
                 &make_measure<MovedShare>},
 };
 
+/// A lost Move is repeated after at most kBeatsBetweenMoves heartbeats. Two more heartbeats spread
+/// the last configuration and split the ranges, and the shard may then move on a few times.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
+                                 bool /*asked*/) {
+  const Duration heartbeat = bind_parameters<Parameters>(values).heartbeat;
+  const Duration move = slowest_message(world) + world.disk.sync.max;
+  return heartbeat * (Parameters::kBeatsBetweenMoves + 2) + move * 10 + world.disk.restart +
+         after_stalled_streams(world);
+}
+
 /// A server cannot know that its disk is a new one, or that a sync lied.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
 
@@ -190,8 +217,11 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
+    .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
+    .needs_every_server = true,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::sharded_store

@@ -16,6 +16,10 @@ void Server::start(Context& ctx, const Recovered& durable) {
   const bool shorter = end != nullptr && durable.log<Entry>().last_index() < end->end;
   if (durable.damaged() || shorter) return ctx.halt();
   recover(durable);
+  // A torn write may leave entries beyond the recorded end, and replies will now rest on them.
+  if (journal_.last_index() > (end != nullptr ? end->end : 0)) {
+    ctx.save(JournalEnd{journal_.last_index()});
+  }
   if (self_ == kCoordinator && configuration_.epoch == 0) begin(ctx);
   if (configuration_.epoch == 0) ctx.send(kCoordinator, Ask{0, true});
   // Unlike those of the last life: time has passed, or, where clocks stand still, the disk has
@@ -109,7 +113,7 @@ void Server::redirect(Context& ctx, const Envelope& from, const kv::Request& m,
 /// After 1, 2, 4, 8, 16, and then every 16 heartbeats: a slow link must not fill up with what it is
 /// slow to carry.
 static bool is_time_to_repeat(std::uint32_t& beats) {
-  return std::has_single_bit(++beats) || beats % 16 == 0;
+  return std::has_single_bit(++beats) || beats % Parameters::kBeatsBetweenMoves == 0;
 }
 
 void Server::on(Context& ctx, const Heartbeat&) {

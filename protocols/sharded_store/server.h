@@ -60,6 +60,7 @@ class Server : public Process<Server, Ask, Configure, Move, Moved, Load, kv::Req
   /// By shard, or by range.
   const std::vector<NodeId>& owners() const { return owners_; }
   const FlatMap<Shard, Holding>& holdings() const { return holdings_; }
+  std::uint64_t journal_end() const { return journal_.last_index(); }
   /// Clients are answered for it here.
   bool serves(Shard shard) const;
   /// Rises with each change of what it holds and knows, also over a crash.

@@ -5,5 +5,5 @@ protocol: sharded_store
 nodes: 5
 spares: 2
 duration: 10s
-settle: 30s
+settle: 5s
 workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s }

@@ -11,5 +11,4 @@ network: { latency: 1ms..5ms, loss: 10% }
 workload: { kind: kv, clients: 4, rate: 60/s, keys: 10 }
 chaos:
   - { at: 2s, join: n4 }
-check: [one_configuration, one_owner, shard_kept, settled]
 expect: { violates: settled }
