@@ -7,6 +7,8 @@ namespace seedbed::raft {
 void Server::on(Context& ctx, const ElectionTimeout&) {
   if (is_leader()) return;
   restart_election_timer(ctx);
+  // An administrator's `campaign` can come while the leader's lease still relies on this server.
+  if (parameters_.lease_reads && hears_a_leader(ctx)) return;
   stand_for_election(ctx);
 }
 
@@ -16,8 +18,9 @@ bool Server::may_stand() const {
   return (votes || is_still_needed()) && log_.last() == binding_end();
 }
 
+/// The configuration before the latest one is committed, even if a restart has reset commit_index_.
 bool Server::is_still_needed() const {
-  return !changes_are_committed() && configuration_at(commit_index_).all_voters().contains(self_);
+  return !changes_are_committed() && previous_configuration().all_voters().contains(self_);
 }
 
 void Server::stand_for_election(Context& ctx) {

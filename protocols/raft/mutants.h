@@ -117,6 +117,11 @@ struct LeadsOn : Mutant<LeadsOn, Server> {
 
 // --- clients
 
+/// Goes on accepting requests while it transfers its leadership (3.10).
+struct AcceptsDuringTransfer : Mutant<AcceptsDuringTransfer, Server> {
+  bool is_handing_over() const override { return false; }
+};
+
 /// Applies a command as often as it stands in the log (6.3).
 struct AppliesTwice : Mutant<AppliesTwice, Server> {
   std::optional<kv::Reply> execute(const Entry& entry) override {

@@ -8,6 +8,7 @@
 #include "protocols/raft/invariants.h"
 #include "protocols/raft/measures.h"
 #include "protocols/raft/mutants.h"
+#include "protocols/raft/rule_invariants.h"
 #include "protocols/raft/server.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
@@ -23,6 +24,11 @@ constexpr std::array kRoles = {RoleInfo{"leader", "leaders"}, RoleInfo{"follower
                                RoleInfo{"candidate", "candidates"},
                                RoleInfo{"pre_candidate", "pre_candidates"}};
 
+template <class Invariant>
+constexpr InvariantInfo rule(std::string_view about, std::string_view source) {
+  return {.name = Invariant::kName, .about = about, .source = source, .kind = InvariantKind::kRule};
+}
+
 constexpr std::array kInvariants = {
     InvariantInfo{ElectionSafety::kName, "at most one leader is elected in a term", "section 5.2"},
     InvariantInfo{LeaderAppendOnly::kName, "a leader never overwrites or deletes its own entries",
@@ -33,10 +39,33 @@ constexpr std::array kInvariants = {
                   "section 5.4"},
     InvariantInfo{StateMachineSafety::kName, "no two servers apply different entries at one index",
                   "section 5.4.3"},
+    rule<MemoryMatchesDisk>("once its writes are synced, a server's disk matches its memory",
+                            "Ongaro 2014, sections 3.8 and 5.1"),
+    rule<ElectionRules>("terms, votes, pre-votes and election timers follow the rules",
+                        "Ongaro 2014, sections 3.4, 3.6.1, 4.2.3 and 9.6"),
+    rule<FollowerRules>("a follower stores, commits and acknowledges what its leader has sent",
+                        "Ongaro 2014, sections 3.5 and 5.1"),
+    rule<ReplicationRules>("a leader's match indexes are true, and it commits and sends by them",
+                           "Ongaro 2014, sections 3.5, 3.6.2, 3.10 and 10.2"),
+    rule<LeadershipRules>("reads, leases and check-quorum rest on rounds that a majority answered",
+                          "Ongaro 2014, sections 6.2 and 6.4"),
+    rule<MembershipRules>("the configuration follows the log, and changes safely and as requested",
+                          "Ongaro 2014, chapter 4"),
+    rule<StateMatchesLog>("state machines, snapshots and responses equal a replay of the log",
+                          "Ongaro 2014, sections 5.1 and 6.3"),
+    rule<ClientRules>("a request is redirected, answered, or appended once",
+                      "Ongaro 2014, sections 6.2 and 6.3"),
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "after a calm phase, every live member has applied the leader's log, "
+                           "and no membership change or transfer is pending",
+                  .source = "Ongaro 2014, sections 3.5, 3.10 and 4.2",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Server, ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness,
-                StateMachineSafety>};
+                StateMachineSafety, MemoryMatchesDisk, ElectionRules, FollowerRules,
+                ReplicationRules, LeadershipRules, MembershipRules, StateMatchesLog, ClientRules,
+                CaughtUp>};
 
 constexpr std::string_view kElection = ElectionSafety::kName;
 constexpr std::string_view kComplete = LeaderCompleteness::kName;
@@ -75,6 +104,8 @@ constexpr std::array kMutants = {
                kMake<CommitsUnverified>, "AppendEntries"},
     MutantInfo{"leads-on", "a heartbeat raises its term, and it goes on leading", kElection,
                kMake<LeadsOn>, "AppendEntries"},
+    MutantInfo{"accepts-during-transfer", "accepts requests while it transfers its leadership",
+               ClientRules::kName, kMake<AcceptsDuringTransfer>, "Request"},
     MutantInfo{"applies-twice", "applies a duplicated command again", kLinearizable,
                kMake<AppliesTwice>, "Request"},
     MutantInfo{"reads-locally", "answers reads without asking whether it still leads",
@@ -162,13 +193,22 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
 /// Elections are rounds of one timeout each at the most; one fails where votes split or messages
 /// are lost, and twenty in a row do not. That is, if a round is long enough for two messages and
 /// two disk writes at their slowest, and no follower stands because one heartbeat was slower than
-/// the one before: "broadcast time << election timeout" (section 3.9). And servers that were
-/// removed disturb the others for ever, unless these mind that they have a leader (section 4.2.3).
+/// the one before: "broadcast time << election timeout" (section 3.9). Eight rounds are enough if
+/// no message is lost and the timeouts are spread so widely that votes rarely split (section 9.2).
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
-                                 bool asked) {
+                                 bool /*asked*/) {
   const auto parameters = bind_parameters<Parameters>(values);
-  if (asked && !parameters.check_quorum) return std::nullopt;
-  return leader_within(parameters.election_timeout, parameters.heartbeat, world);
+  const Range<Duration> timeout = parameters.election_timeout;
+  // The leader's clock may be slow while a follower's is fast.
+  const std::int64_t drift = world.clocks.drift_ppb / 1'000'000;  // in thousandths
+  const Duration heartbeat = parameters.heartbeat * (1'000 + drift) / (1'000 - drift);
+  const auto bound = leader_within(timeout, heartbeat, world);
+  const NetworkConfig& network = world.network;
+  const bool is_reliable = !network.loss && !network.corrupt && network.links.empty() &&
+                           !network.streams && !world.fault_points.chance;
+  const Duration vote = slowest_message(world) + world.disk.sync.max;
+  if (!bound || !is_reliable || vote * 6 > timeout.max - timeout.min) return bound;
+  return timeout.max * kFewElections + world.disk.restart;
 }
 
 /// Of any configuration that somebody knows.
@@ -228,6 +268,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .members = members,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::raft

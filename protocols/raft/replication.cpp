@@ -349,7 +349,7 @@ void Server::on(Context& ctx, const Envelope& from, const kv::OpenSession& m) {
 
 /// Only a leader that means to stay accepts requests.
 bool Server::turn_away(Context& ctx, const Envelope& from, const kv::RequestId& id) {
-  if (is_leader() && !transfer_to_) return false;
+  if (is_leader() && !is_handing_over()) return false;
   NodeId hint = is_leader() ? transfer_to_ : leader_;
   if (ctx.maybe(fault_points::kNoHint)) hint = kNobody;
   ctx.reply(from, kv::Reply{id, kv::Outcome::kRedirected, kv::kNil, hint});

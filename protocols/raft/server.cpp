@@ -1,5 +1,7 @@
 #include "protocols/raft/server.h"
 
+#include <utility>
+
 #include "protocols/raft/fault_points.h"
 
 namespace seedbed::raft {
@@ -50,13 +52,18 @@ void Server::recover(Context& ctx, const Recovered& durable) {
   SharedLog<Entry> entries = durable.log<Entry>();
   const Index from = entries.first_index();
   log_ = Log({from - 1, from - 1 == base.index ? base.term : 0}, std::move(entries));
+  if (const auto* end = durable.saved<LogEnd>()) {
+    const LogPosition known = recovered_end(*end);
+    if (!is_at_least_as_up_to_date(log_.last(), known)) lost_end_ = known;
+  }
   if (from <= base.index) cut_log(ctx, base);  // the snapshot was saved, and the log not yet cut
   for (Index i = log_.first_index(); i <= log_.last_index(); ++i) {
     if (log_[i].kind == EntryKind::kConfiguration) adopt_configuration(i, log_[i].configuration);
   }
-  if (const auto* end = durable.saved<LogEnd>()) {
-    const LogPosition known = recovered_end(*end);
-    if (!is_at_least_as_up_to_date(log_.last(), known)) lost_end_ = known;
+  // The log may reach beyond its recorded end. Those entries can be acknowledged from now on.
+  const auto* end = durable.saved<LogEnd>();
+  if (!is_at_least_as_up_to_date(end != nullptr ? end->last : LogPosition{}, log_.last())) {
+    ctx.save(LogEnd{binding_end()});
   }
   const SharedLog<SnapshotPart> parts = durable.log<SnapshotPart>();
   for (Index i = parts.first_index(); i <= parts.last_index(); ++i) {
@@ -78,7 +85,7 @@ void Server::step_down(Context& ctx, Term term) {
 void Server::become_follower(Context& ctx) {
   if (is_leader()) {
     ctx.cancel(heartbeat_timer_);
-    ctx.cancel(batch_timer_);
+    ctx.cancel(std::exchange(batch_timer_, {}));
     ctx.cancel(transfer_timer_);
     dismiss_clients(ctx);
     leader_ = kNobody;

@@ -11,6 +11,7 @@
 //   snapshot.cpp     log compaction                             (chapter 5)
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -81,6 +82,31 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   Index commit_index() const { return commit_index_; }
   Index last_applied() const { return last_applied_; }
   const Configuration& configuration() const { return configurations_.back().configuration; }
+  const Configuration& previous_configuration() const {
+    return configurations_[std::max<std::size_t>(configurations_.size(), 2) - 2].configuration;
+  }
+
+  // What only the invariants read.
+  const Parameters& parameters() const { return parameters_; }
+  /// Null until a snapshot has been taken or installed.
+  const Snapshot* snapshot() const { return snapshot_.get(); }
+  std::size_t received_records() const { return partial_records_.size(); }
+  LogPosition lost_end() const { return lost_end_; }
+  const kv::Store& store() const { return store_; }
+  Duration applied_stamp() const { return applied_stamp_; }
+  Index configuration_index() const { return configurations_.back().index; }
+  const Progress& progress(NodeId peer) const { return progress_[peer.value]; }
+  std::uint64_t round() const { return round_; }
+  std::uint64_t confirmed_round() const { return confirmed_round_; }
+  NodeId transfer_target() const { return transfer_to_; }
+  /// The learners that a pending membership change waits for; none if no change is pending.
+  std::optional<ServerSet> newcomers() const {
+    return newcomers_ ? std::optional(newcomers_->servers) : std::nullopt;
+  }
+  TimerId election_timer() const { return election_timer_; }
+  TimerId heartbeat_timer() const { return heartbeat_timer_; }
+  TimerId batch_timer() const { return batch_timer_; }
+  TimerId transfer_timer() const { return transfer_timer_; }
 
   void describe(auto& d) const {
     d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("last", log_.last())(
@@ -107,6 +133,8 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   virtual Index may_commit_up_to(Index leader_commit, Index verified) const;
   /// 3.3: whoever is told of a newer term, by whatever message, leads no more.
   virtual bool steps_down_at(const AppendEntries&) const { return true; }
+  /// 3.10: a leader accepts no requests during a transfer, or its successor might never catch up.
+  virtual bool is_handing_over() const { return transfer_to_ != kNobody; }
   /// 3.5: the highest index that a majority of logs hold, as far as the leader knows.
   virtual Index majority_match() const;
   /// 4.2.1: of which learners are no part.
