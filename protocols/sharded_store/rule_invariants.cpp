@@ -69,10 +69,11 @@ void MemoryMatchesDisk::after(const Servers<Server>& servers, NodeId n, const Se
 
 void MoveRules::after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report) {
   Giver& giver = givers_[n];
-  if (giver.incarnation != servers.incarnation(n)) giver = {servers.incarnation(n), 0, {}, {}};
+  const bool booted = giver.incarnation != servers.incarnation(n);
+  if (booted) giver = {servers.incarnation(n), 0, {}, {}};
   if (const auto* m = servers.handled<ChangeMembers>()) check_request(*m, giver, s, report);
   check_repeats(servers, n, giver, report);
-  if (!changes_.any(n, s)) return;
+  if (!changes_.any(n, s) && !booted) return;
   const Epoch epoch = s.configuration().epoch;
   if (epoch < std::exchange(giver.epoch, epoch)) {
     report.fail("an epoch decreased", {n},
