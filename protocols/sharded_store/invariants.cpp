@@ -140,6 +140,7 @@ void Settled::at_end(const Servers<Server>& servers, Report& report) {
       return report.skip("a server is down at the end");
     }
   }
+  if (is_rebalancing(servers, report)) return;
   const World& world = servers.world();
   const Duration retry =
       servers[kCoordinator]->parameters().heartbeat * (Parameters::kBeatsBetweenMoves + 2);

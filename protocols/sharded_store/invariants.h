@@ -126,13 +126,37 @@ class ShardKept {
   std::map<Shard, Epoch> taken_;  // its last move that has reached its receiver
 };
 
+/// The base of the invariants about the end of a run. Load reports lag behind the clients, so the
+/// coordinator may split or merge a range too late for the servers to follow.
+class AfterRebalancing {
+ public:
+  bool concerned(NodeId n, const Server& s) const {
+    return n == kCoordinator && s.parameters().by_range() && s.epoch() != epoch_;
+  }
+  void after(const Servers<Server>& servers, NodeId, const Server& s, Report&) {
+    constexpr std::int64_t kBeatsToFollow = 4;  // to learn of it, split, move, and merge
+    epoch_ = s.epoch();
+    done_by_ = servers.world().now() + s.parameters().heartbeat * kBeatsToFollow;
+  }
+
+ protected:
+  /// If so, it reports that the run cannot be decided.
+  bool is_rebalancing(const Servers<Server>& servers, Report& report) const {
+    if (servers.world().now() >= done_by_) return false;
+    report.skip("the ranges changed shortly before the end");
+    return true;
+  }
+
+ private:
+  Epoch epoch_ = 0;
+  Time done_by_;
+};
+
 /// In the end each shard is where the last configuration wants it, if everybody is up.
-class Settled {
+class Settled : public AfterRebalancing {
  public:
   static constexpr std::string_view kName = "settled";
   static constexpr std::string_view kVacuousIf = "there is no shard";
-  bool concerned(NodeId, const Server&) { return false; }
-  void after(const Servers<Server>&, NodeId, const Server&, Report&) {}
   void at_end(const Servers<Server>& servers, Report& report);
 };
 

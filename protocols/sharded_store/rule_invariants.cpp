@@ -125,9 +125,9 @@ void MoveRules::check_repeats(const Servers<Server>& servers, NodeId n, Giver& g
   for (const auto& [to, move] : servers.sent<Move>()) giver.silent_beats[move->shard] = 0;
 }
 
-void CaughtUp::when_settled(const Servers<Server>& servers, Report& report) {
+void CaughtUp::when_settled(const Servers<Server>& servers, Report& report) const {
   const Server* coordinator = servers[kCoordinator];
-  if (coordinator == nullptr) return;
+  if (coordinator == nullptr || is_rebalancing(servers, report)) return;
   report.examined();
   for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
     const Server* s = servers[n];

@@ -66,11 +66,11 @@ class MoveRules {
 };
 
 /// After a calm phase every server knows the last configuration, and holds only what it owns.
-class CaughtUp {
+class CaughtUp : public AfterRebalancing {
  public:
   static constexpr std::string_view kName = "caught_up";
   static constexpr std::string_view kVacuousIf = "the coordinator is down";
-  static void when_settled(const Servers<Server>& servers, Report& report);
+  void when_settled(const Servers<Server>& servers, Report& report) const;
 };
 
 /// Why some shard may be unavailable permanently, or "".
