@@ -19,7 +19,9 @@ void Replica::learn_from_journal(Context& ctx, const Accept& m) {
   }
 }
 
+/// The request also tells how much its sender knows, which may be more than we do.
 void Replica::on(Context& ctx, const Envelope& from, const Learn& m) {
+  if (m.first > chosen_ + 1) return ctx.reply(from, Learn{chosen_ + 1});
   if (m.first > chosen_) return;
   if (m.first <= snapshot_slot()) {
     if (has_changed()) ctx.send_unsynced(from.from, Checkpoint{*snapshot_, configurations_});

@@ -59,12 +59,8 @@ void Replica::settle_members(Context& ctx, const Decree& executed) {
   const bool comes_into_force =
       configurations_.size() > 1 && configurations_.back().first == chosen_ + 1;
   if (executed.kind == DecreeKind::kMembers || comes_into_force) snapshot_soon(ctx);
-  if (!members_from_now().contains(self_)) {
-    if (is_leader() || is_candidate()) become_follower(ctx);
-    ctx.cancel(election_timer_);
-  } else if (comes_into_force && role_ == Role::kFollower) {
-    restart_election_timer(ctx);
-  }
+  const bool removed = !members_from_now().contains(self_);
+  if (removed && (is_leader() || is_candidate())) become_follower(ctx);
 }
 
 /// One change at a time, or the next one would be made of members that are not chosen yet.
@@ -97,12 +93,20 @@ void Replica::push_change(Context& ctx) {
 }
 
 /// Who was removed and does not know it would try to lead for ever: it is told, and not followed.
-/// Perhaps it is we who do not know that it is a member: so we ask, too.
+/// Perhaps it is we who do not know that it is a member: so we ask, too. A replica without a vote
+/// does the same, because a candidate may be the only one who can tell it that it is a member.
 bool Replica::turns_away(Context& ctx, const Envelope& from, const Prepare& m) {
-  if (members_from_now().contains(from.from.node)) return false;
+  if (has_vote() && members_from_now().contains(from.from.node)) return false;
   on(ctx, from, Learn{m.first});
-  if (m.first > chosen_ + 1) ctx.reply(from, Learn{chosen_ + 1});
   return true;
+}
+
+/// The old members alone can bring a change into force, and then none of them leads any more. So a
+/// removed replica keeps telling the new members how much it knows, until they have chosen a slot.
+/// Its timer goes on in any case, because it may become a member again.
+void Replica::hand_over(Context& ctx) {
+  restart_election_timer(ctx);
+  if (configurations_.back().first > chosen_) tell_others(ctx, Learn{chosen_ + 1});
 }
 
 }  // namespace seedbed::paxos

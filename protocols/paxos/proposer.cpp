@@ -1,6 +1,7 @@
 // Phases 1a and 2a ("Paxos Made Simple", section 2.2), and the leader of section 3: phase 1 once
 // for all slots, gaps filled, then one round of phase 2 for each command.
 #include <algorithm>
+#include <bit>
 
 #include "protocols/paxos/fault_points.h"
 #include "protocols/paxos/replica.h"
@@ -8,7 +9,8 @@
 namespace seedbed::paxos {
 
 void Replica::on(Context& ctx, const ElectionTimeout&) {
-  if (has_vote() && !is_leader() && members_from_now().contains(self_)) prepare(ctx);
+  if (has_changed() && !members_from_now().contains(self_)) return hand_over(ctx);
+  if (has_vote() && !is_leader()) prepare(ctx);
 }
 
 Ballot Replica::next_ballot() const { return {std::max(promised_.round, seen_round_) + 1, self_}; }
@@ -78,6 +80,7 @@ void Replica::become_leader(Context& ctx) {
   ctx.count("leaders");
   accepted_by_ = SlotWindow<ServerSet>(chosen_);
   synced_ = chosen_;
+  repeats_ = {};
   // Our own promise tells, too, if it is one of them.
   const Slot told = promises_.contains(self_) ? accepted_.last() : 0;
   for (Slot slot = chosen_ + 1; slot <= told; ++slot) {
@@ -118,7 +121,6 @@ void Replica::propose(Context& ctx, Decree decree) {
 /// Phase 2a. It may leave before our own disk has it: a ballot is never used again after a crash,
 /// and our own acceptance counts when it is durable.
 void Replica::send_accepts(Context& ctx, ServerSet to, Slot first, Slot last) {
-  if (to.empty() || first > last) return;
   const bool one_each = first < last && ctx.maybe(fault_points::kOneEntry);
   const std::uint64_t most = one_each ? 1 : parameters_.max_entries;
   while (first <= last) {
@@ -136,12 +138,25 @@ void Replica::on(Context& ctx, const HeartbeatTimeout&) {
   ServerSet content;
   for (const NodeId peer : others()) {
     const Slot missing = first_missing(peer);
-    if (missing > repeat_up_to_) content.insert(peer);
-    send_accepts(ctx, ServerSet{peer.value}, missing, repeat_up_to_);
+    if (missing <= repeat_up_to_ && is_time_to_repeat(peer, missing)) {
+      send_accepts(ctx, ServerSet{peer.value}, missing, repeat_up_to_);
+    } else {
+      content.insert(peer);
+    }
   }
   if (!content.empty()) ctx.multicast_unsynced(content, Accept{ballot_, chosen_, {}});
   if (has_changed()) push_change(ctx);
   repeat_up_to_ = log_.last_index();
+}
+
+/// After 1, 2, 4, 8, 16, and then every 16 heartbeats, until the peer has all that was repeated: a
+/// slow link must not fill up with copies of what it is still carrying.
+bool Replica::is_time_to_repeat(NodeId peer, Slot missing) {
+  Repeats& repeats = repeats_[peer.value];
+  if (missing > repeats.up_to) repeats.beats = 0;
+  if (!std::has_single_bit(++repeats.beats) && repeats.beats % 16 != 0) return false;
+  repeats.up_to = repeat_up_to_;
+  return true;
 }
 
 Slot Replica::first_missing(NodeId peer) const {

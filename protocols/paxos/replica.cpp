@@ -46,7 +46,8 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   configurations_ = {{1, ServerSet::first(ctx.initial_servers())}};
   if (refuses_to_start(durable)) return ctx.halt();
   recover(durable);
-  if (members_from_now().contains(self_)) join(ctx, durable);
+  if (members_from_now().contains(self_)) return join(ctx, durable);
+  if (has_changed()) hand_over(ctx);
 }
 
 bool Replica::refuses_to_start(const Recovered& durable) const {

@@ -157,6 +157,7 @@ class Replica
   template <class M>
   void tell_others(Context& ctx, const M& m);
   void send_accepts(Context& ctx, ServerSet to, Slot first, Slot last);
+  bool is_time_to_repeat(NodeId peer, Slot missing);
   Slot first_missing(NodeId peer) const;
   void count_acceptances(Context& ctx, NodeId acceptor, Slot first, Slot last);
 
@@ -171,6 +172,7 @@ class Replica
   void settle_members(Context& ctx, const Decree& executed);
   void push_change(Context& ctx);
   bool turns_away(Context& ctx, const Envelope& from, const Prepare& m);
+  void hand_over(Context& ctx);
 
   // learner.cpp
   void snapshot_soon(Context& ctx);
@@ -207,6 +209,11 @@ class Replica
   SlotWindow<ServerSet> accepted_by_;  // of each open slot
   Slot synced_ = 0;                    // accepted by ourselves, durably, up to here
   Slot repeat_up_to_ = 0;              // proposed before the last heartbeat
+  struct Repeats {
+    Slot up_to = 0;           // The last slot that was sent to the peer again.
+    std::uint32_t beats = 0;  // Heartbeats since the peer last had all that was sent again.
+  };
+  FlatMap<std::uint32_t, Repeats> repeats_;  // by node id
   struct Waiting {
     Slot slot = 0;
     Address client;

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: newcomers-without-leader
+about: >-
+  n1 crashes after the change is chosen and before n4 and n5 have heard of it. A candidate needs a promise from one of
+  them, and they have no vote until they know that they are members, so they must learn that from the candidate.
+protocol: paxos
+with: { alpha: 16 }
+nodes: 3
+spares: 2
+duration: 8s
+network: { latency: 1ms }
+workload: { kind: kv, clients: 1, rate: 20/s }
+progress: { within: 3s }
+chaos:
+  - { at: 0.5s, join: [n4, n5] }
+  - { at: 0.5s, campaign: n1 }
+  - { at: 0.9s, isolate: [n4, n5], for: 600ms }
+  - { at: 1s, change_membership: [n2, n4, n5] }
+  - { at: 1.1s, crash: n1, for: 500ms }
+expect: pass
