@@ -42,8 +42,9 @@ void Validity::after(const Servers<Replica>&, NodeId n, const Replica& r, Report
 }
 
 void PromisesKept::after(const Servers<Replica>&, NodeId n, const Replica& r, Report& report) {
-  const bool restarted = r.promised() < seen_[n].promised;
-  seen_[n] = {r.promised(), r.ballot(), r.promises()};
+  // A replica with an emptied disk may gain its vote long after the restart.
+  const bool restarted = r.promised() < seen_[n].promised || !seen_[n].has_vote;
+  seen_[n] = state_of(r);
   for (const NodeId acceptor : r.promises()) {
     given_[acceptor] = std::max(given_[acceptor], r.ballot());
   }

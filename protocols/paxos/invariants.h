@@ -66,7 +66,7 @@ class PromisesKept {
   static constexpr std::string_view kName = "promises_kept";
   static constexpr std::string_view kVacuousIf = "no acceptor accepted a proposal";
   bool concerned(NodeId n, const Replica& r) {
-    return accepted_.any(n, r) || seen_[n] != Seen{r.promised(), r.ballot(), r.promises()};
+    return accepted_.any(n, r) || seen_[n] != state_of(r);
   }
   void after(const Servers<Replica>& servers, NodeId n, const Replica& r, Report& report);
 
@@ -75,8 +75,12 @@ class PromisesKept {
     Ballot promised;
     Ballot ballot;
     ServerSet promises;
+    bool has_vote = false;
     bool operator==(const Seen&) const = default;
   };
+  static Seen state_of(const Replica& r) {
+    return {r.promised(), r.ballot(), r.promises(), r.has_vote()};
+  }
   PerNode<Seen> seen_;
   PerNode<Ballot> given_;  // the highest ballot whose proposer has this acceptor's promise
   NewlyAccepted accepted_;

@@ -100,6 +100,7 @@ void Replica::install(Context& ctx, const Envelope& from, const Snapshot& m) {
   ctx.count("snapshots_installed");
   forget_up_to_snapshot(ctx);
   ctx.reply(from, Learn{chosen_ + 1});
+  step_down_if_removed(ctx);
   try_to_lead(ctx);
 }
 

@@ -59,8 +59,11 @@ void Replica::settle_members(Context& ctx, const Decree& executed) {
   const bool comes_into_force =
       configurations_.size() > 1 && configurations_.back().first == chosen_ + 1;
   if (executed.kind == DecreeKind::kMembers || comes_into_force) snapshot_soon(ctx);
-  const bool removed = !members_from_now().contains(self_);
-  if (removed && (is_leader() || is_candidate())) become_follower(ctx);
+  step_down_if_removed(ctx);
+}
+
+void Replica::step_down_if_removed(Context& ctx) {
+  if ((is_leader() || is_candidate()) && !members_from_now().contains(self_)) become_follower(ctx);
 }
 
 /// One change at a time, or the next one would be made of members that are not chosen yet.
@@ -102,11 +105,10 @@ bool Replica::turns_away(Context& ctx, const Envelope& from, const Prepare& m) {
 }
 
 /// The old members alone can bring a change into force, and then none of them leads any more. So a
-/// removed replica keeps telling the new members how much it knows, until they have chosen a slot.
-/// Its timer goes on in any case, because it may become a member again.
+/// removed replica keeps telling the new members how much it knows, and they ask for what they lack.
 void Replica::hand_over(Context& ctx) {
   restart_election_timer(ctx);
-  if (configurations_.back().first > chosen_) tell_others(ctx, Learn{chosen_ + 1});
+  tell_others(ctx, Learn{chosen_ + 1});
 }
 
 }  // namespace seedbed::paxos

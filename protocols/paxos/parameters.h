@@ -27,23 +27,23 @@ struct Parameters {
       "150ms..300ms | 100ms..150ms | 200ms..1s");
     p("heartbeat", heartbeat,
       "how often a leader speaks, and asks again for what was not accepted yet", 1_ms, kHour,
-      "20ms | 50ms | 90ms");
+      "20ms | 50ms | 50ms | 90ms");
     p("max_entries", max_entries, "decrees in one message at the most", 1U, 256U, "1 | 4 | 64");
     p("phase1_quorum", phase1_quorum,
       "acceptors that a leader needs to be one (Howard et al. 2016); 0: as many as meet every "
       "phase 2 quorum, or a majority",
-      0U, 64U);
+      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3");
     p("phase2_quorum", phase2_quorum,
       "acceptors that choose a decree (Howard et al. 2016); 0: as many as meet every phase 1 "
       "quorum, or a majority",
-      0U, 64U);
+      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3");
     p("snapshot_entries", snapshot_entries,
       "decrees after which the log is compacted into a snapshot; 0: never", 0U, 1'000'000U,
       "0 | 5 | 50");
     p("alpha", alpha,
       "slots after which a change of the members takes effect, and so many may be open at once "
       "(Lamport 2001, section 3); 0: the members never change",
-      0U, 10'000U, "0 | 4 | 32");
+      0U, 10'000U, "0 | 0 | 2 | 4 | 32");
   }
 };
 

@@ -1,14 +1,18 @@
 // Multi-Paxos' entry in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
 
 #include "protocols/paxos/fault_points.h"
 #include "protocols/paxos/invariants.h"
+#include "protocols/paxos/message_invariants.h"
 #include "protocols/paxos/mutants.h"
 #include "protocols/paxos/replica.h"
+#include "protocols/paxos/state_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
+#include "sim/world/request_window.h"
 
 namespace seedbed::paxos {
 
@@ -35,9 +39,40 @@ constexpr std::array kInvariants = {
                   "what is taken for chosen was accepted, in one ballot, by acceptors that every "
                   "phase 1 quorum meets",
                   "Lamport 2001, section 2.2 (P2c); Howard et al. 2016, section 4"},
+    InvariantInfo{.name = MemoryMatchesDisk::kName,
+                  .about = "promises, acceptances, snapshots and disk numbers are on the disk "
+                           "before another replica hears of them, and are restored from it",
+                  .source = "Lamport 2001, section 2.5; Chandra et al. 2007, section 5.1",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = StateIsConsistent::kName,
+                  .about = "a replica's log and timers fit its role, and its store and members "
+                           "follow from the chosen decrees",
+                  .source = "Lamport 2001, section 3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = MessagesAreTrue::kName,
+                  .about = "each message reports the state of its sender",
+                  .source = "Lamport 2001, section 2.2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = RequestsAreServed::kName,
+                  .about = "each message, timer and change of the members has the effect that the "
+                           "protocol gives it",
+                  .source = "Lamport 2001, sections 2.2 to 3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ProposerFollowsReplies::kName,
+                  .about = "a proposer leads, proposes and decides exactly when the replies to its "
+                           "current ballot allow it",
+                  .source = "Lamport 2001, sections 2.2 and 3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "after the faults a leader has decided every slot and change, and all "
+                           "live members have learned them",
+                  .source = "Lamport 2001, section 2.4",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Replica, Agreement, Validity, PromisesKept, OneDecreeABallot, ChosenByAQuorum>};
+    &make_watch<Replica, Agreement, Validity, PromisesKept, OneDecreeABallot, ChosenByAQuorum,
+                MemoryMatchesDisk, StateIsConsistent, MessagesAreTrue, RequestsAreServed,
+                ProposerFollowsReplies, CaughtUp>};
 
 constexpr std::string_view kAgree = Agreement::kName;
 constexpr std::string_view kPromise = PromisesKept::kName;
@@ -145,18 +180,51 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
 
 /// As long as a leader needs that is found by timeouts: one fails where two try at once, or
 /// messages are lost. That is, if a timeout is long enough for both phases at their slowest, and no
-/// follower tries because one heartbeat was slower than the one before. With quorums of other sizes
-/// more replicas may have to live than a majority.
+/// follower tries because one heartbeat was slower than the one before.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
-                                 bool asked) {
+                                 bool /*asked*/) {
   const auto parameters = bind_parameters<Parameters>(values);
-  // Of the members that were asked for, more may be away than of those before.
-  if (asked && parameters.alpha > 0) return std::nullopt;
-  if (parameters.alpha > 0 && parameters.alpha < 16) return std::nullopt;
-  if (parameters.phase1_quorum > 0 || parameters.phase2_quorum > 0) return std::nullopt;
-  // Who lags behind learns a long log before it leads, a round trip for every max_entries.
-  if (parameters.max_entries < 16) return std::nullopt;
-  return leader_within(parameters.election_timeout, parameters.heartbeat, world);
+  const auto timeout = parameters.election_timeout;
+  const auto bound = leader_within(timeout, parameters.heartbeat, world);
+  if (!bound) return std::nullopt;
+  const Duration next_repeat = parameters.heartbeat * 16;
+  // With small messages, a candidate that lags behind may time out before it has caught up.
+  const NetworkConfig& network = world.network;
+  const bool elections_fail = network.loss || network.corrupt || !network.links.empty() ||
+                              world.fault_points.chance || parameters.max_entries < 16;
+  // Otherwise the highest ballot wins. One timeout may be left from a fault point that tripled it.
+  return (elections_fail ? *bound : timeout.max * 8 + world.disk.restart) + next_repeat;
+}
+
+/// A replica that lags behind may need any configuration that the group ever had, so each must have
+/// kept both of its quorums. A replica without a vote may never get one while a member is down.
+std::string cannot_recover(const World& world) {
+  const Servers<Replica> replicas(world);
+  const Replica* informed = nullptr;
+  ServerSet up;
+  ServerSet voters;
+  ServerSet replaced;
+  for (const NodeId n : ServerSet::first(replicas.count())) {
+    const Replica* r = replicas[n];
+    if (r == nullptr) continue;
+    up.insert(n);
+    if (r->has_vote()) voters.insert(n);
+    if (r->is_replaced()) replaced.insert(n);
+    if (informed == nullptr || r->configurations().size() > informed->configurations().size()) {
+      informed = r;
+    }
+  }
+  if (informed == nullptr) return "no replica is up";
+  const Parameters& parameters = informed->parameters();
+  for (const auto& [first, members] : informed->configurations()) {
+    const ServerSet usable = members & ((members - up).empty() ? up - replaced : voters);
+    const Quorums quorums = informed->quorums_of(first);
+    if (usable.size() >= std::max(quorums.phase1, quorums.phase2)) continue;
+    return fmt::format("only {} of the {} acceptors of slot {} can vote", usable.size(),
+                       members.size(), first);
+  }
+  if (parameters.alpha == 0 || !exceeds_window(world, parameters.alpha)) return "";
+  return "alpha allows too few open slots for the load";
 }
 
 /// Of any configuration that somebody knows.
@@ -212,6 +280,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Replica>,
     .members = members,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::paxos

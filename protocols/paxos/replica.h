@@ -68,6 +68,8 @@ class Replica
   std::uint64_t epoch() const override { return promised_.round * 100 + promised_.node.value; }
   Role paxos_role() const { return role_; }
   bool has_vote() const { return disk_.votes; }
+  /// Another replica has told it that its disk is not its first one.
+  bool is_replaced() const { return replaced_; }
   Ballot promised() const { return promised_; }
   /// Of the last attempt to lead, and whose promises it has.
   Ballot ballot() const { return ballot_; }
@@ -132,6 +134,13 @@ class Replica
   ServerSet others() const { return members_from_now() - ServerSet{self_.value}; }
 
  private:
+  friend class CaughtUp;
+  friend class MemoryMatchesDisk;
+  friend class MessagesAreTrue;
+  friend class ProposerFollowsReplies;
+  friend class RequestsAreServed;
+  friend class StateIsConsistent;
+
   // replica.cpp
   void recover(const Recovered& durable);
   void join(Context& ctx, const Recovered& durable);
@@ -170,6 +179,7 @@ class Replica
   bool may_take_requests() const;
   void change_members(Context& ctx, Slot decided, ServerSet members);
   void settle_members(Context& ctx, const Decree& executed);
+  void step_down_if_removed(Context& ctx);
   void push_change(Context& ctx);
   bool turns_away(Context& ctx, const Envelope& from, const Prepare& m);
   void hand_over(Context& ctx);

@@ -21,6 +21,11 @@ struct IgnoresAccepted : Mutant<IgnoresAccepted, Server> {
   NodeId value_to_propose() const override { return self(); }
 };
 
+/// Takes over the value that the last promise reports, whatever number it was accepted with.
+struct LastReported : Mutant<LastReported, Server> {
+  bool outranks(const Proposal& a, const Proposal&) const override { return a.number != 0; }
+};
+
 /// Takes "nothing was accepted" for a proposal, and proposes the value of that: none.
 struct ProposesNothing : Mutant<ProposesNothing, Server> {
   NodeId value_to_propose() const override { return reported().value; }

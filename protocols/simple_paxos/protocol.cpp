@@ -5,6 +5,7 @@
 
 #include "protocols/simple_paxos/invariants.h"
 #include "protocols/simple_paxos/mutants.h"
+#include "protocols/simple_paxos/rule_invariants.h"
 #include "protocols/simple_paxos/server.h"
 #include "sim/chaos/fault.h"
 
@@ -29,9 +30,20 @@ constexpr std::array kInvariants = {
                            "are a majority",
                   .source = "Lamport 2001, sections 2.1 and 2.4",
                   .at_end = true},
+    InvariantInfo{.name = MemoryMatchesDisk::kName,
+                  .about = "what a process says is in stable storage before another hears it, and "
+                           "is restored from there",
+                  .source = "Lamport 2001, section 2.5",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ProposalsAreSafe::kName,
+                  .about = "a proposal has a number of its own, the promises of a majority, and "
+                           "the value of the highest-numbered proposal that they report",
+                  .source = "Lamport 2001, section 2.2 (P2c)",
+                  .kind = InvariantKind::kRule},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, Validity, Agreement, LearnedIsChosen, PromisesKept, AllLearn>};
+    &make_watch<Server, Validity, Agreement, LearnedIsChosen, PromisesKept, AllLearn,
+                MemoryMatchesDisk, ProposalsAreSafe>};
 
 constexpr std::array kMutants = {
     MutantInfo{"forgets-promise", "answers without writing to stable storage", PromisesKept::kName,
@@ -40,6 +52,8 @@ constexpr std::array kMutants = {
                PromisesKept::kName, kMake<AcceptsAnything>, "Accept"},
     MutantInfo{"ignores-accepted", "proposes its own value, whatever was accepted before",
                Agreement::kName, kMake<IgnoresAccepted>, "Promise"},
+    MutantInfo{"last-reported", "takes over the value in the last promise, not the highest-numbered",
+               Agreement::kName, kMake<LastReported>, "Promise"},
     MutantInfo{"proposes-nothing", "proposes no value where none was accepted before",
                Validity::kName, kMake<ProposesNothing>, "Promise"},
     MutantInfo{"half-is-enough", "takes half of the acceptors for a majority",

@@ -1,2 +1,2 @@
 seedbed_protocol(synod SOURCES acceptor.cpp fast_round.cpp invariants.cpp learner.cpp membership.cpp proposer.cpp
-                 protocol.cpp replica.cpp)
+                 protocol.cpp replica.cpp rule_invariants.cpp)

@@ -26,7 +26,7 @@ struct Parameters {
       1_ms, kHour, "150ms..300ms | 100ms..150ms | 200ms..1s");
     p("heartbeat", heartbeat, "how often that one speaks, and what is not decided is tried again",
       1_ms, kHour, "20ms | 50ms | 90ms");
-    p("fast", fast, "an instance begins with a fast round (Lamport 2006)");
+    p("fast", fast, "an instance begins with a fast round (Lamport 2006)", "false | false | true");
     p("alpha", alpha,
       "slots after which a change of the members takes effect, and so many may "
       "be open at once "

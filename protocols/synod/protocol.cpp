@@ -1,14 +1,17 @@
 // The entry of single-decree Paxos in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
 
 #include "protocols/synod/fault_points.h"
 #include "protocols/synod/invariants.h"
 #include "protocols/synod/mutants.h"
 #include "protocols/synod/replica.h"
+#include "protocols/synod/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
+#include "sim/world/request_window.h"
 
 namespace seedbed::synod {
 
@@ -34,9 +37,25 @@ constexpr std::array kInvariants = {
     InvariantInfo{ChosenByAQuorum::kName,
                   "what is taken for chosen was accepted by a quorum of one round",
                   "Lamport 2001, section 2.1; Lamport 2006, section 3.3"},
+    InvariantInfo{.name = MemoryMatchesDisk::kName,
+                  .about = "an acceptor acts on what its journal says, and the journal is on the "
+                           "disk before another replica hears of it",
+                  .source = "Lamport 2001, section 2.5",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ProposerFollowsReplies::kName,
+                  .about = "a proposer proposes and decides only as the replies to its current "
+                           "round allow",
+                  .source = "Lamport 2001, section 2.2; Lamport 2006, section 3.2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "after the faults one member leads, and all live members have executed "
+                           "every slot",
+                  .source = "Lamport 2001, section 2.4",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Replica, Agreement, Validity, PromisesKept, OneValueARound, ChosenByAQuorum>};
+    &make_watch<Replica, Agreement, Validity, PromisesKept, OneValueARound, ChosenByAQuorum,
+                MemoryMatchesDisk, ProposerFollowsReplies, CaughtUp>};
 
 constexpr std::array kMutants = {
     MutantInfo{"forgets-promise", "forgets on a restart what it promised", PromisesKept::kName,
@@ -134,14 +153,29 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
 /// slowest, and no follower takes itself for it because one heartbeat was
 /// slower than the one before.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
-                                 bool asked) {
+                                 bool /*asked*/) {
   const auto parameters = bind_parameters<Parameters>(values);
-  // Some of the members may be away for good, and more of them than of the
-  // servers.
-  if (asked && parameters.alpha > 0) return std::nullopt;
-  // What is open at once may be less than what clients ask for.
-  if (parameters.alpha > 0 && parameters.alpha < 16) return std::nullopt;
   return leader_within(parameters.election_timeout, parameters.heartbeat, world);
+}
+
+/// A replica that lags behind may need any configuration that the group ever had.
+std::string cannot_recover(const World& world) {
+  const Servers<Replica> replicas(world);
+  const Replica* informed = nullptr;
+  ServerSet up;
+  for (const NodeId n : ServerSet::first(replicas.count())) {
+    if (replicas[n] == nullptr) continue;
+    up.insert(n);
+    if (informed == nullptr || replicas[n]->chosen() > informed->chosen()) informed = replicas[n];
+  }
+  if (informed == nullptr) return "no replica is up";
+  for (const auto& [first, members] : informed->configurations()) {
+    if ((members & up).size() * 2 > members.size()) continue;
+    return fmt::format("the acceptors of slot {} have lost their majority", std::max<Slot>(first, 1));
+  }
+  // Each slot takes both phases.
+  if (informed->alpha() == 0 || !exceeds_window(world, informed->alpha() / 2)) return "";
+  return "alpha allows too few open slots for the load";
 }
 
 /// An acceptor cannot know that its disk is a new one, or that a sync lied.
@@ -186,6 +220,7 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Replica>,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::synod

@@ -77,6 +77,7 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   const SharedLog<Decree>& log() const { return log_; }
   const SharedLog<Ballot>& journal() const { return journal_; }
   const Configuration& initial_configuration() const { return configurations_.front(); }
+  const std::vector<Configuration>& configurations() const { return configurations_; }
   /// The last request that it took from a client.
   const kv::Request& last_asked() const { return asked_; }
   /// The last promise that it was given, and whose it is.
@@ -136,6 +137,10 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   NodeId self() const { return self_; }
 
  private:
+  friend class CaughtUp;
+  friend class MemoryMatchesDisk;
+  friend class ProposerFollowsReplies;
+
   enum class Phase : std::uint8_t { kIdle, kPrepare, kAccept };
 
   struct Instance {

@@ -7,6 +7,7 @@
 #include "protocols/vr/invariants.h"
 #include "protocols/vr/mutants.h"
 #include "protocols/vr/replica.h"
+#include "protocols/vr/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -43,10 +44,31 @@ constexpr std::array kInvariants = {
     InvariantInfo{CommittedByAMajority::kName,
                   "what is taken for committed a majority has prepared",
                   "Liskov and Cowling 2012, section 4.1"},
+    InvariantInfo{.name = MessagesAreTrue::kName,
+                  .about = "each message reports the state of its sender, whose status allows it "
+                           "to send the message",
+                  .source = "Liskov and Cowling 2012, sections 4 and 5.2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = QuorumsAreReal::kName,
+                  .about = "a replica commits, changes its view and ends its recovery only after "
+                           "a quorum of matching messages",
+                  .source = "Liskov and Cowling 2012, sections 4.1 to 4.3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = StateIsConsistent::kName,
+                  .about = "a backup's log is a prefix of its primary's, a store follows from the "
+                           "committed operations, and a replica's life is on its disk",
+                  .source = "Liskov and Cowling 2012, section 4",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "after the faults all live replicas are in one view and have executed "
+                           "its whole log",
+                  .source = "Liskov and Cowling 2012, section 4",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Replica, Agreement, ViewChangeSafety, OneOperationAPlace, ViewsKept,
-                AcknowledgedKept, CommittedByAMajority>};
+                AcknowledgedKept, CommittedByAMajority, MessagesAreTrue, QuorumsAreReal,
+                StateIsConsistent, CaughtUp>};
 
 constexpr std::string_view kSafety = ViewChangeSafety::kName;
 constexpr std::string_view kViews = ViewsKept::kName;
@@ -114,13 +136,31 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
                                  bool /*asked*/) {
   const auto parameters = bind_parameters<Parameters>(values);
-  // Who lags behind is sent a long log before it leads, a round trip for every max_entries.
-  if (parameters.max_entries < 16) return std::nullopt;
   const auto timeout = parameters.view_change_timeout;
   const Duration message = slowest_message(world);
   if (parameters.heartbeat + message >= timeout.min) return std::nullopt;
   if (message * 4 >= timeout.min) return std::nullopt;
-  return timeout.max * 20 + world.disk.restart;
+  // A fault point may have tripled one timeout, and the next three primaries in turn may be down.
+  const NetworkConfig& network = world.network;
+  const bool changes_fail = network.loss || network.corrupt || !network.links.empty() ||
+                            world.fault_points.chance || parameters.max_entries < 16;
+  const Duration next_repeat = parameters.heartbeat * 16;
+  return timeout.max * (changes_fail ? 20 : 10) + next_repeat + world.disk.restart;
+}
+
+/// The group needs a majority, and all of its replicas until each has begun its first life.
+std::string cannot_recover(const World& world) {
+  const Servers<Replica> replicas(world);
+  const std::uint32_t members = world.initial_servers();
+  std::uint32_t up = 0;
+  bool is_meeting = false;
+  for (const NodeId n : ServerSet::first(members)) {
+    if (replicas[n] == nullptr) continue;
+    ++up;
+    is_meeting |= replicas[n]->status() == Status::kNew;
+  }
+  if (up * 2 <= members) return fmt::format("only {} of {} replicas are up", up, members);
+  return up < members && is_meeting ? "a replica was lost before the whole group had met" : "";
 }
 
 /// That there was an earlier life is the one thing that a disk is asked to remember. (An empty or a
@@ -165,6 +205,7 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Replica>,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::vr

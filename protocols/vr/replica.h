@@ -122,6 +122,10 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   bool has_heard_anybody() const { return !responses_.empty(); }
 
  private:
+  friend class CaughtUp;
+  friend class QuorumsAreReal;
+  friend class StateIsConsistent;
+
   /// A log on its way from another replica. Our own stays as it is until all of it has come.
   struct Transfer {
     View view = 0;

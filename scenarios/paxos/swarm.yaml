@@ -3,7 +3,26 @@ name: swarm
 about: A calm group that `sweep --swarm` gives each seed its own faults, weather, variant and size.
 protocol: paxos
 nodes: 5
-spares: 1
-duration: 10s
-settle: 30s
+spares: 2
+duration: 6s
+settle: 4s
 workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s }
+swarm:
+  # The members change again and again, while some replicas do not hear of it.
+  - chance: 20%
+    set: { with.alpha: 4 }
+    chaos:
+      - { at: 0s..1s, join: all }
+      - every: 100ms..700ms
+        one_of: [{ change_membership: majority }, { change_membership: random(3) }, { add_server: random }, { remove_server: random }]
+      - { every: 300ms..1500ms, isolate: random, for: 100ms..1s }
+      - { every: 500ms..2s, crash: random, for: 1ms..300ms }
+  # The group notices one emptied disk, as long as its members never change.
+  - chance: 8%
+    set: { with.alpha: 0, nodes: 3 }
+    chaos: [{ at: 1s..5s, wipe: random, for: 1ms..500ms }]
+  # Rival leaders leave different decrees behind in the same slots.
+  - chance: 15%
+    chaos:
+      - { every: 20ms..300ms, campaign: random }
+      - { every: 300ms..1s, loss: 50%, only: Accept, for: 300ms }

@@ -5,3 +5,7 @@ protocol: simple_paxos
 nodes: 5
 duration: 10s
 settle: 30s
+swarm:
+  # Without contention the first proposal is chosen, and nothing that happens later matters.
+  - chance: 50%
+    set: { with.wait: 10ms..100ms, network.latency: 1ms..5ms, disk.sync: 0.5ms..2ms, network.loss: 30% }
