@@ -49,7 +49,9 @@ void Replica::tell(Context& ctx, Address to, Slot first) {
   if (!m.decrees.empty()) ctx.send_unsynced(to, std::move(m));
 }
 
+/// The request also tells how much its sender knows, which may be more than we do.
 void Replica::on(Context& ctx, const Envelope& from, const Learn& m) {
+  if (m.first > chosen() + 1) return ctx.reply(from, Learn{chosen() + 1});
   if (m.first > 0) tell(ctx, from.from, m.first);
 }
 

@@ -34,6 +34,14 @@ void Replica::join(Context& ctx) {
   ctx.after(parameters_.heartbeat, HeartbeatTimeout{});
 }
 
+/// The old members alone can bring a change into force, and then none of them leads any more. So a
+/// replica that is no member keeps telling the members how much it knows, and they ask for what
+/// they lack.
+void Replica::hand_over(Context& ctx) {
+  restart_election_timer(ctx);
+  send_all(ctx, others(), Learn{chosen() + 1});
+}
+
 /// One change at a time, or the next one would be made of members that nobody
 /// has decided yet.
 void Replica::on(Context& ctx, const ChangeMembers& m) {

@@ -40,7 +40,7 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   const bool shorter = end != nullptr && durable.log<Ballot>().last_index() < end->end;
   if (durable.damaged() || shorter) return ctx.halt();
   recover(durable);
-  if (configurations_[0].members.contains(self_) || !journal_.empty()) join(ctx);
+  if (configurations_[0].members.contains(self_) || !journal_.empty() || chosen() > 0) join(ctx);
 }
 
 void Replica::recover(const Recovered& durable) {
@@ -78,7 +78,7 @@ void Replica::restart_election_timer(Context& ctx) {
 
 void Replica::on(Context& ctx, const ElectionTimeout&) {
   if (role_ != Role::kFollower) return;
-  if (!members_of(chosen() + 1).contains(self_)) return restart_election_timer(ctx);
+  if (!members_of(chosen() + 1).contains(self_)) return hand_over(ctx);
   role_ = Role::kLeader;
   leader_ = self_;
   ++leads_;

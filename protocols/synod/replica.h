@@ -207,6 +207,7 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   }
   void change_members(Slot decided, ServerSet members);
   void join(Context& ctx);
+  void hand_over(Context& ctx);
   template <class M>
   static void send_all(Context& ctx, ServerSet to, const M& m) {
     for (const NodeId n : to) ctx.send(n, M(m));

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: removed-members-hand-over
+about: >-
+  The change comes into force while the new members are cut off. The removed members must tell them afterwards, or no
+  replica ever leads again.
+protocol: synod
+with: { alpha: 4 }
+nodes: 3
+spares: 2
+duration: 8s
+network: { latency: 1ms }
+workload: { kind: kv, clients: 1, rate: 20/s }
+progress: { within: 3s }
+chaos:
+  - { at: 0.5s, join: [n4, n5] }
+  - { at: 0.9s, isolate: [n4, n5], for: 1500ms }
+  - { at: 1s, change_membership: [n4, n5] }
+expect: pass
