@@ -75,7 +75,7 @@ class ProposerFollowsReplies {
     ServerSet promises;
     Slot told_chosen = 0;               // The most that a promise reported as chosen.
     std::map<Slot, Proposal> reported;  // The highest ballot that was reported for each slot.
-    SlotWindow<ServerSet> accepted_by;
+    SlotWindow<ServerSet> accepted_by{0};
     Slot synced = 0;  // Its own acceptances are durable up to this slot.
     Slot chosen = 0;
     Slot last = 0;

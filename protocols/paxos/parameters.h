@@ -11,6 +11,8 @@
 namespace seedbed::paxos {
 
 constexpr Duration kHour = 3'600'000_ms;
+/// What swarms try. Mostly majorities, because other sizes survive fewer permanent losses.
+constexpr std::string_view kQuorumSizes = "0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3";
 
 struct Parameters {
   Range<Duration> election_timeout{150_ms, 300_ms};
@@ -24,19 +26,19 @@ struct Parameters {
   constexpr void parameters(auto& p) {
     p("election_timeout", election_timeout,
       "silence after which a replica tries to lead; drawn anew each time", 1_ms, kHour,
-      "150ms..300ms | 100ms..150ms | 200ms..1s");
+      "150ms..300ms | 150ms..300ms | 100ms..150ms | 100ms..200ms | 200ms..1s");
     p("heartbeat", heartbeat,
       "how often a leader speaks, and asks again for what was not accepted yet", 1_ms, kHour,
-      "20ms | 50ms | 50ms | 90ms");
-    p("max_entries", max_entries, "decrees in one message at the most", 1U, 256U, "1 | 4 | 64");
+      "20ms | 50ms | 50ms | 50ms | 90ms");
+    p("max_entries", max_entries, "decrees in one message at the most", 1U, 256U, "1 | 4 | 64 | 64");
     p("phase1_quorum", phase1_quorum,
       "acceptors that a leader needs to be one (Howard et al. 2016); 0: as many as meet every "
       "phase 2 quorum, or a majority",
-      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3");
+      0U, 64U, kQuorumSizes);
     p("phase2_quorum", phase2_quorum,
       "acceptors that choose a decree (Howard et al. 2016); 0: as many as meet every phase 1 "
       "quorum, or a majority",
-      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3");
+      0U, 64U, kQuorumSizes);
     p("snapshot_entries", snapshot_entries,
       "decrees after which the log is compacted into a snapshot; 0: never", 0U, 1'000'000U,
       "0 | 5 | 50");

@@ -188,12 +188,16 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   const auto bound = leader_within(timeout, parameters.heartbeat, world);
   if (!bound) return std::nullopt;
   const Duration next_repeat = parameters.heartbeat * 16;
-  // With small messages, a candidate that lags behind may time out before it has caught up.
   const NetworkConfig& network = world.network;
-  const bool elections_fail = network.loss || network.corrupt || !network.links.empty() ||
-                              world.fault_points.chance || parameters.max_entries < 16;
-  // Otherwise the highest ballot wins. One timeout may be left from a fault point that tripled it.
-  return (elections_fail ? *bound : timeout.max * 8 + world.disk.restart) + next_repeat;
+  if (network.loss || network.corrupt || !network.links.empty() || world.fault_points.chance) {
+    return *bound + next_repeat;
+  }
+  // Without losses the highest ballot wins, once its candidate has learned what it lacks. One
+  // timeout may be left from a fault point that tripled it.
+  constexpr std::uint32_t kLongLog = 2000;
+  const std::uint32_t lag = parameters.snapshot_entries > 0 ? parameters.snapshot_entries : kLongLog;
+  const Duration learning = slowest_message(world) * 2 * (lag / parameters.max_entries);
+  return std::min(*bound, timeout.max * 8 + learning + world.disk.restart) + next_repeat;
 }
 
 /// A replica that lags behind may need any configuration that the group ever had, so each must have

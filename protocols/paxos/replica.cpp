@@ -46,6 +46,9 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   configurations_ = {{1, ServerSet::first(ctx.initial_servers())}};
   if (refuses_to_start(durable)) return ctx.halt();
   recover(durable);
+  // A torn write may have left an acceptance beyond the recorded end. It can be acknowledged now.
+  const auto* state = durable.saved<AcceptorState>();
+  if (journal_.last_index() > (state != nullptr ? state->journal_end : 0)) save_promise(ctx);
   if (members_from_now().contains(self_)) return join(ctx, durable);
   if (has_changed()) hand_over(ctx);
 }

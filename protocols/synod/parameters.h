@@ -23,9 +23,9 @@ struct Parameters {
       "silence after which a replica takes itself for the distinguished "
       "proposer; drawn anew each "
       "time",
-      1_ms, kHour, "150ms..300ms | 100ms..150ms | 200ms..1s");
+      1_ms, kHour, "150ms..300ms | 150ms..300ms | 100ms..150ms | 100ms..200ms | 200ms..1s");
     p("heartbeat", heartbeat, "how often that one speaks, and what is not decided is tried again",
-      1_ms, kHour, "20ms | 50ms | 90ms");
+      1_ms, kHour, "20ms | 50ms | 50ms | 50ms | 90ms");
     p("fast", fast, "an instance begins with a fast round (Lamport 2006)", "false | false | true");
     p("alpha", alpha,
       "slots after which a change of the members takes effect, and so many may "

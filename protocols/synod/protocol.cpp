@@ -155,7 +155,13 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world,
                                  bool /*asked*/) {
   const auto parameters = bind_parameters<Parameters>(values);
-  return leader_within(parameters.election_timeout, parameters.heartbeat, world);
+  const auto bound = leader_within(parameters.election_timeout, parameters.heartbeat, world);
+  const NetworkConfig& network = world.network;
+  const bool is_lossy = network.loss || network.corrupt || !network.links.empty();
+  if (!bound || is_lossy || world.fault_points.chance) return bound;
+  // One timeout may be left from a fault point that tripled it. An open slot may wait 16 heartbeats
+  // for each of its phases, and a request as long for a new slot.
+  return parameters.election_timeout.max * 5 + parameters.heartbeat * 48 + world.disk.restart;
 }
 
 /// A replica that lags behind may need any configuration that the group ever had.

@@ -40,6 +40,10 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   const bool shorter = end != nullptr && durable.log<Ballot>().last_index() < end->end;
   if (durable.damaged() || shorter) return ctx.halt();
   recover(durable);
+  // A torn write may have left a record beyond the recorded end. It can be reported now.
+  if (journal_.last_index() > (end != nullptr ? end->end : 0)) {
+    ctx.save(JournalEnd{journal_.last_index()});
+  }
   if (configurations_[0].members.contains(self_) || !journal_.empty() || chosen() > 0) join(ctx);
 }
 

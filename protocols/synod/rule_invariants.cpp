@@ -25,6 +25,11 @@ void MemoryMatchesDisk::after(const Servers<Replica>& servers, NodeId n, const R
     record.ballot = ballot;
   }
   journal.open.erase(journal.open.begin(), journal.open.upper_bound(r.chosen()));
+  if (const Recovered disk = event.world().durable(n); event.world().is_synced(n)) {
+    const auto* end = disk.saved<JournalEnd>();
+    event.require((end != nullptr ? end->end : 0) == journal.end || disk.damaged(),
+                  "has not recorded where its journal ends, so a lost tail would go unnoticed");
+  }
   if (event.is_boot()) return check_start(event, journal);
   const NodeId sender = event.sender();
   if (const auto* prepare = event.handled<Prepare>()) {

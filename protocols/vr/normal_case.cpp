@@ -11,16 +11,27 @@ namespace seedbed::vr {
 /// nothing is, it is told what is committed. What was compacted away it will ask for.
 void Replica::repeat_prepares(Context& ctx) {
   for (const NodeId peer : others()) {
-    const Op missing = prepared_[peer.value] + 1;
-    const bool has_all = missing < log_.first_index() || missing > repeat_up_to_;
+    const bool has_all = !needs_repeat(peer);
     if (has_all) beats_[peer.value] = 0;
     if (!has_all && is_time_to_repeat(peer)) {
-      ctx.send(peer, Prepare{view_, commit_, missing, log_.slice(missing, most_entries(ctx))});
+      repeat_to(ctx, peer);
     } else {
       ctx.send(peer, Commit{view_, commit_});
     }
   }
   repeat_up_to_ = log_.last_index();
+}
+
+bool Replica::needs_repeat(NodeId backup) const {
+  const Op missing = prepared_[backup.value] + 1;
+  return missing >= log_.first_index() && missing <= repeat_up_to_;
+}
+
+void Replica::repeat_to(Context& ctx, NodeId backup) {
+  const Op missing = prepared_[backup.value] + 1;
+  const Entries entries = log_.slice(missing, most_entries(ctx));
+  repeated_[backup.value] = missing + entries.size() - 1;
+  ctx.send(backup, Prepare{view_, commit_, missing, entries});
 }
 
 /// Whether the message is of our own view, and from its primary. A later view's log is fetched
@@ -82,6 +93,11 @@ void Replica::on(Context& ctx, const Envelope& from, const PrepareOk& m) {
   while (op < log_.last_index() && is_committed(static_cast<std::size_t>(prepared_by(op + 1))))
     ++op;
   commit_up_to(ctx, op);
+  // A gap that is longer than one message closes at one batch per round trip, not per heartbeat.
+  const NodeId backup = from.from.node;
+  if (repeated_[backup.value] == 0 || prepared < repeated_[backup.value]) return;
+  repeated_[backup.value] = 0;
+  if (needs_repeat(backup)) repeat_to(ctx, backup);
 }
 
 void Replica::commit_up_to(Context& ctx, Op op) {

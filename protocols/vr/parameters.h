@@ -20,11 +20,11 @@ struct Parameters {
   constexpr void parameters(auto& p) {
     p("view_change_timeout", view_change_timeout,
       "silence after which a replica asks for the next view; drawn anew each time", 1_ms, kHour,
-      "150ms..300ms | 100ms..150ms | 200ms..1s");
+      "150ms..300ms | 150ms..300ms | 100ms..150ms | 100ms..200ms | 200ms..1s");
     p("heartbeat", heartbeat,
       "how often a primary speaks, and what was not answered is asked again", 1_ms, kHour,
-      "20ms | 50ms | 90ms");
-    p("max_entries", max_entries, "operations in one message at the most", 1U, 256U, "1 | 4 | 64");
+      "20ms | 50ms | 50ms | 50ms | 90ms");
+    p("max_entries", max_entries, "operations in one message at the most", 1U, 256U, "1 | 4 | 16 | 64 | 64 | 64 | 64");
     p("checkpoint_entries", checkpoint_entries,
       "operations after which the log is compacted into a checkpoint; 0: never", 0U, 1'000'000U,
       "0 | 5 | 100");

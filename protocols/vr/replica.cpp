@@ -36,6 +36,7 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   if (!members_.contains(self_)) return;
   lives_.resize(ctx.initial_servers() + 1);
   prepared_.resize(ctx.initial_servers() + 1);
+  repeated_.resize(ctx.initial_servers() + 1);
   beats_.resize(ctx.initial_servers() + 1);
   const auto* before = durable.saved<Life>();
   if (before == nullptr) {

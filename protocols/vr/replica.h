@@ -71,6 +71,7 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   Op commit() const { return commit_; }
   const SharedLog<Entry>& log() const { return log_; }
   Nonce life() const { return life_.nonce; }
+  const Parameters& parameters() const { return parameters_; }
   const Quorums& quorums() const { return quorums_; }
   bool is_primary() const { return status_ == Status::kNormal && primary_of(view_) == self_; }
   /// It has told the next primary what it knows: an older view is over, for it.
@@ -147,6 +148,8 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   // normal_case.cpp
   bool is_in_progress(const kv::RequestId& request) const;
   void repeat_prepares(Context& ctx);
+  bool needs_repeat(NodeId backup) const;
+  void repeat_to(Context& ctx, NodeId backup);
   bool follow(Context& ctx, const Envelope& from, View view);
   void append_new(const Entries& entries, Op first);
   void commit_up_to(Context& ctx, Op op);
@@ -194,6 +197,7 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
 
   // Primary and backups.
   std::vector<Op> prepared_;  // by node id: up to where it has our log
+  std::vector<Op> repeated_;  // by node id: the end of an unacknowledged repeat, or 0
   Op repeat_up_to_ = 0;       // prepared before the last heartbeat
   FlatMap<Op, Entry> early_;  // of this view, ahead of a gap
   struct Waiting {

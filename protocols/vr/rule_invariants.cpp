@@ -196,7 +196,7 @@ void CaughtUp::when_settled(const Servers<Replica>& servers, Report& report) con
     report.examined();
     return report.fail("no primary", {}, "no replica is primary, although all faults have ended");
   }
-  const Parameters& parameters = primary->parameters_;
+  const Parameters& parameters = primary->parameters();
   const Duration message = slowest_message(world.config());
   if (world.now() - last_request_ < (parameters.heartbeat + message) * 4) return;
   // A replica fetches `max_entries` operations per round trip, which a long log may not allow for.

@@ -90,6 +90,7 @@ void Replica::start_view(Context& ctx) {
   enter_view(ctx, view_);
   ctx.count("views");
   prepared_.assign(prepared_.size(), 0);
+  repeated_.assign(repeated_.size(), 0);
   beats_.assign(beats_.size(), 0);
   prepared_[self_.value] = log_.last_index();
   repeat_up_to_ = log_.last_index();

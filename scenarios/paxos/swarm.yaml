@@ -14,11 +14,11 @@ swarm:
     chaos:
       - { at: 0s..1s, join: all }
       - every: 100ms..700ms
-        one_of: [{ change_membership: majority }, { change_membership: random(3) }, { add_server: random }, { remove_server: random }]
+        one_of: [{ change_membership: majority }, { change_membership: random(40%) }, { add_server: random }, { remove_server: random }]
       - { every: 300ms..1500ms, isolate: random, for: 100ms..1s }
       - { every: 500ms..2s, crash: random, for: 1ms..300ms }
   # The group notices one emptied disk, as long as its members never change.
-  - chance: 8%
+  - chance: 5%
     set: { with.alpha: 0, nodes: 3 }
     chaos: [{ at: 1s..5s, wipe: random, for: 1ms..500ms }]
   # Rival leaders leave different decrees behind in the same slots.

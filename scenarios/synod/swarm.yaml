@@ -14,7 +14,7 @@ swarm:
     chaos:
       - { at: 0s..1s, join: all }
       - every: 100ms..700ms
-        one_of: [{ change_membership: majority }, { change_membership: random(3) }, { add_server: random }, { remove_server: random }]
+        one_of: [{ change_membership: majority }, { change_membership: random(40%) }, { add_server: random }, { remove_server: random }]
       - { every: 300ms..1500ms, isolate: random, for: 100ms..1s }
   # Rival proposers leave different values behind in the same slots.
   - chance: 20%
