@@ -19,9 +19,13 @@ void Replica::learn_from_journal(Context& ctx, const Accept& m) {
   }
 }
 
-/// The request also tells how much its sender knows, which may be more than we do.
+/// The request also tells how much its sender knows, which may be more than we do. A leader then
+/// steps down to learn it, because the acceptors of its open slots may be gone.
 void Replica::on(Context& ctx, const Envelope& from, const Learn& m) {
-  if (m.first > chosen_ + 1) return ctx.reply(from, Learn{chosen_ + 1});
+  if (m.first > chosen_ + 1) {
+    if (is_leader()) become_follower(ctx);
+    return ctx.reply(from, Learn{chosen_ + 1});
+  }
   if (m.first > chosen_) return;
   if (m.first <= snapshot_slot()) {
     if (has_changed()) ctx.send_unsynced(from.from, Checkpoint{*snapshot_, configurations_});
@@ -52,7 +56,6 @@ void Replica::decided_next(Context& ctx) {
   const Decree decree = parameters_.alpha > 0 ? log_[chosen_].decree : Decree{};
   execute(ctx, log_[chosen_]);
   if (parameters_.alpha > 0) settle_members(ctx, decree);
-  if (is_leader() && parameters_.alpha > 0) propose_reported(ctx);
   const bool due =
       parameters_.snapshot_entries > 0 && chosen_ - snapshot_slot() >= parameters_.snapshot_entries;
   if (due || ctx.maybe(fault_points::kSnapshotAtOnce)) snapshot_soon(ctx);

@@ -10,11 +10,12 @@ namespace seedbed::paxos {
 void MessagesAreTrue::after(const Servers<Replica>& servers, NodeId n, const Replica& r,
                             Report& report) {
   const Observed event{servers, n, r, report};
+  constexpr std::string_view kTooLong = "sent more than max_entries decrees in one message";
   for (const Exchange::Sent& sent : servers.exchange().sent) {
     if (const auto* accept = servers.as<Accept>(sent.payload)) {
       event.require(r.is_leader() && accept->ballot == r.ballot() && accept->chosen <= r.chosen(),
                     "sent an Accept that does not match its ballot and log");
-      check_decrees(event, accept->proposals);
+      event.require(accept->proposals.size() <= r.parameters().max_entries, kTooLong);
     } else if (const auto* accepted = servers.as<Accepted>(sent.payload)) {
       check(event, *accepted);
     } else if (const auto* prepare = servers.as<Prepare>(sent.payload)) {
@@ -31,7 +32,7 @@ void MessagesAreTrue::after(const Servers<Replica>& servers, NodeId n, const Rep
       event.require(chosen->chosen == r.chosen() && !decrees.empty() &&
                         decrees[decrees.size() - 1].slot <= r.chosen(),
                     "reported a slot as chosen that it does not know to be chosen");
-      check_decrees(event, decrees);
+      event.require(decrees.size() <= r.parameters().max_entries, kTooLong);
     } else if (servers.as<Snapshot>(sent.payload) != nullptr) {
       event.require(!r.has_changed(), "sent a snapshot without the changed members");
     } else if (servers.as<Hello>(sent.payload) != nullptr) {
@@ -63,12 +64,6 @@ void MessagesAreTrue::check(const Observed& event, const Accepted& m) {
   event.require(is_true, "reported an acceptance that it has not made, or that breaks its promise");
 }
 
-void MessagesAreTrue::check_decrees(const Observed& event,
-                                    const SharedLog<Proposal>::Slice& decrees) {
-  event.require(decrees.size() <= event.process.parameters().max_entries,
-                "sent more than max_entries decrees in one message");
-}
-
 // --- requests_are_served
 
 void RequestsAreServed::after(const Servers<Replica>& servers, NodeId n, const Replica& r,
@@ -78,6 +73,7 @@ void RequestsAreServed::after(const Servers<Replica>& servers, NodeId n, const R
   if (event.is_boot()) before = {};
   dispatch(event, before);
   if (r.is_leader() && before.role != Role::kLeader) check_heartbeat(event);
+  if (r.is_leader() && r.log().last_index() > before.last) check_new_proposals(event);
   if (before.waiting != 0) check_waiting_client(event, before);
   before = {r.paxos_role(),
             r.promised(),
@@ -134,7 +130,8 @@ void RequestsAreServed::check(const Observed& event, const Before& before, const
   const Replica& r = event.process;
   const bool votes = before.role != Role::kLearner;
   if (votes && m.ballot < before.promised) {
-    return event.require(event.reply<Nack>() != nullptr, "did not refuse an Accept below its promise");
+    return event.require(event.reply<Nack>() != nullptr,
+                         "did not refuse an Accept below its promise");
   }
   event.require(r.leader_ == event.sender() && (!votes || r.promised() == m.ballot) &&
                     (!votes || r.election_timer_ != before.election_timer),
@@ -168,6 +165,8 @@ void RequestsAreServed::check_learn(const Observed& event, Slot first) {
   event.require(has_told || first > r.chosen(), "did not send the decrees that a replica lacks");
   event.require((first > r.chosen() + 1) == (event.reply<Learn>() != nullptr),
                 "must ask for decrees if and only if the other replica knows more");
+  event.require(first <= r.chosen() + 1 || !r.is_leader(),
+                "went on leading although another replica knows more slots to be chosen");
 }
 
 void RequestsAreServed::check(const Observed& event, const Before& before, const Chosen& m) {
@@ -193,9 +192,9 @@ void RequestsAreServed::check(const Observed& event, Before& before, const Nack&
   before.refused_round = std::max(before.refused_round, m.promised.round);
   const bool competed = before.role == Role::kLeader || before.role == Role::kCandidate;
   const bool has_lost = competed && m.promised > r.ballot();
-  event.require(has_lost ? r.paxos_role() == Role::kFollower
-                         : r.paxos_role() == before.role &&
-                               r.election_timer_ == before.election_timer,
+  event.require(has_lost
+                    ? r.paxos_role() == Role::kFollower
+                    : r.paxos_role() == before.role && r.election_timer_ == before.election_timer,
                 "must give up if and only if a Nack names a ballot above its own");
 }
 
@@ -205,8 +204,9 @@ void RequestsAreServed::check(const Observed& event, Before& before, const Hello
   before.greeted.insert(event.sender());
   const std::size_t greetings = (before.greeted & r.others()).size();
   const std::size_t others = r.others().size();
-  event.require(r.has_vote() == (greetings == others || (r.has_changed() && greetings * 2 > others)),
-                "must vote if and only if enough replicas have recorded its disk");
+  event.require(
+      r.has_vote() == (greetings == others || (r.has_changed() && greetings * 2 > others)),
+      "must vote if and only if enough replicas have recorded its disk");
 }
 
 void RequestsAreServed::check_election(const Observed& event, const Before& before) {
@@ -251,8 +251,12 @@ void RequestsAreServed::check(const Observed& event, const Before& before, const
   }
   event.require(r.log().back().decree == Decree{DecreeKind::kCommand, m} && !r.waiting_.empty(),
                 "proposed something else than the request, or forgot its client");
-  if (event.world().config().fault_points.chance) return;
-  for (const NodeId n : r.others()) {
+}
+
+/// A fault point may leave a client's request to the heartbeats.
+void RequestsAreServed::check_new_proposals(const Observed& event) {
+  if (event.handled<kv::Request>() && event.world().config().fault_points.chance) return;
+  for (const NodeId n : event.process.others()) {
     event.require(event.sent_to<Accept>(n) != nullptr, "did not send a proposal to every member");
   }
 }
@@ -261,9 +265,10 @@ void RequestsAreServed::check_waiting_client(const Observed& event, const Before
   const Replica& r = event.process;
   const bool is_executed = before.waiting <= r.chosen();
   // The store has no answer for a request that its client has given up.
-  const bool owes_reply = is_executed ? before.waiting >= r.log().first_index() &&
-                                            r.store_.answer_to(r.log()[before.waiting].decree.request)
-                                      : !r.is_leader();
+  const bool owes_reply = is_executed
+                              ? before.waiting >= r.log().first_index() &&
+                                    r.store_.answer_to(r.log()[before.waiting].decree.request)
+                              : !r.is_leader();
   if (!owes_reply) return;
   const auto is_reply = [&](const Exchange::Sent& sent) {
     return event.servers.as<kv::Reply>(sent.payload) != nullptr;
@@ -290,9 +295,6 @@ void RequestsAreServed::check(const Observed& event, const Before& before, const
   event.require(is_allowed, "proposed a change of the members that is empty or overlaps another");
   event.require(r.log().back().decree == members_decree(wanted),
                 "proposed other members than it was asked for");
-  for (const NodeId n : r.others()) {
-    event.require(event.sent_to<Accept>(n) != nullptr, "did not send a proposal to every member");
-  }
 }
 
 // --- proposer_follows_replies
@@ -411,9 +413,9 @@ void ProposerFollowsReplies::check_proposals(const Observed& event, Attempt& att
       event.require(decree == found->second.decree,
                     "did not propose the decree of the highest ballot that the promises report");
     } else if (slot < last_reported || !is_asked) {
-      event.require(decree == Decree{} &&
-                        slot < std::max(last_reported, r.configurations().back().first),
-                    "proposed a decree that is neither requested nor a necessary no-op");
+      event.require(
+          decree == Decree{} && slot < std::max(last_reported, r.configurations().back().first),
+          "proposed a decree that is neither requested nor a necessary no-op");
     }
   }
   event.require(attempt.last >= last_reported || !attempt.may_propose(r, attempt.last + 1),

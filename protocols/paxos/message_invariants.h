@@ -20,7 +20,6 @@ class MessagesAreTrue {
  private:
   static void check(const Observed& event, const Promise& m);
   static void check(const Observed& event, const Accepted& m);
-  static void check_decrees(const Observed& event, const SharedLog<Proposal>::Slice& decrees);
 };
 
 /// Each message, timer and administrative request has the effect that the protocol gives it.
@@ -54,6 +53,7 @@ class RequestsAreServed {
   static void check_learn(const Observed& event, Slot first);
   static void check_election(const Observed& event, const Before& before);
   static void check_heartbeat(const Observed& event);
+  static void check_new_proposals(const Observed& event);
   static void check_waiting_client(const Observed& event, const Before& before);
 
   PerNode<Before> before_;

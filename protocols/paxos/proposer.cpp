@@ -48,7 +48,7 @@ void Replica::on(Context& ctx, const Envelope& from, const Promise& m) {
   }
   for (const Proposal& proposal : m.accepted) weigh(proposal);
   promises_.insert(from.from.node);
-  if (is_leader()) return propose_reported(ctx);
+  if (is_leader()) return propose_more_reported(ctx);
   if (m.chosen > highest_chosen_) {
     highest_chosen_ = m.chosen;
     ctx.reply(from, Learn{chosen_ + 1});
@@ -99,6 +99,14 @@ void Replica::propose_reported(Context& ctx) {
     if (known == reported_.end()) ctx.count("gaps_filled");
     propose(ctx, known == reported_.end() ? filler() : known->second.decree);
   }
+}
+
+/// A decided slot or a newcomer's promise has made room. Clients wait for these slots, so they are
+/// sent at once.
+void Replica::propose_more_reported(Context& ctx) {
+  const Slot first = log_.last_index() + 1;
+  propose_reported(ctx);
+  if (log_.last_index() >= first) send_accepts(ctx, others(), first, log_.last_index());
 }
 
 /// What may have been chosen comes first.
@@ -184,6 +192,7 @@ void Replica::count_acceptances(Context& ctx, NodeId acceptor, Slot first, Slot 
     accepted_by_.drop_up_to(chosen_ + 1);
     decided_next(ctx);
   }
+  if (is_leader()) propose_more_reported(ctx);
 }
 
 }  // namespace seedbed::paxos

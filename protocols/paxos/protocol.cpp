@@ -192,16 +192,19 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   if (network.loss || network.corrupt || !network.links.empty() || world.fault_points.chance) {
     return *bound + next_repeat;
   }
-  // Without losses the highest ballot wins, once its candidate has learned what it lacks. One
-  // timeout may be left from a fault point that tripled it.
+  // Without losses the highest ballot wins, once its candidate has learned what it lacks; it
+  // then proposes the open slots again, alpha at a time. One timeout may be left from a fault point that tripled it.
   constexpr std::uint32_t kLongLog = 2000;
   const std::uint32_t lag = parameters.snapshot_entries > 0 ? parameters.snapshot_entries : kLongLog;
-  const Duration learning = slowest_message(world) * 2 * (lag / parameters.max_entries);
+  const std::uint32_t window = parameters.alpha > 0 ? parameters.alpha : kLongLog;
+  const Duration learning = slowest_message(world) * 2 * (lag / parameters.max_entries) +
+                            (slowest_message(world) + world.disk.sync.max) * 2 * (lag / window);
   return std::min(*bound, timeout.max * 8 + learning + world.disk.restart) + next_repeat;
 }
 
-/// A replica that lags behind may need any configuration that the group ever had, so each must have
-/// kept both of its quorums. A replica without a vote may never get one while a member is down.
+/// A member that lags behind may need the acceptors of any slot that it does not know to be chosen,
+/// so those must have kept both of their quorums. A replica without a vote may never get one while
+/// a member is down.
 std::string cannot_recover(const World& world) {
   const Servers<Replica> replicas(world);
   const Replica* informed = nullptr;
@@ -220,7 +223,12 @@ std::string cannot_recover(const World& world) {
   }
   if (informed == nullptr) return "no replica is up";
   const Parameters& parameters = informed->parameters();
+  Slot open = informed->chosen() + 1;
+  for (const NodeId n : informed->configurations().back().members & up) {
+    open = std::min(open, replicas[n]->chosen() + 1);
+  }
   for (const auto& [first, members] : informed->configurations()) {
+    if (first < open && members != informed->members_of(open)) continue;
     const ServerSet usable = members & ((members - up).empty() ? up - replaced : voters);
     const Quorums quorums = informed->quorums_of(first);
     if (usable.size() >= std::max(quorums.phase1, quorums.phase2)) continue;

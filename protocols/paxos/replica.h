@@ -163,6 +163,7 @@ class Replica
   void become_leader(Context& ctx);
   void propose(Context& ctx, Decree decree);
   void propose_reported(Context& ctx);
+  void propose_more_reported(Context& ctx);
   template <class M>
   void tell_others(Context& ctx, const M& m);
   void send_accepts(Context& ctx, ServerSet to, Slot first, Slot last);

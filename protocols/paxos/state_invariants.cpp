@@ -181,8 +181,9 @@ void StateIsConsistent::check_snapshot(const Observed& event, const Seen& before
   event.require(snapshot == r.chosen() && r.snapshot_->records == r.store_.image(),
                 "has a snapshot that differs from its store");
   const SharedLog<Proposal>& journal = r.journal();
-  event.require(event.is_boot() || journal.empty() || journal[journal.first_index()].slot > snapshot,
-                "did not compact its journal after a snapshot");
+  event.require(
+      event.is_boot() || journal.empty() || journal[journal.first_index()].slot > snapshot,
+      "did not compact its journal after a snapshot");
   for (Slot slot = snapshot + 1; slot <= r.accepted_.last(); ++slot) {
     const std::uint64_t place = r.accepted_.get(slot);
     event.require(place == 0 || place >= journal.first_index(),
@@ -205,10 +206,10 @@ void StateIsConsistent::check_state_machine(const Observed& event, Seen& before)
   constexpr Slot kSlotsBetweenComparisons = 64;
   const Replica& r = event.process;
   const auto [own, missing] = std::ranges::mismatch(r.configurations(), configurations_);
-  event.require(own == r.configurations().end() &&
-                    (missing == configurations_.end() ||
-                     missing->first > r.chosen() + r.parameters().alpha),
-                "knows other members than the chosen decrees name");
+  event.require(
+      own == r.configurations().end() &&
+          (missing == configurations_.end() || missing->first > r.chosen() + r.parameters().alpha),
+      "knows other members than the chosen decrees name");
   if (r.chosen() != chosen_ || r.chosen() < before.compare_store_at) return;
   before.compare_store_at = r.chosen() + kSlotsBetweenComparisons;
   event.require(r.store_.image() == store_.image(),

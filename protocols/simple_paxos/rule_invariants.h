@@ -1,4 +1,5 @@
-// The rules that the paper's guarantees rest on. A bug breaks them long before two values are chosen.
+// The rules that the paper's guarantees rest on. A bug breaks them long before two values are
+// chosen.
 #pragma once
 
 #include <string_view>

@@ -66,7 +66,8 @@ void MemoryMatchesDisk::check_slot(const Observed& event, const Journal& journal
   const auto instance = event.process.instances_.find(slot);
   const auto record = journal.open.find(slot);
   const Ballot written = record != journal.open.end() ? record->second.ballot : Ballot{};
-  const Ballot held = instance != event.process.instances_.end() ? instance->second.ballot : Ballot{};
+  const Ballot held =
+      instance != event.process.instances_.end() ? instance->second.ballot : Ballot{};
   event.require(held.promised == written.promised && held.voted == written.voted &&
                     held.decree == written.decree,
                 "holds another promise or vote than its journal");

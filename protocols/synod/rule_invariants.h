@@ -33,7 +33,8 @@ class MemoryMatchesDisk {
   };
   static void check_start(const Observed& event, const Journal& journal);
   static void check_slot(const Observed& event, const Journal& journal, Slot slot);
-  void require_durable(const Observed& event, NodeId acceptor, Slot slot, Round round, bool is_vote);
+  void require_durable(const Observed& event, NodeId acceptor, Slot slot, Round round,
+                       bool is_vote);
 
   PerNode<Journal> journals_;
 };

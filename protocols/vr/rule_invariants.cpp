@@ -80,10 +80,10 @@ void QuorumsAreReal::check_recovery(const Observed& event, Heard& heard) {
   const auto primary = heard.logs.find(r.primary_of(r.view()));
   event.require(std::ranges::count_if(heard.logs, is_older) >= r.quorums().answers,
                 "ended its recovery without a quorum of responses up to its view");
-  event.require(r.status() == Status::kNormal && primary != heard.logs.end() &&
-                    (primary->second.first > r.view() ||
-                     primary->second.second <= r.log().last_index()),
-                "ended its recovery without the log of its view's primary");
+  event.require(
+      r.status() == Status::kNormal && primary != heard.logs.end() &&
+          (primary->second.first > r.view() || primary->second.second <= r.log().last_index()),
+      "ended its recovery without the log of its view's primary");
   heard.logs.clear();
 }
 
@@ -160,9 +160,9 @@ void StateIsConsistent::check_backup(const Observed& event) {
   if (primary == nullptr || !primary->is_primary() || primary->view() != r.view()) return;
   const Op op = r.log().last_index();
   const bool is_compacted = op < std::max(r.log().first_index(), primary->log().first_index());
-  event.require(op <= primary->log().last_index() &&
-                    (is_compacted || r.log()[op] == primary->log()[op]),
-                "has a log that is not a prefix of its primary's");
+  event.require(
+      op <= primary->log().last_index() && (is_compacted || r.log()[op] == primary->log()[op]),
+      "has a log that is not a prefix of its primary's");
   event.require(op >= primary->prepared_[event.node.value],
                 "lacks an operation that its primary counts it for");
 }
@@ -209,9 +209,9 @@ void CaughtUp::when_settled(const Servers<Replica>& servers, Report& report) con
     const Observed member{servers, n, *r, report};
     member.require(r->status() == Status::kNormal && r->view() == primary->view(),
                    "has not joined the primary's view");
-    member.require(r->commit() == primary->log().last_index() &&
-                       r->store_.image() == primary->store_.image(),
-                   "has not executed the primary's whole log");
+    member.require(
+        r->commit() == primary->log().last_index() && r->store_.image() == primary->store_.image(),
+        "has not executed the primary's whole log");
   }
 }
 

@@ -10,15 +10,16 @@
 
 namespace seedbed {
 
-/// Whether clients have sent more than `window` requests per round trip at its slowest, on average
-/// over the calm phase, or over the whole run if it has none.
+/// Whether clients have sent more than half of `window` requests per slowest round trip, on average
+/// over the calm phase, or over the whole run if it has none. The other half is for bursts.
 inline bool exceeds_window(const World& world, std::uint64_t window) {
   std::vector<Operation> operations = world.history().operations();
   const Time since = world.calm_since().value_or(Time{});
   std::erase_if(operations, [&](const Operation& op) { return op.invoked_at < since; });
   if (operations.empty()) return false;
-  const Duration round_trip = slowest_message(world.config()) * 2 + world.config().disk.sync.max * 2;
-  return round_trip * std::ssize(operations) >
+  const Duration round_trip =
+      slowest_message(world.config()) * 2 + world.config().disk.sync.max * 2;
+  return round_trip * std::ssize(operations) * 2 >
          (operations.back().invoked_at - since) * static_cast<std::int64_t>(window);
 }
 
