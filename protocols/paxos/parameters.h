@@ -11,8 +11,6 @@
 namespace seedbed::paxos {
 
 constexpr Duration kHour = 3'600'000_ms;
-/// What swarms try. Mostly majorities, because other sizes survive fewer permanent losses.
-constexpr std::string_view kQuorumSizes = "0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 1 | 2 | 3";
 
 struct Parameters {
   Range<Duration> election_timeout{150_ms, 300_ms};
@@ -34,18 +32,18 @@ struct Parameters {
     p("phase1_quorum", phase1_quorum,
       "acceptors that a leader needs to be one (Howard et al. 2016); 0: as many as meet every "
       "phase 2 quorum, or a majority",
-      0U, 64U, kQuorumSizes);
+      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 2");
     p("phase2_quorum", phase2_quorum,
       "acceptors that choose a decree (Howard et al. 2016); 0: as many as meet every phase 1 "
       "quorum, or a majority",
-      0U, 64U, kQuorumSizes);
+      0U, 64U, "0 | 0 | 0 | 0 | 0 | 0 | 2");
     p("snapshot_entries", snapshot_entries,
       "decrees after which the log is compacted into a snapshot; 0: never", 0U, 1'000'000U,
       "0 | 5 | 50");
     p("alpha", alpha,
       "slots after which a change of the members takes effect, and so many may be open at once "
       "(Lamport 2001, section 3); 0: the members never change",
-      0U, 10'000U, "0 | 0 | 2 | 4 | 32");
+      0U, 10'000U, "0 | 0 | 4 | 32");
   }
 };
 

@@ -26,3 +26,12 @@ swarm:
     chaos:
       - { every: 20ms..300ms, campaign: random }
       - { every: 300ms..1s, loss: 50%, only: Accept, for: 300ms }
+  # Quorums of one need quorums of all in the other phase, so liveness is only checked if no server is lost.
+  - chance: 8%
+    set: { with.phase1_quorum: 1 }
+    without: [kill, leave, lose_tail, bit_rot, misdirect]
+  - chance: 8%
+    set: { with.phase2_quorum: 1 }
+    without: [kill, leave, lose_tail, bit_rot, misdirect]
+  - chance: 2%
+    set: { with.alpha: 1 }
