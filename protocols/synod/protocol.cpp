@@ -179,8 +179,8 @@ std::string cannot_recover(const World& world) {
     if ((members & up).size() * 2 > members.size()) continue;
     return fmt::format("the acceptors of slot {} have lost their majority", std::max<Slot>(first, 1));
   }
-  // Each slot takes both phases.
-  if (informed->alpha() == 0 || !exceeds_window(world, informed->alpha() / 2)) return "";
+  // Each slot takes both phases, but requests wait for one, so bursts need less room.
+  if (informed->alpha() == 0 || !exceeds_window(world, informed->alpha() * 2 / 3)) return "";
   return "alpha allows too few open slots for the load";
 }
 

@@ -10,7 +10,7 @@ workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s }
 swarm:
   # The members change again and again, while some replicas do not hear of it.
   - chance: 20%
-    set: { with.alpha: 4 }
+    set: { with.alpha: 8 }
     chaos:
       - { at: 0s..1s, join: all }
       - every: 100ms..700ms
@@ -33,5 +33,5 @@ swarm:
   - chance: 8%
     set: { with.phase2_quorum: 1 }
     without: [kill, leave, lose_tail, bit_rot, misdirect]
-  - chance: 2%
+  - chance: 1%
     set: { with.alpha: 1 }

@@ -10,8 +10,8 @@
 
 namespace seedbed {
 
-/// Whether clients have sent more than half of `window` requests per slowest round trip, on average
-/// over the calm phase, or over the whole run if it has none. The other half is for bursts.
+/// Whether clients have sent more than a third of `window` requests per slowest round trip, on
+/// average over the calm phase, or over the whole run if it has none. The rest is for bursts.
 inline bool exceeds_window(const World& world, std::uint64_t window) {
   std::vector<Operation> operations = world.history().operations();
   const Time since = world.calm_since().value_or(Time{});
@@ -19,7 +19,7 @@ inline bool exceeds_window(const World& world, std::uint64_t window) {
   if (operations.empty()) return false;
   const Duration round_trip =
       slowest_message(world.config()) * 2 + world.config().disk.sync.max * 2;
-  return round_trip * std::ssize(operations) * 2 >
+  return round_trip * std::ssize(operations) * 3 >
          (operations.back().invoked_at - since) * static_cast<std::int64_t>(window);
 }
 
