@@ -42,7 +42,9 @@ void Replica::on(Context& ctx, const Envelope& from, const Accept& m) {
   if (is_leader()) return;
   learn_from_journal(ctx, m);
   // Proposals may be on their way; a heartbeat comes when they should be there.
-  if (chosen_ < m.chosen && m.proposals.empty()) ctx.reply(from, Learn{chosen_ + 1});
+  if (chosen_ < m.chosen && m.proposals.empty() && catches_up()) {
+    ctx.reply(from, Learn{chosen_ + 1});
+  }
 }
 
 /// What is known to be chosen cannot be proposed with another decree: nothing to remember.

@@ -92,4 +92,9 @@ struct TrustsNewcomers : Mutant<TrustsNewcomers, Replica> {
   }
 };
 
+/// Never asks for what it has missed. The others form a quorum, so no client notices.
+struct StaysBehind : Mutant<StaysBehind, Replica> {
+  bool catches_up() const override { return false; }
+};
+
 }  // namespace seedbed::paxos

@@ -106,6 +106,8 @@ constexpr std::array kMutants = {
                ChosenByAQuorum::kName, kMake<CountsOldMembers>, "Accepted"},
     MutantInfo{"trusts-newcomers", "proposes to new members without their promises", kAgree,
                kMake<TrustsNewcomers>, "Promise"},
+    MutantInfo{"stays-behind", "never asks for what it has missed", CaughtUp::kName,
+               kMake<StaysBehind>, "Accept"},
 };
 
 constexpr std::array kMetrics = {

@@ -129,6 +129,8 @@ class Replica
   virtual bool refuses_to_start(const Recovered& durable) const;
   /// ... and whether a disk is an empty one, or was emptied, the others know.
   virtual bool may_vote() const;
+  /// Section 2.3: a replica that has missed a decision asks for it.
+  virtual bool catches_up() const { return true; }
 
   NodeId self() const { return self_; }
   ServerSet others() const { return members_from_now() - ServerSet{self_.value}; }

@@ -69,4 +69,9 @@ struct UsesMembersAtOnce : Mutant<UsesMembersAtOnce, Replica> {
   Slot takes_effect(Slot decided) const override { return decided + 1; }
 };
 
+/// Never asks for what it has missed. The others form a quorum, so no client notices.
+struct StaysBehind : Mutant<StaysBehind, Replica> {
+  bool catches_up() const override { return false; }
+};
+
 }  // namespace seedbed::synod

@@ -81,6 +81,8 @@ constexpr std::array kMutants = {
                "whatever may have been "
                "chosen",
                Agreement::kName, kMake<PicksFirstVote>, "Promise"},
+    MutantInfo{"stays-behind", "never asks for what it has missed", CaughtUp::kName,
+               kMake<StaysBehind>, "Alive"},
 };
 
 constexpr std::array kMetrics = {

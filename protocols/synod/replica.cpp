@@ -95,7 +95,7 @@ void Replica::on(Context& ctx, const ElectionTimeout&) {
 void Replica::on(Context& ctx, const Envelope& from, const Alive& m) {
   const NodeId other = from.from.node;
   join(ctx);
-  if (m.chosen > chosen()) ctx.reply(from, Learn{chosen() + 1});
+  if (m.chosen > chosen() && catches_up()) ctx.reply(from, Learn{chosen() + 1});
   if (m.chosen < chosen()) tell(ctx, from.from, m.chosen + 1);
   if (role_ == Role::kLeader && other > self_) return;
   role_ = Role::kFollower;

@@ -133,6 +133,8 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   virtual Slot takes_effect(Slot decided) const { return decided + parameters_.alpha; }
   /// What is proposed for a slot that nobody wants.
   virtual Decree filler() const { return {}; }
+  /// Section 2.3: a replica that has missed a decision asks for it.
+  virtual bool catches_up() const { return true; }
 
   NodeId self() const { return self_; }
 

@@ -63,4 +63,9 @@ struct TruncatesAcknowledged : Mutant<TruncatesAcknowledged, Replica> {
   bool keeps_log_until_replaced() const override { return false; }
 };
 
+/// Never asks for what it has missed. The others form a quorum, so no client notices.
+struct StaysBehind : Mutant<StaysBehind, Replica> {
+  bool catches_up() const override { return false; }
+};
+
 }  // namespace seedbed::vr

@@ -78,7 +78,9 @@ void Replica::on(Context& ctx, const Envelope& from, const Prepare& m) {
 void Replica::on(Context& ctx, const Envelope& from, const Commit& m) {
   if (!follow(ctx, from, m.view)) return;
   commit_up_to(ctx, m.commit);
-  if (log_.last_index() < m.commit) ctx.reply(from, GetState{view_, log_.last_index()});
+  if (log_.last_index() < m.commit && catches_up()) {
+    ctx.reply(from, GetState{view_, log_.last_index()});
+  }
 }
 
 void Replica::on(Context& ctx, const Envelope& from, const PrepareOk& m) {

@@ -97,6 +97,8 @@ constexpr std::array kMutants = {
                AcknowledgedKept::kName, kMake<TruncatesAcknowledged>, "Commit"},
     MutantInfo{"commits-early", "takes for committed what one replica too few has prepared",
                CommittedByAMajority::kName, kMake<CommitsEarly>, "PrepareOk"},
+    MutantInfo{"stays-behind", "never asks for what it has missed", CaughtUp::kName,
+               kMake<StaysBehind>, "Commit"},
 };
 
 constexpr std::array kMetrics = {

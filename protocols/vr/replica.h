@@ -115,6 +115,8 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   /// Section 5.2, mended: as printed, who learns of a later view first drops what it has not seen
   /// committed; but it may have acknowledged that, and have to tell of it in a view change.
   virtual bool keeps_log_until_replaced() const { return true; }
+  /// Section 5.2: a backup that has missed committed operations asks for them.
+  virtual bool catches_up() const { return true; }
 
   NodeId self() const { return self_; }
   NodeId primary_of(View view) const {

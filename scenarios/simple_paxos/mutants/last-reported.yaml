@@ -7,9 +7,11 @@ with: { wait: 10ms..100ms }
 nodes: 3
 duration: 5s
 settle: 1s
+seed: 12
 network: { latency: 1ms..5ms }
 chaos:
-  - { at: 0s, loss: 70%, only: Accept, for: 5s }
-  - { at: 0s, loss: 70%, only: Accepted, for: 5s }
-  - { every: 10ms..60ms, until: 5s, crash: random, for: 1ms }
+  - { at: 0s, loss: 100%, only: Accept, for: 200ms }
+  - { at: 0s, loss: 60%, only: Prepare, for: 5s }
+  - { every: 10ms..60ms, from: 200ms, until: 5s, crash: random, for: 1ms }
+  - { at: 200ms, loss: 60%, only: Accept, for: 4s }
 expect: { violates: agreement }

@@ -7,7 +7,7 @@ mutant: picks-first-vote
 nodes: 5
 duration: 10s
 settle: 5s
-seed: 7
+seed: 2
 network: { latency: 1ms..5ms, loss: 2% }
 workload: { kind: kv, clients: 8, rate: 200/s, keys: 3 }
 chaos:

@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: stays-behind
+about: n3 misses some decisions, and never asks for them. The other two serve all requests.
+protocol: synod
+mutant: stays-behind
+nodes: 3
+duration: 2s
+calm: auto
+settle: 4s
+workload: { kind: kv, clients: 3, rate: 100/s, keys: 3 }
+chaos:
+  - { at: 0s, campaign: n1 }
+  - { at: 1s, loss: 100%, only: Chosen, on: { from: n1, to: n3 }, for: 500ms }
+expect: { violates: caught_up }

@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: stays-behind
+about: n3 misses some operations, which the primary then compacts, and never asks for them. The other two serve all requests.
+protocol: vr
+mutant: stays-behind
+with: { checkpoint_entries: 5 }
+nodes: 3
+duration: 2s
+calm: auto
+settle: 4s
+workload: { kind: kv, clients: 3, rate: 100/s, keys: 3 }
+chaos:
+  - { at: 1s, loss: 100%, only: Prepare, on: { from: n1, to: n3 }, for: 500ms }
+expect: { violates: caught_up }
