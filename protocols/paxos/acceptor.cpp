@@ -28,8 +28,12 @@ void Replica::promise(Context& ctx, Ballot ballot) {
   if (role_ != Role::kFollower) become_follower(ctx);
 }
 
-/// Phase 2b. A learner without a vote only listens.
+/// Phase 2b. A learner without a vote only listens. A leader that does not know that it was removed
+/// is told, and not followed: its heartbeats would keep the members from leading.
 void Replica::on(Context& ctx, const Envelope& from, const Accept& m) {
+  if (m.chosen < chosen_ && !members_from_now().contains(from.from.node)) {
+    return ctx.reply(from, Learn{chosen_ + 1});
+  }
   if (has_vote() && !may_accept(m.ballot)) return ctx.reply(from, Nack{promised_});
   if (has_vote()) promise(ctx, m.ballot);
   if (!is_leader()) leader_ = m.ballot.node;

@@ -128,6 +128,9 @@ void RequestsAreServed::check(const Observed& event, const Before& before, const
 
 void RequestsAreServed::check(const Observed& event, const Before& before, const Accept& m) {
   const Replica& r = event.process;
+  if (m.chosen < before.chosen && !r.members_from_now().contains(event.sender())) {
+    return event.require(event.reply<Learn>() != nullptr, "followed a leader that was removed");
+  }
   const bool votes = before.role != Role::kLearner;
   if (votes && m.ballot < before.promised) {
     return event.require(event.reply<Nack>() != nullptr,

@@ -57,7 +57,8 @@ void Replica::start(Context& ctx, const Recovered& durable) {
 void Replica::on(Context& ctx, const HeartbeatTimeout&) {
   const bool early = ctx.maybe(fault_points::kEarlyHeartbeat);
   ctx.after(parameters_.heartbeat / (early ? 4 : 1), HeartbeatTimeout{});
-  if (is_primary()) return repeat_prepares(ctx);
+  if (is_primary()) repeat_prepares(ctx);
+  if (is_primary() && !transfer_) return;  // A deposed primary may be fetching a later view's log.
   if (!is_time_to_repeat(self_)) return;
   if (status_ == Status::kNew || status_ == Status::kRecovering) ask_who_i_was(ctx);
   if (status_ == Status::kViewChange) ask_for_view(ctx);

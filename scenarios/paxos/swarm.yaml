@@ -33,5 +33,8 @@ swarm:
   - chance: 8%
     set: { with.phase2_quorum: 1 }
     without: [kill, leave, lose_tail, bit_rot, misdirect]
+  # The smallest windows are safe, but promise no recovery time.
   - chance: 1%
     set: { with.alpha: 1 }
+  - chance: 1%
+    set: { with.alpha: 4 }
