@@ -105,7 +105,8 @@ bool Replica::turns_away(Context& ctx, const Envelope& from, const Prepare& m) {
 }
 
 /// The old members alone can bring a change into force, and then none of them leads any more. So a
-/// removed replica keeps telling the new members how much it knows, and they ask for what they lack.
+/// removed replica keeps telling the new members how much it knows, and they ask for what they
+/// lack.
 void Replica::hand_over(Context& ctx) {
   restart_election_timer(ctx);
   tell_others(ctx, Learn{chosen_ + 1});

@@ -28,7 +28,8 @@ struct Parameters {
     p("heartbeat", heartbeat,
       "how often a leader speaks, and asks again for what was not accepted yet", 1_ms, kHour,
       "20ms | 50ms | 50ms | 50ms | 90ms");
-    p("max_entries", max_entries, "decrees in one message at the most", 1U, 256U, "1 | 4 | 64 | 64");
+    p("max_entries", max_entries, "decrees in one message at the most", 1U, 256U,
+      "1 | 4 | 64 | 64");
     p("phase1_quorum", phase1_quorum,
       "acceptors that a leader needs to be one (Howard et al. 2016); 0: as many as meet every "
       "phase 2 quorum, or a majority",

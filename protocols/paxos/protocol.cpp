@@ -196,9 +196,11 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
     return *bound + next_repeat;
   }
   // Without losses the highest ballot wins, once its candidate has learned what it lacks; it
-  // then proposes the open slots again, alpha at a time. One timeout may be left from a fault point that tripled it.
+  // then proposes the open slots again, alpha at a time. One timeout may be left from a fault point
+  // that tripled it.
   constexpr std::uint32_t kLongLog = 2000;
-  const std::uint32_t lag = parameters.snapshot_entries > 0 ? parameters.snapshot_entries : kLongLog;
+  const std::uint32_t lag =
+      parameters.snapshot_entries > 0 ? parameters.snapshot_entries : kLongLog;
   const std::uint32_t window = parameters.alpha > 0 ? parameters.alpha : kLongLog;
   const Duration learning = slowest_message(world) * 2 * (lag / parameters.max_entries) +
                             (slowest_message(world) + world.disk.sync.max) * 2 * (lag / window);

@@ -179,7 +179,8 @@ std::string cannot_recover(const World& world) {
   if (informed == nullptr) return "no replica is up";
   for (const auto& [first, members] : informed->configurations()) {
     if ((members & up).size() * 2 > members.size()) continue;
-    return fmt::format("the acceptors of slot {} have lost their majority", std::max<Slot>(first, 1));
+    return fmt::format("the acceptors of slot {} have lost their majority",
+                       std::max<Slot>(first, 1));
   }
   // Each slot takes both phases, but requests wait for one, so bursts need less room.
   if (informed->alpha() == 0 || !exceeds_window(world, informed->alpha() * 2 / 3)) return "";

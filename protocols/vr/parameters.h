@@ -24,7 +24,8 @@ struct Parameters {
     p("heartbeat", heartbeat,
       "how often a primary speaks, and what was not answered is asked again", 1_ms, kHour,
       "20ms | 50ms | 50ms | 50ms | 90ms");
-    p("max_entries", max_entries, "operations in one message at the most", 1U, 256U, "1 | 4 | 16 | 16 | 64 | 64 | 64 | 64 | 64 | 256");
+    p("max_entries", max_entries, "operations in one message at the most", 1U, 256U,
+      "1 | 4 | 16 | 16 | 64 | 64 | 64 | 64 | 64 | 256");
     p("checkpoint_entries", checkpoint_entries,
       "operations after which the log is compacted into a checkpoint; 0: never", 0U, 1'000'000U,
       "0 | 5 | 100");
