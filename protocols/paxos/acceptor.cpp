@@ -8,7 +8,7 @@ namespace seedbed::paxos {
 
 /// Phase 1b. The same proposer is answered again: its answer may have been lost.
 void Replica::on(Context& ctx, const Envelope& from, const Prepare& m) {
-  if (!has_vote() || turns_away(ctx, from, m)) return;
+  if (turns_away(ctx, from, m)) return;
   if (m.ballot < promised_) return ctx.reply(from, Nack{promised_});
   promise(ctx, m.ballot);
   restart_election_timer(ctx);
@@ -28,8 +28,12 @@ void Replica::promise(Context& ctx, Ballot ballot) {
   if (role_ != Role::kFollower) become_follower(ctx);
 }
 
-/// Phase 2b. A learner without a vote only listens.
+/// Phase 2b. A learner without a vote only listens. A leader that does not know that it was removed
+/// is told, and not followed: its heartbeats would keep the members from leading.
 void Replica::on(Context& ctx, const Envelope& from, const Accept& m) {
+  if (m.chosen < chosen_ && !members_from_now().contains(from.from.node)) {
+    return ctx.reply(from, Learn{chosen_ + 1});
+  }
   if (has_vote() && !may_accept(m.ballot)) return ctx.reply(from, Nack{promised_});
   if (has_vote()) promise(ctx, m.ballot);
   if (!is_leader()) leader_ = m.ballot.node;
@@ -42,7 +46,9 @@ void Replica::on(Context& ctx, const Envelope& from, const Accept& m) {
   if (is_leader()) return;
   learn_from_journal(ctx, m);
   // Proposals may be on their way; a heartbeat comes when they should be there.
-  if (chosen_ < m.chosen && m.proposals.empty()) ctx.reply(from, Learn{chosen_ + 1});
+  if (chosen_ < m.chosen && m.proposals.empty() && catches_up()) {
+    ctx.reply(from, Learn{chosen_ + 1});
+  }
 }
 
 /// What is known to be chosen cannot be proposed with another decree: nothing to remember.

@@ -68,6 +68,8 @@ class Replica
   std::uint64_t epoch() const override { return promised_.round * 100 + promised_.node.value; }
   Role paxos_role() const { return role_; }
   bool has_vote() const { return disk_.votes; }
+  /// Another replica has told it that its disk is not its first one.
+  bool is_replaced() const { return replaced_; }
   Ballot promised() const { return promised_; }
   /// Of the last attempt to lead, and whose promises it has.
   Ballot ballot() const { return ballot_; }
@@ -127,11 +129,20 @@ class Replica
   virtual bool refuses_to_start(const Recovered& durable) const;
   /// ... and whether a disk is an empty one, or was emptied, the others know.
   virtual bool may_vote() const;
+  /// Section 2.3: a replica that has missed a decision asks for it.
+  virtual bool catches_up() const { return true; }
 
   NodeId self() const { return self_; }
   ServerSet others() const { return members_from_now() - ServerSet{self_.value}; }
 
  private:
+  friend class CaughtUp;
+  friend class MemoryMatchesDisk;
+  friend class MessagesAreTrue;
+  friend class ProposerFollowsReplies;
+  friend class RequestsAreServed;
+  friend class StateIsConsistent;
+
   // replica.cpp
   void recover(const Recovered& durable);
   void join(Context& ctx, const Recovered& durable);
@@ -154,9 +165,11 @@ class Replica
   void become_leader(Context& ctx);
   void propose(Context& ctx, Decree decree);
   void propose_reported(Context& ctx);
+  void propose_more_reported(Context& ctx);
   template <class M>
   void tell_others(Context& ctx, const M& m);
   void send_accepts(Context& ctx, ServerSet to, Slot first, Slot last);
+  bool is_time_to_repeat(NodeId peer, Slot missing);
   Slot first_missing(NodeId peer) const;
   void count_acceptances(Context& ctx, NodeId acceptor, Slot first, Slot last);
 
@@ -169,8 +182,10 @@ class Replica
   bool may_take_requests() const;
   void change_members(Context& ctx, Slot decided, ServerSet members);
   void settle_members(Context& ctx, const Decree& executed);
+  void step_down_if_removed(Context& ctx);
   void push_change(Context& ctx);
   bool turns_away(Context& ctx, const Envelope& from, const Prepare& m);
+  void hand_over(Context& ctx);
 
   // learner.cpp
   void snapshot_soon(Context& ctx);
@@ -207,6 +222,11 @@ class Replica
   SlotWindow<ServerSet> accepted_by_;  // of each open slot
   Slot synced_ = 0;                    // accepted by ourselves, durably, up to here
   Slot repeat_up_to_ = 0;              // proposed before the last heartbeat
+  struct Repeats {
+    Slot up_to = 0;           // The last slot that was sent to the peer again.
+    std::uint32_t beats = 0;  // Heartbeats since the peer last had all that was sent again.
+  };
+  FlatMap<std::uint32_t, Repeats> repeats_;  // by node id
   struct Waiting {
     Slot slot = 0;
     Address client;

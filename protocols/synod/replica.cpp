@@ -40,7 +40,11 @@ void Replica::start(Context& ctx, const Recovered& durable) {
   const bool shorter = end != nullptr && durable.log<Ballot>().last_index() < end->end;
   if (durable.damaged() || shorter) return ctx.halt();
   recover(durable);
-  if (configurations_[0].members.contains(self_) || !journal_.empty()) join(ctx);
+  // A torn write may have left a record beyond the recorded end. It can be reported now.
+  if (journal_.last_index() > (end != nullptr ? end->end : 0)) {
+    ctx.save(JournalEnd{journal_.last_index()});
+  }
+  if (configurations_[0].members.contains(self_) || !journal_.empty() || chosen() > 0) join(ctx);
 }
 
 void Replica::recover(const Recovered& durable) {
@@ -78,7 +82,7 @@ void Replica::restart_election_timer(Context& ctx) {
 
 void Replica::on(Context& ctx, const ElectionTimeout&) {
   if (role_ != Role::kFollower) return;
-  if (!members_of(chosen() + 1).contains(self_)) return restart_election_timer(ctx);
+  if (!members_of(chosen() + 1).contains(self_)) return hand_over(ctx);
   role_ = Role::kLeader;
   leader_ = self_;
   ++leads_;
@@ -91,7 +95,7 @@ void Replica::on(Context& ctx, const ElectionTimeout&) {
 void Replica::on(Context& ctx, const Envelope& from, const Alive& m) {
   const NodeId other = from.from.node;
   join(ctx);
-  if (m.chosen > chosen()) ctx.reply(from, Learn{chosen() + 1});
+  if (m.chosen > chosen() && catches_up()) ctx.reply(from, Learn{chosen() + 1});
   if (m.chosen < chosen()) tell(ctx, from.from, m.chosen + 1);
   if (role_ == Role::kLeader && other > self_) return;
   role_ = Role::kFollower;

@@ -77,6 +77,7 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   const SharedLog<Decree>& log() const { return log_; }
   const SharedLog<Ballot>& journal() const { return journal_; }
   const Configuration& initial_configuration() const { return configurations_.front(); }
+  const std::vector<Configuration>& configurations() const { return configurations_; }
   /// The last request that it took from a client.
   const kv::Request& last_asked() const { return asked_; }
   /// The last promise that it was given, and whose it is.
@@ -132,10 +133,16 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   virtual Slot takes_effect(Slot decided) const { return decided + parameters_.alpha; }
   /// What is proposed for a slot that nobody wants.
   virtual Decree filler() const { return {}; }
+  /// Section 2.3: a replica that has missed a decision asks for it.
+  virtual bool catches_up() const { return true; }
 
   NodeId self() const { return self_; }
 
  private:
+  friend class CaughtUp;
+  friend class MemoryMatchesDisk;
+  friend class ProposerFollowsReplies;
+
   enum class Phase : std::uint8_t { kIdle, kPrepare, kAccept };
 
   struct Instance {
@@ -202,6 +209,7 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   }
   void change_members(Slot decided, ServerSet members);
   void join(Context& ctx);
+  void hand_over(Context& ctx);
   template <class M>
   static void send_all(Context& ctx, ServerSet to, const M& m) {
     for (const NodeId n : to) ctx.send(n, M(m));
