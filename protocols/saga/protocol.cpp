@@ -6,8 +6,10 @@
 #include "protocols/saga/fault_points.h"
 #include "protocols/saga/invariants.h"
 #include "protocols/saga/mutants.h"
+#include "protocols/saga/rule_invariants.h"
 #include "protocols/saga/server.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::saga {
 
@@ -36,9 +38,37 @@ constexpr std::array kInvariants = {
                   .about = "every saga has ended at the end, or somebody is still at work on it",
                   .source = "Garcia-Molina and Salem 1987, section 1",
                   .at_end = true},
+    InvariantInfo{.name = EntriesAreJustified::kName,
+                  .about = "each journal entry is written once and follows from earlier ones on "
+                           "any node; a client is told what the journal says",
+                  .source = "Garcia-Molina and Salem 1987, sections 1, 4 and 5",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = RecordsMatchJournal::kName,
+                  .about = "values, semantic locks and counts of anomalies follow from the "
+                           "journal, which is durable before a message leaves",
+                  .source = "Garcia-Molina and Salem 1987, section 4; Richardson 2018, section 4.3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = OrchestrationRules::kName,
+                  .about = "exactly the steps that are due are commanded, with their timeouts, "
+                           "backoff and retry limits, and every command is answered",
+                  .source = "Richardson 2018, sections 3.2.3 and 4.2.2",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ChoreographyRules::kName,
+                  .about = "an event is published when it is durable and until it is "
+                           "acknowledged, and its receiver reacts at once",
+                  .source = "Richardson 2018, sections 3.3.7 and 4.2.1",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = SagasFinish::kName,
+                  .about = "after the faults every saga has completed or is compensated, and no "
+                           "semantic lock, command or event is left",
+                  .source = "Garcia-Molina and Salem 1987, section 1",
+                  .at_end = true,
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, ExactlyOnce, ReverseOrder, CompletedOrCompensated, Isolation, NoOrphan>};
+    &make_watch<Server, ExactlyOnce, ReverseOrder, CompletedOrCompensated, Isolation, NoOrphan,
+                EntriesAreJustified, RecordsMatchJournal, OrchestrationRules, ChoreographyRules,
+                SagasFinish>};
 
 constexpr std::string_view kOnce = ExactlyOnce::kName;
 constexpr std::string_view kWhole = CompletedOrCompensated::kName;
@@ -87,6 +117,14 @@ constexpr std::array kVariants = {
 
 void use_workflow(ProcessBase& process, std::shared_ptr<const Workflow> workflow) {
   static_cast<Server&>(process).use(std::move(workflow));
+}
+
+/// A new saga depends on older ones only through their semantic locks. Their holders go on with
+/// their next retry.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto p = bind_parameters<Parameters>(values);
+  const Duration locks = p.semantic_locks ? p.step_timeout + p.backoff.max : Duration{};
+  return locks + (slowest_message(world) + world.disk.sync.max) * 4;
 }
 
 /// Nobody can know that a disk lost what it had acknowledged, in silence.
@@ -139,9 +177,11 @@ constinit const Protocol kProtocol = {
     .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
     .fault_points = fault_points::kAll,
+    .recovery = recovery,
     .make = kMake<Server>,
     .use_workflow = use_workflow,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::saga

@@ -119,6 +119,12 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   using RecordKey = std::pair<std::uint32_t, workflow::Item>;  // of which participant
   const std::map<RecordKey, Record>& records() const { return records_; }
   const Anomalies& anomalies() const { return anomalies_; }
+  struct Outgoing {
+    Event event;
+    std::uint32_t tries = 0;
+    TimerId timer;
+  };
+  const FlatMap<std::uint64_t, Outgoing>& outbox() const { return outbox_; }
   /// It waits for an answer or an acknowledgement, or for a lock: it will be heard of again.
   bool is_at_work_on(const SagaId& id) const;
 
@@ -213,11 +219,6 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   std::map<StepKey, Local> locals_;
   std::map<RecordKey, Record> records_;
   Anomalies anomalies_;
-  struct Outgoing {
-    Event event;
-    std::uint32_t tries = 0;
-    TimerId timer;
-  };
   FlatMap<std::uint64_t, Outgoing> outbox_;
   std::uint64_t published_ = 0;  // events ever
   std::uint64_t sent_ = 0;       // those that were sent, since the last start

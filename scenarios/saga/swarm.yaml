@@ -4,6 +4,35 @@ about: A calm group that `sweep --swarm` gives each seed its own faults, weather
 protocol: saga
 nodes: 5
 spares: 1
-duration: 10s
-settle: 30s
-workload: { kind: workflow, clients: 3, rate: 20/s, items: 20, refuse: 10%, timeout: 5s }
+duration: 4s
+# A saga may wait for a semantic lock through ten retries of 3 s each. Idle time costs nothing.
+settle: 90s
+workload: { kind: workflow, clients: 3, rate: 10/s, items: 4, refuse: 20%, timeout: 80s, retry: 1s }
+swarm:
+  # The default is orchestrated, so this gives each variant half of the runs.
+  - chance: 25%
+    set: { variant: choreographed }
+  # Two first and two last steps, no pivot, and records that a saga changes more than once.
+  - chance: 25%
+    set:
+      workload.workflow:
+        - { step: flight, participant: airline, compensate: refund }
+        - { step: room, participant: hotel, compensate: vacate, after: [] }
+        - { step: seat, participant: airline, compensate: unseat, after: [flight, room] }
+        - { step: meal, participant: airline, compensate: fast }
+        - { step: car, participant: rental, compensate: return, after: [room] }
+  # Two first steps before a pivot, parallel steps after it, and steps with their own retry policy.
+  - chance: 25%
+    set:
+      workload.workflow:
+        - { step: reserve, participant: stock, compensate: release, retries: 0 }
+        - { step: authorize, participant: payment, compensate: void, after: [], timeout: 20ms }
+        - { step: charge, participant: payment, pivot: true, after: [reserve, authorize], timeout: 30ms, retries: 1 }
+        - { step: ship, participant: stock, backoff: 20ms..500ms }
+        - { step: notify, participant: mail, after: [charge] }
+  # The pivot is the first step.
+  - chance: 8%
+    set:
+      workload.workflow:
+        - { step: charge, participant: payment, pivot: true }
+        - { step: ship, participant: shipping }
