@@ -54,9 +54,11 @@ void Site::on(Context& ctx, const tpc::VoteTimeout& m) {
   Coordinator::on(ctx, m);
 }
 
-/// What it does not know the participants have decided without it.
+/// What it does not know the participants have decided without it. It answers like a participant
+/// that has restarted: it has no decision, and no say.
 void Site::answer(Context& ctx, const Envelope& from, const tpc::Inquiry& m) {
-  if (Coordinator::find(m.txn) != nullptr) Coordinator::answer(ctx, from, m);
+  if (Coordinator::find(m.txn) != nullptr) return Coordinator::answer(ctx, from, m);
+  ctx.reply(from, StateReply{m.txn, Phase::kPrepared, true});
 }
 
 // --- the participants
@@ -111,7 +113,13 @@ void Site::terminate(Context& ctx, const TxnId& txn, const Local& local, const R
     if (committed || reply.phase == Phase::kAborted) return end(ctx, txn, committed);
   }
   // Who was away does not know what the others have decided meanwhile.
-  if (local.recovered) return poll(ctx, txn, local);
+  if (local.recovered) {
+    // A total failure: the coordinator and all other participants are back, and none has decided.
+    const auto is_back = [](const auto& item) { return item.second.recovered; };
+    const bool all_failed =
+        replies.size() == local.participants.size() && std::ranges::all_of(replies, is_back);
+    return all_failed ? end(ctx, txn, false) : poll(ctx, txn, local);
+  }
   bool anybody = local.phase == Phase::kPrecommitted;
   bool everybody = anybody;
   for (const auto& [peer, reply] : replies) {
