@@ -3,10 +3,14 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <string_view>
+#include <vector>
 
 #include "protocols/commit_over_raft/member.h"
 #include "protocols/two_phase_commit/invariants.h"
+#include "protocols/two_phase_commit/liveness_invariants.h"
+#include "protocols/two_phase_commit/lock_invariants.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -85,6 +89,41 @@ class OneJournal {
  private:
   PerNode<std::uint64_t> seen_;
   PerNode<SharedLog<tpc::Record>> first_;  // by group: as the first that read it had it
+};
+
+/// Every group has a speaker, every member has read the whole journal, and two-phase commit has
+/// finished its transactions.
+class TransactionsFinish {
+ public:
+  static constexpr std::string_view kName = tpc::kTransactionsFinish.name;
+  static constexpr std::string_view kVacuousIf = "no transaction began";
+  void when_settled(const Servers<Member>& servers, Report& report) {
+    const World& world = servers.world();
+    std::vector<const Member*> members;
+    PerNode<tpc::Life> newest;
+    for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
+      if (servers[n] == nullptr) continue;
+      const Member& member = *members.emplace_back(servers[n]);
+      newest[member.group()] = std::max(newest[member.group()], member.life());
+    }
+    const Member& any = *members.at(0);
+    const auto round = tpc::locks_released_within(any.commit_parameters(), world.config());
+    if (!round || !tpc::has_been_quiet(world, *round * 2, report)) return;
+    const Speakers speakers(servers, any, newest);
+    std::map<NodeId, tpc::LogSummary> logs;
+    for (const Member* member : members) {
+      const Member* speaker = speakers[member->group()];
+      if (speaker == member) logs[member->group()].read(member->journal().records());
+      if (speaker == nullptr ||
+          speaker->journal().records().size() != member->journal().records().size()) {
+        return report.fail("a group has not caught up", {member->group()},
+                           fmt::format("the group of {} has no speaker, or a member that has not "
+                                       "read the whole journal, long after the faults",
+                                       to_text(member->group())));
+      }
+    }
+    tpc::check_finished<tpc::ByItsCoordinator>(speakers, logs, report);
+  }
 };
 
 }  // namespace seedbed::commit_over_raft

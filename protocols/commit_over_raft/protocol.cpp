@@ -8,6 +8,7 @@
 #include "protocols/raft/fault_points.h"
 #include "protocols/two_phase_commit/fault_points.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::commit_over_raft {
 
@@ -39,9 +40,12 @@ constexpr std::array kInvariants = {
                   "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
     InvariantInfo{OneJournal::kName, "the members of a group read the same records in one order",
                   "Corbett et al. 2012, section 2.1; Ongaro and Ousterhout 2014, section 5.4.3"},
+    tpc::kTwoPhaseLocking,
+    tpc::kTransactionsFinish,
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Member, Agreement, VotesSurvive, Unanimity, LocksHeld, OneJournal>};
+    &make_watch<Member, Agreement, VotesSurvive, Unanimity, LocksHeld, OneJournal,
+                OfGroups<tpc::TwoPhaseLocking<Member>>, TransactionsFinish>};
 
 constexpr std::array kMutants = {
     MutantInfo{"votes-early", "votes yes before its group has the record of it",
@@ -104,6 +108,35 @@ std::string_view validate(std::span<const Value> values, std::uint32_t groups) {
   return raft::complaint(parameters.replication());
 }
 
+/// The groups elect their leaders at the same time, and then two-phase commit recovers.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto parameters = bind_parameters<Parameters>(values);
+  const auto leader = leader_within(parameters.election_timeout, parameters.heartbeat, world);
+  const auto locks = tpc::locks_released_within(parameters.commit(), world);
+  return leader && locks ? std::optional(*leader + *locks) : std::nullopt;
+}
+
+/// A Raft server whose disk lost the tail of its log does not stand until it has that tail again.
+bool is_intact(const Servers<Member>& servers, NodeId n) {
+  if (servers[n] == nullptr) return false;
+  const auto* end = servers.world().durable(n).saved<raft::LogEnd>();
+  return end == nullptr ||
+         raft::is_at_least_as_up_to_date(servers[n]->replication().log().last(), end->last);
+}
+
+std::string cannot_recover(const World& world) {
+  const Servers<Member> servers(world);
+  ServerSet served;
+  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
+    if (servers[n] == nullptr) continue;
+    const ServerSet members = servers[n]->members();
+    std::size_t intact = 0;
+    for (const NodeId member : members) intact += is_intact(servers, member);
+    if (2 * intact > members.size()) served = served | members;
+  }
+  return served.size() == world.initial_servers() ? "" : "a group has lost its majority";
+}
+
 void use_groups(ProcessBase& process, std::span<const std::uint32_t> sizes) {
   static_cast<Member&>(process).use_groups(std::make_shared<const Groups>(sizes));
 }
@@ -147,9 +180,11 @@ constinit const Protocol kProtocol = {
     .fault_points = kFaultPoints,
     .measures = {},
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Member>,
     .use_groups = use_groups,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::commit_over_raft

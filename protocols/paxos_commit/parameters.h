@@ -17,7 +17,7 @@ struct Parameters {
     p("acceptors", acceptors,
       "the first so many nodes are the acceptors (2F+1 of them outlive F crashes), and lead; the "
       "others hold the data",
-      1U, 64U, "1 | 3");
+      1U, 64U, "1 | 2 | 3 | 3 | 5");
     p("vote_timeout", vote_timeout,
       "how long after its beginning a leader asks for a transaction's votes in a ballot of its "
       "own; "

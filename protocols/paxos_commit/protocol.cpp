@@ -7,6 +7,9 @@
 #include "protocols/paxos_commit/site.h"
 #include "protocols/two_phase_commit/fault_points.h"
 #include "protocols/two_phase_commit/invariants.h"
+#include "protocols/two_phase_commit/liveness_invariants.h"
+#include "protocols/two_phase_commit/lock_invariants.h"
+#include "protocols/two_phase_commit/log_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::paxos_commit {
@@ -23,6 +26,24 @@ using Agreement = tpc::Agreement<Site>;
 using Unanimity = tpc::Unanimity<Site>;
 using VotesSurvive = tpc::VotesSurvive<Site>;
 using LocksHeld = tpc::LocksHeld<Site>;
+using WriteAheadLog = tpc::WriteAheadLog<Site, tpc::DecisionLog::kElsewhere>;
+
+/// A participant asks one acceptor after the other, and leaders may compete for a few ballots.
+struct ByAnyLeader {
+  static constexpr int kRounds = 3;
+  /// Section 4.1: nothing blocks while a majority of the acceptors is up.
+  static bool may_block(const Servers<Site>& servers, const TxnId&, const Site::Local&) {
+    std::uint32_t up = 0;
+    const Site* acceptor = nullptr;
+    for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
+      if (servers[n] == nullptr || !servers[n]->coordinates()) continue;
+      acceptor = servers[n];
+      ++up;
+    }
+    return acceptor == nullptr || up < acceptor->majority();
+  }
+};
+using TransactionsFinish = tpc::TransactionsFinish<Site, ByAnyLeader>;
 
 constexpr std::array kInvariants = {
     InvariantInfo{Agreement::kName,
@@ -36,9 +57,13 @@ constexpr std::array kInvariants = {
     InvariantInfo{LocksHeld::kName,
                   "what a transaction in doubt has written stays locked until the decision",
                   "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
+    tpc::kTwoPhaseLocking,
+    tpc::kWriteAheadLog,
+    tpc::kTransactionsFinish,
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Site, Agreement, VotesSurvive, Unanimity, LocksHeld>};
+    &make_watch<Site, Agreement, VotesSurvive, Unanimity, LocksHeld, tpc::TwoPhaseLocking<Site>,
+                WriteAheadLog, TransactionsFinish>};
 
 constexpr std::array kMutants = {
     MutantInfo{"acceptor-forgets", "an acceptor forgets on a restart what it has accepted",
@@ -80,6 +105,14 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return parameters.acceptors >= nodes ? "acceptors must leave a node to hold the data" : "";
 }
 
+/// A leader's next ballot comes within twice `vote_timeout`, as a participant's timeout does.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto parameters = bind_parameters<Parameters>(values);
+  return tpc::locks_released_within(
+      {.vote_timeout = parameters.vote_timeout, .inquiry_timeout = parameters.inquiry_timeout},
+      world);
+}
+
 constexpr std::array kTopics = {
     TopicInfo{"Paxos Commit", "", "",
               "scenarios/paxos_commit/not-blocked.yaml: a coordinator is killed, and another "
@@ -110,8 +143,10 @@ constinit const Protocol kProtocol = {
     .fault_points = tpc::fault_points::kAll,
     .measures = {},
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Site>,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::paxos_commit

@@ -1,11 +1,15 @@
 // Three-phase commit's entry in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
 
 #include "protocols/three_phase_commit/mutants.h"
 #include "protocols/three_phase_commit/terminator.h"
 #include "protocols/two_phase_commit/invariants.h"
+#include "protocols/two_phase_commit/liveness_invariants.h"
+#include "protocols/two_phase_commit/lock_invariants.h"
+#include "protocols/two_phase_commit/log_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::three_phase_commit {
@@ -22,6 +26,21 @@ using Agreement = tpc::Agreement<Site>;
 using Unanimity = tpc::Unanimity<Site>;
 using VotesSurvive = tpc::VotesSurvive<Site>;
 using LocksHeld = tpc::LocksHeld<Site>;
+using WriteAheadLog = tpc::WriteAheadLog<Site, tpc::DecisionLog::kAtCoordinator, PreCommit,
+                                         PreCommitAck, tpc::ParticipantTimeout>;
+
+/// Participants end a transaction without its coordinator: one timeout each to notice, to poll and
+/// to precommit the others.
+struct ByTermination {
+  static constexpr int kRounds = 3;
+  /// Section 7.5: after a total failure, the participants wait for every node of the transaction.
+  static bool may_block(const Servers<Site>& servers, const TxnId& txn, const Site::Local& local) {
+    const auto is_lost = [&](NodeId n) { return servers[n] == nullptr; };
+    return local.recovered &&
+           (is_lost(txn.coordinator) || std::ranges::any_of(local.participants, is_lost));
+  }
+};
+using TransactionsFinish = tpc::TransactionsFinish<Site, ByTermination>;
 
 constexpr std::array kInvariants = {
     InvariantInfo{Agreement::kName,
@@ -35,9 +54,13 @@ constexpr std::array kInvariants = {
     InvariantInfo{LocksHeld::kName,
                   "what a transaction in doubt has written stays locked until the decision",
                   "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
+    tpc::kTwoPhaseLocking,
+    tpc::kWriteAheadLog,
+    tpc::kTransactionsFinish,
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Site, Agreement, VotesSurvive, Unanimity, LocksHeld>};
+    &make_watch<Site, Agreement, VotesSurvive, Unanimity, LocksHeld, tpc::TwoPhaseLocking<Site>,
+                WriteAheadLog, TransactionsFinish>};
 
 constexpr std::array kMutants = {
     MutantInfo{"skips-precommit", "commits as soon as all have voted yes", Agreement::kName,
@@ -90,6 +113,15 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return "";
 }
 
+/// The termination protocol frees the locks of a crashed coordinator's transactions. Requests for
+/// other keys are served meanwhile.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto parameters = bind_parameters<Parameters>(values);
+  return tpc::locks_released_within({.vote_timeout = parameters.vote_timeout,
+                                     .inquiry_timeout = parameters.termination_timeout * 2},
+                                    world);
+}
+
 constexpr std::array kTopics = {
     TopicInfo{"three-phase commit", "3PC", "",
               "scenarios/three_phase_commit/not-blocked.yaml: the coordinator is killed, and the "
@@ -124,8 +156,10 @@ constinit const Protocol kProtocol = {
     .fault_points = {},
     .measures = {},
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Site>,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::three_phase_commit

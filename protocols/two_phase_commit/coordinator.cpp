@@ -279,7 +279,10 @@ void Coordinator::on(Context& ctx, const Envelope& from, const Ack& m) {
 void Coordinator::forget(Context& ctx, const TxnId& txn) {
   const Global& global = *find(txn);
   ctx.cancel(global.timer);
-  if (awaits_acks(global.commit)) {
+  // Section 3.2: a commit in which all only read has no decision record to close its collecting
+  // record, so a restart would abort it.
+  const bool only_collected = parameters_.presumed_commit && !forces_decision(global, true);
+  if (awaits_acks(global.commit) || only_collected) {
     ctx.count("lazy_writes");
     write(ctx, Record{RecordKind::kEnd, txn, global.commit, {}, {}});
   }

@@ -24,7 +24,16 @@ class Changes {
   bool decided(NodeId n, const S& s) {
     const Seen before = seen_[n];
     seen_[n] = now(s);
+    const bool goes_on = before.life == s.life() && before.changes <= s.changes();
+    first_new_ = goes_on ? before.changes : 0;
     return s.decisions() > (before.life == s.life() ? before.decisions : 0);
+  }
+  /// After `decided`: calls `visit(txn, local)` for the transactions whose phase has changed.
+  void each_changed(const S& s, auto visit) const {
+    for (std::uint64_t i = first_new_; i < s.changes(); ++i) {
+      const auto found = s.locals().find(s.changed(i));
+      if (found != s.locals().end()) visit(found->first, found->second);
+    }
   }
 
  private:
@@ -36,6 +45,32 @@ class Changes {
   };
   static Seen now(const S& s) { return {s.life(), s.changes(), s.decisions()}; }
   PerNode<Seen> seen_;
+  std::uint64_t first_new_ = 0;
+};
+
+/// The transactions that are working or in doubt on each node, without a scan of all others.
+template <class S>
+class OpenTransactions {
+ public:
+  bool has_changed(NodeId n, const S& s) { return changes_.any(n, s); }
+  /// Calls `visit(txn, local)` for each of them; to be called once in `after`.
+  void each(NodeId n, const S& s, auto visit) {
+    std::set<TxnId>& open = open_[n];
+    changes_.decided(n, s);
+    changes_.each_changed(s, [&](const TxnId& txn, const Participant::Local& local) {
+      if (is_open(local.phase)) open.insert(txn);
+    });
+    for (auto txn = open.begin(); txn != open.end();) {
+      const auto found = s.locals().find(*txn);
+      const bool is_still_open = found != s.locals().end() && is_open(found->second.phase);
+      if (is_still_open) visit(*txn, found->second);
+      txn = is_still_open ? std::next(txn) : open.erase(txn);
+    }
+  }
+
+ private:
+  Changes<S> changes_;
+  PerNode<std::set<TxnId>> open_;
 };
 
 /// More transactions than this are not remembered: the oldest are forgotten first.
@@ -54,13 +89,13 @@ class Agreement {
   bool concerned(NodeId n, const S& s) { return changes_.any(n, s); }
   void after(const auto& /*servers*/, NodeId n, const S& s, Report& report) {
     if (changes_.decided(n, s)) note(s.last_decided().txn, s.last_decided().commit, n, report);
-    for (const auto& [txn, local] : s.locals()) {
+    changes_.each_changed(s, [&](const TxnId& txn, const Participant::Local& local) {
       const bool commit = local.phase == Phase::kCommitted;
       // Who gave up before the vote has decided nothing: after a crash it knows nothing of that,
       // and may do the work once more.
       const bool voted = local.phase == Phase::kAborted && !local.participants.empty();
       if (commit || voted) note(txn, commit, n, report);
-    }
+    });
     bound(ends_);
   }
 
@@ -92,19 +127,28 @@ class Unanimity {
   void after(const auto& /*servers*/, NodeId n, const S& s, Report& report) {
     if (std::exchange(lives_[n], s.life()) != s.life()) {
       for (auto& [txn, voters] : voted_) {
-        if (!s.locals().contains(txn)) voters.erase(n);
+        if (!voters.contains(n) || s.locals().contains(txn)) continue;
+        voters.erase(n);
+        has_lost_basis_ |= judged_.contains(txn);
       }
     }
-    for (const auto& [txn, local] : s.locals()) {
+    const bool has_decided = changes_.decided(n, s);
+    changes_.each_changed(s, [&](const TxnId& txn, const Participant::Local& local) {
       if (local.phase == Phase::kPrepared) voted_[txn].insert(n);
       if (local.phase == Phase::kLeft) left_[txn].insert(n);
-    }
-    if (changes_.decided(n, s) && s.last_decided().commit) {
+    });
+    if (has_decided && s.last_decided().commit) {
       judge(s.last_decided().txn, s.last_decided().participants, n, report);
     }
-    for (const auto& [txn, local] : s.locals()) {
+    const auto judge_commit = [&](const TxnId& txn, const Participant::Local& local) {
       if (local.phase == Phase::kCommitted) judge(txn, local.participants, n, report);
+    };
+    if (has_lost_basis_) {
+      for (const auto& [txn, local] : s.locals()) judge_commit(txn, local);
+    } else {
+      changes_.each_changed(s, judge_commit);
     }
+    bound(judged_);
     bound(voted_);
     bound(left_);
   }
@@ -121,6 +165,7 @@ class Unanimity {
   }
   void judge(const TxnId& txn, const std::vector<NodeId>& participants, NodeId n, Report& report) {
     if (is_long_ago(voted_, txn) || is_long_ago(left_, txn)) return;
+    judged_.insert(txn);
     for (const NodeId p : participants) {
       report.examined();
       if (has(voted_, txn, p) || has(left_, txn, p)) continue;
@@ -133,6 +178,8 @@ class Unanimity {
   Voters voted_;
   Voters left_;  // read only, which no crash changes
   PerNode<Life> lives_;
+  std::set<TxnId> judged_;
+  bool has_lost_basis_ = false;  // A crash took back a vote for a commit, so all are judged again.
 };
 
 /// What a commit rests on outlives crashes (AC2): who voted yes for what is committed knows of it
@@ -184,11 +231,10 @@ class LocksHeld {
  public:
   static constexpr std::string_view kName = "locks_held";
   static constexpr std::string_view kVacuousIf = "no transaction that wrote was prepared";
-  bool concerned(NodeId n, const S& s) { return changes_.any(n, s); }
+  bool concerned(NodeId n, const S& s) { return open_.has_changed(n, s); }
   void after(const auto& /*servers*/, NodeId n, const S& s, Report& report) {
-    changes_.decided(n, s);
-    for (const auto& [txn, local] : s.locals()) {
-      if (local.phase != Phase::kPrepared && local.phase != Phase::kPrecommitted) continue;
+    open_.each(n, s, [&](const TxnId& txn, const Participant::Local& local) {
+      if (!is_in_doubt(local.phase)) return;
       for (const auto& [key, numbers] : local.written) {
         report.examined();
         if (s.locks().holds(key, txn, LockMode::kExclusive)) continue;
@@ -197,11 +243,11 @@ class LocksHeld {
                                 "lock on it",
                                 to_text(n), brief_text(txn), key));
       }
-    }
+    });
   }
 
  private:
-  Changes<S> changes_;
+  OpenTransactions<S> open_;
 };
 
 }  // namespace seedbed::two_phase_commit

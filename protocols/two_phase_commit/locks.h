@@ -20,17 +20,6 @@ enum class LockAnswer : std::uint8_t { kGranted, kWaits, kDies };
 
 class LockTable {
  public:
-  /// A transaction waits for one key at a time.
-  LockAnswer ask(tx::Key key, const TxnId& txn, LockMode mode);
-  /// Gives back all that `txn` has and waits for. Returns who waits no longer, youngest first.
-  std::vector<TxnId> release(const TxnId& txn);
-
-  /// In that mode or a stronger one.
-  bool holds(tx::Key key, const TxnId& txn, LockMode mode) const;
-  std::size_t held() const { return held_; }
-  bool empty() const { return locks_.empty(); }
-
- private:
   struct Claim {
     TxnId txn;
     LockMode mode = LockMode::kShared;
@@ -40,6 +29,18 @@ class LockTable {
     std::vector<Claim> waiters;  // youngest first
   };
 
+  /// A transaction waits for one key at a time.
+  LockAnswer ask(tx::Key key, const TxnId& txn, LockMode mode);
+  /// Gives back all that `txn` has and waits for. Returns who waits no longer, youngest first.
+  std::vector<TxnId> release(const TxnId& txn);
+
+  /// In that mode or a stronger one.
+  bool holds(tx::Key key, const TxnId& txn, LockMode mode) const;
+  std::size_t held() const { return held_; }
+  bool empty() const { return locks_.empty(); }
+  const std::map<tx::Key, Lock>& by_key() const { return locks_; }
+
+ private:
   static bool conflict(const Claim& a, const Claim& b) {
     return a.txn != b.txn && (a.mode == LockMode::kExclusive || b.mode == LockMode::kExclusive);
   }

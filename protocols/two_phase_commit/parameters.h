@@ -26,7 +26,7 @@ struct Parameters {
   constexpr void parameters(auto& p) {
     p("coordinators", coordinators,
       "the first so many nodes coordinate transactions, each its own; the others hold the data", 1U,
-      1'000U);
+      1'000U, "1 | 1 | 2 | 3");
     p("presumed_abort", presumed_abort,
       "a coordinator that knows nothing of a transaction has aborted it: aborts are neither forced "
       "nor acknowledged");
@@ -35,7 +35,8 @@ struct Parameters {
       "acknowledged, for which the participants are forced to its log before the vote");
     p("read_only", read_only,
       "a participant that wrote nothing says so with its vote, and hears no more of the "
-      "transaction");
+      "transaction",
+      "false | true");
     p("cooperative", cooperative,
       "who is in doubt asks the other participants, too: one that has the decision, or has not "
       "voted, can end the doubt",

@@ -36,7 +36,8 @@ void Participant::start_participant(Context& ctx, const SharedLog<Record>& log, 
     }
   }
   for (auto& [txn, local] : locals_) {
-    ++changes_;
+    local.txn = txn;
+    changes_.push_back(txn);
     if (local.phase != Phase::kPrepared && local.phase != Phase::kPrecommitted) continue;
     for (const auto& [key, numbers] : local.written) locks_.ask(key, txn, LockMode::kExclusive);
     restart_timer(ctx, txn, local, {});
@@ -62,7 +63,7 @@ Participant::Local* Participant::find(const TxnId& txn) {
 
 void Participant::set_phase(Local& local, Phase phase) {
   local.phase = phase;
-  ++changes_;
+  changes_.push_back(local.txn);
 }
 
 void Participant::restart_timer(Context& ctx, const TxnId& txn, Local& local, Duration wait) {
@@ -74,6 +75,7 @@ void Participant::on(Context& ctx, const Envelope&, const Work& m) {
   if (m.lowest_open > Time{}) forget(m.txn.coordinator, {m.txn.life, m.lowest_open});
   if (place_of(m.txn) < lowest_open_[m.txn.coordinator] || find(m.txn) != nullptr) return;
   Local& local = locals_[m.txn];
+  local.txn = m.txn;
   local.operations = m.operations;
   set_phase(local, Phase::kWorking);
   restart_timer(ctx, m.txn, local, parameters_.vote_timeout * 2);

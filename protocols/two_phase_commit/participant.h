@@ -34,10 +34,15 @@ constexpr std::string_view name_of(Phase phase) {
                                          "left",    "committed", "aborted"};
   return kNames[static_cast<std::uint8_t>(phase)];
 }
+constexpr bool is_in_doubt(Phase phase) {
+  return phase == Phase::kPrepared || phase == Phase::kPrecommitted;
+}
+constexpr bool is_open(Phase phase) { return phase == Phase::kWorking || is_in_doubt(phase); }
 
 class Participant : public Host {
  public:
   struct Local {
+    TxnId txn;
     Phase phase = Phase::kWorking;
     std::vector<tx::Operation> operations;
     std::size_t done = 0;  // of them
@@ -64,7 +69,9 @@ class Participant : public Host {
   /// How often the transaction that has been in doubt for longest has asked for its decision.
   std::uint64_t most_asked() const;
   /// Rises whenever the phase of a transaction changes.
-  std::uint64_t changes() const { return changes_; }
+  std::uint64_t changes() const { return changes_.size(); }
+  /// The transaction of each of those changes, from 0 on.
+  const TxnId& changed(std::uint64_t change) const { return changes_[change]; }
 
  protected:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
@@ -119,7 +126,7 @@ class Participant : public Host {
   std::map<tx::Key, tx::Numbers> store_;
   LockTable locks_;
   std::map<NodeId, Place> lowest_open_;  // of each coordinator
-  std::uint64_t changes_ = 0;
+  std::vector<TxnId> changes_;
 };
 
 }  // namespace seedbed::two_phase_commit

@@ -3,9 +3,14 @@
 
 #include <array>
 
+#include "protocols/two_phase_commit/coordinator_invariants.h"
 #include "protocols/two_phase_commit/fault_points.h"
 #include "protocols/two_phase_commit/invariants.h"
+#include "protocols/two_phase_commit/liveness_invariants.h"
+#include "protocols/two_phase_commit/lock_invariants.h"
+#include "protocols/two_phase_commit/log_invariants.h"
 #include "protocols/two_phase_commit/mutants.h"
+#include "protocols/two_phase_commit/participant_invariants.h"
 #include "protocols/two_phase_commit/site.h"
 #include "sim/chaos/fault.h"
 
@@ -32,9 +37,24 @@ constexpr std::array kInvariants = {
     InvariantInfo{LocksHeld<Site>::kName,
                   "what a transaction in doubt has written stays locked until the decision",
                   "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
+    InvariantInfo{.name = CoordinatorRules::kName,
+                  .about = "a coordinator executes a request once, decides by the votes, and "
+                           "repeats its decision until it may forget it",
+                  .source = "Mohan, Lindsay, Obermarck 1986, sections 2 and 3",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ParticipantRules::kName,
+                  .about = "a participant votes, acknowledges, inquires and forgets as its phase "
+                           "requires, and changes its phase for no other reason",
+                  .source = "Mohan, Lindsay, Obermarck 1986, sections 2 and 3",
+                  .kind = InvariantKind::kRule},
+    kTwoPhaseLocking,
+    kWriteAheadLog,
+    kTransactionsFinish,
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Site, Agreement<Site>, VotesSurvive<Site>, Unanimity<Site>, LocksHeld<Site>>};
+    &make_watch<Site, Agreement<Site>, VotesSurvive<Site>, Unanimity<Site>, LocksHeld<Site>,
+                CoordinatorRules, ParticipantRules, TwoPhaseLocking<Site>,
+                WriteAheadLog<Site, DecisionLog::kAtCoordinator>, TransactionsFinish<Site>>};
 
 constexpr std::string_view kAgree = Agreement<Site>::kName;
 
@@ -88,6 +108,10 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return "";
 }
 
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  return locks_released_within(bind_parameters<Parameters>(values), world);
+}
+
 /// There is one copy of each log: a disk that forgets what it synced takes commits with it.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies,
                                                 &faults::kLoseTail};
@@ -124,8 +148,10 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Site>,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::two_phase_commit

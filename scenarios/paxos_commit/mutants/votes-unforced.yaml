@@ -11,5 +11,4 @@ disk: { sync: 20ms }
 workload: { kind: bank, clients: 4, rate: 60/s, accounts: 12 }
 chaos:
   - { id: crashes, every: 300ms..800ms, from: 1s, until: 9s, crash: participants, for: 50ms..200ms }
-check: [votes_survive, bank]
 expect: { violates: votes_survive }

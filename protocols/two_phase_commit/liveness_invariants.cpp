@@ -1,0 +1,33 @@
+#include "protocols/two_phase_commit/liveness_invariants.h"
+
+#include "sim/world/leader_timeouts.h"
+
+namespace seedbed::two_phase_commit {
+
+std::optional<Duration> locks_released_within(const Parameters& parameters,
+                                              const WorldConfig& world) {
+  const Duration typical = world.network.latency.quantile(Probability::percent(50));
+  if ((typical + world.disk.sync.max) * 4 >= parameters.vote_timeout) return std::nullopt;
+  const Duration timeout = std::max(parameters.vote_timeout * 2, parameters.inquiry_timeout);
+  // A paused node or a stalled stream queues every repetition of the unacknowledged decisions.
+  constexpr std::int64_t kTransactionsPerSecond = 200;
+  const std::int64_t pending = world.fault_phase.count() * kTransactionsPerSecond / (1_s).count();
+  const std::int64_t repeats = world.fault_phase.count() / parameters.vote_timeout.count();
+  const Duration backlog = world.cpu.per_message * pending * repeats;
+  return backlog + timeout + (slowest_message(world) + world.disk.sync.max) * 4;
+}
+
+bool has_been_quiet(const World& world, Duration patience, Report& report) {
+  Time since = std::max(world.calm_since().value_or(world.now()), world.backlog_until());
+  for (const Operation& op : world.history().operations()) since = std::max(since, op.invoked_at);
+  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
+    if (!world.is_up(n) || world.busy_until(n) < world.now()) continue;
+    report.skip("a server was still working off its queue of messages");
+    return false;
+  }
+  if (world.now() - since >= patience) return true;
+  report.skip("the run did not settle long enough for its last transactions");
+  return false;
+}
+
+}  // namespace seedbed::two_phase_commit
