@@ -33,11 +33,15 @@ using WriteAheadLog = tpc::WriteAheadLog<Site, tpc::DecisionLog::kAtCoordinator,
 /// to precommit the others.
 struct ByTermination {
   static constexpr int kRounds = 3;
-  /// Section 7.5: after a total failure, the participants wait for every node of the transaction.
+  /// Section 7.5: after a total failure, all nodes must be back, with participants in one phase.
   static bool may_block(const Servers<Site>& servers, const TxnId& txn, const Site::Local& local) {
-    const auto is_lost = [&](NodeId n) { return servers[n] == nullptr; };
-    return local.recovered &&
-           (is_lost(txn.coordinator) || std::ranges::any_of(local.participants, is_lost));
+    const auto is_in_the_way = [&](NodeId n) {
+      if (servers[n] == nullptr) return true;
+      const Site::Local* theirs = tpc::entry_of(servers[n]->locals(), txn);
+      return theirs != nullptr && tpc::is_in_doubt(theirs->phase) && theirs->phase != local.phase;
+    };
+    return local.recovered && (servers[txn.coordinator] == nullptr ||
+                               std::ranges::any_of(local.participants, is_in_the_way));
   }
 };
 using TransactionsFinish = tpc::TransactionsFinish<Site, ByTermination>;

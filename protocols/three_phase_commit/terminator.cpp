@@ -115,10 +115,14 @@ void Site::terminate(Context& ctx, const TxnId& txn, const Local& local, const R
   // Who was away does not know what the others have decided meanwhile.
   if (local.recovered) {
     // A total failure: the coordinator and all other participants are back, and none has decided.
-    const auto is_back = [](const auto& item) { return item.second.recovered; };
-    const bool all_failed =
-        replies.size() == local.participants.size() && std::ranges::all_of(replies, is_back);
-    return all_failed ? end(ctx, txn, false) : poll(ctx, txn, local);
+    // If their phases differ, a crash may have taken back either decision before it was durable.
+    const auto is_alike = [&](const auto& item) {
+      const auto& [node, reply] = item;
+      return reply.recovered && (node == txn.coordinator || reply.phase == local.phase);
+    };
+    const bool is_clear =
+        replies.size() == local.participants.size() && std::ranges::all_of(replies, is_alike);
+    return is_clear ? end(ctx, txn, local.phase == Phase::kPrecommitted) : poll(ctx, txn, local);
   }
   bool anybody = local.phase == Phase::kPrecommitted;
   bool everybody = anybody;
