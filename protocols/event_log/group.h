@@ -31,6 +31,7 @@ class Group {
   }
 
   std::map<NodeId, Member>& members() { return members_; }
+  const std::map<NodeId, Member>& members() const { return members_; }
   std::uint64_t generation() const { return generation_; }
   NodeId owner(std::uint32_t partition) const { return owners_[partition]; }
   const std::vector<Offset>& committed() const { return committed_; }

@@ -31,6 +31,16 @@ struct ShowsBeforeCutting : Mutant<ShowsBeforeCutting, Node> {
   bool cuts_first() const override { return false; }
 };
 
+/// A follower truncates its log in memory only, so a restart brings the records back.
+struct ForgetsItsCuts : Mutant<ForgetsItsCuts, Node> {
+  bool saves_cuts() const override { return false; }
+};
+
+/// The leader counts the in-sync replicas when it accepts a record, but not when it commits it.
+struct CommitsWithTooFew : Mutant<CommitsWithTooFew, Node> {
+  bool may_advance(const Replica&) const override { return true; }
+};
+
 /// A consumer that was taken for dead goes on committing.
 struct CommitsAsAZombie : Mutant<CommitsAsAZombie, Node> {
   bool may_commit(const Group&, NodeId, const Commit&) const override { return true; }

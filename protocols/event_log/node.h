@@ -100,6 +100,7 @@ class Node : public Process<Node, messages::Publish, messages::Ask, Beat, Metada
   };
   const std::vector<Replica>& replicas() const { return replicas_; }
   const Parameters& parameters() const { return parameters_; }
+  const Metadata& metadata() const { return metadata_; }
   bool is_broker() const { return self_.value <= parameters_.brokers; }
   bool is_producer() const {
     return !is_broker() && self_.value <= parameters_.brokers + parameters_.producers;
@@ -140,6 +141,13 @@ class Node : public Process<Node, messages::Publish, messages::Ask, Beat, Metada
   }
   /// KAFKA-14704: what may have to go is cut off before the watermark rises.
   virtual bool cuts_first() const { return true; }
+  /// A truncation is written to the disk, like a record.
+  virtual bool saves_cuts() const { return true; }
+  /// KIP-966: the watermark stands still while too few replicas are in sync. So a record that was
+  /// accepted before the set shrank is not acknowledged with fewer copies than `in_sync`.
+  virtual bool may_advance(const Replica& r) const {
+    return r.in_sync.size() >= parameters_.in_sync;
+  }
   /// Who leads next: somebody who has all that was acknowledged.
   virtual ServerSet candidates(const Placement& now, ServerSet /*replicas*/, ServerSet up) const {
     return now.replicas_in_sync() & up;
@@ -158,6 +166,10 @@ class Node : public Process<Node, messages::Publish, messages::Ask, Beat, Metada
   virtual bool registry_takes(std::uint32_t number) const;
 
  private:
+  friend class AllProcessed;
+  friend class AssignmentsAreValid;
+  friend class MemoryMatchesDisk;
+
   static constexpr Duration kTick = 100_ms;
   static constexpr Duration kRetry = 500_ms;  // without an answer
   static constexpr std::size_t kBatch = 500;  // records in a message

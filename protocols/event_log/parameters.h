@@ -42,13 +42,17 @@ struct Parameters {
   schema::Mode compatible = schema::Mode::kBackward;
 
   constexpr void parameters(auto& p) {
-    p("brokers", brokers, "the first so many nodes have the log; n1 says who leads what", 1, 64);
+    p("brokers", brokers, "the first so many nodes have the log; n1 says who leads what", 1, 64,
+      "1 | 2 | 3 | 3 | 3 | 4");
     p("producers", producers,
-      "the next so many write what clients hand to them; all others are consumers", 1, 1'000);
+      "the next so many write what clients hand to them; all others are consumers", 1, 1'000,
+      "1 | 2");
     p("groups", groups,
-      "consumers join them in turn; each group reads everything, however late it comes", 1, 100);
-    p("partitions", partitions, "a record goes to one of them by its key", 1, 1'000);
-    p("replicas", replicas, "how many brokers have each partition", 1, 64, "1 | 2 | 3");
+      "consumers join them in turn; each group reads everything, however late it comes", 1, 100,
+      "1 | 2");
+    p("partitions", partitions, "a record goes to one of them by its key", 1, 1'000,
+      "1 | 2 | 3 | 6");
+    p("replicas", replicas, "how many brokers have each partition", 1, 64, "1 | 2 | 3 | 3");
     p("in_sync", in_sync, "a partition takes nothing while fewer of its replicas are in sync", 1,
       64, "1 | 2");
     p("acks", acks, "a record is written when its leader has it, or all replicas that are in sync",
@@ -67,11 +71,13 @@ struct Parameters {
     p("assign", assign,
       "who gets which partitions of a group. sticky: as few as possible change hands; range: each "
       "gets some that lie side by side",
-      Assign::kSticky, Assign::kRange);
+      Assign::kSticky, Assign::kRange, "sticky | range");
     p("takes", takes, "how long a consumer works on a record", Duration{}, 3'600_s, "1ms | 10ms");
-    p("format", format, "how records are written", schema::Format::kJson, schema::Format::kAvro);
+    p("format", format, "how records are written", schema::Format::kJson, schema::Format::kAvro,
+      "json | protobuf | avro");
+    // A swarm upgrades nodes in any order, which only full compatibility allows.
     p("compatible", compatible, "which next version of a record the registry takes",
-      schema::Mode::kNone, schema::Mode::kFullTransitive);
+      schema::Mode::kNone, schema::Mode::kFullTransitive, "full | full_transitive");
   }
 };
 

@@ -11,6 +11,8 @@
 
 namespace seedbed::event_log {
 
+constexpr NodeId kController{1};
+
 struct Placement {
   NodeId leader;  // nobody, where no replica that is in sync is up
   Epoch epoch = 0;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <set>
 #include <string>
@@ -12,6 +13,7 @@
 #include "protocols/event_log/invariants.h"
 #include "protocols/event_log/measures.h"
 #include "protocols/event_log/mutants.h"
+#include "protocols/event_log/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -43,10 +45,38 @@ constexpr std::array kInvariants = {
                   "Kafka: at-least-once delivery"},
     InvariantInfo{CanBeRead::kName, "whoever gets a record can read it",
                   "Confluent: Schema Evolution and Compatibility"},
+    InvariantInfo{
+        .name = MemoryMatchesDisk::kName,
+        .about =
+            "a node saves every change of its durable state, and its messages wait for the disk",
+        .source = "Kafka: KIP-966",
+        .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CommittedIsReplicated::kName,
+                  .about = "a committed record is on the disk of every in-sync replica, of which "
+                           "there are at least `in_sync`; no other record is confirmed or consumed",
+                  .source = "Kafka: min.insync.replicas, KIP-966",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = LeadersAreValid::kName,
+                  .about = "exactly the silent leaders are replaced, by in-sync replicas and under "
+                           "new epochs, and brokers act on their newest metadata",
+                  .source = "Kafka: KIP-101, KIP-631",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = AssignmentsAreValid::kName,
+                  .about = "the live members of a group share its partitions evenly, read only "
+                           "those, and commit only what they have processed",
+                  .source = "Kafka: consumer groups",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{
+        .name = AllProcessed::kName,
+        .about =
+            "in the end, every replica has caught up, and every group has processed every record",
+        .source = "Kafka: at-least-once delivery",
+        .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Node, AcknowledgedIsKept, SameBelowWatermark, InOrder, OneReader, WorkedOn,
-                CanBeRead>};
+                CanBeRead, MemoryMatchesDisk, CommittedIsReplicated, LeadersAreValid,
+                AssignmentsAreValid, AllProcessed>};
 
 constexpr std::array kMutants = {
     MutantInfo{"cuts-to-the-watermark",
@@ -59,6 +89,11 @@ constexpr std::array kMutants = {
                AcknowledgedIsKept::kName, kMake<ElectsWhoeverLives>, "Tick"},
     MutantInfo{"shows-before-cutting", "raises the watermark before it has cut off what must go",
                SameBelowWatermark::kName, kMake<ShowsBeforeCutting>, "Fetched"},
+    MutantInfo{"forgets-its-cuts", "truncates its log in memory, but not on its disk",
+               MemoryMatchesDisk::kName, kMake<ForgetsItsCuts>, "Fetched"},
+    MutantInfo{"commits-with-too-few",
+               "commits accepted records after the in-sync set has become too small",
+               CommittedIsReplicated::kName, kMake<CommitsWithTooFew>, "Metadata"},
     MutantInfo{"commits-as-a-zombie", "takes commits of consumers that have lost the partition",
                OneReader::kName, kMake<CommitsAsAZombie>, "Commit"},
     MutantInfo{"takes-all-that-comes", "takes records again that were sent again", InOrder::kName,
@@ -134,12 +169,33 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return "";
 }
 
-/// A leader that is gone is followed after a while; in a partition with too few replicas in sync
-/// nothing is written until they have caught up.
+/// The controller replaces a silent leader after `broker_timeout`. A producer learns of that with
+/// its next heartbeat, within 3 s. Replicas catch up and producers resend after 500 ms each.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   const auto p = bind_parameters<Parameters>(values);
   if (slowest_message(world) * 4 + world.disk.sync.max * 4 >= 500_ms) return std::nullopt;
-  return p.broker_timeout * 2 + 10_s + world.disk.restart;
+  return p.broker_timeout + std::min(p.session / 4, 3_s) + 2_s + world.disk.restart;
+}
+
+/// The log survives the loss of consumers, and of brokers as long as each partition keeps enough.
+std::string cannot_recover(const World& world) {
+  const Node* const controller = Servers<Node>(world)[kController];
+  if (controller == nullptr) return "the controller is permanently lost";
+  const Parameters& p = controller->parameters();
+  ServerSet up;
+  for (NodeId n{1}; n.value <= p.brokers + p.producers; ++n.value) {
+    if (world.is_up(n)) up.insert(n);
+    if (!world.is_up(n) && n.value > p.brokers) return "a producer is permanently lost";
+  }
+  for (std::uint32_t partition = 0; partition < p.partitions; ++partition) {
+    const auto live = std::ranges::count_if(replicas_of(partition, p.replicas, p.brokers),
+                                            [&](NodeId n) { return up.contains(n); });
+    const ServerSet in_sync = controller->metadata().partitions[partition].replicas_in_sync();
+    if (live < std::int64_t{p.in_sync} || (in_sync & up).empty()) {
+      return "a partition has permanently lost too many replicas";
+    }
+  }
+  return "";
 }
 
 /// A node cannot know that its disk is a new one, that a sync lied, or that the end of a log is
@@ -201,6 +257,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Node>,
     .topics = kTopics,
     .unfinished = unfinished,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::event_log

@@ -78,14 +78,15 @@ struct Fetched {
   static constexpr auto kName = "Fetched";
   std::uint32_t partition = 0;
   Epoch epoch = 0;
-  Offset next = 0;  // where the records begin
+  Offset next = 0;  // As in the request: the records begin there.
   std::vector<Record> records;
   Offset watermark = 0;
   bool aligns = false;
+  Epoch last_epoch = 0;  // As in the request, if it aligns.
   Partition::EpochEnd ends;
   constexpr void describe(auto& d) const {
     d("partition", partition)("epoch", epoch)("next", next)("records", records)(
-        "watermark", watermark)("aligns", aligns)("ends", ends);
+        "watermark", watermark)("aligns", aligns)("last_epoch", last_epoch)("ends", ends);
   }
 };
 struct Produce {
