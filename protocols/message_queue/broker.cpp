@@ -93,6 +93,7 @@ void Node::on(Context& ctx, const Envelope& from, const Beat& m) {
     propose(ctx, {.kind = Kind::kConnect, .who = consumer.value, .number = m.session});
     return catch_up(ctx);
   }
+  if (!requeues_lost_deliveries()) return;
   std::vector<std::uint64_t> lost;
   for (const auto& [number, held] : held()) {
     if (now - held.at < parameters().silence / 2) break;

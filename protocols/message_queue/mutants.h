@@ -31,6 +31,11 @@ struct RequeuesForEver : Mutant<RequeuesForEver, Node> {
   bool may_return(const Message&) const override { return true; }
 };
 
+/// Takes every delivery for received, so a lost one stays with its consumer.
+struct TrustsDeliveries : Mutant<TrustsDeliveries, Node> {
+  bool requeues_lost_deliveries() const override { return false; }
+};
+
 /// Keeps the ids of what it has done in memory.
 struct RemembersInMemory : Mutant<RemembersInMemory, Node> {
   bool knows_after_a_crash() const override { return false; }

@@ -87,6 +87,10 @@ class Node : public Process<Node, raft::RequestVote, raft::RequestVoteReply, raf
     return is_broker_ && raft_.raft_role() == raft::Role::kLeader &&
            raft_.log().term_at(raft_.last_applied()) == raft_.current_term();
   }
+  const raft::Server& replication() const { return raft_; }
+  /// The queues have applied the log up to this index.
+  raft::Index replayed() const { return replayed_; }
+  std::uint64_t session() const { return session_; }
   /// What it has confirmed in this life.
   const SharedLog<MessageId>& confirmed() const { return confirmed_; }
   /// What a consumer has done, in all of its lives.
@@ -102,6 +106,8 @@ class Node : public Process<Node, raft::RequestVote, raft::RequestVoteReply, raf
 
   /// A message is confirmed when it is in the queue of a majority of the brokers.
   virtual bool waits_for_the_others() const { return true; }
+  /// A delivery that its consumer does not have is requeued.
+  virtual bool requeues_lost_deliveries() const { return true; }
   /// What a consumer has done it still knows after a crash.
   virtual bool knows_after_a_crash() const { return true; }
 

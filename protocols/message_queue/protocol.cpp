@@ -11,6 +11,7 @@
 #include "protocols/message_queue/invariants.h"
 #include "protocols/message_queue/measures.h"
 #include "protocols/message_queue/mutants.h"
+#include "protocols/message_queue/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -37,9 +38,26 @@ constexpr std::array kInvariants = {
                   "RabbitMQ: Quorum Queues, poison message handling"},
     InvariantInfo{DoneOnce::kName, "no consumer does a message twice",
                   "Hohpe and Woolf 2003, Enterprise Integration Patterns: Idempotent Receiver"},
+    InvariantInfo{.name = QueuesFollowCommands::kName,
+                  .about = "every queue that a message is due to keeps it until it is done or has "
+                           "cause to be a dead letter, and delivers the oldest message as soon as "
+                           "a consumer has room",
+                  .source = "RabbitMQ: AMQP 0-9-1 Model Explained",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = AcknowledgedIsDurable::kName,
+                  .about = "a broker confirms only committed messages, and a consumer acknowledges "
+                           "only work that is on its disk",
+                  .source = "RabbitMQ: Consumer Acknowledgements and Publisher Confirms",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = AllProcessed::kName,
+                  .about = "in the end, every queue that has a consumer is empty, and every broker "
+                           "has caught up",
+                  .source = "RabbitMQ: Reliability Guide",
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Node, ConfirmedIsKept, OneHolder, WithinPrefetch, DeadInTheEnd, DoneOnce>};
+    &make_watch<Node, ConfirmedIsKept, OneHolder, WithinPrefetch, DeadInTheEnd, DoneOnce,
+                QueuesFollowCommands, AcknowledgedIsDurable, AllProcessed>};
 
 constexpr std::array kMutants = {
     MutantInfo{"acknowledges-delivery", "takes a message for done when it leaves the broker",
@@ -52,6 +70,8 @@ constexpr std::array kMutants = {
                WithinPrefetch::kName, kMake<IgnoresPrefetch>, "LogSynced"},
     MutantInfo{"requeues-for-ever", "puts a message back however often it was given back",
                DeadInTheEnd::kName, kMake<RequeuesForEver>, "LogSynced"},
+    MutantInfo{"trusts-deliveries", "does not requeue a delivery that the network has lost",
+               AllProcessed::kName, kMake<TrustsDeliveries>, "Beat"},
     MutantInfo{"remembers-in-memory", "forgets in a crash which messages it has done",
                DoneOnce::kName, kMake<RemembersInMemory>, "boot"},
 };
@@ -120,6 +140,19 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kKill, &faults::kLeave};
 
+/// Publishers need a majority of the brokers, and no consumer.
+std::string cannot_recover(const World& world) {
+  const Servers<Node> nodes(world);
+  std::uint32_t brokers = 1;
+  std::uint32_t healthy = 0;
+  for (NodeId n{1}; n.value <= nodes.count(); ++n.value) {
+    if (nodes[n] == nullptr) continue;
+    brokers = nodes[n]->parameters().brokers;
+    if (n.value <= brokers && !world.durable(n).damaged()) ++healthy;
+  }
+  return healthy > brokers / 2 ? "" : "the brokers have permanently lost their majority";
+}
+
 /// A broker that stores a message has not delivered it. A dead letter counts as finished.
 std::string unfinished(const World& world) {
   std::set<messages::MessageId> stored;
@@ -172,6 +205,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Node>,
     .topics = kTopics,
     .unfinished = unfinished,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::message_queue

@@ -47,6 +47,7 @@ struct Ended {
   enum class Why : std::uint8_t { kDone, kRejected, kReturnedTooOften, kExpired, kOverflow };
   MessageId message = 0;
   Why why = Why::kDone;
+  Message copy;  // As it was in its queue.
 };
 constexpr std::string_view name_of(Ended::Why why) {
   constexpr std::string_view kNames[] = {"done", "rejected", "returned too often", "expired",
@@ -115,7 +116,7 @@ class Queues {
   void settle(const Command& c);
   void put_back(const Held& held);
   void expire(std::uint64_t place);
-  void end(const Message& m, Ended::Why why) { ended_.append({m.id, why}); }
+  void end(const Message& m, Ended::Why why) { ended_.append({m.id, why, m}); }
   void deliver(Time at, std::uint32_t queue, std::vector<Delivery>& deliveries);
   Consumer* next_of(std::uint32_t queue);
 

@@ -2,8 +2,14 @@
 name: swarm
 about: A calm queue that `sweep --swarm` gives each seed its own faults, weather, settings and number of nodes.
 protocol: message_queue
-nodes: 5
+nodes: 6
 with: { brokers: 3 }
-duration: 10s
-settle: 40s
-workload: { kind: messages, clients: 4, rate: 40/s, timeout: 5s }
+duration: 8s
+settle: 12s
+workload: { kind: messages, clients: 4, rate: 20/s, timeout: 5s }
+swarm:
+  # If the brokers lose their majority, `delivered` cannot be decided. So a run loses at most one of three.
+  - { chance: 10%, set: { with.brokers: 1 }, without: [bit_rot, misdirect] }
+  - { chance: 5%, set: { with.brokers: 2 }, without: [bit_rot, misdirect] }
+  - { chance: 10%, set: { with.brokers: 3 }, chaos: [{ at: 1s..7s, kill: broker }], without: [bit_rot, misdirect] }
+  - { chance: 15%, chaos: [{ at: 1s..7s, kill: consumer }] }

@@ -1,0 +1,265 @@
+#include "protocols/message_queue/rule_invariants.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+#include "protocols/message_queue/fault_points.h"
+#include "sim/base/text.h"
+
+namespace seedbed::message_queue {
+
+namespace {
+
+bool is_due_to(std::uint32_t queue, kv::Key key, const Parameters& p) {
+  if (p.exchange == Exchange::kDirect) return queue == key % p.queues;
+  return p.exchange == Exchange::kFanout || queue == 0 || queue == 1 + key % (p.queues - 1);
+}
+
+std::uint32_t queue_of(NodeId consumer, const Parameters& p) {
+  return (consumer.value - p.brokers - 1) % p.queues;
+}
+
+bool has_rejected_a_message(const World& world) {
+  return std::ranges::any_of(world.fault_points(), [](const FaultPointCount& point) {
+    return point.name == fault_points::kReject && point.taken > 0;
+  });
+}
+
+}  // namespace
+
+void QueuesFollowCommands::after(const Servers<Node>& servers, NodeId n, const Node& node,
+                                 Report& report) {
+  const Parameters& p = node.parameters();
+  open_.resize(p.queues);
+  const bool is_lone = node.replayed() == replayed_ + 1;
+  while (replayed_ < node.replayed()) {
+    const raft::Entry& entry = node.replication().log()[++replayed_];
+    if (entry.kind != raft::EntryKind::kCommand) continue;
+    report.examined();
+    const Command command = from_kv(entry.request.command);
+    follow(command, p);
+    if (is_lone) check_lone(n, node, command, report);
+  }
+  check_ends(servers.world(), n, node, report);
+  for (std::uint32_t q = 0; q < p.queues; ++q) check_queue(n, node, q, report);
+  check_deliveries(n, node, report);
+}
+
+void QueuesFollowCommands::follow(const Command& command, const Parameters& parameters) {
+  if (command.kind == Command::Kind::kExpire) {
+    expired_at_ = std::max(expired_at_.value_or(command.at), command.at);
+  }
+  if (command.kind != Command::Kind::kPublish) return;
+  for (std::uint32_t q = 0; q < parameters.queues; ++q) {
+    if (is_due_to(q, command.who, parameters)) ++open_[q];
+  }
+}
+
+/// These rules show only if no later command was applied in the same event.
+void QueuesFollowCommands::check_lone(NodeId n, const Node& node, const Command& command,
+                                      Report& report) const {
+  const bool connects = command.kind == Command::Kind::kConnect;
+  if (connects || command.kind == Command::Kind::kDisconnect) {
+    const auto known = node.consumers().find({command.who});
+    const Queues::Consumer c = known == node.consumers().end() ? Queues::Consumer{} : known->second;
+    if (c.connected != connects || (connects && c.session != command.number)) {
+      report.fail("a consumer's connection does not follow the log", {n, {command.who}},
+                  fmt::format("{} has applied `{}` for {}, but it had no effect", to_text(n),
+                              name_of(command.kind), to_text(NodeId{command.who})));
+    }
+  }
+  for (auto at = node.held().upper_bound(deliveries_); at != node.held().end(); ++at) {
+    const Held& held = at->second;
+    const auto& waiting = node.waiting(held.message.queue);
+    if (waiting.empty() || waiting.begin()->first >= held.place) continue;
+    report.fail("a message overtakes an older one", {n},
+                fmt::format("{} delivers message {} while the older message {} waits", to_text(n),
+                            held.message.id, waiting.begin()->second.id));
+  }
+  const Parameters& p = node.parameters();
+  const bool has_dropped = node.ended().last_index() > ended_;
+  if (command.kind != Command::Kind::kPublish || p.most == 0 || has_dropped) return;
+  for (std::uint32_t q = 0; q < p.queues; ++q) {
+    if (!is_due_to(q, command.who, p) || node.waiting(q).size() <= p.most) continue;
+    report.fail("a queue grows beyond its limit", {n},
+                fmt::format("queue {} of {} has grown to {} messages, but its limit is {}", q,
+                            to_text(n), node.waiting(q).size(), p.most));
+  }
+}
+
+void QueuesFollowCommands::check_ends(const World& world, NodeId n, const Node& node,
+                                      Report& report) {
+  const Parameters& p = node.parameters();
+  const auto is_justified = [&](const Ended& ended) {
+    switch (ended.why) {
+      case Ended::Why::kDone: break;
+      case Ended::Why::kRejected: return has_rejected_a_message(world);
+      case Ended::Why::kReturnedTooOften: return ended.copy.returns > p.delivery_limit;
+      case Ended::Why::kOverflow: return p.most > 0;
+      case Ended::Why::kExpired:
+        return p.expires > Duration{} && expired_at_ >= ended.copy.published + p.expires;
+    }
+    return true;
+  };
+  while (ended_ < node.ended().last_index()) {
+    const Ended& ended = node.ended()[++ended_];
+    --open_[ended.copy.queue];
+    if (is_justified(ended)) continue;
+    report.fail("a message is a dead letter without cause", {n},
+                fmt::format("{} makes message {} a dead letter as `{}`, but that is not true",
+                            to_text(n), ended.message, name_of(ended.why)));
+  }
+}
+
+void QueuesFollowCommands::check_queue(NodeId n, const Node& node, std::uint32_t queue,
+                                       Report& report) const {
+  const std::size_t waiting = node.waiting(queue).size();
+  std::uint64_t held = 0;
+  for (const auto& [consumer, c] : node.consumers()) {
+    if (queue_of(consumer, node.parameters()) != queue) continue;
+    held += c.holds;
+    if (!c.connected && c.holds > 0) {
+      report.fail("a disconnected consumer holds messages", {n, consumer},
+                  fmt::format("{} has disconnected {}, but has not requeued its {} messages",
+                              to_text(n), to_text(consumer), c.holds));
+    } else if (c.connected && waiting > 0 && c.holds < node.parameters().prefetch) {
+      report.fail("a message waits although a consumer has room", {n, consumer},
+                  fmt::format("{} messages wait in queue {} of {}, although {} holds only {}",
+                              waiting, queue, to_text(n), to_text(consumer), c.holds));
+    }
+  }
+  if (waiting + held == open_[queue]) return;
+  report.fail("a queue has lost or gained a message", {n},
+              fmt::format("{} messages were due to queue {} of {} and have not ended, but {} wait "
+                          "in it and its consumers hold {}",
+                          open_[queue], queue, to_text(n), waiting, held));
+}
+
+void QueuesFollowCommands::check_deliveries(NodeId n, const Node& node, Report& report) {
+  for (auto at = node.held().upper_bound(deliveries_); at != node.held().end(); ++at) {
+    const Held& held = at->second;
+    const std::uint32_t times = ++delivered_[held.place];
+    if (times <= held.message.returns + 1) continue;
+    report.fail("a redelivery is not counted", {n},
+                fmt::format("{} has delivered message {} {} times, but has counted {} returns",
+                            to_text(n), held.message.id, times, held.message.returns));
+  }
+  deliveries_ = node.deliveries();
+}
+
+void AcknowledgedIsDurable::after(const Servers<Node>& servers, NodeId n, const Node& node,
+                                  Report& report) {
+  while (published_ < node.published().last_index()) {
+    committed_.insert(node.published()[++published_]);
+  }
+  std::uint64_t& seen = confirmed_[n];
+  seen = std::min(seen, node.confirmed().last_index());  // A restart empties the list.
+  while (seen < node.confirmed().last_index()) {
+    report.examined();
+    const MessageId message = node.confirmed()[++seen];
+    if (committed_.contains(message)) continue;
+    report.fail("a message is confirmed before it is committed", {n},
+                fmt::format("{} confirms message {}, which the brokers have not committed",
+                            to_text(n), message));
+  }
+  while (ended_ < node.ended().last_index()) {
+    const Ended& ended = node.ended()[++ended_];
+    if (ended.why != Ended::Why::kDone || is_on_a_disk(servers.world(), node, ended)) continue;
+    report.fail("a message is acknowledged before its effect is durable", {n},
+                fmt::format("{} removes message {} from queue {}, but no consumer of that queue "
+                            "has its effect on disk",
+                            to_text(n), ended.message, ended.copy.queue));
+  }
+}
+
+bool AcknowledgedIsDurable::is_on_a_disk(const World& world, const Node& broker,
+                                         const Ended& ended) {
+  const Parameters& p = broker.parameters();
+  for (NodeId n{p.brokers + 1 + ended.copy.queue}; n.value <= world.servers();
+       n.value += p.queues) {
+    const SharedLog<Done> log = world.durable(n).log<Done>();
+    Disk& disk = disks_[n];
+    while (disk.entries < log.last_index()) disk.done.insert(log[++disk.entries].message);
+    if (disk.done.contains(ended.message) || world.durable(n).damaged()) return true;
+  }
+  return false;
+}
+
+namespace {
+
+/// Something that should have finished by the end of the run.
+struct Leftover {
+  std::string shape;
+  NodeId node;
+  std::string message;
+};
+
+std::optional<Leftover> leftover_at(NodeId n, const Node* node, const Node& leader) {
+  const Parameters& p = leader.parameters();
+  if (n.value <= p.brokers) {
+    if (node == nullptr || node->ended().size() == leader.ended().size()) return std::nullopt;
+    return Leftover{"a broker does not catch up", n,
+                    fmt::format("{} has applied {} of {} log entries", to_text(n), node->replayed(),
+                                leader.replayed())};
+  }
+  const auto known = leader.consumers().find(n);
+  const bool is_connected = known != leader.consumers().end() && known->second.connected;
+  if (is_connected != (node != nullptr) ||
+      (is_connected && known->second.session != node->session())) {
+    return Leftover{"the broker is wrong about a consumer", n,
+                    fmt::format("{} is {}", to_text(n),
+                                node != nullptr ? "up, but not connected" : "gone, but connected")};
+  }
+  if (!is_connected) return std::nullopt;
+  const std::size_t open = leader.waiting(queue_of(n, p)).size() + known->second.holds;
+  if (open == 0) return std::nullopt;
+  return Leftover{"a message is never processed", n,
+                  fmt::format("{} messages still wait for {}", open, to_text(n))};
+}
+
+/// Dead letters empty a queue, too. But the last message was published long after the faults, so
+/// a consumer must have received it.
+std::optional<Leftover> undelivered_last_message(const Servers<Node>& servers, const Node& leader) {
+  if (leader.ended().empty() || leader.parameters().poison) return std::nullopt;
+  const Ended& last = leader.ended().back();
+  if (last.why != Ended::Why::kReturnedTooOften || last.message != leader.published().back()) {
+    return std::nullopt;
+  }
+  for (NodeId n{leader.parameters().brokers + 1}; n.value <= servers.count(); ++n.value) {
+    if (servers[n] == nullptr) return std::nullopt;
+    const SharedLog<MessageId>& done = servers[n]->done();
+    for (std::uint64_t i = done.last_index(); i > 0; --i) {
+      if (done[i] == last.message) return std::nullopt;
+    }
+  }
+  return Leftover{
+      "a message reaches no consumer", NodeId{1},
+      fmt::format("message {} is a dead letter that no consumer has processed", last.message)};
+}
+
+}  // namespace
+
+void AllProcessed::when_settled(const Servers<Node>& servers, Report& report) const {
+  const Node* leader = nullptr;
+  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
+    if (servers[n] != nullptr && servers[n]->speaks()) leader = servers[n];
+  }
+  if (leader == nullptr) return report.fail("no broker leads", {}, "no broker leads in the end");
+  if (!leader->published().empty()) report.examined();
+  std::optional<Leftover> leftover = undelivered_last_message(servers, *leader);
+  for (NodeId n{1}; n.value <= servers.count() && !leftover; ++n.value) {
+    leftover = leftover_at(n, servers[n], *leader);
+  }
+  if (!leftover) return;
+  const Parameters& p = leader->parameters();
+  const Duration idle = servers.world().now() - progress_at_;
+  if (idle < p.silence + p.takes * 20 + 1_s) {
+    return report.skip("consumers were still working when the run ended");
+  }
+  report.fail(leftover->shape, {leftover->node},
+              fmt::format("{}, and no message has moved for {}", leftover->message, to_text(idle)));
+}
+
+}  // namespace seedbed::message_queue
