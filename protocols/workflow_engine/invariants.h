@@ -30,7 +30,7 @@ class Replays {
 class Written {
  public:
   bool concerned(NodeId, const Node& s) const {
-    return s.place() == Node::Place::kEngine && s.writes() != seen_;
+    return s.writes() != seen_ && s.writes() > 0;  // A crash may have taken all histories.
   }
   void look(const Node& s) { seen_ = s.writes(); }
 

@@ -70,6 +70,8 @@ class Node
                      saga::Command, saga::Answer, TaskDue, TimerDue, PollAgain> {
  public:
   enum class Place : std::uint8_t { kEngine, kParticipant, kWorker };
+  static constexpr NodeId kEngine{1};
+  static constexpr Duration kPoll = 1_s;  // so often an idle thread asks for a task
 
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   /// Instead of the order workflow; before its first start.
@@ -102,6 +104,8 @@ class Node
   // For checks and measures.
 
   Place place() const { return place_; }
+  const Parameters& parameters() const { return parameters_; }
+  const Workflow& steps() const { return *workflow_; }
   const std::map<SagaId, Flow>& flows() const { return flows_; }
   /// Counts what was written to histories in this life; the last was to that of `written()`.
   std::uint64_t writes() const { return writes_; }
@@ -141,8 +145,7 @@ class Node
   virtual bool sets_timers_again() const { return true; }
 
  private:
-  static constexpr NodeId kEngine{1};
-  static constexpr Duration kPoll = 1_s;  // so often an idle thread asks for a task
+  friend class EveryFlowEnds;
 
   /// One of a worker that has asked for a task.
   struct IdleThread {

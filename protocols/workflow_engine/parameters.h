@@ -26,12 +26,12 @@ struct Parameters {
     p("participants", participants,
       "so many nodes after the engine keep what the steps change; all others are workers", 1, 1'000,
       "1 | 4+ 2");
-    p("threads", threads, "how many tasks a worker does at once", 1, 10'000, "2 | 20");
+    p("threads", threads, "how many tasks a worker does at once", 1, 10'000, "10 | 20");
     p("task_timeout", task_timeout,
       "a worker that has not said for so long how a flow goes on is not waited for", 10_ms, 3'600_s,
       "100ms | 1s");
     p("step_timeout", step_timeout, "a step that has no result after so long is tried again", 1_ms,
-      3'600_s, "20ms | 1s");
+      3'600_s, "100ms | 1s");
     p("backoff", backoff,
       "the pause before a step is tried again: doubled each time, from the first to the second",
       1_ms, 86'400_s, "10ms..1s | 1s..2s");

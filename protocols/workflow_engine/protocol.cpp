@@ -1,14 +1,19 @@
 // The workflow engine's entry in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
+#include <optional>
+#include <string>
 #include <utility>
 
 #include "protocols/workflow_engine/fault_points.h"
 #include "protocols/workflow_engine/invariants.h"
 #include "protocols/workflow_engine/measures.h"
 #include "protocols/workflow_engine/mutants.h"
+#include "protocols/workflow_engine/rule_invariants.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::workflow_engine {
 
@@ -41,10 +46,26 @@ constexpr std::array kInvariants = {
     InvariantInfo{CompletedOrCompensated::kName,
                   "a flow that completed has all its effects, a compensated one has none",
                   "Garcia-Molina and Salem 1987, section 1"},
+    InvariantInfo{.name = HistoryIsValid::kName,
+                  .about = "each event of a history follows from the earlier ones, and the "
+                           "engine's messages follow from its durable histories",
+                  .source = "Temporal: Events and Event History",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = TimersAreKept::kName,
+                  .about = "a flow waits as long as its history says, and a step gets its timeout, "
+                           "its retries and the pauses between them",
+                  .source = "Temporal: Timers, Retry Policies",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{
+        .name = EveryFlowEnds::kName,
+        .about =
+            "in the end, every flow has ended, and every thread of a live worker asks for tasks",
+        .source = "Temporal: Workflow Execution",
+        .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Node, Replays, OneResult, NothingForgotten, ExactlyOnce, ReverseOrder,
-                CompletedOrCompensated>};
+                CompletedOrCompensated, HistoryIsValid, TimersAreKept, EveryFlowEnds>};
 
 constexpr std::array kMutants = {
     MutantInfo{"asks-the-clock", "a flow's code does steps side by side or not, as the time is",
@@ -113,6 +134,49 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   return p.participants + 2 > nodes ? "there must be a worker: nodes after the participants" : "";
 }
 
+/// The time that the workers get for the flows that have piled up during the faults.
+constexpr Duration kBacklog = 6_s;
+
+/// Every thread polls again after its step's timeout, and the engine forgets a thread that is gone
+/// after two polls. There is no promise if healthy steps time out, or if flows sleep for longer
+/// than clients usually wait.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto p = bind_parameters<Parameters>(values);
+  const Duration slowest_step = (slowest_message(world) + world.disk.sync.max) * 2;
+  if (slowest_step >= p.step_timeout || p.wait > 2_s) return std::nullopt;
+  return p.step_timeout + Node::kPoll * 2 + kBacklog + world.disk.restart;
+}
+
+/// For how long a flow occupies threads on average. A step takes two round trips, and each
+/// decision of the flow's code one. Each round trip waits for a disk.
+Duration work_per_flow(const Workflow& steps, const WorldConfig& world) {
+  constexpr std::uint64_t kQuantiles = 16;
+  Duration latencies;
+  for (std::uint64_t q = 0; q < kQuantiles; ++q) {
+    latencies += world.network.latency.draw(~std::uint64_t{0} / kQuantiles * q +
+                                            ~std::uint64_t{0} / kQuantiles / 2);
+  }
+  const Duration round_trip = latencies * 2 / std::int64_t{kQuantiles} + world.disk.sync.max;
+  return round_trip * static_cast<std::int64_t>(steps.size() * 3 + 2);
+}
+
+/// Only workers can replace each other. The engine sheds no load, so they must have enough threads.
+std::string cannot_recover(const World& world) {
+  const Node* const engine = Servers<Node>(world)[Node::kEngine];
+  if (engine == nullptr) return "the engine is permanently lost";
+  const Parameters& p = engine->parameters();
+  std::int64_t threads = 0;
+  for (NodeId n{2}; n.value <= world.servers(); ++n.value) {
+    const bool is_worker = n.value > 1 + p.participants;
+    if (!is_worker && !world.is_up(n)) return "a participant is permanently lost";
+    if (is_worker && world.is_up(n)) threads += p.threads;
+  }
+  if (threads == 0) return "all workers are permanently lost";
+  const Duration work =
+      work_per_flow(engine->steps(), world.config()) * std::ssize(engine->flows());
+  return work / threads > kBacklog * 2 ? "the clients may have overloaded the workers" : "";
+}
+
 void use_workflow(ProcessBase& process, std::shared_ptr<const Workflow> workflow) {
   static_cast<Node&>(process).use(std::move(workflow));
 }
@@ -144,9 +208,11 @@ constinit const Protocol kProtocol = {
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
+    .recovery = recovery,
     .make = kMake<Node>,
     .use_workflow = use_workflow,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::workflow_engine

@@ -1,0 +1,302 @@
+#include "protocols/workflow_engine/rule_invariants.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/traffic/backoff.h"
+
+namespace seedbed::workflow_engine {
+
+using Kind = Event::Kind;
+
+namespace {
+
+void fail_flow(const SagaId& id, std::string_view flaw, Report& report) {
+  report.fail(std::string(flaw), {Node::kEngine},
+              fmt::format("{} in flow {}", flaw, brief_text(id)));
+}
+
+Duration timeout_for(StepNumber step, const Node& engine) {
+  const Parameters& p = engine.parameters();
+  return step == kNoStep ? p.task_timeout : engine.steps()[step].timeout.value_or(p.step_timeout);
+}
+
+Duration pause_after(std::uint32_t tries, StepNumber step, const Node& engine) {
+  if (step == kNoStep) return {};
+  const Range<Duration> range = engine.steps()[step].backoff.value_or(engine.parameters().backoff);
+  return traffic::Backoff{range.min, range.max}.without_jitter(tries);
+}
+
+}  // namespace
+
+// --- history_is_valid
+
+std::string_view HistoryIsValid::Standing::objection(const Event& event, const Node& engine) const {
+  const Workflow& steps = engine.steps();
+  const StepNumber s = event.step;
+  const auto unless = [](bool holds, std::string_view flaw) { return holds ? "" : flaw; };
+  if (ended) return "an event follows the end";
+  switch (event.kind) {
+    case Kind::kTaskCompleted:
+      return unless(version == 0 || version == event.version, "a run changes its version");
+    case Kind::kStepScheduled:
+      if (event.undoes) {
+        return unless(backward && performing.empty() && (done - undone - undoing).contains(s) &&
+                          undone.contains(steps.descendants(s) & done),
+                      "a compensation is scheduled out of turn");
+      }
+      if (steps[s].pivot && engine.parameters().wait > Duration{} && !waited) {
+        return "the pivot does not wait for its timer";
+      }
+      return unless(!backward && (steps.ready(done) - performing).contains(s),
+                    "a step is scheduled out of turn");
+    case Kind::kStepStarted:
+      return unless((event.undoes ? undoing : performing).contains(s),
+                    "a step that is not scheduled has a result");
+    case Kind::kTimerStarted: return unless(!waited, "a timer is started again");
+    case Kind::kFlowCompleted:
+      return unless(!backward && done == steps.all(), "an unfinished flow is completed");
+    case Kind::kFlowCompensated:
+      return unless(backward && performing.empty() && undone == done,
+                    "a flow is compensated too early");
+    case Kind::kFlowContinued:
+      return unless((performing | undoing).empty(), "a run ends while steps are in flight");
+    default: return "";
+  }
+}
+
+void HistoryIsValid::Standing::apply(const Event& event) {
+  StepSet& scheduled = event.undoes ? undoing : performing;
+  switch (event.kind) {
+    case Kind::kFlowStarted: version = 0; break;
+    case Kind::kTaskCompleted: version = event.version; break;
+    case Kind::kStepScheduled: scheduled.insert(event.step); break;
+    case Kind::kStepStarted: scheduled.erase(event.step); break;  // It is written with the result.
+    case Kind::kStepCompleted: (event.undoes ? undone : done).insert(event.step); break;
+    case Kind::kStepFailed: backward = !event.undoes; break;  // The pivot cannot be undone.
+    case Kind::kStepTimedOut:
+      done.insert(event.step);
+      backward = true;
+      break;
+    case Kind::kTimerFired: waited = true; break;
+    case Kind::kFlowCompleted:
+    case Kind::kFlowCompensated: ended = true; break;
+    default: break;
+  }
+}
+
+void HistoryIsValid::after(const Servers<Node>& servers, NodeId n, const Node& engine,
+                           Report& report) {
+  if (n != Node::kEngine) return;
+  const bool has_written = std::exchange(writes_, engine.writes()) != engine.writes();
+  if (!servers.exchange().handled) {  // A restart may have shortened any history.
+    flows_.clear();
+    for (const auto& [id, flow] : engine.flows()) follow(id, engine, report);
+  } else if (has_written) {
+    follow(engine.written(), engine, report);
+  }
+  check_messages(servers, report);
+  const World& world = servers.world();
+  if (!world.is_synced(n)) {
+    if (std::ranges::none_of(servers.exchange().sent, &Exchange::Sent::unsynced)) return;
+    report.fail("a message does not wait for the disk", {n},
+                "the engine sends a message before the history behind it is durable");
+  } else if (has_written && world.durable(n).log<Batch>().size() != engine.writes()) {
+    report.fail("the histories differ between memory and disk", {n},
+                fmt::format("the engine has {} batches of events in memory and {} on its disk",
+                            engine.writes(), world.durable(n).log<Batch>().size()));
+  }
+}
+
+void HistoryIsValid::follow(const SagaId& id, const Node& engine, Report& report) {
+  report.examined();
+  const Flow& flow = engine.flows().at(id);
+  Standing& standing = flows_.try_emplace(id, Standing{.order = flow.input.order}).first->second;
+  for (; standing.events < flow.history.size(); ++standing.events) {
+    const Event& event = flow.history[standing.events];
+    const std::string_view objection = standing.objection(event, engine);
+    if (!objection.empty()) fail_flow(id, objection, report);
+    standing.apply(event);
+  }
+  if (flow.input.order != standing.order) fail_flow(id, "a new run has another order", report);
+  if (flow.events_of_run() > engine.parameters().limit) {
+    fail_flow(id, "a history exceeds its limit", report);
+  }
+}
+
+void HistoryIsValid::check_messages(const Servers<Node>& servers, Report& report) {
+  if (const auto* m = servers.handled<workflow::Start>(); m && flows_[m->id].order != m->order) {
+    fail_flow(m->id, "the engine does not run the client's order", report);
+  }
+  for (const auto& [worker, m] : servers.sent<StepTask>()) {
+    const saga::Command& command = m->command;
+    const Standing& standing = flows_[command.key.saga];
+    const bool undoes = command.action == saga::Action::kUndo;
+    const bool is_scheduled =
+        (undoes ? standing.undoing : standing.performing).contains(command.key.step);
+    if (is_scheduled && command.order == standing.order) continue;
+    fail_flow(command.key.saga, "a worker gets a step that is not scheduled", report);
+  }
+  for (const auto& [client, m] : servers.sent<workflow::Ended>()) {
+    const Standing& standing = flows_[m->id];
+    if (standing.ended && standing.backward == (m->outcome == Outcome::kCompensated)) continue;
+    fail_flow(m->id, "the client is told a wrong outcome", report);
+  }
+}
+
+// --- timers_are_kept
+
+namespace {
+
+/// Call this in the event that sets the timer.
+void expect_timer(const World& world, TimerId timer, Duration delay, std::string_view what,
+                  const SagaId& id, Report& report) {
+  report.examined();
+  const std::optional<Time> due = world.timer_due(Node::kEngine, timer);
+  const Time expected = world.clock(Node::kEngine).due(world.now(), delay);
+  if (due == expected) return;
+  const std::string_view flaw = !due              ? "is not set"
+                                : *due < expected ? "is too short"
+                                                  : "is too long";
+  report.fail(fmt::format("{} {}", what, flaw), {Node::kEngine},
+              fmt::format("{} of flow {} {}: it must expire in {}", what, brief_text(id), flaw,
+                          to_text(delay)));
+}
+
+void expect_timeout(const World& world, const Node& engine, const SagaId& id, const Task& task,
+                    Report& report) {
+  expect_timer(world, task.timer, timeout_for(task.step, engine), "the timeout", id, report);
+}
+
+void check_restored_timers(const World& world, const Node& engine, Report& report) {
+  const Time wall = world.clock(Node::kEngine).wall(world.now());
+  for (const auto& [id, flow] : engine.flows()) {
+    for (const Task& task : flow.tasks) {
+      if (task.step != kNoStep) expect_timeout(world, engine, id, task, report);
+    }
+    const auto is_timer = [](const Event& e) {
+      return e.kind == Kind::kTimerStarted || e.kind == Kind::kTimerFired;
+    };
+    const auto last = std::find_if(flow.history.rbegin(), flow.history.rend(), is_timer);
+    if (last == flow.history.rend() || last->kind == Kind::kTimerFired) continue;
+    expect_timer(world, flow.timer, std::max(last->due - wall, Duration{}), "the timer", id,
+                 report);
+  }
+}
+
+}  // namespace
+
+void TimersAreKept::after(const Servers<Node>& servers, NodeId n, const Node& engine,
+                          Report& report) {
+  if (n != Node::kEngine) return;
+  const World& world = servers.world();
+  const bool has_written = std::exchange(writes_, engine.writes()) != engine.writes();
+  if (!servers.exchange().handled) {
+    tries_.clear();
+    return check_restored_timers(world, engine, report);
+  }
+  if (const auto* m = servers.handled<TaskDue>(); m != nullptr && m->task.step != kNoStep) {
+    check_retry(world, engine, m->task, report);
+  }
+  const auto check_given = [&](const SagaId& id, StepNumber step) {
+    const Task* const task = engine.flows().at(id).find(step);
+    // The fault point `given_twice` queues a task again at once.
+    if (task == nullptr || task->stage == Task::Stage::kQueued) return;
+    expect_timeout(world, engine, id, *task, report);
+  };
+  for (const auto& [worker, m] : servers.sent<FlowTask>()) check_given(m->flow, kNoStep);
+  for (const auto& [worker, m] : servers.sent<StepTask>()) {
+    const saga::StepKey& key = m->command.key;
+    Tries& tries = tries_[{key.saga, key.step}];
+    tries = {tries.count + 1, false};
+    check_given(key.saga, key.step);
+  }
+  if (!has_written) return;
+  const SagaId& id = engine.written();
+  const Flow& flow = engine.flows().at(id);
+  if (const auto* m = servers.handled<StepTaskDone>()) tries_.erase({id, m->answer.key.step});
+  if (flow.history.back().kind != Kind::kTimerStarted) return;
+  const Duration wait = engine.parameters().wait;
+  expect_timer(world, flow.timer, wait, "the timer", id, report);
+  if (flow.history.back().due == world.clock(n).wall(world.now()) + wait) return;
+  fail_flow(id, "the history has the wrong time for a timer", report);
+}
+
+/// A step's timer has expired: either its timeout, or the pause after that.
+void TimersAreKept::check_retry(const World& world, const Node& engine, const TaskId& id,
+                                Report& report) {
+  Tries& tries = tries_[{id.flow, id.step}];
+  if (std::exchange(tries.pauses, true)) return;
+  const std::optional<std::uint32_t> retries = engine.steps()[id.step].retries;
+  const Flow& flow = engine.flows().at(id.flow);
+  const Task* const task = flow.find(id.step);
+  const auto is_undo = [&](const Event& e) { return e.step == id.step && e.undoes; };
+  const bool is_exhausted = retries && tries.count > *retries && engine.steps().may_fail(id.step) &&
+                            std::ranges::none_of(flow.history, is_undo);
+  if (is_exhausted != (task == nullptr)) {
+    fail_flow(id.flow,
+              is_exhausted ? "a step is retried too often" : "a step is abandoned too early",
+              report);
+  }
+  if (task == nullptr) return void(tries_.erase({id.flow, id.step}));
+  expect_timer(world, task->timer, pause_after(tries.count, id.step, engine),
+               "the pause before a retry", id.flow, report);
+}
+
+// --- every_flow_ends
+
+void EveryFlowEnds::when_settled(const Servers<Node>& servers, Report& report) const {
+  const Node& engine = *servers[Node::kEngine];
+  const World& world = servers.world();
+  const Duration idle = world.now() - std::max(progress_at_, world.calm_since().value_or(Time{}));
+  Duration longest_wait = Node::kPoll * 2;
+  for (const StepNumber s : engine.steps().all()) {
+    longest_wait = std::max(longest_wait, timeout_for(s, engine) + Node::kPoll * 2);
+  }
+  bool is_busy = idle < longest_wait;
+  for (const auto& [id, flow] : engine.flows()) {
+    report.examined();
+    if (flow.has_ended()) continue;
+    Duration wait = flow.waits ? engine.parameters().wait : Duration{};
+    for (const Task& task : flow.tasks) {
+      wait = std::max(wait,
+                      timeout_for(task.step, engine) + pause_after(task.tries, task.step, engine));
+    }
+    // After a restart, a timer follows the wall clock, which may have stepped back.
+    const bool sleeps =
+        flow.waits && world.timer_due(Node::kEngine, flow.timer) &&
+        flow.due + longest_wait > world.clock(Node::kEngine).wall(world.now()) - idle;
+    if (sleeps || idle < wait + longest_wait) {
+      is_busy = true;
+      continue;
+    }
+    return report.fail("a flow never ends", {Node::kEngine},
+                       fmt::format("flow {} stands at `{}`, and no flow has moved for {}",
+                                   brief_text(id), brief_text(flow.history.back()), to_text(idle)));
+  }
+  if (is_busy) return report.skip("flows were still in progress when the run ended");
+  check_threads(servers, engine, report);
+}
+
+void EveryFlowEnds::check_threads(const Servers<Node>& servers, const Node& engine,
+                                  Report& report) {
+  const Time now = servers.world().clock(Node::kEngine).monotonic(servers.world().now());
+  std::map<NodeId, std::uint32_t> polling;
+  for (auto idle = engine.idle_; !idle.empty();) {
+    const Node::IdleThread thread = idle.pop();
+    if (now - thread.asked <= Node::kPoll * 2) ++polling[thread.worker];
+  }
+  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
+    if (servers[n] == nullptr || servers[n]->place() != Node::Place::kWorker) continue;
+    const auto stuck = std::ranges::count(servers[n]->threads_, true, &Node::Thread::does_step);
+    if (stuck == 0 && polling[n] == engine.parameters().threads) continue;
+    report.fail("a worker's thread takes no more tasks", {n},
+                fmt::format("all flows have ended, but of the {} threads of {}, {} ask for tasks "
+                            "and {} wait for a step",
+                            engine.parameters().threads, to_text(n), polling[n], stuck));
+  }
+}
+
+}  // namespace seedbed::workflow_engine

@@ -1,0 +1,88 @@
+// The rules that the guarantees of a workflow engine rest on, and its liveness. These invariants
+// read the engine's histories, timers and messages, and do not rely on the flow's code.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "protocols/workflow_engine/node.h"
+#include "sim/check/invariant.h"
+
+namespace seedbed::workflow_engine {
+
+/// Each event of a history follows from the earlier ones, and the engine's messages follow from
+/// its durable histories.
+class HistoryIsValid {
+ public:
+  static constexpr std::string_view kName = "history_is_valid";
+  static constexpr std::string_view kVacuousIf = "no flow began";
+  static constexpr bool kSeesMessages = true;
+  void after(const Servers<Node>& servers, NodeId n, const Node& engine, Report& report);
+
+ private:
+  /// Where a flow stands, over all of its runs.
+  struct Standing {
+    Order order;
+    std::size_t events = 0;
+    StepSet performing;
+    StepSet done;
+    StepSet undoing;
+    StepSet undone;
+    Version version = 0;  // Of the current run.
+    bool backward = false;
+    bool waited = false;
+    bool ended = false;
+
+    /// Why the event cannot come next, or "".
+    std::string_view objection(const Event& event, const Node& engine) const;
+    void apply(const Event& event);
+  };
+  void follow(const SagaId& id, const Node& engine, Report& report);
+  void check_messages(const Servers<Node>& servers, Report& report);
+
+  std::uint64_t writes_ = 0;
+  std::map<SagaId, Standing> flows_;
+};
+
+/// A flow waits as long as its history says, also across a restart. A step gets its timeout, and
+/// is retried after pauses that double until its retries are used up.
+class TimersAreKept {
+ public:
+  static constexpr std::string_view kName = "timers_are_kept";
+  static constexpr std::string_view kVacuousIf = "the engine set no timer";
+  static constexpr bool kSeesMessages = true;
+  void after(const Servers<Node>& servers, NodeId n, const Node& engine, Report& report);
+
+ private:
+  struct Tries {
+    std::uint32_t count = 0;  // Since the engine started.
+    bool pauses = false;
+  };
+  void check_retry(const World& world, const Node& engine, const TaskId& id, Report& report);
+
+  std::uint64_t writes_ = 0;
+  std::map<std::pair<SagaId, StepNumber>, Tries> tries_;
+};
+
+/// In the end, every flow has ended, and every thread of a live worker asks for tasks.
+class EveryFlowEnds {
+ public:
+  static constexpr std::string_view kName = "every_flow_ends";
+  static constexpr std::string_view kVacuousIf = "no flow began";
+  static constexpr bool kSeesMessages = true;  // For `World::timer_due`.
+  void after(const Servers<Node>& servers, NodeId n, const Node& engine, Report&) {
+    if (n != Node::kEngine || std::exchange(writes_, engine.writes()) == engine.writes()) return;
+    progress_at_ = servers.world().now();
+  }
+  void when_settled(const Servers<Node>& servers, Report& report) const;
+
+ private:
+  static void check_threads(const Servers<Node>& servers, const Node& engine, Report& report);
+
+  std::uint64_t writes_ = 0;
+  Time progress_at_;
+};
+
+}  // namespace seedbed::workflow_engine
