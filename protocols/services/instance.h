@@ -103,6 +103,7 @@ class Instance : public Process<Instance, Call, Answer, Worked, TimedOut, Retry,
     RequestId answered;  // whom the answer is about
   };
   const Parameters& parameters() const { return parameters_; }
+  const ServiceGraph& graph() const { return *graph_; }
   const Begun& last_begun() const { return begun_; }
   const Checked& last_checked() const { return checked_; }
   const LetIn& last_let_in() const { return let_in_; }
@@ -165,10 +166,20 @@ class Instance : public Process<Instance, Call, Answer, Worked, TimedOut, Retry,
   OpenOperations<Attempt> attempts_;
 
  private:
+  friend class AllAnswered;
+  friend class InstanceModel;
+  template <class Open>
+  static const Open* find(const OpenOperations<Open>& all, std::uint64_t number) {
+    return const_cast<OpenOperations<Open>&>(all).find(number);
+  }
+
+  /// A century. The time left until `Time::never()` would overflow on a clock that is before zero.
+  static constexpr Duration kNoDeadline = 86'400_s * 36'500;
+
   struct Request {
     Call call;
     Address caller;
-    Time deadline;      // never, without `deadlines`
+    Time deadline;      // far away, without `deadlines`
     Time wanted_until;  // when its caller stops waiting
     std::uint32_t open_calls = 0;
     bool failed = false;  // one of its calls has

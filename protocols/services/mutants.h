@@ -62,6 +62,15 @@ struct HalfOpensForAll : Mutant<HalfOpensForAll, Instance> {
   }
 };
 
+/// Takes a slot of the pool before it asks the breaker, and keeps it if the breaker is open.
+struct LeaksPool : Mutant<LeaksPool, Instance> {
+  bool lets_through(Callee& callee, Time now) const override {
+    if (callee.breaker.allows(now)) return true;
+    ++callee.under_way;
+    return false;
+  }
+};
+
 /// All calls share one pool, so a slow service takes it all.
 struct OnePoolForAll : Mutant<OnePoolForAll, Instance> {
   bool has_room(const Callee&) const override {

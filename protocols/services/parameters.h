@@ -63,28 +63,30 @@ struct Parameters {
       "calls; 0, layer 7: an instance is chosen for each call",
       0, 10'000, "0 | 4");
     p("breaker", breaker,
-      "a circuit breaker: when half of 20 calls in 10s have failed, none goes out for 5s", "");
+      "a circuit breaker: when half of 20 calls in 10s have failed, none goes out for 5s",
+      "true | true | false");
     p("eject", eject, "an instance that fails five times in a row is left out for 30s and more",
-      "");
+      "true | true | false");
     p("pool", pool, "bulkhead: the most calls to one service that an instance has under way", 1,
-      1'000'000);
+      1'000'000, "5 | 100");
     p("queue", queue, "requests that wait for a worker; beyond them an instance refuses", 0,
       1'000'000'000, "0 | 100");
     p("deadlines", deadlines,
-      "calls say how long their caller waits, and nobody begins what comes too late", "");
+      "calls say how long their caller waits, and nobody begins what comes too late",
+      "true | true | false");
     p("token_life", token_life,
       "a client needs a token, which every service checks: the first one refuses a request without "
       "a valid one, and gives the client a token for so long; 0s: nobody asks for one",
       Duration{}, 3'600_s, "0s | 60s");
     p("limit", limit,
       "requests a second that an instance of the first service lets in from each client; 0/s: all",
-      PerSecond{}, PerSecond{1'000'000'000});
-    p("burst", burst, "so many of them may come at once", 1, 1'000'000);
+      PerSecond{}, PerSecond{1'000'000'000}, " | | | 10/s");
+    p("burst", burst, "so many of them may come at once", 1, 1'000'000, "2 | 10");
     p("use", use,
       "autoscaling: the share of its workers that an instance shall have busy; as many instances "
       "run as that takes, from one to all that the scenario has; 0%: all run",
-      Probability{}, Probability::percent(100));
-    p("boots_in", boots_in, "how long an instance takes to start", Duration{}, 3'600_s);
+      Probability{}, Probability::percent(100), "0% | 0% | 0% | 50%");
+    p("boots_in", boots_in, "how long an instance takes to start", Duration{}, 3'600_s, "0s | 30s");
   }
 };
 

@@ -1,12 +1,16 @@
 // What the simulator has to know of services: their entry in the registry.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
+#include <string>
+#include <vector>
 
 #include "protocols/services/fault_points.h"
 #include "protocols/services/invariants.h"
 #include "protocols/services/measures.h"
 #include "protocols/services/mutants.h"
+#include "protocols/services/rule_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::services {
@@ -39,10 +43,20 @@ constexpr std::array kInvariants = {
     InvariantInfo{AsManyAsWanted::kName,
                   "no instance is stopped that was needed in the last five minutes",
                   "Kubernetes, HorizontalPodAutoscaler: stabilization window"},
+    InvariantInfo{.name = CallsFollowPolicy::kName,
+                  .about = "an instance refuses, calls, retries and responds exactly as its queue, "
+                           "pools, breakers, deadlines and retry policy say",
+                  .source = "Nygard 2007, Release It!, chapter 5",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{
+        .name = AllAnswered::kName,
+        .about = "in the end, no instance has a request, a busy worker, or a slot of a pool in use",
+        .source = "Nygard 2007, Release It!, chapter 4: blocked threads",
+        .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Instance, OwnAnswers, EffectOnce, InTime, ValidToken, WithinLimit, OneTrial,
-                OwnPool, SomeAreLeft, AsManyAsWanted>};
+                OwnPool, SomeAreLeft, AsManyAsWanted, CallsFollowPolicy, AllAnswered>};
 
 constexpr std::array kMutants = {
     MutantInfo{"keeps-cancelled-connections",
@@ -58,6 +72,8 @@ constexpr std::array kMutants = {
                WithinLimit::kName, kMake<CountsByTheWindow>, "Call"},
     MutantInfo{"half-opens-for-all", "lets everybody through to see whether a service is back",
                OneTrial::kName, kMake<HalfOpensForAll>, "Worked"},
+    MutantInfo{"leaks-pool", "keeps the pool slot of a call that the breaker stops",
+               CallsFollowPolicy::kName, kMake<LeaksPool>, "Worked"},
     MutantInfo{"one-pool-for-all", "has one pool for the calls to all services", OwnPool::kName,
                kMake<OnePoolForAll>, "Worked"},
     MutantInfo{"ejects-everybody", "leaves out every instance that fails", SomeAreLeft::kName,
@@ -95,6 +111,37 @@ constexpr std::array kRoles = {RoleInfo{"running", ""}, RoleInfo{"idle", ""}};
 std::optional<Duration> recovery(std::span<const Value> parameters, const WorldConfig&, bool) {
   const auto p = bind_parameters<Parameters>(parameters);
   return 10_s + p.timeout * (1 + std::int64_t{p.retries}) * 2;
+}
+
+/// A token lasts only as long as it is valid on the clocks of all instances.
+bool clocks_spoil_tokens(const World& world, Duration token_life) {
+  std::vector<Time> clocks;
+  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
+    clocks.push_back(world.clock(n).wall(world.now()));
+  }
+  const auto [slowest, fastest] = std::ranges::minmax(clocks);
+  return token_life > Duration{} && fastest - slowest >= token_life / 2;
+}
+
+/// Callers avoid a lost instance, unless a ring or the autoscaler keeps sending them there.
+std::string cannot_recover(const World& world) {
+  const Instance* const first = Servers<Instance>(world)[NodeId{1}];
+  if (first == nullptr) return "an instance of the first service is permanently lost";
+  const Parameters& p = first->parameters();
+  if (clocks_spoil_tokens(world, p.token_life))
+    return "the clocks differ by half of `token_life` or more";
+  const bool is_pinned =
+      p.use || p.balance == traffic::Balance::kRing || p.balance == traffic::Balance::kBoundedRing;
+  const ServiceGraph& graph = first->graph();
+  std::vector<std::uint32_t> lost(graph.size());
+  for (NodeId n{1}; n.value <= graph.instances(); ++n.value) {
+    if (world.is_up(n)) continue;
+    const std::uint32_t service = graph.service_of(n);
+    if (is_pinned || ++lost[service] * 3 > graph[service].instances) {
+      return "a service has permanently lost an instance that its callers cannot avoid";
+    }
+  }
+  return "";
 }
 
 void use_services(ProcessBase& process, std::shared_ptr<const calls::ServiceGraph> services) {
@@ -250,6 +297,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Instance>,
     .use_services = use_services,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::services

@@ -47,7 +47,7 @@ void Instance::on(Context& ctx, const Envelope& from, const Call& m) {
   const bool full = working_ == service().workers && queue_.size() >= parameters_.queue;
   if (full || ctx.maybe(fault_points::kRefuse)) return refuse("overloaded");
   const std::uint64_t request = next_request_++;
-  const Time deadline = parameters_.deadlines ? now + m.patience : Time::never();
+  const Time deadline = now + (parameters_.deadlines ? m.patience : kNoDeadline);
   requests_.begin(request) = {m, from.from, deadline, now + m.patience};
   queue_.push_back(request);
   begin_next(ctx);
@@ -127,7 +127,11 @@ void Instance::on(Context& ctx, const Worked& m) {
 void Instance::finish(Context& ctx, std::uint64_t request, Outcome outcome) {
   const Request done = requests_.take(request);
   keep_busy(ctx.now(), -1);
-  ctx.send(done.caller, Answer{done.call.number, done.call.request, outcome});
+  Answer answer{done.call.number, done.call.request, outcome};
+  // A service whose clock is ahead may have refused a token that is still valid here.
+  const bool renews = service_ == 0 && parameters_.token_life > Duration{};
+  if (renews && outcome != Outcome::kDone) answer.token = ctx.wall() + parameters_.token_life;
+  ctx.send(done.caller, answer);
   begin_next(ctx);
 }
 

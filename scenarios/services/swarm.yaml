@@ -4,5 +4,36 @@ about: Calm services that `sweep --swarm` gives each seed its own faults, weathe
 protocol: services
 nodes: 5
 duration: 10s
-settle: 30s
-workload: { kind: calls, clients: 4, rate: 40/s, writes: 30%, timeout: 5s }
+settle: 6s
+workload: { kind: calls, clients: 4, rate: 30/s, writes: 30%, timeout: 5s }
+swarm:
+  - chance: 20% # Several services, one of which is optional and often fails.
+    set:
+      nodes: 7
+      workload.services:
+        - { service: shop, instances: 2, workers: 100, calls: [stock, payment, advice] }
+        - { service: stock, instances: 2, takes: { exponential: 3ms } }
+        - { service: payment, instances: 2, workers: 2 }
+        - { service: advice, fails: 60%, optional: true }
+  - chance: 12% # A chain, with a fan-out at its end. Its breakers close one after the other, 5 s apart.
+    set:
+      nodes: 6
+      calm: 50s
+      workload.services:
+        - { service: shop, workers: 100, calls: [orders] }
+        - { service: orders, instances: 2, workers: 4, calls: [store], fan_out: 2 }
+        - { service: store, instances: 3, workers: 2, takes: { exponential: 3ms }, fails: 2% }
+  - chance: 5% # The autoscaler decides every 15 s, so it needs a long run with a peak.
+    set:
+      nodes: 5
+      duration: 90s
+      with.use: 50%
+      with.timeout: 1s
+      workload.rate: [{ from: 0s, rate: 12/s }, { from: 45s, rate: 3/s }]
+      workload.services:
+        - { service: shop, workers: 100, takes: 0s, calls: [reports] }
+        - { service: reports, instances: 4, workers: 1, takes: 70ms }
+  # Tokens that expire within the run need clocks that differ by less than their life, and clients that use each token many times.
+  - { chance: 15%, set: { with.token_life: 4s, workload.rate: 30/s }, without: [clocks, clock_jump, clock_freeze] }
+  # Most permanent losses in so small a deployment end the promise of recovery.
+  - { chance: 50%, without: [kill, leave] }
