@@ -109,6 +109,7 @@ void Node::on(Context& ctx, const Envelope& from, const Loaded& m) {
   // A read may see a write before its answer is here. All older copies of the key go at once.
   const bool may_be_news = writes_through() && is_current && m.copy.version >= m.last_write;
   if (may_be_news && learn(ctx, m.page.key, m.last_write)) put(ctx, m.page, m.copy);
+  accept_waiting(ctx, m.page);
   const auto readers = readers_.extract(m.page);
   if (readers.empty()) return;
   for (const Reader& reader : readers.mapped()) {

@@ -48,6 +48,8 @@ class Contents {
     return found == last_writes_.end() ? 0 : found->second;
   }
   std::size_t entries() const { return entries_.size(); }
+  /// Null if there is none. This does not count as a use.
+  const Entry* peek(const Page& page) const { return entries_.find(page); }
 
  protected:
   Contents() = default;

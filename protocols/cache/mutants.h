@@ -30,6 +30,11 @@ struct OnePageForAll : Mutant<OnePageForAll, Node> {
   Page page_of(const Context&, kv::Key key, NodeId) const override { return {key, {}}; }
 };
 
+/// Sends an invalidation once, although the network may lose it.
+struct TellsOnce : Mutant<TellsOnce, Node> {
+  bool tells_again() const override { return false; }
+};
+
 /// A write puts its value into the cache: of two at once, the earlier one may come last.
 struct SetsInsteadOfDeleting : Mutant<SetsInsteadOfDeleting, Node> {
   bool deletes_what_changed() const override { return false; }

@@ -104,12 +104,16 @@ class Node
   virtual Page page_of(const Context& ctx, kv::Key key, NodeId user) const;
   /// A write deletes what caches have: what they are told may come in any order.
   virtual bool deletes_what_changed() const { return true; }
+  /// An invalidation is repeated until the cache confirms it.
+  virtual bool tells_again() const { return true; }
   /// What a cache acknowledges is on its disk.
   virtual bool writes_it_down() const { return true; }
 
   bool is_private(const Context& ctx, kv::Key key) const;
 
  private:
+  friend class NothingPending;
+
   static constexpr Duration kPause = 10_ms;  // while somebody else fills the entry
   static constexpr std::uint32_t kMostTries = 100;
   static constexpr std::uint32_t kSilences = 3;  // and a cache is left out, ...
@@ -172,6 +176,7 @@ class Node
 
   // write_behind.cpp
   void accept(Context& ctx, const Write& m);
+  void accept_waiting(Context& ctx, const Page& page);
   void write_down(Context& ctx, const kv::Request& decided);
   void remember(std::uint64_t index);
   void flushed(Context& ctx, const Written& m);
@@ -206,6 +211,7 @@ class Node
   std::uint64_t synced_ = 0;
   std::map<kv::Key, std::uint64_t> unwritten_;  // writes that the database has not, by number
   std::map<kv::RequestId, kv::Reply> accepted_;
+  std::map<Page, std::map<kv::RequestId, Write>> waiting_;  // For the entry that they compare with.
 
   // The database.
   kv::Store store_;

@@ -1,12 +1,15 @@
 // The registry's entry of the cache.
 #include "protocols/protocol.h"
 
+#include <algorithm>
 #include <array>
+#include <string>
 
 #include "protocols/cache/fault_points.h"
 #include "protocols/cache/invariants.h"
 #include "protocols/cache/measures.h"
 #include "protocols/cache/mutants.h"
+#include "protocols/cache/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -37,9 +40,28 @@ constexpr std::array kInvariants = {
                   "Ehcache: Write-Through and Write-Behind Caches"},
     InvariantInfo{OwnPage::kName, "what is made for one user is given to nobody else",
                   "RFC 9111, HTTP Caching: private"},
+    InvariantInfo{.name = WritesInvalidate::kName,
+                  .about = "an application notifies every cache of a write until it is confirmed, "
+                           "and the cache invalidates the key",
+                  .source = kNishtala,
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ReadsAreValid::kName,
+                  .about = "a read returns a value that the database had, and no cache serves an "
+                           "entry that has expired or was invalidated",
+                  .source = "RFC 9111, HTTP Caching: freshness",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = MemoryMatchesDisk::kName,
+                  .about = "a write is on the disk before any message tells of it",
+                  .source = "Ehcache: Write-Through and Write-Behind Caches",
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = NothingPending::kName,
+                  .about = "in the end, no read, invalidation or delayed write is still pending",
+                  .source = kNishtala,
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Node, NoStaleSet, OneFills, WrittenIsKept, OwnPage>};
+    &make_watch<Node, NoStaleSet, OneFills, WrittenIsKept, OwnPage, WritesInvalidate, ReadsAreValid,
+                MemoryMatchesDisk, NothingPending>};
 
 constexpr std::array kMutants = {
     MutantInfo{"sets-without-lease", "takes an entry that was read before a write",
@@ -52,6 +74,8 @@ constexpr std::array kMutants = {
                WrittenIsKept::kName, kMake<KeepsWritesInMemory>, "Write"},
     MutantInfo{"one-page-for-all", "gives a page to others than its user", OwnPage::kName,
                kMake<OnePageForAll>, "Request"},
+    MutantInfo{"tells-once", "does not repeat an invalidation that was lost",
+               WritesInvalidate::kName, kMake<TellsOnce>, "TellAgain"},
     MutantInfo{"sets-instead-of-deleting",
                "a write puts its value into the caches, in whatever order writes come", "eventual",
                kMake<SetsInsteadOfDeleting>, "Changed"},
@@ -150,10 +174,21 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
              : "";
 }
 
-/// Whoever was to fill an entry may be gone, and caches may be left out for a while.
+/// Whoever was to fill an entry may be gone, and caches may be left out for a while. The database
+/// may have a thousand requests in its queue.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   const auto p = bind_parameters<Parameters>(values);
-  return p.lease + p.timeout * 20 + world.disk.restart;
+  return p.lease + p.timeout * 20 + std::min(p.takes * 1'000, 10_s) + world.disk.restart;
+}
+
+/// The database sheds no load, so the backlog of an overload has no bound.
+std::string cannot_recover(const World& world) {
+  const Node* const database = Servers<Node>(world)[kDatabaseId];
+  if (database == nullptr || !world.calm_since()) return "";
+  const auto is_early = [&](const Operation& op) { return op.invoked_at < *world.calm_since(); };
+  const auto requests = std::ranges::count_if(world.history().operations(), is_early);
+  const Duration work = database->parameters().takes * requests / world.config().cpu.cores;
+  return Time{} + work > *world.calm_since() ? "the clients overloaded the database" : "";
 }
 
 /// An application that crashes may not have told the caches of its last write: then entries must
@@ -213,6 +248,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Node>,
     .topics = kTopics,
     .promises = promises,
+    .needs_every_server = true,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::cache

@@ -12,13 +12,23 @@ void Node::accept(Context& ctx, const Write& m) {
     kv::Request decided = r;
     if (r.command.function == kv::Function::kCas) {
       const std::optional<kv::Value> value = held(ctx, r);
-      if (!value) return;  // it is being fetched; the client asks again
+      if (!value) {
+        waiting_[page_of(ctx, r.command.key, r.id.client)][r.id] = m;
+        return;
+      }
       if (*value != r.command.expected) decided.command = {.key = r.command.key, .value = *value};
     }
     write_down(ctx, decided);
   }
   const kv::Reply& reply = accepted_.at(r.id);
   ctx.send(m.home, Written{.reply = reply, .key = r.command.key, .home = m.home});
+}
+
+/// The entry may be evicted before the clients ask again, so their requests are decided now.
+void Node::accept_waiting(Context& ctx, const Page& page) {
+  const auto waiting = waiting_.extract(page);
+  if (waiting.empty()) return;
+  for (const auto& [id, write] : waiting.mapped()) accept(ctx, write);
 }
 
 /// However old an entry is: nobody else writes the key.
