@@ -45,8 +45,11 @@ void PublishedOrPending::after(const Servers<Node>& servers, NodeId, const Node&
     life_ = servers.incarnation(kSourceNode);
     seen_ = last_logged_ = 0;
     open_.clear();
+    sizes_ = {};
   }
   const SharedLog<Change>& journal = source->changes();
+  const std::array sizes = {journal.size(), log_.changes().size(), source->unpublished()};
+  if (std::exchange(sizes_, sizes) == sizes) return;
   while (seen_ < journal.last_index()) {
     report.examined();
     if (!journal[++seen_].refused) open_.push_back(seen_);
@@ -58,7 +61,7 @@ void PublishedOrPending::after(const Servers<Node>& servers, NodeId, const Node&
   });
   for (const std::uint64_t i : open_) {
     if (i > last_logged_) return;  // its turn may come yet
-    if (source->will_publish(journal[i].number)) continue;
+    if (source->will_publish(i)) continue;
     return report.fail("a change is not published", {kSourceNode, kLogNode},
                        fmt::format("the log has later changes than {}, which n1 has committed and "
                                    "will not publish any more",

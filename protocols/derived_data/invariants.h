@@ -1,6 +1,7 @@
 // What derived data promises, checked after each event on the node that it touched.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <string_view>
@@ -47,6 +48,7 @@ class PublishedOrPending {
   std::uint64_t seen_ = 0;          // of its journal
   std::deque<std::uint64_t> open_;  // places in it of what the log has not
   std::uint64_t last_logged_ = 0;
+  std::array<std::size_t, 3> sizes_{};  // Nothing has changed while these stay the same.
 };
 
 /// Nothing is in the log that the source has not committed.

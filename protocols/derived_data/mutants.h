@@ -63,6 +63,11 @@ struct SavesPositionApart : Mutant<SavesPositionApart, Node> {
   int times_ = 0;
 };
 
+/// A view answers from the few rows that it has while it is rebuilt.
+struct AnswersWhileRebuilt : Mutant<AnswersWhileRebuilt, Node> {
+  bool may_answer() const override { return true; }
+};
+
 /// A subscriber takes what comes, whatever it has missed.
 struct TakesNewsWithGaps : Mutant<TakesNewsWithGaps, Node> {
   bool follows_on(const News&) const override { return true; }

@@ -87,8 +87,9 @@ class Node
   bool is_event_sourced() const { return parameters_.publish == Publish::kEventSourced; }
   /// Of the source its journal, of the log what is in it.
   const SharedLog<Change>& changes() const { return changes_; }
-  /// The relay or the job will still come to this one.
-  bool will_publish(std::uint64_t number) const;
+  /// The relay or the job will still come to the change at this index of the journal.
+  bool will_publish(std::uint64_t index) const;
+  std::size_t unpublished() const { return unpublished_.size(); }
   /// It has read so far.
   Position position() const { return role_ == Role::kSource ? truth_.position : view_.position; }
   const Rows& rows() const { return role_ == Role::kSource ? truth_.ledger.rows() : view_.rows; }
@@ -131,12 +132,18 @@ class Node
   }
   /// A view's rows and its position are one write.
   virtual void save_view(Context& ctx) { ctx.save(view_); }
+  /// A view that is being rebuilt answers no reads.
+  virtual bool may_answer() const { return is_complete(); }
   /// A subscriber takes what follows on from what it knows.
   virtual bool follows_on(const News& m) const { return m.after <= view_.position; }
 
   ViewState view_;
 
  private:
+  friend class CaughtUp;
+  friend class ChangesFlowInOrder;
+  friend class MemoryMatchesDisk;
+
   static constexpr Duration kRetry = 500_ms;  // without an answer
   static constexpr Duration kRenew = 1_s;     // a subscription
 

@@ -49,7 +49,8 @@ struct Parameters {
     p("batch", batch, "so many changes at most are published, read, or applied in one write", 1,
       256, "10 | 100");
     p("takes", takes, "how long a transaction takes; a dual write takes as long again to publish",
-      Duration{}, 3'600_s);
+      Duration{}, 3'600_s, "1ms..3ms | 1ms..3ms | 1ms..50ms");
+    // A swarm leaves `once` on: without it, a change that is published again counts twice.
     p("once", once, "a view remembers what it has applied, and passes over what comes again");
     p("only", only, "the share of the keys that views copy; for all others they ask the source",
       Probability{}, Probability::percent(100), "50% | 100%");

@@ -8,6 +8,7 @@
 #include "protocols/derived_data/invariants.h"
 #include "protocols/derived_data/measures.h"
 #include "protocols/derived_data/mutants.h"
+#include "protocols/derived_data/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -47,10 +48,30 @@ constexpr std::array kInvariants = {
     InvariantInfo{ViewsAgree::kName,
                   "in the end every view is what the source says; a dual write does not promise it",
                   kKleppmann, true},
+    InvariantInfo{
+        .name = MemoryMatchesDisk::kName,
+        .about =
+            "a node saves every change of its durable state, and its messages wait for the disk",
+        .source = kRichardson,
+        .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ChangesFlowInOrder::kName,
+                  .about = "each request becomes one change, a relay publishes in the order of the "
+                           "commits, and a waiting reader gets a change at once",
+                  .source = kKleppmann,
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = ReadsFollowView::kName,
+                  .about = "a view answers from its current rows, and not while it is rebuilt",
+                  .source = kKleppmann,
+                  .kind = InvariantKind::kRule},
+    InvariantInfo{.name = CaughtUp::kName,
+                  .about = "in the end, the source has published everything, and every reader has "
+                           "reached the last change",
+                  .source = kKleppmann,
+                  .kind = InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Node, PublishedOrPending, OnlyCommitted, ViewsAreFolds, SeenVersion, AllHeard,
-                ViewsAgree>};
+                ViewsAgree, MemoryMatchesDisk, ChangesFlowInOrder, ReadsFollowView, CaughtUp>};
 
 constexpr std::array kMutants = {
     MutantInfo{"polls-by-number",
@@ -69,6 +90,8 @@ constexpr std::array kMutants = {
                ViewsAreFolds::kName, kMake<TakesLateRows>, "Fetched"},
     MutantInfo{"saves-position-apart", "a view saves its position first, and its rows later",
                ViewsAreFolds::kName, kMake<SavesPositionApart>, "Fetched"},
+    MutantInfo{"answers-while-rebuilt", "a view answers reads while it is rebuilt",
+               ReadsFollowView::kName, kMake<AnswersWhileRebuilt>, "Request"},
     MutantInfo{"appends-anyway", "the log takes an event, whatever its writer has seen",
                SeenVersion::kName, kMake<AppendsAnyway>, "Append"},
     MutantInfo{"takes-news-with-gaps", "a subscriber takes what comes, whatever it has missed",
@@ -231,11 +254,14 @@ std::string_view promises(std::span<const Value> values) {
   return p.publish == Publish::kDualWrite ? "" : "eventual";
 }
 
-/// A rebuild takes as long as there are changes.
+/// Every request between nodes is repeated after 500 ms, and a view then has a backlog to read. A
+/// rebuild takes as long as there are changes, so no time is promised after a long run.
 std::optional<Duration> recovery(std::span<const Value> /*values*/, const WorldConfig& world,
                                  bool asked) {
-  if (asked || slowest_message(world) * 4 + world.disk.sync.max * 4 >= 500_ms) return std::nullopt;
-  return 10_s + world.disk.restart;
+  constexpr Duration kShortRun = 30_s;
+  if (asked && world.fault_phase > kShortRun) return std::nullopt;
+  if (slowest_message(world) * 4 + world.disk.sync.max * 4 >= 500_ms) return std::nullopt;
+  return 5_s + world.disk.restart;
 }
 
 /// Every node is there once, and counts on what it has saved.
@@ -275,6 +301,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Node>,
     .topics = kTopics,
     .promises = promises,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::derived_data

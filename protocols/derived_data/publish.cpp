@@ -28,10 +28,9 @@ void Node::start_publishing(const Recovered& durable) {
   }
 }
 
-bool Node::will_publish(std::uint64_t number) const {
-  return std::any_of(unpublished_.begin(), unpublished_.end(), [&](const Unpublished& u) {
-    return changes_[u.index].number == number && relays(changes_[u.index], highest_published_);
-  });
+bool Node::will_publish(std::uint64_t index) const {
+  return std::ranges::binary_search(unpublished_, index, {}, &Unpublished::index) &&
+         relays(changes_[index], highest_published_);
 }
 
 /// The last change of the journal.

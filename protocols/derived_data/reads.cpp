@@ -10,7 +10,7 @@ void Node::read(Context& ctx, const kv::Request& m) {
     if (up_to_date_) answer(ctx, {m, truth_.ledger.read(key), {}});
     return;
   }
-  if (!is_complete()) {  // others have what this one is still reading
+  if (!may_answer()) {  // others have what this one is still reading
     return ctx.send_unsynced(m.id.client,
                              kv::Reply{m.id, kv::Outcome::kRedirected, kv::kNil, kNobody});
   }

@@ -26,8 +26,13 @@ void Node::write(Context& ctx, const Envelope& from, const kv::Request& m) {
   if (const auto reply = truth_.ledger.answer_to(m.id)) return ctx.reply(from, *reply);
   if (!up_to_date_ || truth_.ledger.is_given_up(m.id) || open_.contains(m.id)) return;
   open_[m.id] = {m, from.from, ++last_number_, {}};
-  if (is_event_sourced()) return append_event(ctx, m.command.key);
-  ctx.after(ctx.rng().between(parameters_.takes), Commit{m.id});
+  if (!is_event_sourced()) {
+    ctx.after(ctx.rng().between(parameters_.takes), Commit{m.id});
+    return;
+  }
+  // A row takes one event per round trip, so writes that their client has abandoned must not queue.
+  open_.erase(open_.lower_bound({m.id.client, 0}), open_.lower_bound({m.id.client, m.lowest_open}));
+  append_event(ctx, m.command.key);
 }
 
 void Node::on(Context& ctx, const Commit& m) {

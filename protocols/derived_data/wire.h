@@ -8,7 +8,6 @@
 
 #include "sim/base/flat_map.h"
 #include "sim/base/ids.h"
-#include "sim/base/once.h"
 #include "sim/base/shared_log.h"
 #include "sim/interfaces/kv.h"
 
@@ -156,13 +155,26 @@ struct Slot {
   std::uint64_t index = 0;
   constexpr void describe(auto& d) const { d("index", index); }
 };
+/// The numbers of the changes that a view has applied. Every save writes all of them, so each takes
+/// only one bit.
+struct Applied {
+  std::vector<std::uint64_t> words;
+  /// True the first time, and never again.
+  bool first(std::uint64_t number) {
+    if (number / 64 >= words.size()) words.resize(number / 64 + 1);
+    std::uint64_t& word = words[number / 64];
+    const std::uint64_t bit = std::uint64_t{1} << number % 64;
+    return (std::exchange(word, word | bit) & bit) == 0;
+  }
+  constexpr void describe(auto& d) const { d("words", words); }
+};
 /// Of a view: its rows and its position are one write, and what it has applied is a part of it.
 struct ViewState {
   static constexpr auto kName = "ViewState";
   Position position = 0;
   Position complete_at = 0;  // while it is rebuilt
   Rows rows;
-  Once<std::uint64_t> applied;
+  Applied applied;
   constexpr void describe(auto& d) const {
     d("position", position)("complete_at", complete_at)("rows", rows)("applied", applied);
   }

@@ -4,5 +4,5 @@ about: Calm views that `sweep --swarm` gives each seed its own faults, weather, 
 protocol: derived_data
 nodes: 5
 duration: 10s
-settle: 40s
-workload: { kind: kv, clients: 4, rate: 40/s, keys: 6, timeout: 2s }
+settle: 20s
+workload: { kind: kv, clients: 4, rate: 30/s, keys: 6, timeout: 2s }
