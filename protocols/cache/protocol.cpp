@@ -181,14 +181,19 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.lease + p.timeout * 20 + std::min(p.takes * 1'000, 10_s) + world.disk.restart;
 }
 
-/// The database sheds no load, so the backlog of an overload has no bound.
+/// The database sheds no load, so an overload can outlast its cause: a client that waits retries at
+/// every application. This is an excuse only if the database has really been that busy.
 std::string cannot_recover(const World& world) {
   const Node* const database = Servers<Node>(world)[kDatabaseId];
   if (database == nullptr || !world.calm_since()) return "";
+  const Parameters& p = database->parameters();
   const auto is_early = [&](const Operation& op) { return op.invoked_at < *world.calm_since(); };
-  const auto requests = std::ranges::count_if(world.history().operations(), is_early);
-  const Duration work = database->parameters().takes * requests / world.config().cpu.cores;
-  return Time{} + work > *world.calm_since() ? "the clients overloaded the database" : "";
+  const std::int64_t requests = std::ranges::count_if(world.history().operations(), is_early);
+  const std::int64_t offered = requests * (world.initial_servers() - 1 - p.caches);
+  const auto served = static_cast<std::int64_t>(database->loads() + database->log().size());
+  const Duration capacity = (*world.calm_since() - Time{}) * world.config().cpu.cores;
+  const bool is_overloaded = p.takes * offered > capacity && p.takes * served > capacity;
+  return is_overloaded ? "the clients overloaded the database" : "";
 }
 
 /// An application that crashes may not have told the caches of its last write: then entries must
