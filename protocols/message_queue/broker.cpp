@@ -59,6 +59,7 @@ void Node::catch_up(Context& ctx) {
     asked_ = {};
     heard_ = {};
     connecting_ = {};
+    tended_ = 0;
     return;
   }
   for (const Delivery& d : deliveries) {
@@ -115,7 +116,8 @@ void Node::on(Context& ctx, const Settle& m) {
 
 void Node::on(Context& ctx, const Tend&) {
   ctx.after(kTend, Tend{});
-  if (!speaks()) return;
+  // Until the last commands are applied, the same ones would be due again and flood the log.
+  if (!speaks() || replayed_ < tended_) return;
   const Time now = ctx.now();
   std::vector<Command> due;
   for (const auto& [consumer, c] : consumers()) {
@@ -139,6 +141,7 @@ void Node::on(Context& ctx, const Tend&) {
     }
   }
   for (const Command& command : due) propose(ctx, command);
+  if (!due.empty()) tended_ = raft_.log().last_index();
   catch_up(ctx);
 }
 

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: expires-again-and-again
+about: >-
+  Messages expire faster than a slow disk commits that. The broker must not propose their expiry again every 100 ms, or those
+  commands keep the disk busy long after the burst, and no publisher is served.
+protocol: message_queue
+nodes: 3
+with: { queues: 2, exchange: fanout, expires: 1s, takes: 1s }
+duration: 16s
+settle: 3s
+disk: { bandwidth: 0.5Mbps }
+workload: { kind: messages, clients: 3, timeout: 2s, rate: [{ from: 0s, rate: 200/s }, { from: 4s, rate: 10/s }] }
+expect: pass
