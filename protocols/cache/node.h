@@ -158,6 +158,7 @@ class Node
 
   // application.cpp
   void read(Context& ctx, const kv::Request& m);
+  void drop_abandoned(Context& ctx, const kv::Request& m);
   void ask(Context& ctx, const kv::RequestId& id, Reading& reading);
   void answer(Context& ctx, const kv::RequestId& id, kv::Key key, const Copy& copy);
   void take(Context& ctx, const Loaded& m);
