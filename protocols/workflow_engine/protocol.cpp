@@ -160,6 +160,13 @@ Duration work_per_flow(const Workflow& steps, const WorldConfig& world) {
   return round_trip * static_cast<std::int64_t>(steps.size() * 3 + 2);
 }
 
+/// For how long a flow's history occupies the engine's disk.
+Duration writing_per_flow(const Workflow& steps, const DiskConfig& disk) {
+  constexpr std::int64_t kBitsPerStep = 3'200;  // About 400 bytes, in two batches.
+  if (disk.bandwidth == 0) return {};
+  return 1_s * kBitsPerStep * std::ssize(steps) / static_cast<std::int64_t>(disk.bandwidth);
+}
+
 /// Only workers can replace each other. The engine sheds no load, so they must have enough threads.
 std::string cannot_recover(const World& world) {
   const Node* const engine = Servers<Node>(world)[Node::kEngine];
@@ -172,9 +179,10 @@ std::string cannot_recover(const World& world) {
     if (is_worker && world.is_up(n)) threads += p.threads;
   }
   if (threads == 0) return "all workers are permanently lost";
-  const Duration work =
-      work_per_flow(engine->steps(), world.config()) * std::ssize(engine->flows());
-  return work / threads > kBacklog * 2 ? "the clients may have overloaded the workers" : "";
+  const Duration per_flow = work_per_flow(engine->steps(), world.config()) / threads +
+                            writing_per_flow(engine->steps(), world.config().disk);
+  const bool is_overloaded = per_flow * std::ssize(engine->flows()) > kBacklog * 2;
+  return is_overloaded ? "the clients may have overloaded the workers" : "";
 }
 
 void use_workflow(ProcessBase& process, std::shared_ptr<const Workflow> workflow) {
