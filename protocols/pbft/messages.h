@@ -113,8 +113,9 @@ struct Behind {
   View view = 0;
   bool has_view = false;  // it works in it
   Number executed = 0;
+  Number stable = 0;
   constexpr void describe(auto& d) const {
-    d("view", view)("has_view", has_view)("executed", executed);
+    d("view", view)("has_view", has_view)("executed", executed)("stable", stable);
   }
 };
 

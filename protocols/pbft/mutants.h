@@ -26,6 +26,17 @@ struct TrustsThePrimary : Mutant<TrustsThePrimary, Replica> {
   bool is_genuine(const PrePrepare&) const override { return true; }
 };
 
+/// After a crash it starts as if its disk were empty.
+struct ForgetsItsPromises : Mutant<ForgetsItsPromises, Replica> {
+  void start(Context& ctx, const Recovered&) override { Replica::start(ctx, Recovered(nullptr)); }
+};
+
+/// It never sends proofs to a replica that is behind.
+struct IgnoresLaggards : Mutant<IgnoresLaggards, Replica> {
+  using Replica::on;
+  void on(Context&, const Envelope&, const Behind&) override {}
+};
+
 /// No mutant, but a traitor: it tells clients what is not so, and as primary proposes in a client's
 /// name what that never asked for.
 struct Liar : Mutant<Liar, Replica> {

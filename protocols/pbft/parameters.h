@@ -22,7 +22,7 @@ struct Parameters {
     p("timeout", timeout,
       "how long a replica waits for a request before it asks for another primary; doubles each "
       "time",
-      10_ms, 60'000_ms, "200ms | 500ms | 1s");
+      10_ms, 60'000_ms, "200ms | 300ms | 500ms");
     p("beat", beat, "what is missing is asked for after so long, then less and less often", 1_ms,
       10'000_ms);
   }

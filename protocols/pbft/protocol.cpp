@@ -3,8 +3,10 @@
 
 #include <array>
 
+#include "protocols/pbft/forger.h"
 #include "protocols/pbft/invariants.h"
 #include "protocols/pbft/mutants.h"
+#include "protocols/pbft/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -27,8 +29,19 @@ constexpr std::array kInvariants = {
                   "in a later view what differs from it",
                   kPaper},
     InvariantInfo{OnlyAsked::kName, "nothing is executed that no client has asked for", kPaper},
+    InvariantInfo{ProofsAreValid::kName,
+                  "every proposal, commit, checkpoint and view that an honest replica accepts has "
+                  "a valid proof",
+                  kPaper, false, InvariantKind::kRule},
+    InvariantInfo{PromisesAreDurable::kName,
+                  "a replica's memory and disk hold the same promises, and no vote leaves before "
+                  "it is durable",
+                  kPaper, false, InvariantKind::kRule},
+    InvariantInfo{CaughtUp::kName, "a replica with unfinished work does not stay behind the others",
+                  kPaper, true, InvariantKind::kLiveness},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Replica, Agreement, OnlyAsked>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<Replica, Agreement, OnlyAsked, ProofsAreValid, PromisesAreDurable, CaughtUp>};
 
 constexpr std::array kMutants = {
     MutantInfo{"half-is-enough", "takes half of the replicas for a quorum", Agreement::kName,
@@ -39,12 +52,18 @@ constexpr std::array kMutants = {
                Agreement::kName, kMake<StartsAlone>, "Impatient"},
     MutantInfo{"trusts-the-primary", "accepts a request that no client has signed",
                OnlyAsked::kName, kMake<TrustsThePrimary>, "PrePrepare"},
+    MutantInfo{"forgets-its-promises", "restarts without reading its disk",
+               PromisesAreDurable::kName, kMake<ForgetsItsPromises>, "boot"},
+    MutantInfo{"ignores-laggards", "sends no proofs to a replica that is behind", CaughtUp::kName,
+               kMake<IgnoresLaggards>, "Behind"},
 };
 
 constexpr std::array kTraitors = {
     TraitorInfo{"lies",
                 "answers clients what is not so, and as primary makes up requests in their names",
                 kMake<Liar>},
+    TraitorInfo{"false-proofs", "sends views, commits, states and requests whose proofs are false",
+                kMake<Forger>},
 };
 
 constexpr std::array kMetrics = {

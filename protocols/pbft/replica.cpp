@@ -59,7 +59,7 @@ void Replica::read_promises(const Context& ctx, const SharedLog<Accepted>& accep
 void Replica::on(Context& ctx, const kv::SignedRequest& m) {
   verify_signatures(ctx, m);
   const kv::Request& request = *m.request;
-  if (self_.value > ctx.initial_servers()) return;
+  if (self_.value > ctx.initial_servers() || m.request.by() != request.id.client) return;
   if (const auto known = store_.answer_to(request)) {
     return tell_client(ctx, request.id.client, *known);
   }

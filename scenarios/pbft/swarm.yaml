@@ -1,10 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: swarm
-about: Four replicas, of which one may betray the others, and what else `sweep --swarm` draws for each seed.
+about: Replicas of which up to a third are traitors. `sweep --swarm` draws their number, the faults and the settings for each seed.
 protocol: pbft
 nodes: 4
-duration: 15s
-settle: 90s  # the last reads come when recovery is due
-workload: { kind: kv, clients: 4, rate: 50/s, keys: 4 }
+duration: 5s
+settle: 2s
+workload: { kind: kv, clients: 4, rate: 10/s, keys: 4, timeout: 2s, retry: 200ms }
 chaos:
-  - { at: 1s..5s, keep: two_thirds, one_of: [{ betray: random, how: lies }, { betray: random }, { betray: random, how: silent }] }
+  - at: 0s..3s
+    keep: two_thirds
+    one_of:
+      - { betray: leader, how: lies }
+      - { betray: leader, how: twins, switch: 20ms }
+      - { betray: random, how: false-proofs }
+swarm:
+  - chance: 30%  # The log fills up as soon as a checkpoint is late.
+    set: { with.checkpoint: 5, with.window: 10 }

@@ -8,5 +8,4 @@ duration: 20s
 settle: 10s
 workload: { kind: kv, clients: 5, rate: 100/s, keys: 5 }
 chaos: [{ at: 5s, betray: leader, how: twins, switch: 300ms }]
-check: [agreement]
 expect: { violates: agreement }

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: new-view-before-disk
+about: >-
+  The disks are slower than the network when n2 becomes the primary. Its NewView must wait for its disk: after a crash
+  it could otherwise begin the same view with other proposals.
+protocol: pbft
+nodes: 4
+duration: 3s
+network: { latency: 1ms }
+disk: { sync: 10ms }
+workload: { kind: kv, clients: 1, rate: 10/s, timeout: 2s, retry: 200ms }
+chaos: [{ at: 0.5s, crash: n1, for: 2s }]
+expect: pass
