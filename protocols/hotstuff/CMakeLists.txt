@@ -1,1 +1,1 @@
-seedbed_protocol(hotstuff SOURCES chain.cpp invariants.cpp pacemaker.cpp protocol.cpp replica.cpp)
+seedbed_protocol(hotstuff SOURCES chain.cpp invariants.cpp pacemaker.cpp protocol.cpp replica.cpp rule_invariants.cpp)

@@ -33,6 +33,16 @@ struct NeverWaitsLonger : Mutant<NeverWaitsLonger, Replica> {
   Duration longer(Duration timeout) const override { return timeout; }
 };
 
+/// After a crash it starts as if its disk were empty.
+struct ForgetsItsPromises : Mutant<ForgetsItsPromises, Replica> {
+  void start(Context& ctx, const Recovered&) override { Replica::start(ctx, Recovered(nullptr)); }
+};
+
+struct IgnoresLaggards : Mutant<IgnoresLaggards, Replica> {
+  using Replica::on;
+  void on(Context&, const Envelope&, const Fetch&) override {}
+};
+
 /// A traitor: it builds on any of the last certificates, and votes for whatever is proposed.
 struct OldParent : Mutant<OldParent, Replica> {
   bool is_safe(const BlockId&) const override { return true; }

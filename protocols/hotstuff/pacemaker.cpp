@@ -28,7 +28,9 @@ void Replica::on(Context& ctx, const ViewTimeout&) {
   timer_ = {};
   const View view = state_.view;
   const bool first_failure = !std::exchange(timed_out_, true) && state_.voted.view + 1 == view;
-  if (first_failure || state_.high.block.view + 1 == view || view_of(quorum()) >= view) {
+  // Votes that form no certificate move replicas on within a turn, ahead of what they asked for.
+  const bool quorum_is_here = view_of(quorum()) / parameters_.turn >= view / parameters_.turn;
+  if (first_failure || state_.high.block.view + 1 == view || quorum_is_here) {
     ctx.count("view_changes");
     timeout_ = longer(timeout_);
     enter(ctx, (view / parameters_.turn + 1) * parameters_.turn);

@@ -15,7 +15,7 @@ struct Parameters {
   constexpr void parameters(auto& p) {
     p("view", view,
       "how long a replica waits for a block; doubles when a view fails, and halves with a commit",
-      1_ms, 60_s, "100ms | 200ms | 500ms");
+      1_ms, 60_s, "10ms | 50ms | 100ms | 200ms | 500ms");
     p("turn", turn, "so many views in a row have the same leader", 1U, 1'000'000U, " | 1 | 2 | 5");
   }
 };

@@ -3,8 +3,10 @@
 
 #include <array>
 
+#include "protocols/hotstuff/forger.h"
 #include "protocols/hotstuff/invariants.h"
 #include "protocols/hotstuff/mutants.h"
+#include "protocols/hotstuff/rule_invariants.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::hotstuff {
@@ -24,9 +26,24 @@ constexpr std::array kInvariants = {
     InvariantInfo{LocksHold::kName,
                   "no loyal replica votes against its lock without a newer certificate", kPaper},
     InvariantInfo{Agreement::kName, "loyal replicas commit one chain", kPaper},
+    InvariantInfo{ProofsAreValid::kName,
+                  "an honest replica accepts only valid blocks and certificates, and locks and "
+                  "commits exactly what they imply",
+                  kPaper, false, InvariantKind::kRule},
+    InvariantInfo{
+        ViewsAreJustified::kName,
+        "a replica enters a view only for a reason, and votes once in it, for its leader's block",
+        kPaper, false, InvariantKind::kRule},
+    InvariantInfo{PromisesAreDurable::kName,
+                  "a replica's memory and disk hold the same promises, and no vote leaves before "
+                  "it is durable",
+                  kPaper, false, InvariantKind::kRule},
+    InvariantInfo{CaughtUp::kName, "in the end every live honest replica has the chain", kPaper,
+                  true, InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Replica, OneCertificate, LocksHold, Agreement>};
+    &make_watch<Replica, OneCertificate, LocksHold, Agreement, ProofsAreValid, ViewsAreJustified,
+                PromisesAreDurable, CaughtUp>};
 
 constexpr std::array kMutants = {
     MutantInfo{"votes-twice", "votes for a second block of one view", OneCertificate::kName,
@@ -39,11 +56,17 @@ constexpr std::array kMutants = {
                Agreement::kName, kMake<CommitsOverGaps>, "Vote"},
     MutantInfo{"never-waits-longer", "gives each view the same time, however many have failed",
                "recovery", kMake<NeverWaitsLonger>, "ViewTimeout"},
+    MutantInfo{"forgets-its-promises", "restarts without reading its disk",
+               PromisesAreDurable::kName, kMake<ForgetsItsPromises>, "boot"},
+    MutantInfo{"ignores-laggards", "sends no blocks to a replica that is behind", CaughtUp::kName,
+               kMake<IgnoresLaggards>, "Fetch"},
 };
 
 constexpr std::array kTraitors = {
     TraitorInfo{"old-parent", "as leader builds on an old certificate, and so forks the chain",
-                kMake<OldParent>}};
+                kMake<OldParent>},
+    TraitorInfo{"false-proofs", "sends invalid blocks and certificates, also out of turn",
+                kMake<Forger>}};
 
 constexpr std::array kLongTurns = {setting("turn", 100U)};
 constexpr std::array kVariants = {VariantInfo{
@@ -58,11 +81,13 @@ constexpr std::array kMetrics = {
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
 
-/// Twenty views, each as long as the network needs.
+/// Twenty views, each as long as the network needs, after a timeout that the faults have doubled
+/// up to five times.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   const Duration round = std::min(slowest_message(world) + world.disk.sync.max, 3'600_s) * 2;
-  return std::max(bind_parameters<Parameters>(values).view, round) * 20 + world.disk.restart +
-         after_stalled_streams(world);
+  const Duration view = bind_parameters<Parameters>(values).view;
+  const Duration backoff = std::min(view * 32, world.fault_phase * 2);
+  return std::max(view, round) * 20 + backoff + world.disk.restart + after_stalled_streams(world);
 }
 
 constexpr std::array kTopics = {

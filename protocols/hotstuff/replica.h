@@ -32,13 +32,13 @@ class Replica : public Process<Replica, kv::SignedRequest, Proposal, Vote, NewVi
                                ViewTimeout> {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
-  void start(Context& ctx, const Recovered& durable);
+  virtual void start(Context& ctx, const Recovered& durable);
 
   void on(Context& ctx, const Envelope& from, const kv::SignedRequest& m);
-  void on(Context& ctx, const Proposal& m);
+  virtual void on(Context& ctx, const Proposal& m);
   void on(Context& ctx, const Vote& m);
   void on(Context& ctx, const NewView& m);
-  void on(Context& ctx, const Envelope& from, const Fetch& m);
+  virtual void on(Context& ctx, const Envelope& from, const Fetch& m);
   void on(Context& ctx, const Envelope& from, const CatchUp& m);
   void on(Context& ctx, const ViewTimeout&);
 
@@ -83,6 +83,11 @@ class Replica : public Process<Replica, kv::SignedRequest, Proposal, Vote, NewVi
   const std::map<BlockId, Certificate>& certificates() const { return certificates_; }
 
  private:
+  friend class Forger;
+  friend class PromisesAreDurable;
+  friend class ProofsAreValid;
+  friend class ViewsAreJustified;
+
   std::size_t quorum() const { return replicas_ - most_faulty(replicas_); }
   NodeId leader_of(View view) const {
     return {static_cast<std::uint32_t>(view / parameters_.turn % replicas_) + 1};

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: ignores-laggards
+about: A replica is cut off for a moment. The others serve the clients without it, and never send it what it has missed.
+protocol: hotstuff
+mutant: ignores-laggards
+with: { view: 50ms }
+nodes: 4
+duration: 2s
+calm: auto
+settle: 1s
+workload: { kind: kv, clients: 2, rate: 20/s, keys: 2, timeout: 2s }
+chaos: [{ at: 1s, isolate: n3, for: 500ms }]
+expect: { violates: caught_up }
