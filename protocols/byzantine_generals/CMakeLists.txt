@@ -1,1 +1,1 @@
-seedbed_protocol(byzantine_generals SOURCES battle.cpp general.cpp invariants.cpp protocol.cpp)
+seedbed_protocol(byzantine_generals SOURCES battle.cpp general.cpp invariants.cpp protocol.cpp rule_invariants.cpp)

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/server_set.h"
+
 namespace seedbed::byzantine_generals {
 
 namespace {
@@ -20,6 +22,13 @@ bool has_signed(const Shown& m, NodeId n) {
 bool General::is_genuine(const Shown& m) const {
   return std::all_of(m.signatures.begin(), m.signatures.end(),
                      [&](const Signed<Order>& s) { return *s == m.order; });
+}
+
+/// A traitor who signs twice would gain a round, in which he can tell one lieutenant only.
+bool General::has_distinct_signers(const Shown& m) const {
+  ServerSet signers;
+  for (const Signed<Order>& signature : m.signatures) signers.insert(signature.by());
+  return signers.size() == m.signatures.size();
 }
 
 /// Until the next round begins on all clocks.
@@ -99,6 +108,7 @@ void General::on(Context& ctx, const Envelope& from, const Shown& m) {
   if (!takes_part_ || commands_ || !in_time) return;
   if (m.signatures.back().by() != from.from.node || has_signed(m, ctx.self())) return;
   if (!is_signed_by(m, commander_) || !is_genuine(m)) return;
+  if (!has_distinct_signers(m)) return;
   const bool is_known =
       std::any_of(seen_.begin(), seen_.end(), [&](const Shown& s) { return s.order == m.order; });
   if (!is_known) seen_.push_back(m);

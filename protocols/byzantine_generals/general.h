@@ -25,7 +25,7 @@ class General : public Process<General, Told, Shown, NextRound> {
   void start(Context& ctx, const Recovered&) { wait(ctx); }
   void on(Context& ctx, const Envelope& from, const Told& m);
   void on(Context& ctx, const Envelope& from, const Shown& m);
-  void on(Context& ctx, const NextRound&);
+  virtual void on(Context& ctx, const NextRound&);
 
   std::string_view role() const override { return commands_ ? "commander" : "lieutenant"; }
   std::uint64_t epoch() const override { return battle_; }
@@ -51,6 +51,7 @@ class General : public Process<General, Told, Shown, NextRound> {
   virtual Judgement judgement(NodeId /*self*/) const { return {.longest = rounds()}; }
   /// All who passed it on have signed this very order.
   virtual bool is_genuine(const Shown& m) const;
+  virtual bool has_distinct_signers(const Shown& m) const;
   /// What he tells `to`, of what he knows to be true; none: nothing.
   virtual std::optional<bool> say(Context& /*ctx*/, NodeId /*to*/, bool attack) const {
     return attack;
@@ -63,6 +64,9 @@ class General : public Process<General, Told, Shown, NextRound> {
   }
 
  private:
+  friend class Forger;
+  friend class OrdersAreGenuine;
+
   void wait(Context& ctx);
   void command(Context& ctx);
   void pass_on_told(Context& ctx);

@@ -6,6 +6,7 @@
 #include "protocols/byzantine_generals/invariants.h"
 #include "protocols/byzantine_generals/measures.h"
 #include "protocols/byzantine_generals/mutants.h"
+#include "protocols/byzantine_generals/rule_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::byzantine_generals {
@@ -24,8 +25,13 @@ constexpr std::array kRoles = {RoleInfo{"commander", "commanders", "leader", "le
 constexpr std::array kInvariants = {
     InvariantInfo{SameOrder::kName, "all loyal lieutenants obey the same order (IC1)", kPaper},
     InvariantInfo{LoyalOrder::kName, "if the commander is loyal, it is his (IC2)", kPaper},
+    InvariantInfo{OrdersAreGenuine::kName,
+                  "a lieutenant accepts only orders that came from the commander along a valid "
+                  "path, and decides every battle",
+                  kPaper, false, InvariantKind::kRule},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<General, SameOrder, LoyalOrder>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<General, SameOrder, LoyalOrder, OrdersAreGenuine>};
 
 constexpr std::array kMutants = {
     MutantInfo{"one-round-less", "decides by what was said in m rounds, instead of m + 1",
@@ -36,10 +42,14 @@ constexpr std::array kMutants = {
                LoyalOrder::kName, kMake<ObeysTheLast>, "NextRound"},
     MutantInfo{"trusts-unsigned", "believes an order that is not the one that was signed",
                LoyalOrder::kName, kMake<TrustsUnsigned>, "Shown"},
+    MutantInfo{"counts-a-signer-twice", "accepts an order that one general has signed twice",
+               OrdersAreGenuine::kName, kMake<CountsASignerTwice>, "Shown"},
 };
 
 constexpr std::array kTraitors = {
     TraitorInfo{"lies", "tells each one something else, or nothing", kMake<Liar>},
+    TraitorInfo{"false-proofs", "lies, and invents relayed orders and chains of signatures",
+                kMake<Forger>},
 };
 
 constexpr std::array kMeasures = {

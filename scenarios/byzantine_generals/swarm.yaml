@@ -1,9 +1,21 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: swarm
-about: Five generals, of whom one may betray the others in one way or another, as `sweep --swarm` draws for each seed.
+about: Generals with as many traitors as they are prepared for. `sweep --swarm` draws their number and their ways for each seed.
 protocol: byzantine_generals
 nodes: 5
-duration: 20s
+duration: 5s
+settle: 0s
 network: { latency: 1ms..20ms }
-chaos:
-  - { at: 0s, keep: two_thirds, one_of: [{ betray: random, how: lies }, { betray: random }, { betray: random, how: silent }] }
+swarm:
+  - chance: 15%
+    set: { nodes: 7, with.traitors: 2 }
+    chaos: [{ at: 0s, one_of: [{ betray: random(2), how: false-proofs }, { betray: random(2), how: lies }] }]
+    without: [betray]
+  - chance: 25%
+    set: { nodes: 4, variant: signed, with.traitors: 2 }
+    chaos: [{ at: 0s, one_of: [{ betray: random(2), how: false-proofs }, { betray: random(2), how: lies }] }]
+    without: [betray]
+  - chance: 15%
+    set: { nodes: 3, variant: signed }
+    chaos: [{ at: 0s, one_of: [{ betray: random, how: false-proofs }, { betray: random, how: lies }] }]
+    without: [betray]

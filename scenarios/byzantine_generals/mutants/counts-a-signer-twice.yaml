@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: counts-a-signer-twice
+about: A commander signs an order twice, and sends it to one lieutenant when it is too late to relay it.
+protocol: byzantine_generals
+mutant: counts-a-signer-twice
+variant: signed
+nodes: 3
+duration: 20s
+chaos: [{ at: 0s, betray: n1, how: false-proofs }]
+expect: { violates: orders_are_genuine }
