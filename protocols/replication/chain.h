@@ -43,7 +43,7 @@ class ChainServer : public Process<ChainServer, Chain, Here, Has, Pass, Ack, Sti
   void on(Context& ctx, const Envelope& from, const Has& m);
   void on(Context& ctx, const Envelope& from, const Pass& m);
   void on(Context& ctx, const Written& m);
-  void on(Context& ctx, const Envelope& from, const Ack& m);
+  virtual void on(Context& ctx, const Envelope& from, const Ack& m);
   void on(Context& ctx, const Envelope& from, const StillTail& m);
   void on(Context& ctx, const YouAre& m);
   void on(Context& ctx, const kv::Request& m);
@@ -73,6 +73,9 @@ class ChainServer : public Process<ChainServer, Chain, Here, Has, Pass, Ack, Sti
   virtual bool asks_whether_it_is_tail() const { return true; }
 
  private:
+  friend class ChainIsWhole;
+  friend class ChainKeepsCommits;
+
   Place place() const;
   bool is_member() const;
   bool is_tail() const { return is_member() && chain_.servers.back() == self_; }
@@ -106,6 +109,7 @@ class ChainServer : public Process<ChainServer, Chain, Here, Has, Pass, Ack, Sti
   bool answers_itself(const kv::Request& m) const;
   void answer_reads(Context& ctx);
   void hand_on(Context& ctx, const kv::Request& m, NodeId to);
+  void remember(const kv::Request& m);
 
   Parameters parameters_;
   NodeId self_;

@@ -19,8 +19,13 @@ void ChainServer::on(Context& ctx, const kv::Request& m) {
   ctx.send_unsynced(replica, Forward{m});
 }
 
+/// If the sender has another chain, the request waits for the next one. Forwarding it again could
+/// send it in a circle.
 void ChainServer::on(Context& ctx, const Forward& m) {
-  answers_itself(m.request) ? answer(ctx, m.request) : serve(ctx, m.request);
+  if (answers_itself(m.request)) return answer(ctx, m.request);
+  const bool reads = m.request.command.function == kv::Function::kRead;
+  const bool is_responsible = reads ? is_tail() : place() == Place::kHead;
+  is_responsible ? serve(ctx, m.request) : remember(m.request);
 }
 
 void ChainServer::answer(Context& ctx, const kv::Request& m) {
@@ -36,11 +41,15 @@ void ChainServer::serve(Context& ctx, const kv::Request& m) {
 }
 
 void ChainServer::hand_on(Context& ctx, const kv::Request& m, NodeId to) {
+  remember(m);
+  ctx.send_unsynced(to, Forward{m});
+}
+
+void ChainServer::remember(const kv::Request& m) {
   std::erase_if(handed_on_, [&](const auto& old) {
     return old.first.client == m.id.client && old.first.sequence < m.lowest_open;
   });
   handed_on_[m.id] = m;
-  ctx.send_unsynced(to, Forward{m});
 }
 
 void ChainServer::write(Context& ctx, const kv::Request& m) {

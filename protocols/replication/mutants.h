@@ -52,6 +52,12 @@ struct StaysTheTail : Mutant<StaysTheTail, ChainServer> {
   bool asks_whether_it_is_tail() const override { return false; }
 };
 
+/// Only the tail commits, so the other servers of a chain never apply a write.
+struct IgnoresAcks : Mutant<IgnoresAcks, ChainServer> {
+  using ChainServer::on;
+  void on(Context&, const Envelope&, const Ack&) override {}
+};
+
 /// Sends followers what is new only.
 struct LeavesWhoLags : Mutant<LeavesWhoLags, Server> {
   bool helps_who_lags() const override { return false; }

@@ -43,7 +43,7 @@ struct Parameters {
     p("fall_back", fall_back,
       "after so long without an answer of its followers the leader waits for nobody, until they "
       "have caught up; 0s: never",
-      Duration{}, 3'600_s);
+      Duration{}, 3'600_s, "0s | 0s | 0s | 0s | 300ms");
     p("heartbeat", heartbeat, "how often leader and monitor speak to everybody", 1_ms, 60_s,
       "50ms | 100ms");
     p("give_up", give_up, "a server that the monitor has not heard of for so long is given up",

@@ -6,6 +6,7 @@
 #include "protocols/replication/invariants.h"
 #include "protocols/replication/measures.h"
 #include "protocols/replication/mutants.h"
+#include "protocols/replication/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -47,10 +48,24 @@ constexpr std::array kInvariants = {
     InvariantInfo{ReplicasAgree::kName,
                   "in the end every server has what the leader has acknowledged",
                   "Vogels 2009, Eventually Consistent", true},
+    InvariantInfo{BeliefsAreTrue::kName,
+                  "what a leader, a follower or the monitor believes about its own disk and the "
+                  "other servers is true",
+                  kNoach, false, InvariantKind::kRule},
+    InvariantInfo{CaughtUp::kName,
+                  "in the end all live servers follow one leader, have its log, and count again",
+                  kNoach, true, InvariantKind::kLiveness},
+    InvariantInfo{ChainKeepsCommits::kName,
+                  "what a server of a chain has committed is on the disk of every member",
+                  kChainPaper, false, InvariantKind::kRule},
+    InvariantInfo{ChainIsWhole::kName,
+                  "in the end every live server is in the chain, and has committed the head's log",
+                  kChainPaper, true, InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 2> kWatches = {
-    &make_watch<Server, AcknowledgedIsKept, FollowersFollow, EpochsKept, ReplicasAgree>,
-    &make_watch<ChainServer, ChainOrder>};
+    &make_watch<Server, AcknowledgedIsKept, FollowersFollow, EpochsKept, ReplicasAgree,
+                BeliefsAreTrue, CaughtUp>,
+    &make_watch<ChainServer, ChainOrder, ChainKeepsCommits, ChainIsWhole>};
 
 constexpr std::array kMutants = {
     MutantInfo{"answers-first", "acknowledges a write that only the leader has",
@@ -73,6 +88,8 @@ constexpr std::array kMutants = {
                ChainOrder::kName, kMakeChained<ForgetsWhatItSent>, "Has"},
     MutantInfo{"stays-the-tail", "a tail answers reads without asking whether it still is one",
                "linearizable", kMakeChained<StaysTheTail>, "Request"},
+    MutantInfo{"ignores-acks", "a server of a chain ignores its successor's acknowledgements",
+               ChainIsWhole::kName, kMakeChained<IgnoresAcks>, "Ack"},
 };
 
 constexpr std::array kMetrics = {
@@ -155,10 +172,39 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
              : "";
 }
 
-/// A leader may be lost when it has just been named.
+/// A leader may be lost when it has just been named. Servers then rejoin and catch up one by one.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   const auto p = bind_parameters<Parameters>(values);
-  return leader_within({p.give_up, p.give_up}, p.heartbeat, world);
+  const auto with_losses = leader_within({p.give_up, p.give_up}, p.heartbeat, world);
+  if (!with_losses || world.network.loss || world.network.corrupt) return with_losses;
+  return p.give_up * 2 + p.heartbeat * 10 + slowest_message(world) * 50 + world.disk.restart;
+}
+
+/// Which permanent losses stop the service depends on what writes and reads wait for.
+std::string cannot_recover(const World& world) {
+  const Server* const monitor = Servers<Server>(world)[NodeId{1}];
+  const ChainServer* const master = Servers<ChainServer>(world)[NodeId{1}];
+  if (monitor == nullptr && master == nullptr) return "the monitor is permanently lost";
+  std::uint32_t live = 0, complete = 0;
+  for (NodeId n{2}; n.value <= world.initial_servers(); ++n.value) {
+    if (!world.is_up(n)) continue;
+    ++live;
+    const bool is_complete =
+        master != nullptr
+            ? std::ranges::count(master->chain().servers, n) > 0 && master->chain().joins != n
+            : monitor->excused().in[n.value] == 0;
+    complete += is_complete ? 1U : 0U;
+  }
+  const std::uint32_t lost = world.initial_servers() - 1 - live;
+  if (lost == 0) return "";
+  if (complete == 0) return "every server that had all acknowledged writes is permanently lost";
+  if (master != nullptr) return "";
+  const Parameters& p = monitor->parameters();
+  if (p.waits_for == Waits::kAll || (p.waits_for == Waits::kOne && (lost > 1 || live < 2))) {
+    return "too many servers are permanently lost for `waits_for`";
+  }
+  const bool sticks = p.reads == Reads::kSame || p.reads == Reads::kSession;
+  return sticks ? "a server is permanently lost, and its clients use no other" : "";
 }
 
 /// What is acknowledged may be lost where a leader waits for nobody: then nothing is promised.
@@ -176,7 +222,8 @@ std::string_view promises(std::span<const Value> values) {
   return "";
 }
 
-/// A disk that forgets what it had synced, and a server that never returns: others count on them.
+/// A disk that forgets what it had synced, and the loss of an arbitrary server: the monitor is a
+/// single node. swarm.yaml kills those servers that each variant can do without.
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe,  &faults::kSyncLies, &faults::kLoseTail, &faults::kKill,
     &faults::kLeave, &faults::kBitRot,   &faults::kMisdirect};
@@ -210,6 +257,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .topics = kTopics,
     .promises = promises,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::replication

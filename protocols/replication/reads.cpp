@@ -49,7 +49,7 @@ void Server::on(Context& ctx, const Forward& m) {
   std::erase_if(asked_, given_up);
   std::erase_if(delayed_, given_up);
   asked_[m.request.id] = m.request;
-  ctx.send_unsynced(leader_, HowFar{m.request.id});
+  ctx.send_unsynced(leader_, HowFar{m.request.id, started_});
 }
 
 void Server::answer_read(Context& ctx, const kv::Request& m) {
@@ -57,12 +57,12 @@ void Server::answer_read(Context& ctx, const kv::Request& m) {
 }
 
 void Server::on(Context& ctx, const Envelope& from, const HowFar& m) {
-  if (leads_) ask_followers(ctx, kv::Request{.id = m.id}, from.from.node);
+  if (leads_) ask_followers(ctx, kv::Request{.id = m.id}, from.from.node, m.started);
 }
 
 /// The answer is as of now, if we still lead: as many followers as a write wants must say so.
-void Server::ask_followers(Context& ctx, const kv::Request& m, NodeId follower) {
-  questions_.push({++round_, std::max(commit_, opening_), m, follower});
+void Server::ask_followers(Context& ctx, const kv::Request& m, NodeId follower, Time started) {
+  questions_.push({++round_, std::max(commit_, opening_), m, follower, started});
   if (followers_to_wait_for() == 0 || !asks_whether_it_leads()) return answer_questions(ctx);
   ship_to_all(ctx);
 }
@@ -73,7 +73,7 @@ void Server::answer_questions(Context& ctx) {
          questions_.front().round <= reached(&Follower::round, wanted)) {
     const Question q = questions_.pop();
     if (q.follower) {
-      ctx.send_unsynced(q.follower, ThisFar{q.request.id, q.index});
+      ctx.send_unsynced(q.follower, ThisFar{q.request.id, q.index, q.started});
     } else {
       answer_read(ctx, q.request);
     }
@@ -81,6 +81,7 @@ void Server::answer_questions(Context& ctx) {
 }
 
 void Server::on(Context& ctx, const ThisFar& m) {
+  if (m.started != started_) return;  // Before its crash, this server may have applied more.
   const auto asked = asked_.extract(m.id);
   if (asked.empty()) return;
   delayed_[m.id] = {m.index, asked.mapped()};

@@ -39,6 +39,7 @@ void Server::start(Context& ctx, const Recovered& durable) {
     if (!leader_) begin_epoch(ctx);
   } else {
     if (const auto* promised = durable.saved<Promise>()) epoch_ = promised->epoch;
+    started_ = ctx.now();
     log_ = durable.log<Entry>();
     written_ = log_.last_index();
   }

@@ -88,6 +88,9 @@ class Server : public Process<Server, Beat, Alive, Ship, Have, Forward, HowFar, 
   std::uint32_t followers_wanted() const;
 
  private:
+  friend class BeliefsAreTrue;
+  friend class CaughtUp;
+
   Role place() const {
     return is_monitor_ ? Role::kMonitor : leads_ ? Role::kLeader : Role::kFollower;
   }
@@ -108,6 +111,7 @@ class Server : public Process<Server, Beat, Alive, Ship, Have, Forward, HowFar, 
     Index index = 0;
     kv::Request request;
     NodeId follower;  // nobody: it is answered here
+    Time started;     // of that follower
   };
 
   // monitor.cpp
@@ -146,7 +150,7 @@ class Server : public Process<Server, Beat, Alive, Ship, Have, Forward, HowFar, 
   void read(Context& ctx, const kv::Request& m);
   void write_for_client(Context& ctx, const kv::Request& m);
   void answer_read(Context& ctx, const kv::Request& m);
-  void ask_followers(Context& ctx, const kv::Request& m, NodeId follower);
+  void ask_followers(Context& ctx, const kv::Request& m, NodeId follower, Time started = {});
   void answer_questions(Context& ctx);
   void answer_delayed(Context& ctx);
 
@@ -166,6 +170,7 @@ class Server : public Process<Server, Beat, Alive, Ship, Have, Forward, HowFar, 
   Index commit_ = 0;
   kv::Store store_;  // what the log makes up to there
   Position confirmed_;
+  Time started_;
   bool has_caught_up_ = false;                  // with what it had applied before it last started
   std::map<kv::RequestId, kv::Request> asked_;  // reads whose place we have asked for
   std::set<kv::RequestId> handed_on_;           // writes of our clients, to the leader

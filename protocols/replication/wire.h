@@ -100,13 +100,15 @@ struct Forward {
 struct HowFar {
   static constexpr auto kName = "HowFar";
   kv::RequestId id;
-  constexpr void describe(auto& d) const { d("id", id); }
+  Time started;  // It tells the follower's lives apart.
+  constexpr void describe(auto& d) const { d("id", id)("started", started); }
 };
 struct ThisFar {
   static constexpr auto kName = "ThisFar";
   kv::RequestId id;
   Index index = 0;
-  constexpr void describe(auto& d) const { d("id", id)("index", index); }
+  Time started;
+  constexpr void describe(auto& d) const { d("id", id)("index", index)("started", started); }
 };
 
 // In a chain.

@@ -4,5 +4,17 @@ about: A calm store that `sweep --swarm` gives each seed its own faults, weather
 protocol: replication
 nodes: 5
 duration: 10s
-settle: 40s
+settle: 4s
 workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s }
+swarm:
+  # A server stops for good, as in the chain paper. With `chain` and `primary-backup` it may be the last one that has
+  # all writes. The others then stay behind, so replicas must not serve reads.
+  - chance: 10%
+    set: { variant: chain, nodes: 5, with.reads: leader }
+    chaos: [{ at: 1s..8s, one_of: [{ kill: head }, { kill: middle }, { kill: tail }] }]
+  - chance: 8%
+    set: { variant: primary-backup, nodes: 4, with.reads: leader }
+    chaos: [{ at: 1s..8s, one_of: [{ kill: leader }, { kill: random(1 followers) }] }]
+  - chance: 8%
+    set: { variant: semi-sync, nodes: 5 }
+    chaos: [{ at: 1s..8s, one_of: [{ kill: leader }, { kill: random(1 followers) }] }]
