@@ -55,4 +55,12 @@ struct ReadsWithoutWritingBack : Mutant<ReadsWithoutWritingBack, Server> {
   bool writes_back() const override { return false; }
 };
 
+/// A read does not wait for R responses.
+struct ReadsOne : Mutant<ReadsOne, Server> {
+  void configure(Parameters parameters) {
+    parameters.read = 1;
+    Server::configure(parameters);
+  }
+};
+
 }  // namespace seedbed::quorum_store

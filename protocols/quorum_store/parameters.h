@@ -30,19 +30,21 @@ struct Parameters {
   Duration give_up = 500_ms;
 
   constexpr void parameters(auto& p) {
-    p("copies", copies, "how many servers keep a key: N", 1U, 16U, "2 | 3 | 5");
-    p("read", read, "how many of them a read waits for: R", 1U, 16U, "1 | 2");
-    p("write", write, "how many of them a write waits for: W", 1U, 16U, "1 | 2");
+    p("copies", copies, "how many servers keep a key: N", 1U, 16U, "1 | 2 | 3 | 3 | 3 | 5");
+    p("read", read, "how many of them a read waits for: R", 1U, 16U, "1 | 2 | 2 | 3");
+    p("write", write, "how many of them a write waits for: W", 1U, 16U, "1 | 2 | 2 | 3");
     p("resolve", resolve,
       "what becomes of versions that were written without knowing of each other: siblings are "
       "kept side by side until somebody who has read them writes; of the others the latest wins",
       Resolve::kSiblings, Resolve::kLatest, "siblings | latest");
     p("atomic", atomic,
       "a read writes what it found to W servers before it answers, and a write first asks R for "
-      "the latest version");
+      "the latest version",
+      "false | false | false | true");
     p("asks_all", asks_all,
       "a request goes to all N servers that keep the key; if not, to R or W of them, drawn anew "
-      "each time");
+      "each time",
+      "true | true | false");
     p("hints", hints, "another server stands in for one that is down, and gives it later what came",
       "true | false");
     p("compare", compare, "how often servers compare what they have, by trees of hashes", 10_ms,

@@ -6,6 +6,7 @@
 #include "protocols/quorum_store/invariants.h"
 #include "protocols/quorum_store/measures.h"
 #include "protocols/quorum_store/mutants.h"
+#include "protocols/quorum_store/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
 
@@ -34,9 +35,26 @@ constexpr std::array kInvariants = {
                   "Apache Cassandra: tombstones, gc_grace_seconds"},
     InvariantInfo{ReplicasAgree::kName, "the servers that keep a key have the same versions",
                   kDynamo, true},
+    InvariantInfo{QuorumsAreMet::kName,
+                  "an operation succeeds only after R or W different servers have responded, and a "
+                  "write is carried out once",
+                  kDynamo, false, InvariantKind::kRule},
+    InvariantInfo{ReadsSeeWrites::kName,
+                  "with R + W > N and no stand-ins, a read returns the last acknowledged write or "
+                  "one that is not older",
+                  kDynamo, false, InvariantKind::kRule},
+    InvariantInfo{MemoryMatchesDisk::kName,
+                  "a server's copies and hints are those on its disk, and an acknowledged write is "
+                  "on W disks",
+                  kDynamo, false, InvariantKind::kRule},
+    InvariantInfo{
+        RepairsFinish::kName,
+        "hinted handoff, anti-entropy and read repair each do their work once faults have ended",
+        kDynamo, true, InvariantKind::kLiveness},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, CopiesKept, LaterWins, SiblingsAreConcurrent, StaysDeleted, ReplicasAgree>};
+    &make_watch<Server, CopiesKept, LaterWins, SiblingsAreConcurrent, StaysDeleted, ReplicasAgree,
+                QuorumsAreMet, ReadsSeeWrites, MemoryMatchesDisk, RepairsFinish>};
 
 constexpr std::array kMutants = {
     MutantInfo{"counts-itself-twice", "its own copy of a write counts for two", CopiesKept::kName,
@@ -55,6 +73,8 @@ constexpr std::array kMutants = {
     MutantInfo{"reads-without-writing-back",
                "a read of the variant atomic answers with what only one server may have",
                "linearizable", kMake<ReadsWithoutWritingBack>, "Got"},
+    MutantInfo{"reads-one", "a read returns the first response, whatever R is",
+               ReadsSeeWrites::kName, kMake<ReadsOne>, "Got"},
 };
 
 constexpr std::array kMeasures = {
@@ -142,6 +162,20 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.give_up * 2 + 3_s + world.disk.restart + (streams ? streams->reset_after : Duration{});
 }
 
+/// Without stand-ins, each key needs R and W live owners.
+std::string cannot_recover(const World& world) {
+  const Server* any = nullptr;
+  std::uint32_t lost = 0;
+  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
+    const Server* const s = Servers<Server>(world)[n];
+    s != nullptr ? void(any = s) : void(++lost);
+  }
+  if (any == nullptr) return "all servers are permanently lost";
+  const Parameters& p = any->parameters();
+  const bool has_quorums = lost + std::max(p.read, p.write) <= p.copies;
+  return has_quorums ? "" : "too many servers are permanently lost for `read` or `write`";
+}
+
 std::string_view promises(std::span<const Value> values) {
   return bind_parameters<Parameters>(values).atomic ? "linearizable" : "eventual";
 }
@@ -184,6 +218,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .promises = promises,
     .unsupported = kUnsupported,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::quorum_store

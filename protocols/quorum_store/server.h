@@ -96,6 +96,11 @@ class Server
   virtual Duration grace() const { return parameters_.grace; }
 
  private:
+  friend class MemoryMatchesDisk;
+  friend class QuorumsAreMet;
+  friend class ReadsSeeWrites;
+  friend class RepairsFinish;
+
   enum class Service : std::uint8_t { kKv, kTxn, kSet };
   /// What a client has asked for: each operation by itself, one after the other.
   struct Task {

@@ -3,6 +3,23 @@ name: swarm
 about: A calm store that `sweep --swarm` gives each seed its own faults, weather, settings and number of nodes.
 protocol: quorum_store
 nodes: 5
-duration: 10s
-settle: 40s
-workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s, mix: { read: 60%, write: 40%, cas: 0% } }
+duration: 6s
+settle: 10s  # Anti-entropy has three rounds before the final reads begin.
+workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s, mix: { read: 50%, write: 35%, cas: 0%, delete: 15% } }
+swarm:
+  - chance: 10%  # Only this variant does not depend on clocks.
+    set: { variant: atomic, clocks: { skew: 1s, drift: 500ppm } }
+  - chance: 6%  # The Merkle tree gets a second level, and few keys are written twice.
+    set: { with.compare: 1s, workload.keys: 120, workload.clients: 1, workload.mix: { read: 10%, write: 80%, delete: 10% } }
+  - chance: 8%
+    set: { workload: { kind: set, clients: 3, rate: 10/s, timeout: 2s }, variant: dynamo }
+  - chance: 8%  # Read repair has to do without anti-entropy.
+    set:
+      { nodes: 4, workload.keys: 40, with.compare: 1h, with.copies: 3, with.read: 2, with.write: 2, with.asks_all: true,
+        with.hints: false }
+  - chance: 5%  # Tombstones may be purged only if every server gets them in time.
+    set: { with.grace: 2s, with.asks_all: true }
+    without: [faults, network]
+  - chance: 10%  # An acknowledged write outlives one server only if two have it.
+    set: { nodes: 5, with.copies: 3, with.read: 2, with.write: 2 }
+    chaos: [{ at: 1s..5s, kill: random }]
