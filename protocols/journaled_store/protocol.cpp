@@ -4,8 +4,10 @@
 #include <array>
 
 #include "protocols/journaled_store/mutants.h"
+#include "protocols/journaled_store/rule_invariants.h"
 #include "protocols/journaled_store/server.h"
 #include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::journaled_store {
 
@@ -15,6 +17,15 @@ template <class S>
 std::unique_ptr<ProcessBase> make(std::span<const Value> /*parameters*/) {
   return std::make_unique<S>();
 }
+
+constexpr std::array kInvariants = {
+    InvariantInfo{
+        StoreMatchesJournal::kName,
+        "the store is the result of exactly the acknowledged records, also after a recovery",
+        "Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage", false,
+        InvariantKind::kRule},
+};
+constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Server, StoreMatchesJournal>};
 
 constexpr std::array kMutants = {
     MutantInfo{"trusts-disk", "takes whatever the disk has for what was written", "linearizable",
@@ -31,6 +42,13 @@ constexpr std::array kMetrics = {
 
 /// A disk that is as it once was tells nobody what is missing.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
+
+/// The keeper restarts, tries its disk again, and writes what has waited. With limited bandwidth
+/// that takes time: every retry during the faults has added a record.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
+  const Duration backlog = world.disk.bandwidth != 0 ? world.fault_phase : Duration{};
+  return world.disk.restart + 1_s + backlog + (slowest_message(world) + world.disk.sync.max) * 4;
+}
 
 constexpr std::array kTopics = {
     TopicInfo{"journaled store", "", "",
@@ -58,11 +76,15 @@ constinit const Protocol kProtocol = {
         "pass requests on in messages that have none but theirs. For disks that tear, rot and "
         "write elsewhere: it stops for ever where it cannot be sure.",
     .workload = "kv",
+    .invariants = kInvariants,
+    .watches = kWatches,
     .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
+    .recovery = recovery,
     .make = &make<Server>,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::journaled_store

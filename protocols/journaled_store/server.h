@@ -62,6 +62,8 @@ class ServerOn
   virtual bool waits_for_the_journal() const { return true; }
 
  private:
+  friend class StoreMatchesJournal;
+
   static constexpr NodeId kKeeper{1};
   static constexpr Duration kPause = 50_ms;
 

@@ -1,11 +1,24 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: swarm
 about: >-
-  A calm store that `sweep --swarm` gives each seed its own faults, network and size. Where its disk
-  is damaged it stops for good, so nobody promises progress.
+  A calm store that `sweep --swarm` gives each seed its own faults, network and size. If its disk is damaged it stops
+  permanently, so it promises no progress.
 protocol: journaled_store
 nodes: 3
-duration: 10s
-settle: 5s
+duration: 5s
+settle: 1s
 progress: off
-workload: { kind: kv, clients: 4, rate: 40/s }
+workload: { kind: kv, clients: 4, rate: 20/s }
+swarm:
+  - chance: 7%  # Damage shows only after a restart, and only in keys that are not written again.
+    set: { workload.keys: 300 }
+    chaos:
+      - { every: 1s..2s, one_of: [{ bit_rot: n1, bits: 1 }, { bit_rot: n1, bits: 20 }, { misdirect: n1, chance: 20%, for: 200ms }] }
+      - { every: 1s..2s, crash: n1, for: 50ms }
+  - chance: 30%  # Only the keeper uses its disk.
+    chaos:
+      - every: 200ms..1s
+        one_of:
+          - { torn_write: n1, for: 1ms..50ms }
+          - { disk_error: n1, chance: 30%, for: 10ms..300ms }
+          - { disk_full: n1, for: 10ms..300ms }
