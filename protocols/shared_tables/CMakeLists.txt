@@ -1,2 +1,2 @@
 seedbed_protocol(shared_tables SOURCES gathering.cpp invariants.cpp measures.cpp placement.cpp protocol.cpp
-                 rows.cpp server.cpp)
+                 rows.cpp rule_invariants.cpp server.cpp)

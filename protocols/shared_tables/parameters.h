@@ -43,7 +43,7 @@ struct Parameters {
     p("copies", copies,
       "how many servers have each row, if there are so many; a write waits for all of them, a read "
       "for one",
-      1, 100, "1 | 2");
+      1, 100, "1 | 2 | 3");
     p("federated", federated, "each table has servers of its own, where there are three or more",
       "false | true");
     p("index", index,

@@ -6,6 +6,7 @@
 #include "protocols/shared_tables/invariants.h"
 #include "protocols/shared_tables/measures.h"
 #include "protocols/shared_tables/mutants.h"
+#include "protocols/shared_tables/rule_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::shared_tables {
@@ -27,8 +28,21 @@ constexpr std::array kInvariants = {
                   kKleppmann},
     InvariantInfo{IndexAgrees::kName, "in the end a global index knows each row as it is",
                   kKleppmann, true},
+    InvariantInfo{RowsAreDurable::kName,
+                  "an acknowledged row is on the disks of all its copies, and a server remembers "
+                  "each row that an index lacks",
+                  kKleppmann, false, InvariantKind::kRule},
+    InvariantInfo{AnswersMatch::kName,
+                  "a response has each row once, and only rows that match the query", kKleppmann,
+                  false, InvariantKind::kRule},
+    InvariantInfo{WorkFinishes::kName,
+                  "after the faults, every request whose rows have a live copy gets a response, "
+                  "and no index keeps an old value",
+                  kKleppmann, true, InvariantKind::kLiveness},
 };
-constexpr std::array<MakeWatch, 1> kWatches = {&make_watch<Server, OwnRows, FindsAll, IndexAgrees>};
+constexpr std::array<MakeWatch, 1> kWatches = {
+    &make_watch<Server, OwnRows, FindsAll, IndexAgrees, RowsAreDurable, AnswersMatch,
+                WorkFinishes>};
 
 constexpr std::array kMutants = {
     MutantInfo{"forgets-the-tenant", "finds the rows with a value, whosever they are",
@@ -104,6 +118,12 @@ constexpr std::array kTopics = {
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
 
+/// A server restarts, and its queue drains while it sends all its rows to the indexes again.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  const auto p = bind_parameters<Parameters>(values);
+  return world.disk.restart + (p.retry + p.patience) * 2;
+}
+
 }  // namespace
 
 extern const Protocol kProtocol;
@@ -126,8 +146,10 @@ constinit const Protocol kProtocol = {
     .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
     .measures = kMeasures,
+    .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
+    .needs_every_server = true,
 };
 
 }  // namespace seedbed::shared_tables

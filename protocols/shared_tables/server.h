@@ -65,6 +65,9 @@ class Server : public Process<Server, values::Request, Ask, Found, Worked, AskOt
   virtual bool tells_again() const { return true; }
 
  private:
+  friend class RowsAreDurable;
+  friend class WorkFinishes;
+
   struct Part {
     Ask ask;
     Copies copies;  // of which one must answer
