@@ -60,6 +60,8 @@ class Device
   std::uint64_t stamp() const { return clock_.stamp; }
 
  private:
+  friend class EditsAreFaithful;
+
   std::vector<NodeId> partners(const Context& ctx) const;
   void push(Context& ctx, const Update& update);
   void receive(const Update& update);

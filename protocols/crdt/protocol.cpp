@@ -6,6 +6,7 @@
 #include "protocols/crdt/invariants.h"
 #include "protocols/crdt/measures.h"
 #include "protocols/crdt/mutants.h"
+#include "protocols/crdt/rule_invariants.h"
 
 namespace seedbed::crdt {
 
@@ -33,10 +34,18 @@ constexpr std::array kInvariants = {
     InvariantInfo{EditsKept::kName,
                   "an acknowledged edit outlives a crash, and in the end is in every copy",
                   kShapiro, true},
+    InvariantInfo{EditsAreFaithful::kName,
+                  "an edit is made once, does what the user asked for, and is stamped and applied "
+                  "after its causes",
+                  kShapiro, false, InvariantKind::kRule},
+    InvariantInfo{
+        MemoryMatchesDisk::kName,
+        "a device's disk has every edit that it knows, and it acknowledges no edit before that",
+        kShapiro, false, InvariantKind::kRule},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
     &make_watch<Device, MergesOnce, AddWins, OrderKept, RunsStayWhole, SameUpdatesSameState,
-                EditsKept>};
+                EditsKept, EditsAreFaithful, MemoryMatchesDisk>};
 
 constexpr std::array kMutants = {
     MutantInfo{"ties-by-arrival", "of two values with one stamp a register keeps the first to come",
@@ -79,6 +88,21 @@ constexpr std::array kMeasures = {
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
 
+/// A device serves its user as soon as it has restarted.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + 500_ms;
+}
+
+/// A user does not move to another device, and `recovery` needs half of all requests to succeed.
+std::string cannot_recover(const World& world) {
+  const std::uint32_t users = world.nodes() - world.servers();
+  std::uint32_t stranded = 0;
+  for (std::uint32_t i = 0; i < users; ++i) {
+    stranded += world.is_up({1 + i % world.initial_servers()}) ? 0U : 1U;
+  }
+  return 4 * stranded > users ? "the devices of too many users are permanently lost" : "";
+}
+
 void deploy(ProcessBase& process, const Deployment& deployment) {
   for (const Type type : {Type::kCounter, Type::kSet}) {
     if (deployment.service == name_of(type)) static_cast<Device&>(process).use_type(type);
@@ -118,9 +142,11 @@ constinit const Protocol kProtocol = {
     .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
     .measures = kMeasures,
+    .recovery = recovery,
     .make = kMake<Device>,
     .deploy = deploy,
     .topics = kTopics,
+    .cannot_recover = cannot_recover,
 };
 
 }  // namespace seedbed::crdt

@@ -3,6 +3,10 @@ name: swarm
 about: A document of any type, and what else `sweep --swarm` draws for each seed.
 protocol: crdt
 nodes: 4
-duration: 10s
-settle: 120s  # a stream that has lost much tries again only after many seconds
+duration: 6s
+settle: 6s
 workload: { kind: documents, clients: 4, rate: 30/s, values: 8, removes: 30% }
+swarm:
+  - chance: 10%  # The devices must find each other without their relay.
+    set: { nodes: 4, workload.clients: 3, with.relay: true }
+    chaos: [{ at: 1s..5s, kill: relay }]

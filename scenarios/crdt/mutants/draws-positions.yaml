@@ -9,6 +9,5 @@ nodes: 3
 duration: 10s
 settle: 4s
 workload: { kind: documents, clients: 3, rate: 15/s }
-check: [runs_stay_whole]
 chaos: [{ at: 0s, isolate: n3, for: 3s }]
 expect: { violates: runs_stay_whole }
