@@ -1,1 +1,1 @@
-seedbed_protocol(logical_clocks SOURCES invariants.cpp measures.cpp protocol.cpp server.cpp)
+seedbed_protocol(logical_clocks SOURCES invariants.cpp measures.cpp protocol.cpp rule_invariants.cpp server.cpp)

@@ -30,7 +30,7 @@ struct Parameters {
     p("beat", beat, "how often servers tell each other which messages they have", 1_ms, 60_s,
       "200ms | 500ms");
     p("tick", tick, "the wall clocks' resolution, as hybrid clocks read them", 1_us, 60_s,
-      "10us | 1ms");
+      "10us | 1ms | 100ms");
   }
 };
 

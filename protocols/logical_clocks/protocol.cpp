@@ -6,6 +6,7 @@
 #include "protocols/logical_clocks/invariants.h"
 #include "protocols/logical_clocks/measures.h"
 #include "protocols/logical_clocks/mutants.h"
+#include "protocols/logical_clocks/rule_invariants.h"
 #include "sim/chaos/fault.h"
 
 namespace seedbed::logical_clocks {
@@ -31,9 +32,14 @@ constexpr std::array kInvariants = {
     InvariantInfo{NearTheWall::kName,
                   "a hybrid clock is ahead of no wall clock that anybody has read",
                   "Kulkarni and others 2014, theorem 3"},
+    InvariantInfo{BeliefsAreTrue::kName,
+                  "a server's messages and clocks are on its disk, and what it believes about "
+                  "other servers' clocks is true",
+                  "Lamport 1978", false, InvariantKind::kRule},
 };
 constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Server, ClockCondition, VectorsAreExact, CausesFirst, OneOrder, NearTheWall>};
+    &make_watch<Server, ClockCondition, VectorsAreExact, CausesFirst, OneOrder, NearTheWall,
+                BeliefsAreTrue>};
 
 constexpr std::array kMutants = {
     MutantInfo{"keeps-its-own-time", "a message does not move its receiver's Lamport clock",
@@ -77,6 +83,11 @@ constexpr std::array kVariants = {
 constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe,      &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot,
     &faults::kMisdirect, &faults::kKill,     &faults::kLeave};
+
+/// A server acknowledges a broadcast by itself, as soon as it has restarted.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
+  return world.disk.restart + 500_ms;
+}
 
 constexpr std::array kTopics = {
     TopicInfo{"logical clock",
@@ -123,6 +134,7 @@ constinit const Protocol kProtocol = {
     .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
     .measures = kMeasures,
+    .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
 };

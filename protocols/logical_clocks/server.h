@@ -85,6 +85,8 @@ class Server : public Process<Server, broadcast::Request, Message, Have, Written
   const std::set<Dot>& held() const { return held_; }
 
  private:
+  friend class BeliefsAreTrue;
+
   static constexpr std::uint64_t kMostAtOnce = 100;
   static constexpr Duration kLongestPause = 5_s;
 

@@ -3,6 +3,13 @@ name: swarm
 about: A calm group that `sweep --swarm` gives each seed its own faults, weather, order and size.
 protocol: logical_clocks
 nodes: 5
-duration: 10s
-settle: 60s
-workload: { kind: broadcast, clients: 3, rate: 20/s, timeout: 5s }
+duration: 6s
+settle: 16s  # Pauses between retransmissions grow to 5s.
+workload: { kind: broadcast, clients: 3, rate: 10/s, timeout: 5s }
+swarm:
+  - chance: 10%  # These two orders do not wait for a lost server; the others relay its messages.
+    set: { nodes: 4, variant: causal }
+    chaos: [{ at: 1s..5s, kill: random }]
+  - chance: 5%
+    set: { nodes: 4, variant: fifo }
+    chaos: [{ at: 1s..5s, kill: random }]
