@@ -4,7 +4,7 @@ about: A document of any type, and what else `sweep --swarm` draws for each seed
 protocol: crdt
 nodes: 4
 duration: 6s
-settle: 6s
+settle: 120s  # A slow link or disk can queue deltas for long after its fault has ended.
 workload: { kind: documents, clients: 4, rate: 30/s, values: 8, removes: 30% }
 swarm:
   - chance: 10%  # The devices must find each other without their relay.

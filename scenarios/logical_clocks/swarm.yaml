@@ -4,7 +4,7 @@ about: A calm group that `sweep --swarm` gives each seed its own faults, weather
 protocol: logical_clocks
 nodes: 5
 duration: 6s
-settle: 16s  # Pauses between retransmissions grow to 5s.
+settle: 60s  # A slow link or disk can queue messages for long after its fault has ended.
 workload: { kind: broadcast, clients: 3, rate: 10/s, timeout: 5s }
 swarm:
   - chance: 10%  # These two orders do not wait for a lost server; the others relay its messages.
