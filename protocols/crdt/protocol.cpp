@@ -89,11 +89,12 @@ constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
 
 /// A device serves its user as soon as it has restarted. With `sends: state` every merge saves the
-/// whole document, which can overload a slow disk without any fault.
+/// whole document, and a growing text can overload a slow disk without any fault.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   constexpr std::uint64_t kFastDisk = 100'000'000;  // in bits per second
   const bool is_slow = world.disk.bandwidth != 0 && world.disk.bandwidth < kFastDisk;
-  if (is_slow && bind_parameters<Parameters>(values).sends == Sends::kState) return std::nullopt;
+  const auto p = bind_parameters<Parameters>(values);
+  if (is_slow && p.sends == Sends::kState && p.type == Type::kText) return std::nullopt;
   return world.disk.restart + 500_ms;
 }
 
