@@ -101,7 +101,7 @@ void RequestsAreServed::dispatch(const Observed& event, Before& before) {
   if (const auto* m = event.handled<HelloReply>()) return check(event, before, *m);
   if (event.handled<Hello>() != nullptr) {
     const ServerSet members = r.members_from_now();
-    const bool are_members = members.contains(event.node) && members.contains(event.sender());
+    const bool are_members = members.contains(event.n) && members.contains(event.sender());
     event.require(are_members == (event.reply<HelloReply>() != nullptr),
                   "must answer a Hello if and only if both replicas are members");
   } else if (event.handled<HelloTimeout>() != nullptr && !r.has_vote()) {
@@ -214,7 +214,7 @@ void RequestsAreServed::check(const Observed& event, Before& before, const Hello
 
 void RequestsAreServed::check_election(const Observed& event, const Before& before) {
   const Replica& r = event.process;
-  const bool is_member = r.members_from_now().contains(event.node);
+  const bool is_member = r.members_from_now().contains(event.n);
   if (!is_member || before.role == Role::kLearner || before.role == Role::kLeader) {
     return event.require(r.promised() == before.promised, "began an election that it must not");
   }
@@ -347,7 +347,7 @@ void ProposerFollowsReplies::after(const Servers<Replica>& servers, NodeId n, co
 void ProposerFollowsReplies::check_promises(const Observed& event, Attempt& attempt) {
   const Replica& r = event.process;
   const auto* own = event.handled<PromiseSynced>();
-  if (own != nullptr && own->ballot == attempt.ballot) attempt.promises.insert(event.node);
+  if (own != nullptr && own->ballot == attempt.ballot) attempt.promises.insert(event.n);
   const auto* m = event.handled<Promise>();
   if (m != nullptr && m->ballot == attempt.ballot && (!attempt.leads || r.parameters().alpha > 0)) {
     attempt.promises.insert(event.sender());
@@ -388,7 +388,7 @@ void ProposerFollowsReplies::check_decisions(const Observed& event, Attempt& att
     count(event.sender(), m->first, m->last);
   }
   if (const auto* m = event.handled<AcceptSynced>(); m != nullptr && m->ballot == attempt.ballot) {
-    count(event.node, std::exchange(attempt.synced, m->last) + 1, m->last);
+    count(event.n, std::exchange(attempt.synced, m->last) + 1, m->last);
   }
   const auto has_quorum = [&](Slot slot) {
     return (attempt.accepted_by.get(slot) & r.members_of(slot)).size() >= r.quorums_of(slot).phase2;

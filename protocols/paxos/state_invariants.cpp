@@ -40,7 +40,7 @@ void MemoryMatchesDisk::after(const Servers<Replica>& servers, NodeId n, const R
 
 void MemoryMatchesDisk::check_disk(const Observed& event) {
   const Replica& r = event.process;
-  const Recovered disk = event.world().durable(event.node);
+  const Recovered disk = event.world().durable(event.n);
   if (disk.damaged()) return;
   const auto& state = saved_or_default<AcceptorState>(disk);
   event.require(state.promised == r.promised(), "holds another promise than its disk");
@@ -93,7 +93,7 @@ void MemoryMatchesDisk::check_sender(const Observed& event) const {
   } else if (const auto* accepted = event.handled<Accepted>()) {
     require_acceptance(sender, accepted->ballot, accepted->last);
   } else if (const auto* synced = event.handled<AcceptSynced>()) {
-    require_acceptance(event.node, synced->ballot, synced->last);
+    require_acceptance(event.n, synced->ballot, synced->last);
   } else if (const auto* prepare = event.handled<Prepare>()) {
     require_promise(sender, prepare->ballot);
   } else if (const auto* promise = event.handled<Promise>()) {
@@ -101,7 +101,7 @@ void MemoryMatchesDisk::check_sender(const Observed& event) const {
   } else if (const auto* greeting = event.handled<HelloReply>()) {
     const auto is_durable = [&](const Recovered& disk) {
       const auto& disks = saved_or_default<Roster>(disk).disks;
-      return event.node.value < disks.size() && disks[event.node.value] == greeting->disk;
+      return event.n.value < disks.size() && disks[event.n.value] == greeting->disk;
     };
     require(sender, is_durable, "was greeted by a replica that has not recorded its disk");
   }
@@ -129,12 +129,12 @@ void StateIsConsistent::check_role(const Observed& event, const Seen& before) {
                 "has a role that does not fit its right to vote");
   event.require(!r.is_replaced(), "believes that its disk was replaced");
   if (r.is_leader() || r.is_candidate()) {
-    event.require(r.ballot() == r.promised() && r.ballot().node == event.node,
+    event.require(r.ballot() == r.promised() && r.ballot().node == event.n,
                   "competes with a ballot other than its own last promise");
-    event.require(!r.has_changed() || r.members_from_now().contains(event.node),
+    event.require(!r.has_changed() || r.members_from_now().contains(event.n),
                   "competes although it knows that it was removed");
   }
-  event.require(r.is_leader() == (r.leader_ == event.node) &&
+  event.require(r.is_leader() == (r.leader_ == event.n) &&
                     (r.promised() == before.promised || r.leader_ == kNobody ||
                      r.leader_ == r.promised().node),
                 "refers clients to a leader that it knows to be deposed");

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "protocols/paxos/replica.h"
-#include "sim/check/observed_event.h"
+#include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
 namespace seedbed::paxos {
 
-using Observed = ObservedEvent<Replica>;
+using Observed = HandledEvent<Replica>;
 
 /// A crash takes nothing away that another replica has heard of ("Paxos Made Simple", section 2.5).
 class MemoryMatchesDisk {

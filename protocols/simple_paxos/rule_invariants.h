@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "protocols/simple_paxos/server.h"
-#include "sim/check/observed_event.h"
+#include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
 namespace seedbed::simple_paxos {
@@ -17,7 +17,7 @@ class MemoryMatchesDisk {
   static constexpr std::string_view kVacuousIf = "no process started";
   static constexpr bool kSeesMessages = true;
   static void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report) {
-    const ObservedEvent<Server> event{servers, n, s, report};
+    const HandledEvent<Server> event{servers, n, s, report};
     const auto stored_by = [&](NodeId process) {
       const auto* stored = servers.world().durable(process).saved<Stable>();
       return stored != nullptr ? *stored : Stable{};
@@ -46,7 +46,7 @@ class ProposalsAreSafe {
   static constexpr std::string_view kVacuousIf = "no process sent a prepare request";
   static constexpr bool kSeesMessages = true;
   void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report) {
-    const ObservedEvent<Server> event{servers, n, s, report};
+    const HandledEvent<Server> event{servers, n, s, report};
     Attempt& attempt = attempts_[n];
     if (event.is_boot()) attempt = {};
     if (const auto* m = event.sent_to<Prepare>(n)) {

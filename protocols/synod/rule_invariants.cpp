@@ -49,7 +49,7 @@ void MemoryMatchesDisk::after(const Servers<Replica>& servers, NodeId n, const R
 
 void MemoryMatchesDisk::check_start(const Observed& event, const Journal& journal) {
   const Replica& r = event.process;
-  const Recovered disk = event.world().durable(event.node);
+  const Recovered disk = event.world().durable(event.n);
   const auto* end = disk.saved<JournalEnd>();
   event.require(!disk.damaged() && (end == nullptr || end->end <= journal.end),
                 "started although its disk has lost data");
@@ -133,9 +133,9 @@ void ProposerFollowsReplies::count_reply(const Observed& event, Attempts& attemp
     for (auto i = r.journal().last_index(); i > 0; --i) {
       const Ballot& ballot = r.journal()[i];
       if (ballot.slot != slot || ballot.voted >= before) continue;
-      return Vote{event.node, ballot.voted, ballot.decree};
+      return Vote{event.n, ballot.voted, ballot.decree};
     }
-    return Vote{event.node, kNone, {}};
+    return Vote{event.n, kNone, {}};
   };
   const auto count_promise = [&](Slot slot, Round round, const Vote& vote) {
     Attempt* attempt = attempt_at(r, attempts, slot);
@@ -156,7 +156,7 @@ void ProposerFollowsReplies::count_reply(const Observed& event, Attempts& attemp
     count_vote(m->slot, {event.sender(), m->round, m->decree});
   }
   if (const auto* m = event.handled<VoteSynced>(); m != nullptr && m->round != kFast) {
-    count_vote(m->slot, {event.node, m->round, {}});
+    count_vote(m->slot, {event.n, m->round, {}});
   }
 }
 

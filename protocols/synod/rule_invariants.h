@@ -5,12 +5,12 @@
 #include <string_view>
 
 #include "protocols/synod/replica.h"
-#include "sim/check/observed_event.h"
+#include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
 namespace seedbed::synod {
 
-using Observed = ObservedEvent<Replica>;
+using Observed = HandledEvent<Replica>;
 
 /// An acceptor acts on what its journal says, and its journal is on the disk before another replica
 /// hears of it ("Paxos Made Simple", section 2.5).

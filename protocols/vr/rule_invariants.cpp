@@ -101,10 +101,10 @@ void QuorumsAreReal::check_view_change(const Observed& event, Heard& heard) {
     event.require(std::ranges::count_if(heard.leaving, counts) + 1 >= r.quorums().majority,
                   "gave up its view before a majority had asked for it in their current lives");
     heard.has_told = true;
-    heard.logs[event.node] = {r.last_normal(), r.log().last_index()};
+    heard.logs[event.n] = {r.last_normal(), r.log().last_index()};
   }
   if (!r.is_primary()) return;
-  heard.logs.try_emplace(event.node);
+  heard.logs.try_emplace(event.n);
   event.require(heard.logs.size() >= r.quorums().majority,
                 "started a view without the logs of a majority");
 }
@@ -163,7 +163,7 @@ void StateIsConsistent::check_backup(const Observed& event) {
   event.require(
       op <= primary->log().last_index() && (is_compacted || r.log()[op] == primary->log()[op]),
       "has a log that is not a prefix of its primary's");
-  event.require(op >= primary->prepared_[event.node.value],
+  event.require(op >= primary->prepared_[event.n.value],
                 "lacks an operation that its primary counts it for");
 }
 

@@ -5,12 +5,12 @@
 #include <string_view>
 
 #include "protocols/vr/replica.h"
-#include "sim/check/observed_event.h"
+#include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
 namespace seedbed::vr {
 
-using Observed = ObservedEvent<Replica>;
+using Observed = HandledEvent<Replica>;
 
 /// Each message reports the state of its sender, whose status allows it to send the message.
 class MessagesAreTrue {

@@ -17,4 +17,5 @@ workload:
     - { at: 1s, client: c1, txn: "[[:r 0 nil] [:r 1 nil]]" }
 chaos:
   - { at: 1.5s, crash: n1, for: 50ms }
+rules: true
 expect: pass

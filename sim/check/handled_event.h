@@ -29,6 +29,7 @@ struct HandledEvent {
   /// The node's monotonic clock.
   Time now() const { return world().clock(n).monotonic(world().now()); }
   Time wall() const { return world().clock(n).wall(world().now()); }
+  bool is_boot() const { return !servers.exchange().handled; }
   /// Whether the node has booted since it was in this incarnation, which is then updated.
   bool is_boot(std::uint32_t& incarnation) const {
     return std::exchange(incarnation, servers.incarnation(n)) != servers.incarnation(n);
@@ -68,7 +69,40 @@ struct HandledEvent {
     return found;
   }
 
+  NodeId sender() const { return servers.sender(); }
+  template <class M>
+  const M* handled() const {
+    return servers.template handled<M>();
+  }
+  /// The first M that the handler sent to this node, or null.
+  template <class M>
+  const M* sent_to(NodeId to) const {
+    for (const Exchange::Sent& sent : servers.exchange().sent) {
+      const M* message = sent.to == to ? servers.template as<M>(sent.payload) : nullptr;
+      if (message != nullptr) return message;
+    }
+    return nullptr;
+  }
+  template <class M>
+  const M* reply() const {
+    return sent_to<M>(sender());
+  }
+  bool is_armed(TimerId timer) const { return world().timer_due(n, timer).has_value(); }
+
+  /// `problem` continues a sentence that begins with the node's name. It is the violation's shape.
+  void require(bool holds, std::string_view problem) const {
+    report.examined();
+    if (!holds) [[unlikely]]
+      fail_with_state(problem);
+  }
+
  private:
+  [[gnu::cold, gnu::noinline]] void fail_with_state(std::string_view problem) const {
+    std::string state;
+    process.text(state);
+    report.fail(fmt::format("a server {}", problem), {n},
+                fmt::format("{} {} (its state: {})", to_text(n), problem, state));
+  }
   [[gnu::cold]] void fail_to_send(std::string_view name, NodeId to, bool sent) const {
     fail(fmt::format("{} is {}", name, sent ? "sent without a reason" : "not sent"),
          fmt::format("{} {} to {}", sent ? "had no reason to send" : "should have sent", name,
