@@ -14,3 +14,4 @@ workload: { kind: lookup, clients: 1, rate: 10/s, keys: 8, timeout: 3s }
 chaos:
   - { at: 100ms, crash: n3, for: 4s }
   - { at: 7s, kill: n4 }
+rules: true

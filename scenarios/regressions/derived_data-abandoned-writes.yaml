@@ -12,3 +12,4 @@ network: { latency: 10ms }
 workload: { kind: kv, clients: 3, rate: 30/s, keys: 1, timeout: 2s, mix: { read: 0%, write: 100%, cas: 0% } }
 chaos: [{ at: 1s, crash: n2, for: 15s }]
 expect: pass
+rules: true

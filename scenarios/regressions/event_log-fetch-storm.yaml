@@ -11,3 +11,4 @@ settle: 2s
 workload: { kind: messages, clients: 4, rate: 400/s }
 chaos: [{ at: 500ms, duplicate: 100%, for: 2s }]
 expect: pass
+rules: true

@@ -14,3 +14,4 @@ chaos:
   - { at: 0.5s, kill: n4 }
   - { at: 1s, loss: 100%, only: Proposal, on: { from: all, to: n3 }, for: 600ms }
 expect: pass
+rules: true

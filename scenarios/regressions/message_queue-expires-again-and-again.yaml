@@ -11,3 +11,4 @@ settle: 3s
 disk: { bandwidth: 0.5Mbps }
 workload: { kind: messages, clients: 3, timeout: 2s, rate: [{ from: 0s, rate: 200/s }, { from: 4s, rate: 10/s }] }
 expect: pass
+rules: true

@@ -15,3 +15,4 @@ chaos:
   - { at: 1s, change_membership: n2 }
   - { at: 1.2s, crash: n1, for: 1s }
 expect: pass
+rules: true

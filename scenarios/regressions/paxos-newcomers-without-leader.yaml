@@ -18,3 +18,4 @@ chaos:
   - { at: 1s, change_membership: [n2, n4, n5] }
   - { at: 1.1s, crash: n1, for: 500ms }
 expect: pass
+rules: true

@@ -12,3 +12,4 @@ workload: { kind: kv, clients: 1, rate: 100/s }
 progress: { within: 3s }
 chaos: [{ at: 3s, crash: all, for: 100ms }]
 expect: pass
+rules: true

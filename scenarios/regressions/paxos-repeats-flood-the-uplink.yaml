@@ -15,3 +15,4 @@ chaos:
   - { at: 1s, one_way: { from: [n2], to: [n1] }, for: 3s }
   - { at: 1s, bandwidth: 100kbps, for: 3s }
 expect: pass
+rules: true

@@ -16,3 +16,4 @@ workload:
   operations: [{ at: 853ms, client: c1, write: 0, value: 1 }]
 chaos: [{ at: 855ms, torn_write: n1, for: 100ms }]
 expect: pass
+rules: true

@@ -10,3 +10,4 @@ settle: 2s
 workload: { kind: kv, clients: 1, rate: 10/s, timeout: 2s, retry: 200ms }
 chaos: [{ at: 0s, loss: 100%, only: Checkpoint, for: 1s }]
 expect: pass
+rules: true

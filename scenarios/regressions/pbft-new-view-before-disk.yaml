@@ -11,3 +11,4 @@ disk: { sync: 10ms }
 workload: { kind: kv, clients: 1, rate: 10/s, timeout: 2s, retry: 200ms }
 chaos: [{ at: 0.5s, crash: n1, for: 2s }]
 expect: pass
+rules: true

@@ -12,3 +12,4 @@ workload: { kind: broadcast, clients: 2, rate: 10/s, timeout: 1s }
 chaos:
   - { at: 2s, kill: n1 }
   - { at: 2s, crash: n2, for: 7s }
+rules: true

@@ -13,3 +13,4 @@ chaos:
   - { at: 300ms, transfer_leadership: n2 }
   - { at: 600ms, transfer_leadership: n1 }
 expect: pass
+rules: true

@@ -15,3 +15,4 @@ chaos:
   - { at: 3s, partition: [[n1, n2], [n3, n4, n5]], for: 1s }
   - { at: 3.01s, campaign: n3 }
 expect: pass
+rules: true

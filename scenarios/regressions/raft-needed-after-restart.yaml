@@ -16,3 +16,4 @@ chaos:
   - { at: 2.01s, remove_server: n2 }
   - { at: 2.1s, crash: n2, for: 100ms }
 expect: pass
+rules: true

@@ -14,3 +14,4 @@ chaos:
   - { at: 0.5s, cut: [n1, n2], for: 1.5s }
   - { at: 2.25s, loss: 100%, only: Chain, on: n2, for: 900ms }
 expect: pass
+rules: true

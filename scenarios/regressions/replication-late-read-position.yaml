@@ -25,3 +25,4 @@ chaos:
   - { at: 1s, crash: n3, for: 20ms }
   - { at: 1s, loss: 100%, on: { from: n2, to: n3 }, for: 400ms }
 expect: pass
+rules: true

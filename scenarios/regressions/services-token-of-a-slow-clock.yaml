@@ -10,3 +10,4 @@ duration: 58s
 workload: { kind: calls, clients: 1, rate: 5/s }
 chaos: [{ at: 37s, clock_jump: n1, by: -19s }]
 expect: pass
+rules: true

@@ -11,3 +11,4 @@ workload: { kind: kv, clients: 3, rate: 100/s, keys: 3, timeout: 500ms }
 chaos:
   - { every: 50ms..100ms, from: 400ms, torn_write: random, for: 5ms }
 expect: pass
+rules: true

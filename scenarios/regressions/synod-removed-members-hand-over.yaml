@@ -16,3 +16,4 @@ chaos:
   - { at: 0.9s, isolate: [n4, n5], for: 1500ms }
   - { at: 1s, change_membership: [n4, n5] }
 expect: pass
+rules: true

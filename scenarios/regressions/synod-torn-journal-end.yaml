@@ -21,3 +21,4 @@ chaos:
   - { at: 364ms, torn_write: n1, for: 10ms }
 progress: off
 expect: pass
+rules: true

@@ -17,3 +17,4 @@ workload:
 chaos:
   - { at: 1.0075s, crash: all, for: 100ms }
 expect: pass
+rules: true

@@ -13,3 +13,4 @@ chaos:
   - { at: 1s, isolate: n1, for: 1s }
   - { at: 1s, loss: 100%, only: GetState, for: 1500ms }
 expect: pass
+rules: true

@@ -12,3 +12,4 @@ workload: { kind: kv, clients: 1, rate: 100/s }
 progress: { within: 4s }
 chaos: [{ at: 1s, loss: 100%, only: Prepare, for: 2s }]
 expect: pass
+rules: true
