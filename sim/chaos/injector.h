@@ -30,7 +30,7 @@ class Injector {
   void act(World& world, std::uint32_t action);
   /// The same plan with one more entry at its end, which begins to count now.
   void extend(World& world, std::shared_ptr<const ChaosPlan> plan);
-  /// The condition `after:` of an entry holds, at these servers. It fires if it is waiting for that.
+  /// The condition `after:` of an entry holds at these servers. It fires if it waits for that.
   void trigger(World& world, std::size_t entry, std::vector<NodeId> subjects = {});
   /// The condition `ends_after:` of an entry holds.
   void end_early(World& world, std::size_t entry);

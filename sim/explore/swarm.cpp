@@ -73,7 +73,9 @@ void suit_streams(std::vector<Setting>& settings) {
 }
 
 bool names_nodes(const Fault& fault) {
-  const auto names = [](const Link& link) { return !link.from.nodes.empty() || !link.to.nodes.empty(); };
+  const auto names = [](const Link& link) {
+    return !link.from.nodes.empty() || !link.to.nodes.empty();
+  };
   return !fault.who.nodes.empty() || !fault.on.who.nodes.empty() || names(fault.link) ||
          (fault.on.link && names(*fault.on.link)) || !fault.partition.groups.empty();
 }
@@ -94,7 +96,8 @@ std::uint32_t draw_nodes(const Protocol& protocol, Rng rng) {
   constexpr std::uint32_t kSizes[] = {1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7};
   const std::uint32_t most = protocol.max_nodes == 0 ? ~0U : protocol.max_nodes;
   const std::uint32_t size = kSizes[rng.below(std::size(kSizes))];
-  const std::uint32_t least = protocol.expects_traitors() ? std::max(protocol.min_nodes, 4U) : protocol.min_nodes;
+  const std::uint32_t least =
+      protocol.expects_traitors() ? std::max(protocol.min_nodes, 4U) : protocol.min_nodes;
   return std::min(size < least ? least + static_cast<std::uint32_t>(rng.below(3)) : size, most);
 }
 
@@ -238,16 +241,19 @@ class SwarmBuilder {
       std::vector<Setting> settings;
       for (const auto& [path, value] : item.set) settings.push_back({path, value});
       const auto is_taken = [&](const Setting& setting) { return is_pinned(setting.path); };
-      if (std::ranges::any_of(settings, is_taken) || (!settings.empty() && !add(settings))) continue;
+      if (std::ranges::any_of(settings, is_taken) || (!settings.empty() && !add(settings)))
+        continue;
       for (const Setting& setting : settings) pinned_.push_back(setting.path);
       without_.insert(without_.end(), item.without.begin(), item.without.end());
       for (const std::string& entry : item.chaos) {
         const bool has_id = entry.starts_with("{ id:") || entry.find(", id:") != std::string::npos;
         item_faults_.push_back(
-            has_id ? entry : fmt::format("{{ id: swarm-{},{}", item_faults_.size() + 1, entry.substr(1)));
+            has_id ? entry
+                   : fmt::format("{{ id: swarm-{},{}", item_faults_.size() + 1, entry.substr(1)));
       }
     }
-    if (std::ranges::count(without_, "parameters") > 0) without_.insert(without_.end(), {"with", "variant"});
+    if (std::ranges::count(without_, "parameters") > 0)
+      without_.insert(without_.end(), {"with", "variant"});
   }
 
   void add_weather() {
@@ -344,12 +350,14 @@ class SwarmBuilder {
   void add_workload(const WorkloadConfig& workload) {
     std::vector<Setting> settings;
     const auto draw = [&](std::string_view key, std::string_view values) {
-      for (Setting& s : choose(fmt::format("workload.{}", key), values)) settings.push_back(std::move(s));
+      for (Setting& s : choose(fmt::format("workload.{}", key), values))
+        settings.push_back(std::move(s));
     };
     draw("clients", " | 1 | 3 | 10");
     // A real program is slow, and may not know every kind of operation.
     if (protocol().real_programs || is_pinned("workload.kind")) return add_each(settings);
-    if (workload.rate_millihertz && workload.rates.empty()) draw("rate", rates(*workload.rate_millihertz));
+    if (workload.rate_millihertz && workload.rates.empty())
+      draw("rate", rates(*workload.rate_millihertz));
     for (const auto& [key, values] : workload.kind->swarm) {
       if (!is_zero_share(workload, key)) draw(key, values);
     }
@@ -369,7 +377,8 @@ class SwarmBuilder {
     const std::uint64_t percent = kPercents[draws_.of("load").below(std::size(kPercents))];
     if (percent == 100) return "";
     const auto text = [](std::uint64_t millihertz) {
-      return to_text(ValueKind::kRate, {static_cast<std::int64_t>(std::max<std::uint64_t>(millihertz, 1))});
+      return to_text(ValueKind::kRate,
+                     {static_cast<std::int64_t>(std::max<std::uint64_t>(millihertz, 1))});
     };
     return fmt::format("[{{ from: 0s, rate: {} }}, {{ from: {}, rate: {} }}]",
                        text(usual * percent / 100), to_text(scenario_.duration), text(usual));

@@ -38,7 +38,8 @@ bool had_action(const Run& run) {
 std::optional<Duration> recovery_time(const Run& run) {
   const Scenario& scenario = run.scenario();
   const bool is_calm = has_calm_phase(scenario);
-  return recovery_time(scenario, is_calm ? calmed(scenario.world) : scenario.world, had_action(run));
+  return recovery_time(scenario, is_calm ? calmed(scenario.world) : scenario.world,
+                       had_action(run));
 }
 
 std::string entries_without_effect(const Run& run) {
@@ -217,10 +218,11 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
   CheckResult check{"recovery", "run", Verdict::kPass, "", {}};
   // "The outcome is unknown" is a response, too, as long as most requests get a better one.
   const auto is_unknown = [](const Operation* op) {
-    return op->completion == Completion::kInfo && !op->timed_out && op->returned_at != Time::never();
+    return op->completion == Completion::kInfo && !op->timed_out &&
+           op->returned_at != Time::never();
   };
-  const bool excuses_unknown =
-      has_calm_phase(run.scenario()) && 2 * std::ranges::count_if(late, is_unknown) < std::ssize(late);
+  const bool excuses_unknown = has_calm_phase(run.scenario()) &&
+                               2 * std::ranges::count_if(late, is_unknown) < std::ssize(late);
   const auto is_unanswered = [&](const Operation* op) {
     return !is_answered(*op) && !(excuses_unknown && is_unknown(op));
   };

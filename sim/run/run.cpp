@@ -59,9 +59,9 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
   const Protocol& protocol = *scenario.protocol;
   for (const ChaosEntry& entry : scenario.chaos) {
     for (const Fault& fault : entry.one_of) {
-      const bool is_within = fault.info == &faults::kBetray
-                                 ? protocol.expects_traitors()
-                                 : protocol.tolerates(*fault.info) || fault.info->harm == Harm::kGone;
+      const bool is_within = fault.info == &faults::kBetray ? protocol.expects_traitors()
+                                                            : protocol.tolerates(*fault.info) ||
+                                                                  fault.info->harm == Harm::kGone;
       if (!is_within) return fmt::format("`{}` is outside the fault model", fault.info->name);
     }
   }
