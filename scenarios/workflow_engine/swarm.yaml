@@ -6,7 +6,7 @@ nodes: 5
 spares: 1
 duration: 10s
 settle: 7s
-workload: { kind: workflow, clients: 3, rate: 6/s, items: 20, refuse: 10%, timeout: 5s }
+workload: { kind: workflow, clients: 3, rate: 7/s, items: 20, refuse: 10%, timeout: 5s }
 swarm:
   # Two threads cannot carry more load, and a step of 20 ms needs a fast network and disk.
   - { chance: 6%, set: { with.threads: 2, workload.rate: 1.5/s } }
