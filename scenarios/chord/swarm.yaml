@@ -4,8 +4,7 @@ about: >-
   A calm ring that `sweep --swarm` gives each seed its own faults, weather and size. In most seeds, spares join
   and members leave or are killed around the stable base.
 protocol: chord
-variant: zave
-with: { successors: 2 }
+with: { corrected: true, successors: 2 }
 nodes: 5
 spares: 3
 duration: 8s

@@ -240,7 +240,11 @@ class SwarmBuilder {
       if (!draws_.of(fmt::format("item {}", i)).chance(item.chance)) continue;
       std::vector<Setting> settings;
       for (const auto& [path, value] : item.set) settings.push_back({path, value});
-      const auto is_taken = [&](const Setting& setting) { return is_pinned(setting.path); };
+      const auto is_taken = [&](const Setting& setting) {
+        const VariantInfo* variant =
+            setting.path == "variant" ? find_variant(setting.value) : nullptr;
+        return is_pinned(setting.path) || (variant != nullptr && !parameters_of(*variant));
+      };
       if (std::ranges::any_of(settings, is_taken) || (!settings.empty() && !add(settings)))
         continue;
       for (const Setting& setting : settings) pinned_.push_back(setting.path);

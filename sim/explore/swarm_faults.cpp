@@ -166,6 +166,7 @@ class FaultDrawer {
   /// Servers or data that are lost for good. Where that ends the promise of liveness, it is rare.
   void add_losses() {
     using namespace faults;
+    if (nodes_ == 1) return;  // Nothing would be left to check.
     const std::uint32_t chance = protocol_.survives_losses() && nodes_ >= 3 ? 14 : 2;
     rng_ = draws_.of("gone");
     if (const FaultInfo* kind = pick_allowed({&kKill, &kKill, &kLeave}); kind && percent(chance)) {

@@ -239,15 +239,25 @@ std::string straggler_text(const SweepReport& report, const Straggler& straggler
 
 std::string checks_text(const std::vector<CheckCoverage>& checks) {
   std::vector<std::string_view> always;
-  std::string others;
+  std::vector<CheckCoverage> rest;  // Checks with the same figures and reason share a line.
   for (const CheckCoverage& check : checks) {
+    const auto alike = std::ranges::find_if(rest, [&](const CheckCoverage& other) {
+      return other.evaluated == check.evaluated && other.runs == check.runs &&
+             other.reason == check.reason;
+    });
     if (check.evaluated == check.runs) {
       always.push_back(check.name);
+    } else if (alike == rest.end()) {
+      rest.push_back(check);
     } else {
-      others += fmt::format("checked in {} of {}: {} (most common reason: {})\n",
-                            grouped(check.evaluated), count_of(check.runs, "run"), check.name,
-                            check.reason);
+      alike->name += ", " + check.name;
     }
+  }
+  std::string others;
+  for (const CheckCoverage& check : rest) {
+    others +=
+        fmt::format("checked in {} of {}: {} (most common reason: {})\n", grouped(check.evaluated),
+                    count_of(check.runs, "run"), check.name, check.reason);
   }
   if (always.empty()) return others;
   return fmt::format("checked in every run: {}\n{}", fmt::join(always, ", "), others);
