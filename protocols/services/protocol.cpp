@@ -125,6 +125,8 @@ bool clocks_spoil_tokens(const World& world, Duration token_life) {
 
 /// Callers avoid a lost instance, unless a ring or the autoscaler keeps sending them there.
 std::string cannot_recover(const World& world) {
+  // Without a calm phase the user asks whether these very settings recover, and gets the answer.
+  if (!world.calm_since()) return "";
   const Instance* const first = Servers<Instance>(world)[NodeId{1}];
   if (first == nullptr) return "an instance of the first service is permanently lost";
   const Parameters& p = first->parameters();

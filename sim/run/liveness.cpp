@@ -97,12 +97,16 @@ std::string too_many_lost(const Run& run) {
   if (!lost.empty() && !protocol.survives_losses()) {
     return "a server or its data is permanently lost, and the protocol needs all of them";
   }
-  if (protocol.cannot_recover != nullptr) return protocol.cannot_recover(run.world());
+  const bool has_services = scenario.workload && scenario.workload->kind == &kCallsWorkload;
+  if (protocol.cannot_recover != nullptr) {
+    std::string why = protocol.cannot_recover(run.world());
+    if (!why.empty() || !has_services) return why;
+  }
   if (lost.empty()) return "";
   if (protocol.members != nullptr && had_action(run) && has_calm_phase(scenario)) {
     return "a server is permanently lost, and the membership may have changed";
   }
-  if (scenario.workload && scenario.workload->kind == &kCallsWorkload) {
+  if (has_services) {
     const auto& own = scenario.workload->calls.services;
     const calls::ServiceGraph graph = own ? *own : calls::ServiceGraph::gateway(servers);
     std::vector<std::uint32_t> gone(graph.size());

@@ -87,7 +87,7 @@ constinit const Protocol kRestarter = {
 std::shared_ptr<Scenario> calm_scenario(const Protocol& protocol, const std::string& rest) {
   const ReadResult read = read_scenario("calm.yaml",
                                         "protocol: raft\nnodes: 1\nduration: 2s\nsettle: 2s\n"
-                                        "workload: { clients: 2, rate: 20/s }\n" +
+                                        "workload: { kind: kv, clients: 2, rate: 20/s }\n" +
                                             rest,
                                         {});
   for (const ScenarioError& error : read.errors) ADD_FAILURE() << error.text();
@@ -183,11 +183,11 @@ TEST(Rules, SeeMessagesAndLeaveExpectedViolationsAlone) {
 }
 
 TEST(Probes, ReadAtEveryServerRightAfterAWrite) {
-  const ReadResult read = read_scenario(
-      "probe.yaml",
-      "protocol: raft\nnodes: 5\nduration: 3s\nsettle: 0s\n"
-      "workload: { clients: 1, think: 500ms, mix: { write: 100% }, asks: each, probe: 100% }",
-      {});
+  const ReadResult read = read_scenario("probe.yaml",
+                                        "protocol: raft\nnodes: 5\nduration: 3s\nsettle: 0s\n"
+                                        "workload: { kind: kv, clients: 1, think: 500ms, mix: { "
+                                        "write: 100% }, asks: each, probe: 100% }",
+                                        {});
   struct FirstAsked : Observer {
     std::map<Time, std::set<NodeId>> at;
     void on_send(const MessageKey& key, const PayloadHeader&, const Fate&, bool) override {

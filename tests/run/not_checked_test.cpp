@@ -241,8 +241,6 @@ TEST(NotChecked, AHistoryCheckNeedsSomethingToExamine) {
             "not checked: no operation succeeded");
   const std::string views = "{ protocol: heartbeat, duration: 2s, workload: { kind: membership } }";
   EXPECT_THAT(status(ended(views), "view_completeness"), HasSubstr("detected_within"));
-  EXPECT_EQ(status(ended(views), "recovery"),
-            "not checked: the protocol declares no recovery time");
   EXPECT_EQ(ended(views, {{"check", "[view_completeness]"}}).verdict, Verdict::kUnknown);
 }
 

@@ -89,7 +89,8 @@ TEST(Recovery, IsForProtocolsThatPromiseIt) {
       errors.find("check: sleeper declares no recovery time, so `recovery` requires `calm: auto`"),
       std::string::npos)
       << errors;
-  EXPECT_EQ(errors_of("protocol: sleeper\nworkload: {}\ncalm: auto\ncheck: [recovery]\n"), "");
+  EXPECT_EQ(errors_of("protocol: sleeper\nworkload: { kind: kv }\ncalm: auto\ncheck: [recovery]"),
+            "");
 }
 
 }  // namespace
