@@ -49,8 +49,8 @@ TEST(Actions, WhatIsWrongWithThemIsTold) {
                         "  - { at: 7s, one_of: [ { shale: n1 } ] }\n")),
       "test.yaml:4:15: chaos[0].wakee: no such fault; did you mean 'wake'?\n"
       "test.yaml:5:21: chaos[1].wake: there is no 'n9' here; there are n1 to n5\n"
-      "test.yaml:6:25: chaos[2].for: wake takes no 'for'; it takes at, every, after, from, until, "
-      "id, keep, wake\n"
+      "test.yaml:6:25: chaos[2].for: wake takes no 'for'; it takes at, every, after, ends_after, "
+      "from, until, id, keep, wake\n"
       "test.yaml:7:26: chaos[3].shake: a second fault beside 'crash'; an entry holds one, or "
       "one_of\n"
       "test.yaml:8:25: chaos[4].shake: a second fault beside 'wake'; an entry holds one, or "
