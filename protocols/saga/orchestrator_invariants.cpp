@@ -39,13 +39,12 @@ Next next_of(const Servers<Server>& servers, const Server& s, Stage stage,
   const auto* answer = servers.handled<Answer>();
   if (overdue != nullptr && overdue->step == asked.step) {
     if (asked.rests) return Next::kIsRepeated;
-  } else if (answer == nullptr || answer->key.step != asked.step ||
-             answer->action != action_in(stage)) {
-    return Next::kWaits;
-  } else if (answer->result != Result::kBusy) {
-    return answer->result == Result::kRefused ? Next::kAborts : Next::kIsAnswered;
-  } else if (asked.rests) {
-    return Next::kWaits;
+  } else {
+    if (answer == nullptr || answer->key.step != asked.step) return Next::kWaits;
+    if (answer->action != action_in(stage)) return Next::kWaits;
+    if (answer->result == Result::kRefused) return Next::kAborts;
+    if (answer->result != Result::kBusy) return Next::kIsAnswered;
+    if (asked.rests) return Next::kWaits;
   }
   const bool may_fail = stage == Stage::kForward && s.workflow().may_fail(asked.step);
   const bool gives_up = may_fail && asked.tries >= RetryPolicy(s, asked.step).retries;
