@@ -82,15 +82,12 @@ TEST(Actions, TheSchemaKnowsThemAll) {
   EXPECT_EQ((*rule)["then"]["properties"]["for"], false);
 }
 
-TEST(Recovery, IsForProtocolsThatPromiseIt) {
-  const std::string errors =
-      errors_of("protocol: sleeper\nworkload: { kind: kv }\ncheck: [recovery]\n");
-  EXPECT_NE(
-      errors.find("check: sleeper declares no recovery time, so `recovery` requires `calm: auto`"),
-      std::string::npos)
-      << errors;
-  EXPECT_EQ(errors_of("protocol: sleeper\nworkload: { kind: kv }\ncalm: auto\ncheck: [recovery]"),
-            "");
+TEST(Recovery, NeedsARecoveryTimeOrACalmPhase) {
+  const std::string text =
+      "protocol: maelstrom\nwith: { command: [cat] }\nworkload: { kind: kv }\ncheck: [recovery]\n";
+  const std::string errors = errors_of(text);
+  EXPECT_NE(errors.find("check: maelstrom declares no recovery time"), std::string::npos) << errors;
+  EXPECT_EQ(errors_of(text + "calm: auto\n"), "");
 }
 
 }  // namespace
