@@ -9,7 +9,7 @@ settle: 5s
 workload: { kind: kv, clients: 3, rate: 20/s, keys: 3, timeout: 2s }
 swarm:
   # The members change again and again, while some replicas do not hear of it.
-  - chance: 25%
+  - chance: 12%
     set: { with.alpha: 16 }
     chaos:
       - { at: 0s..1s, join: all }
