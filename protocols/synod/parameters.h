@@ -31,7 +31,7 @@ struct Parameters {
       "slots after which a change of the members takes effect, and so many may "
       "be open at once "
       "(Lamport 2001, section 3); 0: the members never change",
-      0U, 10'000U, "0 | 0 | 4 | 64");
+      0U, 10'000U, "0 | 0 | 0 | 0 | 4 | 64 | 64 | 64");
   }
 };
 
