@@ -105,8 +105,8 @@ TEST_F(SweepInFolder, ADatabaseOfTheFirstFormatResumesAndMerges) {
   EXPECT_EQ(merged.code, 0) << merged.err;
   const Outcome o = seedbed(sweep + "--seeds 1..3");
   EXPECT_EQ(o.code, 0) << o.err;
-  EXPECT_THAT(o.out,
-              HasSubstr("checked in 1 of 3 runs: assert (most common reason: the run has no"));
+  EXPECT_THAT(o.out, ContainsRegex("checked in 1 of 3 runs: assert, [a-z_, ]+ .most common reason: "
+                                   "the run has no record"));
 }
 
 TEST_F(SweepInFolder, ADatabaseThatCannotGrowIsALostResult) {
