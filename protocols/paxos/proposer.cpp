@@ -146,7 +146,7 @@ void Replica::on(Context& ctx, const HeartbeatTimeout&) {
   for (const NodeId peer : others()) {
     const Slot missing = first_missing(peer);
     if (missing <= repeat_up_to_ && is_time_to_repeat(peer, missing)) {
-      send_accepts(ctx, ServerSet{peer.value}, missing, repeat_up_to_);
+      send_accepts(ctx, ServerSet{peer.value}, missing, repeats_[peer.value].up_to);
     } else {
       content.insert(peer);
     }
@@ -157,12 +157,14 @@ void Replica::on(Context& ctx, const HeartbeatTimeout&) {
 }
 
 /// After 1, 2, 4, 8, 16, and then every 16 heartbeats, until the peer has all that was repeated: a
-/// slow link must not fill up with copies of what it is still carrying.
+/// slow link must not fill up with copies of what it is still carrying. A long backlog goes out in
+/// bursts, since the responses to all of it would delay our heartbeats until a follower takes over.
 bool Replica::is_time_to_repeat(NodeId peer, Slot missing) {
+  constexpr Slot kBurstMessages = 64;
   Repeats& repeats = repeats_[peer.value];
   if (missing > repeats.up_to) repeats.beats = 0;
   if (!std::has_single_bit(++repeats.beats) && repeats.beats % 16 != 0) return false;
-  repeats.up_to = repeat_up_to_;
+  repeats.up_to = std::min(repeat_up_to_, missing + kBurstMessages * parameters_.max_entries - 1);
   return true;
 }
 
