@@ -166,8 +166,8 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 }
 
 /// The mean thread time per flow. A step takes two round trips, and a workflow task takes one. Each
-/// round trip includes an fsync.
-Duration work_per_flow(const Workflow& steps, const WorldConfig& world) {
+/// round trip includes an fsync. Each new run after a full history takes another workflow task.
+Duration work_per_flow(const Workflow& steps, const Parameters& p, const WorldConfig& world) {
   constexpr std::uint64_t kQuantiles = 16;
   Duration latencies;
   for (std::uint64_t q = 0; q < kQuantiles; ++q) {
@@ -175,7 +175,9 @@ Duration work_per_flow(const Workflow& steps, const WorldConfig& world) {
                                             ~std::uint64_t{0} / kQuantiles / 2);
   }
   const Duration round_trip = latencies * 2 / std::int64_t{kQuantiles} + world.disk.sync.max;
-  return round_trip * static_cast<std::int64_t>(steps.size() * 3 + 2);
+  const std::size_t steps_per_run = 1 + (p.limit - Parameters::kLeast) / kEventsOfStep;
+  return round_trip *
+         static_cast<std::int64_t>(steps.size() * 3 + steps.size() / steps_per_run + 2);
 }
 
 /// The disk time per flow at the engine.
@@ -197,7 +199,7 @@ std::string cannot_recover(const World& world) {
     if (is_worker && world.is_up(n)) threads += p.threads;
   }
   if (threads == 0) return "all workers are permanently lost";
-  const Duration per_flow = work_per_flow(engine->steps(), world.config()) / threads +
+  const Duration per_flow = work_per_flow(engine->steps(), p, world.config()) / threads +
                             writing_per_flow(engine->steps(), world.config().disk);
   const bool is_overloaded = per_flow * std::ssize(engine->flows()) > kBacklog * 2;
   return is_overloaded ? "the clients may have overloaded the workers" : "";
