@@ -20,6 +20,11 @@ TEST(CasPaxosExample, SurvivesFastRestarts) {
   EXPECT_EQ(o.code, 0) << o.out << o.err;
 }
 
+TEST(CasPaxosExample, RecoversInSwarmsIfItsDiskKeepsUp) {
+  const Outcome o = sweep_caspaxos("--swarm --seeds 1..20 --set disk.bandwidth=1Gbps");
+  EXPECT_EQ(o.code, 0) << o.out << o.err;
+}
+
 TEST(CasPaxosExample, NeedsDurablePromises) {
   const Outcome o = sweep_caspaxos("--seeds 1..100 --mutant forgets-promise");
   EXPECT_EQ(o.code, 1) << o.err;

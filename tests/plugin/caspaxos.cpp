@@ -57,23 +57,27 @@ struct Server : Process<Server, kv::Request, Propose, Vote, Prepare, Accept> {
     Round& r = rounds[t.key];
     r.ballot = {++durable.counter, ctx.self()};
     ctx.save(durable);  // A ballot must not be reused after a crash.
-    r.promises.start(ctx, Prepare{{}, t.key, r.ballot}, config.timeout, t);
+    r.promises.start(ctx, Prepare{{}, t.key, r.ballot}, config.timeout * ++r.attempts, t);
   }
   void on(Context& ctx, const Envelope& from, const Vote& m) {
     Round& r = rounds[m.key];
     durable.counter = std::max(durable.counter, m.slot.promised.first);
     if (m.slot.promised > r.ballot) {
       if (!r.promises.cancel(ctx, m.id) && !r.accepts.cancel(ctx, m.id)) return;
-      ctx.after(ctx.rng().between(config.backoff), Propose{m.key});
+      ctx.after(ctx.rng().between(config.backoff) * r.attempts, Propose{m.key});
     } else if (r.promises.add(ctx, from, m)) {
       const auto accepted = [](const Vote& vote) { return vote.slot.accepted; };
       kv::Store store(std::ranges::max(r.promises.replies(), {}, accepted).slot.value);
-      r.reply = store.apply(r.queue.front());
+      r.batch.clear();  // One round serves all waiting requests, so that a backlog drains.
+      for (const kv::Request& request : r.queue) r.batch.push_back(store.apply(request));
       const Accept accept{{}, m.key, {r.ballot, r.ballot, store.image()}};
-      r.accepts.start(ctx, accept, config.timeout, Propose{m.key});
+      r.accepts.start(ctx, accept, config.timeout * r.attempts, Propose{m.key});
     } else if (r.accepts.add(ctx, from, m)) {
-      if (r.reply) ctx.send(r.reply->id.client, *r.reply);
-      r.queue.erase(r.queue.begin());
+      for (const auto& reply : r.batch) {
+        if (reply) ctx.send(reply->id.client, *reply);
+      }
+      r.attempts = 0;
+      r.queue.erase(r.queue.begin(), r.queue.begin() + std::ssize(r.batch));
       if (!r.queue.empty()) on(ctx, Propose{m.key});
     }
   }
@@ -94,8 +98,9 @@ struct Server : Process<Server, kv::Request, Propose, Vote, Prepare, Accept> {
   struct Round {
     std::vector<kv::Request> queue;
     Ballot ballot;
+    std::int64_t attempts = 0;  // Each attempt waits longer, so that retries cannot swamp a disk.
     Quorum<Vote> promises, accepts;
-    std::optional<kv::Reply> reply;
+    std::vector<std::optional<kv::Reply>> batch;
   };
   Parameters config;
   Durable durable;
