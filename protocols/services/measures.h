@@ -45,12 +45,10 @@ class OfSpread : public Measure<OfSpread<find>> {
  public:
   void between(Time from, Time until) override { spread_.between(from, until); }
   void look(const World& world, NodeId touched) override { spread_.look(world, touched); }
-  void end(const World& world) override { value_ = find(spread_.of_last_service(world)); }
-  std::optional<std::int64_t> value() const override { return value_; }
+  void end(const World& world) override { this->value_ = find(spread_.of_last_service(world)); }
 
  private:
   Spread spread_;
-  std::optional<std::int64_t> value_;
 };
 
 /// The ratio of the busiest instance's requests to the mean.

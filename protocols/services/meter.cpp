@@ -118,20 +118,19 @@ std::string LoadMeter::overload(const World& world, std::uint32_t service, const
                ratio(totals.workers.integral, static_cast<double>(totals.begun)));
 }
 
-void LoadMeter::count_writes(calls::Readings& readings) const {
+void LoadMeter::count_writes(metrics::WriteCounts& counts) const {
+  if (!graph_) return;
   const std::vector<double> calls = calls_per_request(*graph_, false);
   double effects_per_write = 0;
   for (std::uint32_t s = 0; s < graph_->size(); ++s) {
     if ((*graph_)[s].calls.empty()) effects_per_write += calls[s];
   }
-  std::uint64_t lost = 0;
-  std::uint64_t duplicated = 0;
+  counts = {.acknowledged = counts.acknowledged};
   for (const auto& [request, write] : ledger_.writes()) {
     const bool is_complete = static_cast<double>(write.applied.size()) >= effects_per_write;
-    if (write.is_acknowledged && !is_complete) ++lost;
-    if (write.is_duplicated) ++duplicated;
+    if (write.is_acknowledged && !is_complete) ++counts.lost;
+    if (write.is_duplicated) ++counts.duplicated;
   }
-  readings.metrics = {{"writes_lost", lost}, {"writes_duplicated", duplicated}};
 }
 
 calls::Readings LoadMeter::read(const World& world) const {
@@ -160,7 +159,9 @@ calls::Readings LoadMeter::read(const World& world) const {
          .overloaded = !note.empty()});
     if (!note.empty()) readings.notes.push_back(std::move(note));
   }
-  count_writes(readings);
+  metrics::WriteCounts writes;
+  count_writes(writes);
+  readings.metrics = {{"writes_lost", writes.lost}, {"writes_duplicated", writes.duplicated}};
   return readings;
 }
 

@@ -22,6 +22,7 @@ class LoadMeter : public calls::Meter {
   std::unique_ptr<Meter> clone() const override { return std::make_unique<LoadMeter>(*this); }
   void look(const World& world, NodeId touched, std::size_t faults) override;
   calls::Readings read(const World& world) const override;
+  void count_writes(metrics::WriteCounts& counts) const override;
 
  private:
   /// A number that changes over time, and its integral.
@@ -47,7 +48,6 @@ class LoadMeter : public calls::Meter {
   std::uint32_t cores_of(const World& world, std::uint32_t service) const;
   std::string overload(const World& world, std::uint32_t service, const Totals& totals,
                        double demand) const;
-  void count_writes(calls::Readings& readings) const;
 
   Time clients_stop_;
   std::shared_ptr<const ServiceGraph> graph_;  // null until the first instance boots

@@ -43,16 +43,12 @@ constexpr auto kInvariants = invariants_of<Instance>(
     Invariant<AsManyAsWanted>{
         "the autoscaler stops no instance that was needed in the last five minutes",
         "Kubernetes, HorizontalPodAutoscaler: stabilization window"},
-    Invariant<CallsFollowPolicy>{
-        .about = "an instance rejects, calls, retries and responds exactly as its queue, "
-                 "pools, circuit breakers, deadlines and retry policy specify",
-        .source = "Nygard 2007, Release It!, chapter 5",
-        .kind = InvariantKind::kRule},
-    Invariant<AllAnswered>{.about =
-                               "at the end of the run, no instance has a pending request, a busy "
-                               "worker, or a pool slot in use",
-                           .source = "Nygard 2007, Release It!, chapter 4: blocked threads",
-                           .kind = InvariantKind::kLiveness});
+    rule<CallsFollowPolicy>("an instance rejects, calls, retries and responds exactly as its "
+                            "queue, pools, circuit breakers, deadlines and retry policy specify",
+                            "Nygard 2007, Release It!, chapter 5"),
+    liveness<AllAnswered>("at the end of the run, no instance has a pending request, a busy "
+                          "worker, or a pool slot in use",
+                          "Nygard 2007, Release It!, chapter 4: blocked threads"));
 
 constexpr std::array kMutants = {
     MutantInfo{
@@ -103,12 +99,11 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"busiest_instance", "ratio of the busiest instance's load to the mean load",
-                "requests to the last service", MeasureKind::kNumber,
-                &make_measure<OfSpread<busiest>>},
-    MeasureInfo{"idle_instances", "fraction of instances that receive no request",
-                "requests to the last service", MeasureKind::kNumber,
-                &make_measure<OfSpread<idle>>},
+    measure<OfSpread<busiest>>("busiest_instance",
+                               "ratio of the busiest instance's load to the mean load",
+                               "requests to the last service"),
+    measure<OfSpread<idle>>("idle_instances", "fraction of instances that receive no request",
+                            "requests to the last service"),
 };
 
 constexpr std::array kRoles = {RoleInfo{"running", ""}, RoleInfo{"idle", ""}};
@@ -126,9 +121,12 @@ std::optional<Duration> recovery(std::span<const Value> parameters, const WorldC
   return default_recovery(bind_parameters<Parameters>(parameters));
 }
 
-Duration recovery_of_services(std::span<const Value> parameters, const ServiceGraph& graph) {
+/// Services may override the parameters.
+Duration recovery_under(std::span<const Value> parameters, const WorkloadConfig& workload) {
   const auto p = bind_parameters<Parameters>(parameters);
   Duration longest = default_recovery(p);
+  if (!workload.calls.services) return longest;
+  const ServiceGraph& graph = *workload.calls.services;
   for (std::uint32_t s = 0; s < graph.size(); ++s) {
     for (std::size_t call = 0; call < graph[s].calls.size(); ++call) {
       const Policy policy = policy_of(p, graph[s], call);
@@ -386,7 +384,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .cannot_recover = cannot_recover,
     .meter = make_meter,
-    .recovery_of_services = recovery_of_services,
+    .recovery_under = recovery_under,
 };
 
 }  // namespace seedbed::services

@@ -240,9 +240,9 @@ struct Protocol {
   std::string (*cannot_recover)(const World& world) = nullptr;
   /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
   std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the scenario lists services, which may override the parameters.
-  Duration (*recovery_of_services)(std::span<const Value> parameters,
-                                   const calls::ServiceGraph& services) = nullptr;
+  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
+  Duration (*recovery_under)(std::span<const Value> parameters,
+                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process

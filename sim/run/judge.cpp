@@ -78,7 +78,7 @@ Result judge(const Run& run) {
     }
     result.metrics.emplace_back(metric.name, value);
   }
-  add_readings(run.readings(), result);
+  if (run.meter() != nullptr) add_readings(run.meter()->read(world), result);
   result.fault_points = fault_points_of(run);
   add_checks(run, operations, result);
   return result;

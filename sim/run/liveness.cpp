@@ -24,9 +24,8 @@ bool has_calm_phase(const Scenario& scenario) { return scenario.calm > Duration{
 
 std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig world, bool asked) {
   if (scenario.protocol->recovery == nullptr) return kUndeclaredRecoveryTime;
-  if (const auto of_services = scenario.protocol->recovery_of_services;
-      of_services != nullptr && scenario.workload && scenario.workload->calls.services) {
-    return of_services(scenario.parameters, *scenario.workload->calls.services);
+  if (scenario.protocol->recovery_under != nullptr && scenario.workload) {
+    return scenario.protocol->recovery_under(scenario.parameters, *scenario.workload);
   }
   world.fault_phase = scenario.duration;
   return scenario.protocol->recovery(scenario.parameters, world, asked);

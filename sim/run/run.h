@@ -62,8 +62,8 @@ class Run {
   Coverage coverage(std::string_view invariant) const;
   /// How the scenario's temporal properties stand.
   std::vector<temporal::Outcome> temporal_outcomes() const;
-  /// The load on each service so far; empty if the protocol has no meter.
-  calls::Readings readings() const { return meter_ ? meter_->read(world_) : calls::Readings{}; }
+  /// Null if the protocol has no meter.
+  const calls::Meter* meter() const { return meter_.get(); }
   /// Replaces the caller's observers with this one, or with none. `observers().add` keeps them.
   void observe(Observer* observer);
   ObserverList& observers() { return world_.observers(); }

@@ -345,11 +345,7 @@ WriteCounts audit_writes(const Run& run) {
   WriteCounts counts = audit_history(run);
   const auto refine = run.scenario().protocol->count_writes;
   if (refine != nullptr && !may_skip_request_ids(run)) refine(run.world(), counts);
-  for (const auto& [name, count] : run.readings().metrics) {
-    if (name != "writes_lost" && name != "writes_duplicated") continue;
-    (name == "writes_lost" ? counts.lost : counts.duplicated) = count;
-    counts.unverified = 0;
-  }
+  if (run.meter() != nullptr) run.meter()->count_writes(counts);
   return counts;
 }
 

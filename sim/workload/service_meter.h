@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/base/ids.h"
+#include "sim/metrics/write_counts.h"
 
 namespace seedbed {
 
@@ -44,6 +45,8 @@ class Meter {
   /// number of faults injected so far.
   virtual void look(const World& world, NodeId touched, std::size_t faults) = 0;
   virtual Readings read(const World& world) const = 0;
+  /// Like `Protocol::count_writes`, for effects that only the meter has seen.
+  virtual void count_writes(metrics::WriteCounts& counts) const = 0;
 };
 
 }  // namespace calls
