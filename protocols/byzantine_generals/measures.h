@@ -25,10 +25,6 @@ class Messages : public Measure<Messages> {
     constexpr std::int64_t kOne = 1'000'000'000;
     value_ = static_cast<std::int64_t>(sent) * kOne;
   }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::byzantine_generals

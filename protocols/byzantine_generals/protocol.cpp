@@ -23,10 +23,9 @@ constexpr auto kInvariants = invariants_of<General>(
     Invariant<SameOrder>{"all honest lieutenants obey the same order (IC1)", kPaper},
     Invariant<LoyalOrder>{
         "if the commander is honest, every honest lieutenant obeys its order (IC2)", kPaper},
-    Invariant<OrdersAreGenuine>{
-        "a lieutenant accepts only orders that came from the commander along a valid "
-        "path, and reaches a decision in every instance of the protocol",
-        kPaper, false, InvariantKind::kRule});
+    rule<OrdersAreGenuine>("a lieutenant accepts only orders that came from the commander along a "
+                           "valid path, and reaches a decision in every instance of the protocol",
+                           kPaper));
 
 constexpr std::array kMutants = {
     MutantInfo{"one-round-less", "decides after m rounds instead of m + 1", SameOrder::kName,
@@ -51,11 +50,7 @@ constexpr std::array kTraitors = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{.name = "messages",
-                .about = "number of messages per protocol instance",
-                .source = kPaper,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<Messages>},
+    measure<Messages>("messages", "number of messages per protocol instance", kPaper),
 };
 
 constexpr std::array kSigned = {setting("signed", true)};

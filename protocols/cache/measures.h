@@ -43,24 +43,10 @@ class OfReads : public Measure<OfReads<find>> {
  public:
   void between(Time from, Time until) override { reads_.between(from, until); }
   void look(const World& world, NodeId touched) override { reads_.look(world, touched); }
-  void end(const World& world) override { value_ = find(reads_, world); }
-  std::optional<std::int64_t> value() const override { return value_; }
+  void end(const World& world) override { this->value_ = find(reads_, world); }
 
  private:
   Reads reads_;
-  std::optional<std::int64_t> value_;
-};
-
-/// A measure that `find` computes from the client history at the end of a run.
-template <auto find>
-class OfHistory : public Measure<OfHistory<find>> {
- public:
-  void look(const World&, NodeId) override {}
-  void end(const World& world) override { value_ = find(world); }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// The number of acknowledged writes that a write-behind cache lost before they, or a later write
@@ -70,14 +56,12 @@ class LostBeforeFlush : public Measure<LostBeforeFlush> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   using Log = std::vector<kv::Request>;
   PerNode<Log> logs_;            // Each cache's log, as last seen.
   std::vector<Log> lost_tails_;  // The entries that each restart has lost.
   bool writes_behind_ = false;
-  std::optional<std::int64_t> value_;
 };
 
 /// The mean latency of acknowledged writes.

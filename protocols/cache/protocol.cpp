@@ -45,24 +45,17 @@ constexpr auto kInvariants = invariants_of<Cache>(
         "Ehcache: Write-Through and Write-Behind Caches"},
     Invariant<OwnPage<Cache>>{"a private page is served only to the user who owns it",
                               "RFC 9111, HTTP Caching: private"},
-    Invariant<WritesInvalidate>{
-        .about = "after a write, an application resends the invalidation until every "
-                 "cache has acknowledged it, and each cache invalidates the key",
-        .source = kNishtala,
-        .kind = InvariantKind::kRule},
-    Invariant<ReadsAreValid>{
-        .about = "a read returns a value that was stored in the database, and no cache "
-                 "serves an expired or invalidated entry",
-        .source = "RFC 9111, HTTP Caching: freshness",
-        .kind = InvariantKind::kRule},
-    Invariant<MemoryMatchesDisk<Cache>>{
-        .about = "a write is durable before any message that depends on it is sent",
-        .source = "Ehcache: Write-Through and Write-Behind Caches",
-        .kind = InvariantKind::kRule},
-    Invariant<NothingPending<Cache>>{
-        .about = "eventually, no read, invalidation or delayed write is pending",
-        .source = kNishtala,
-        .kind = InvariantKind::kLiveness});
+    rule<WritesInvalidate>("after a write, an application resends the invalidation until every "
+                           "cache has acknowledged it, and each cache invalidates the key",
+                           kNishtala),
+    rule<ReadsAreValid>("a read returns a value that was stored in the database, and no cache "
+                        "serves an expired or invalidated entry",
+                        "RFC 9111, HTTP Caching: freshness"),
+    rule<MemoryMatchesDisk<Cache>>(
+        "a write is durable before any message that depends on it is sent",
+        "Ehcache: Write-Through and Write-Behind Caches"),
+    liveness<NothingPending<Cache>>("eventually, no read, invalidation or delayed write is pending",
+                                    kNishtala));
 
 constexpr std::array kWatches = {kInvariants.watches[0],
                                  &make_watch<Database, WrittenIsKept<Database>, WritesInvalidate,
@@ -102,22 +95,20 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"hit_ratio", "fraction of reads that do not reach the database", kNishtala,
-                MeasureKind::kNumber, &make_measure<OfReads<hit_ratio>>},
-    MeasureInfo{"stale",
-                "fraction of reads that return an older value than the last acknowledged write",
-                kNishtala, MeasureKind::kNumber, &make_measure<OfHistory<stale_fraction>>},
-    MeasureInfo{"write_time", "mean latency of acknowledged writes",
-                "successful writes and compare-and-sets", MeasureKind::kTime,
-                &make_measure<OfHistory<write_time>>},
-    MeasureInfo{"loads_per_life", "database reads per key per TTL period",
-                "Vattani et al. 2015, Optimal Probabilistic Cache Stampede Prevention",
-                MeasureKind::kNumber, &make_measure<OfReads<loads_per_life>>},
-    MeasureInfo{
+    measure<OfReads<hit_ratio>>("hit_ratio", "fraction of reads that do not reach the database",
+                                kNishtala),
+    measure<MeasureAtEnd<stale_fraction>>(
+        "stale", "fraction of reads that return an older value than the last acknowledged write",
+        kNishtala),
+    measure<MeasureAtEnd<write_time>>("write_time", "mean latency of acknowledged writes",
+                                      "successful writes and compare-and-sets", MeasureKind::kTime),
+    measure<OfReads<loads_per_life>>(
+        "loads_per_life", "database reads per key per TTL period",
+        "Vattani et al. 2015, Optimal Probabilistic Cache Stampede Prevention"),
+    measure<LostBeforeFlush>(
         "lost_before_flush",
         "acknowledged writes that a write-behind cache lost before they reached the database",
-        "Ehcache: Write-Through and Write-Behind Caches", MeasureKind::kNumber,
-        &make_measure<LostBeforeFlush>},
+        "Ehcache: Write-Through and Write-Behind Caches"),
 };
 
 constexpr std::array kTopics = {

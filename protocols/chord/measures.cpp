@@ -71,7 +71,8 @@ void Load<kPermille>::end(const World& world) {
     const NodeId owner = ring.at(ring.successor_of(any->circle().hash(key)));
     ++load[(owner.value - 1) / each];
   }
-  value_ = share(metrics::percentile(load, metrics::permille(kPermille)) * load.size(), kKeys);
+  this->value_ =
+      share(metrics::percentile(load, metrics::permille(kPermille)) * load.size(), kKeys);
 }
 template class Load<10>;
 template class Load<990>;

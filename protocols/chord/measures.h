@@ -16,22 +16,12 @@ std::optional<std::int64_t> each_lookup(const World& world, std::string_view met
 
 class PathLength : public Measure<PathLength> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override { value_ = each_lookup(world, "hops"); }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 class Timeouts : public Measure<Timeouts> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override { value_ = each_lookup(world, "timeouts"); }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// The share of lookups that were lost, or found another one than the first founder at or after the
@@ -40,14 +30,12 @@ class WrongLookups : public Measure<WrongLookups> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   PerNode<std::uint32_t> seen_;
   std::uint64_t lookups_ = 0;
   std::uint64_t wrong_ = 0;
   bool joined_ = false;
-  std::optional<std::int64_t> value_;
 };
 
 /// Of 10^6 keys, how many a machine is given, as a share of the mean: a percentile over machines.
@@ -55,12 +43,7 @@ class WrongLookups : public Measure<WrongLookups> {
 template <std::uint32_t kPermille>
 class Load : public Measure<Load<kPermille>> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 extern template class Load<10>;
 extern template class Load<990>;

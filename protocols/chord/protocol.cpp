@@ -31,30 +31,20 @@ constexpr auto kInvariants = invariants_of<Node>(
     Invariant<IdealRing>{
         "once faults stop, every live node is on the ring, between its true neighbours",
         "Stoica et al. 2003, Theorem IV.3; Zave 2017, section 6", true},
-    Invariant<RingMaintenance>{
-        .about = "a node updates and reports its successors and predecessor as the "
-                 "maintenance protocol specifies",
-        .source = "Stoica et al. 2003, Figure 6; Zave 2017, section 4",
-        .kind = InvariantKind::kRule},
-    Invariant<Routing>{.about =
-                           "a member routes a lookup to the key's owner, or to the closest known "
-                           "node that precedes the key",
-                       .source = "Stoica et al. 2003, Figure 5",
-                       .kind = InvariantKind::kRule},
-    Invariant<LookupsFollowRoutes>{
-        .about = "a lookup follows the routing responses, backtracks when a node does "
-                 "not respond, and reports the owner that it found",
-        .source = "Stoica et al. 2003, sections IV.C and IV.E.3",
-        .kind = InvariantKind::kRule},
-    Invariant<BlocksAreReplicated>{
-        .about = "a member retains its blocks and replicates them to its neighbours",
-        .source = "Dabek et al. 2001, section 4.2",
-        .kind = InvariantKind::kRule},
-    Invariant<Converged>{.about =
-                             "at the end of the run, all successor lists, finger tables and block "
-                             "replicas are correct",
-                         .source = "Stoica et al. 2003, section IV.E",
-                         .kind = InvariantKind::kLiveness});
+    rule<RingMaintenance>("a node updates and reports its successors and predecessor as the "
+                          "maintenance protocol specifies",
+                          "Stoica et al. 2003, Figure 6; Zave 2017, section 4"),
+    rule<Routing>("a member routes a lookup to the key's owner, or to the closest known node that "
+                  "precedes the key",
+                  "Stoica et al. 2003, Figure 5"),
+    rule<LookupsFollowRoutes>("a lookup follows the routing responses, backtracks when a node does "
+                              "not respond, and reports the owner that it found",
+                              "Stoica et al. 2003, sections IV.C and IV.E.3"),
+    rule<BlocksAreReplicated>("a member retains its blocks and replicates them to its neighbours",
+                              "Dabek et al. 2001, section 4.2"),
+    liveness<Converged>(
+        "at the end of the run, all successor lists, finger tables and block replicas are correct",
+        "Stoica et al. 2003, section IV.E"));
 
 constexpr std::array kMutants = {
     MutantInfo{"finger-as-owner", "treats the finger that follows a key as the key's owner",
@@ -90,31 +80,17 @@ constexpr std::array kMetrics = {
 
 constexpr std::string_view kFigures = "Stoica et al. 2003, section VI";
 constexpr std::array kMeasures = {
-    MeasureInfo{.name = "path_length",
-                .about = "hops per lookup, including the last hop to the owner",
-                .source = kFigures,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<PathLength>},
-    MeasureInfo{.name = "lookup_timeouts",
-                .about = "timeouts per lookup",
-                .source = kFigures,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<Timeouts>},
-    MeasureInfo{.name = "wrong_lookups",
-                .about = "fraction of lookups that fail or return the wrong node",
-                .source = kFigures,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<WrongLookups>},
-    MeasureInfo{.name = "load_p1",
-                .about = "1st percentile of keys per machine, relative to the mean, for 10^6 keys",
-                .source = kFigures,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<Load<10>>},
-    MeasureInfo{.name = "load_p99",
-                .about = "99th percentile of keys per machine, relative to the mean, for 10^6 keys",
-                .source = kFigures,
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<Load<990>>},
+    measure<PathLength>("path_length", "hops per lookup, including the last hop to the owner",
+                        kFigures),
+    measure<Timeouts>("lookup_timeouts", "timeouts per lookup", kFigures),
+    measure<WrongLookups>("wrong_lookups", "fraction of lookups that fail or return the wrong node",
+                          kFigures),
+    measure<Load<10>>("load_p1",
+                      "1st percentile of keys per machine, relative to the mean, for 10^6 keys",
+                      kFigures),
+    measure<Load<990>>("load_p99",
+                       "99th percentile of keys per machine, relative to the mean, for 10^6 keys",
+                       kFigures),
 };
 
 constexpr std::array kCorrected = {setting("corrected", true)};

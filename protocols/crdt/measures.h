@@ -16,25 +16,18 @@ class EditDelay : public Measure<EditDelay> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   PerNode<std::vector<Time>> made_;
   PerNode<VersionVector> known_;
   Int128 waited_ = 0;
   std::int64_t arrivals_ = 0;
-  std::optional<std::int64_t> value_;
 };
 
 /// The number of entries in the largest replica at the end, including its version vector.
 class Entries : public Measure<Entries> {
  public:
-  void look(const World& /*world*/, NodeId /*touched*/) override {}
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// Counts the acknowledged edits that no live device has, unless final reads already show them.

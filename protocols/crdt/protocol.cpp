@@ -34,14 +34,12 @@ constexpr auto kInvariants = invariants_of<Device>(
     Invariant<EditsKept>{
         "an acknowledged edit survives a crash, and eventually reaches every replica", kShapiro,
         true},
-    Invariant<EditsAreFaithful>{
-        "each request produces exactly one matching edit, which is timestamped and "
-        "applied after its causal dependencies",
-        kShapiro, false, InvariantKind::kRule},
-    Invariant<MemoryMatchesDisk>{
-        "a device persists every edit that it has applied, and acknowledges an edit only "
-        "after the edit is durable",
-        kShapiro, false, InvariantKind::kRule});
+    rule<EditsAreFaithful>("each request produces exactly one matching edit, which is timestamped "
+                           "and applied after its causal dependencies",
+                           kShapiro),
+    rule<MemoryMatchesDisk>("a device persists every edit that it has applied, and acknowledges an "
+                            "edit only after the edit is durable",
+                            kShapiro));
 
 constexpr std::array kMutants = {
     MutantInfo{"ties-by-arrival", "a register resolves equal timestamps by order of arrival",
@@ -81,12 +79,12 @@ constexpr std::array kMetrics = {
     MetricInfo{"entries_sent", "number of edits or state entries that devices sent to each other"}};
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"edit_delay", "mean time until an edit reaches another device", kShapiro,
-                MeasureKind::kTime, &make_measure<EditDelay>},
-    MeasureInfo{
+    measure<EditDelay>("edit_delay", "mean time until an edit reaches another device", kShapiro,
+                       MeasureKind::kTime),
+    measure<Entries>(
         "entries",
         "size of the largest replica at the end, including tombstones and the version vector",
-        kShapiro, MeasureKind::kNumber, &make_measure<Entries>}};
+        kShapiro)};
 
 /// A device serves its user as soon as it has restarted. With `sends: state` every merge saves the
 /// whole document, and a growing text can overload a slow disk without any fault.

@@ -39,7 +39,7 @@ std::optional<std::int64_t> ratio(std::int64_t a, std::int64_t b) {
 
 }  // namespace
 
-std::optional<std::int64_t> Lost::count(const World& world) {
+std::optional<std::int64_t> lost_changes(const World& world) {
   const Node* const source = node_at(world, kSourceNode);
   const Node* const log = node_at(world, kLogNode);
   if (source == nullptr || log == nullptr) return std::nullopt;
@@ -53,7 +53,7 @@ std::optional<std::int64_t> Lost::count(const World& world) {
   return lost * kBillion;
 }
 
-std::optional<std::int64_t> Twice::count(const World& world) {
+std::optional<std::int64_t> duplicate_changes(const World& world) {
   const Node* const log = node_at(world, kLogNode);
   if (log == nullptr) return std::nullopt;
   const std::vector<bool> numbers = numbers_in(log->changes());
@@ -61,7 +61,7 @@ std::optional<std::int64_t> Twice::count(const World& world) {
   return (static_cast<std::int64_t>(log->changes().size()) - distinct) * kBillion;
 }
 
-std::optional<std::int64_t> RequestsPerRead::count(const World& world) {
+std::optional<std::int64_t> requests_per_read(const World& world) {
   const std::int64_t requests = metric(world, "reads") + metric(world, "asked_source");
   if (requests == 0) return std::nullopt;  // The source serves the reads.
   return ratio(requests, std::ranges::count_if(world.history().operations(), [](const auto& op) {
@@ -70,7 +70,7 @@ std::optional<std::int64_t> RequestsPerRead::count(const World& world) {
                }));
 }
 
-std::optional<std::int64_t> WritesPerChange::count(const World& world) {
+std::optional<std::int64_t> writes_per_change(const World& world) {
   return ratio(metric(world, "rows_written"), metric(world, "applied"));
 }
 
@@ -126,7 +126,7 @@ void RebuiltIn::look(const World& world, NodeId touched) {
   const Node* const node = node_at(world, touched);
   if (node == nullptr || !node->is(Role::kView)) return;
   if (!node->view()->is_complete() && !view_) view_ = touched, since_ = world.now();
-  if (node->view()->is_complete() && view_ == touched) took_ = (world.now() - since_).count();
+  if (node->view()->is_complete() && view_ == touched) value_ = (world.now() - since_).count();
 }
 
 namespace {

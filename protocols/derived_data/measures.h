@@ -13,34 +13,14 @@
 
 namespace seedbed::derived_data {
 
-/// A count that is taken at the end of the run.
-template <class Derived>
-class AtTheEnd : public Measure<Derived> {
- public:
-  void look(const World&, NodeId) override {}
-  void end(const World& world) override { value_ = Derived::count(world); }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;  // billionths
-};
-
 /// Committed changes that are not in the log.
-struct Lost : AtTheEnd<Lost> {
-  static std::optional<std::int64_t> count(const World& world);
-};
+std::optional<std::int64_t> lost_changes(const World& world);
 /// Duplicate changes in the log.
-struct Twice : AtTheEnd<Twice> {
-  static std::optional<std::int64_t> count(const World& world);
-};
+std::optional<std::int64_t> duplicate_changes(const World& world);
 /// The requests that views receive and send per successful read, including retries.
-struct RequestsPerRead : AtTheEnd<RequestsPerRead> {
-  static std::optional<std::int64_t> count(const World& world);
-};
+std::optional<std::int64_t> requests_per_read(const World& world);
 /// The rows and documents that a view writes per change.
-struct WritesPerChange : AtTheEnd<WritesPerChange> {
-  static std::optional<std::int64_t> count(const World& world);
-};
+std::optional<std::int64_t> writes_per_change(const World& world);
 
 /// The mean delay until a node with this role has a change, or a later change of the same row. A
 /// change that has not arrived by the end of the run counts with its age at that time.
@@ -74,12 +54,10 @@ class Staleness : public Measure<Staleness<role>> {
 class RebuiltIn : public Measure<RebuiltIn> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return took_; }
 
  private:
   NodeId view_;  // the first view that was rebuilt
   Time since_;
-  std::optional<std::int64_t> took_;
 };
 
 /// A write is lost if the source lacks it, or if it will never reach the views. It is duplicated if

@@ -43,26 +43,18 @@ constexpr auto kInvariants = invariants_of<Node>(
     Invariant<ViewsAgree>{
         "every view eventually matches the source; a dual write does not guarantee this",
         kKleppmann, true},
-    Invariant<MemoryMatchesDisk>{
-        .about = "a node persists every change to its durable state before sending a "
-                 "message that depends on the change",
-        .source = kRichardson,
-        .kind = InvariantKind::kRule},
-    Invariant<ChangesFlowInOrder>{
-        .about = "each request produces one change, a relay publishes changes in commit "
-                 "order, and a waiting reader receives a new change immediately",
-        .source = kKleppmann,
-        .kind = InvariantKind::kRule},
-    Invariant<ReadsFollowView>{
-        .about = "a view serves reads from its current rows, and serves no reads while "
-                 "it is being rebuilt",
-        .source = kKleppmann,
-        .kind = InvariantKind::kRule},
-    Invariant<CaughtUp>{
-        .about = "the source eventually publishes every change, and every reader reaches "
-                 "the last change",
-        .source = kKleppmann,
-        .kind = InvariantKind::kLiveness});
+    rule<MemoryMatchesDisk>("a node persists every change to its durable state before sending a "
+                            "message that depends on the change",
+                            kRichardson),
+    rule<ChangesFlowInOrder>("each request produces one change, a relay publishes changes in "
+                             "commit order, and a waiting reader receives a new change immediately",
+                             kKleppmann),
+    rule<ReadsFollowView>(
+        "a view serves reads from its current rows, and serves no reads while it is being rebuilt",
+        kKleppmann),
+    liveness<CaughtUp>(
+        "the source eventually publishes every change, and every reader reaches the last change",
+        kKleppmann));
 
 constexpr std::array kMutants = {
     MutantInfo{"polls-by-number",
@@ -95,21 +87,21 @@ constexpr std::array kMutants = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"lost", "number of committed changes that are not in the log", kRichardson,
-                MeasureKind::kNumber, &make_measure<Lost>},
-    MeasureInfo{"twice", "number of duplicate changes in the log", kRichardson,
-                MeasureKind::kNumber, &make_measure<Twice>},
-    MeasureInfo{"behind", "mean delay until a change reaches a view", kKleppmann,
-                MeasureKind::kTime, &make_measure<Staleness<Role::kView>>},
-    MeasureInfo{"heard_after", "mean delay until a change reaches a subscriber", kKleppmann,
-                MeasureKind::kTime, &make_measure<Staleness<Role::kSubscriber>>},
-    MeasureInfo{"rebuilt_in", "time to rebuild a view", kKleppmann, MeasureKind::kTime,
-                &make_measure<RebuiltIn>},
-    MeasureInfo{"requests_a_read",
-                "requests that views receive and send per successful read, including retries",
-                kKleppmann, MeasureKind::kNumber, &make_measure<RequestsPerRead>},
-    MeasureInfo{"writes_a_change", "rows and documents that a view writes per change", kKleppmann,
-                MeasureKind::kNumber, &make_measure<WritesPerChange>},
+    measure<MeasureAtEnd<lost_changes>>(
+        "lost", "number of committed changes that are not in the log", kRichardson),
+    measure<MeasureAtEnd<duplicate_changes>>("twice", "number of duplicate changes in the log",
+                                             kRichardson),
+    measure<Staleness<Role::kView>>("behind", "mean delay until a change reaches a view",
+                                    kKleppmann, MeasureKind::kTime),
+    measure<Staleness<Role::kSubscriber>>("heard_after",
+                                          "mean delay until a change reaches a subscriber",
+                                          kKleppmann, MeasureKind::kTime),
+    measure<RebuiltIn>("rebuilt_in", "time to rebuild a view", kKleppmann, MeasureKind::kTime),
+    measure<MeasureAtEnd<requests_per_read>>(
+        "requests_a_read",
+        "requests that views receive and send per successful read, including retries", kKleppmann),
+    measure<MeasureAtEnd<writes_per_change>>(
+        "writes_a_change", "rows and documents that a view writes per change", kKleppmann),
 };
 
 constexpr std::array kMetrics = {

@@ -38,26 +38,19 @@ std::string unfinished(const World& world);
 template <std::int64_t Tally::*count>
 class Count : public Measure<Count<count>> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override {
-    if (const auto all = tally(world)) billionths_ = (*all).*count * 1'000'000'000;
+    if (const auto all = tally(world)) this->value_ = (*all).*count * 1'000'000'000;
   }
-  std::optional<std::int64_t> value() const override { return billionths_; }
-
- private:
-  std::optional<std::int64_t> billionths_;
 };
 
 /// The highest `group_lag` of a run.
 class MaxLag : public Measure<MaxLag> {
  public:
   void look(const World& world, NodeId touched) override;
-  void end(const World&) override { billionths_ = highest_ * 1'000'000'000; }
-  std::optional<std::int64_t> value() const override { return billionths_; }
+  void end(const World&) override { value_ = highest_ * 1'000'000'000; }
 
  private:
   std::int64_t highest_ = 0;
-  std::optional<std::int64_t> billionths_;
 };
 
 /// Reports the tally's `lost` and `duplicated`.

@@ -45,33 +45,25 @@ constexpr auto kInvariants = invariants_of<Node>(
         .at_end = true},
     Invariant<CanBeRead>{"a consumer can decode every record that it receives",
                          "Confluent: Schema Evolution and Compatibility"},
-    Invariant<MemoryMatchesDisk>{
-        .about = "a node persists every change to its durable state before sending a "
-                 "message that depends on the change",
-        .source = "Kafka: KIP-966",
-        .kind = InvariantKind::kRule},
-    Invariant<CommittedIsReplicated>{
-        .about = "a committed record is durable on every in-sync replica, and on at "
-                 "least `min_insync_replicas` replicas; consumers receive only committed "
-                 "records, and no record is acknowledged earlier than `acks` allows",
-        .source = "Kafka: min.insync.replicas, KIP-966",
-        .kind = InvariantKind::kRule},
-    Invariant<LeadersAreValid>{
-        .about = "a leader is replaced if and only if it is unresponsive, its successor is an "
-                 "eligible replica with a new epoch, and brokers act on their newest metadata",
-        .source = "Kafka: KIP-101, KIP-631",
-        .kind = InvariantKind::kRule},
-    Invariant<AssignmentsAreValid>{
-        .about =
-            "partitions are assigned evenly to a group's live members; each member reads only its "
-            "own partitions, polls in time, and commits only the offsets of processed records",
-        .source = "Kafka: consumer groups",
-        .kind = InvariantKind::kRule},
-    Invariant<AllProcessed>{.about =
-                                "every replica eventually catches up, and every group eventually "
-                                "processes every record",
-                            .source = "Kafka: at-least-once delivery",
-                            .kind = InvariantKind::kLiveness});
+    rule<MemoryMatchesDisk>("a node persists every change to its durable state before sending a "
+                            "message that depends on the change",
+                            "Kafka: KIP-966"),
+    rule<CommittedIsReplicated>(
+        "a committed record is durable on every in-sync replica, and on at least "
+        "`min_insync_replicas` replicas; consumers receive only committed records, and no record "
+        "is acknowledged earlier than `acks` allows",
+        "Kafka: min.insync.replicas, KIP-966"),
+    rule<LeadersAreValid>(
+        "a leader is replaced if and only if it is unresponsive, its successor is an eligible "
+        "replica with a new epoch, and brokers act on their newest metadata",
+        "Kafka: KIP-101, KIP-631"),
+    rule<AssignmentsAreValid>(
+        "partitions are assigned evenly to a group's live members; each member reads only its own "
+        "partitions, polls in time, and commits only the offsets of processed records",
+        "Kafka: consumer groups"),
+    liveness<AllProcessed>(
+        "every replica eventually catches up, and every group eventually processes every record",
+        "Kafka: at-least-once delivery"));
 
 constexpr std::array kMutants = {
     MutantInfo{"cuts-to-the-watermark",
@@ -114,21 +106,21 @@ constexpr std::array kMutants = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"done_again", "number of times that a group processed a message again",
-                "Kafka: enable.auto.commit, auto.commit.interval.ms", MeasureKind::kNumber,
-                &make_measure<Count<&Tally::done_again>>},
-    MeasureInfo{"lost", "number of acknowledged records that are not in the log at the end",
-                "Kafka: acks, unclean.leader.election.enable", MeasureKind::kNumber,
-                &make_measure<Count<&Tally::lost>>},
-    MeasureInfo{"duplicated", "number of extra copies of messages in the log at the end",
-                "Kafka: enable.idempotence", MeasureKind::kNumber,
-                &make_measure<Count<&Tally::duplicated>>},
-    MeasureInfo{"unprocessed",
-                "number of records in the log that are unprocessed at the end, summed over groups",
-                "Kafka: at-least-once delivery", MeasureKind::kNumber,
-                &make_measure<Count<&Tally::unprocessed>>},
-    MeasureInfo{"max_lag", "highest consumer lag of any group, in records",
-                "Kafka: kafka-consumer-groups.sh", MeasureKind::kNumber, &make_measure<MaxLag>},
+    measure<Count<&Tally::done_again>>("done_again",
+                                       "number of times that a group processed a message again",
+                                       "Kafka: enable.auto.commit, auto.commit.interval.ms"),
+    measure<Count<&Tally::lost>>(
+        "lost", "number of acknowledged records that are not in the log at the end",
+        "Kafka: acks, unclean.leader.election.enable"),
+    measure<Count<&Tally::duplicated>>("duplicated",
+                                       "number of extra copies of messages in the log at the end",
+                                       "Kafka: enable.idempotence"),
+    measure<Count<&Tally::unprocessed>>(
+        "unprocessed",
+        "number of records in the log that are unprocessed at the end, summed over groups",
+        "Kafka: at-least-once delivery"),
+    measure<MaxLag>("max_lag", "highest consumer lag of any group, in records",
+                    "Kafka: kafka-consumer-groups.sh"),
 };
 
 constexpr std::array kMetrics = {

@@ -42,18 +42,16 @@ template <class Derived>
 class AtTheEnd : public Measure<Derived> {
  public:
   void look(const World& world, NodeId touched) override {
-    if (value_) return;
+    if (this->value_) return;
     epidemic_.look(world, touched);
     if (epidemic_.is_over()) end(world);
   }
   void end(const World& world) override {
-    if (!value_ && epidemic_.is_single()) value_ = Derived::value_of(epidemic_, world);
+    if (!this->value_ && epidemic_.is_single()) this->value_ = Derived::value_of(epidemic_, world);
   }
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   Epidemic epidemic_;
-  std::optional<std::int64_t> value_;
 };
 
 /// The share of sites that never hear it.
@@ -76,11 +74,9 @@ struct MeanDelay : AtTheEnd<MeanDelay> {
 class Rounds : public Measure<Rounds> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   Epidemic epidemic_;
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::gossip

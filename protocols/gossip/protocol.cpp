@@ -22,23 +22,16 @@ constexpr auto kInvariants = invariants_of<Gossiper>(
     Invariant<Quiescence>{.about = "every site eventually loses interest in a rumour",
                           .source = "Demers et al. 1987, section 1.4",
                           .at_end = true},
-    Invariant<UpdatesAreApplied>{
-        .about = "a site's database equals its state on disk plus the updates that the "
-                 "site has received",
-        .source = "Demers et al. 1987, sections 1.1 and 2",
-        .kind = InvariantKind::kRule},
-    Invariant<RumourMongering>{
-        .about = "a site spreads its hot rumours, and loses interest as configured",
-        .source = "Demers et al. 1987, section 1.4",
-        .kind = InvariantKind::kRule},
-    Invariant<AntiEntropy>{.about = "two sites exchange exactly the updates in which they differ",
-                           .source = "Demers et al. 1987, section 1.3",
-                           .kind = InvariantKind::kRule},
-    Invariant<Converged>{.about =
-                             "at the end of the run, all sites have the same database and their "
-                             "periodic timers are still running",
-                         .source = "Demers et al. 1987, section 1.3",
-                         .kind = InvariantKind::kLiveness});
+    rule<UpdatesAreApplied>(
+        "a site's database equals its state on disk plus the updates that the site has received",
+        "Demers et al. 1987, sections 1.1 and 2"),
+    rule<RumourMongering>("a site spreads its hot rumours, and loses interest as configured",
+                          "Demers et al. 1987, section 1.4"),
+    rule<AntiEntropy>("two sites exchange exactly the updates in which they differ",
+                      "Demers et al. 1987, section 1.3"),
+    liveness<Converged>("at the end of the run, all sites have the same database and their "
+                        "periodic timers are still running",
+                        "Demers et al. 1987, section 1.3"));
 
 constexpr std::array kMutants = {
     MutantInfo{"resets-wrongly",

@@ -24,7 +24,6 @@ class Detection : public Measure<Detection> {
     }
     value_ = (world.now() - crash_->at).count();
   }
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   bool takes_for_down(const Server& server) const {
@@ -34,7 +33,6 @@ class Detection : public Measure<Detection> {
 
   std::uint64_t seen_ = 0;  // role changes
   std::optional<RoleChange> crash_;
-  std::optional<std::int64_t> value_;
 };
 
 class AnyMistake : public Measure<AnyMistake> {
@@ -47,10 +45,6 @@ class AnyMistake : public Measure<AnyMistake> {
   void end(const World&) override {
     if (!value_) value_ = 0;
   }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::heartbeat

@@ -19,11 +19,9 @@ constexpr auto kInvariants = invariants_of<Server>(
                                "Chandra and Toueg 1996, strong completeness"},
     Invariant<HeardIsTrusted>{"a member trusts a peer whose heartbeat has just arrived",
                               "Chandra and Toueg 1996, eventual strong accuracy"},
-    Invariant<SuspicionsAreJustified>{
-        .about = "a member suspects a peer if and only if the peer's heartbeat is "
-                 "overdue or the peer has left",
-        .source = "Chandra and Toueg 1996, section 2.2",
-        .kind = InvariantKind::kRule});
+    rule<SuspicionsAreJustified>("a member suspects a peer if and only if the peer's heartbeat is "
+                                 "overdue or the peer has left",
+                                 "Chandra and Toueg 1996, section 2.2"));
 
 constexpr std::array kMutants = {
     MutantInfo{"never-suspects", "keeps trusting peers whose heartbeats have stopped",
@@ -39,10 +37,12 @@ constexpr std::array kMetrics = {
 
 constexpr std::string_view kChen = "Chen, Toueg and Aguilera 2002, quality of service";
 constexpr std::array kMeasures = {
-    MeasureInfo{"detection", "time from a crash until all other members suspect the crashed member",
-                kChen, MeasureKind::kTime, &make_measure<Detection>},
-    MeasureInfo{"mistake", "whether any suspicion was withdrawn because a heartbeat arrived", kChen,
-                MeasureKind::kYesOrNo, &make_measure<AnyMistake>},
+    measure<Detection>("detection",
+                       "time from a crash until all other members suspect the crashed member",
+                       kChen, MeasureKind::kTime),
+    measure<AnyMistake>("mistake",
+                        "whether any suspicion was withdrawn because a heartbeat arrived", kChen,
+                        MeasureKind::kYesOrNo),
 };
 
 constexpr std::array kFixed = {setting("phi", false)};

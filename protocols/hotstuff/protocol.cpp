@@ -25,17 +25,15 @@ constexpr auto kInvariants = invariants_of<Replica>(
         "if the proposal carries a newer certificate",
         kPaper},
     Invariant<Agreement>{"honest replicas commit the same chain", kPaper},
-    Invariant<ProofsAreValid>{
-        "an honest replica accepts only valid blocks and certificates, and locks and "
-        "commits exactly the blocks that those certificates justify",
-        kPaper, false, InvariantKind::kRule},
-    Invariant<ViewsAreJustified>{
-        "a replica enters a view only when the protocol allows it, and votes at most "
-        "once per view, only for the leader's proposal",
-        kPaper, false, InvariantKind::kRule},
-    Invariant<PromisesAreDurable>{
+    rule<ProofsAreValid>("an honest replica accepts only valid blocks and certificates, and locks "
+                         "and commits exactly the blocks that those certificates justify",
+                         kPaper),
+    rule<ViewsAreJustified>("a replica enters a view only when the protocol allows it, and votes "
+                            "at most once per view, only for the leader's proposal",
+                            kPaper),
+    rule<PromisesAreDurable>(
         "a replica's memory and disk hold the same votes, and no vote is sent before it is durable",
-        kPaper, false, InvariantKind::kRule},
+        kPaper),
     Invariant<CaughtUp>{"every live honest replica eventually catches up with the chain", kPaper,
                         true, InvariantKind::kLiveness});
 

@@ -18,11 +18,10 @@ std::unique_ptr<ProcessBase> make(std::span<const Value> /*parameters*/) {
   return std::make_unique<S>();
 }
 
-constexpr auto kInvariants = invariants_of<Server>(Invariant<StoreMatchesJournal>{
-    "the store's state is the result of applying exactly the acknowledged records, "
-    "even after a recovery",
-    "Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage", false,
-    InvariantKind::kRule});
+constexpr auto kInvariants = invariants_of<Server>(rule<StoreMatchesJournal>(
+    "the store's state is the result of applying exactly the acknowledged records, even after a "
+    "recovery",
+    "Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage"));
 
 constexpr std::array kMutants = {
     MutantInfo{"trusts-disk", "does not verify the checksums of disk blocks", "linearizable",

@@ -29,15 +29,12 @@ constexpr auto kInvariants = invariants_of<Node>(
         "at the end of the run, every surviving block is stored on at least one of the k "
         "nodes closest to its key",
         "Maymounkov and Mazieres 2002, section 2.5", true},
-    Invariant<RequestsAreServed>{
-        .about = "a node records the sender of each message as a contact, and answers "
-                 "requests from its routing table",
-        .source = "Maymounkov and Mazieres 2002, sections 2.2 and 2.3",
-        .kind = InvariantKind::kRule},
-    Invariant<Converged>{.about = "at the end of the run, each node has its closest neighbour as a "
-                                  "contact, and each block has k replicas",
-                         .source = "Maymounkov and Mazieres 2002, sections 2.3 and 2.5",
-                         .kind = InvariantKind::kLiveness});
+    rule<RequestsAreServed>("a node records the sender of each message as a contact, and answers "
+                            "requests from its routing table",
+                            "Maymounkov and Mazieres 2002, sections 2.2 and 2.3"),
+    liveness<Converged>("at the end of the run, each node has its closest neighbour as a contact, "
+                        "and each block has k replicas",
+                        "Maymounkov and Mazieres 2002, sections 2.3 and 2.5"));
 
 constexpr std::array kMutants = {
     MutantInfo{"signed-distance", "compares distances as signed numbers", ClosestFirst::kName,

@@ -1,38 +1,25 @@
 // The costs and benefits of the delivery orders, and the lead of the hybrid clocks.
 #pragma once
 
-#include <optional>
-
 #include "sim/check/measure.h"
 
 namespace seedbed::logical_clocks {
 
-/// A measure that is computed from all servers at the end of a run.
-template <class Derived>
-class AtTheEnd : public Measure<Derived> {
- public:
-  void look(const World& /*world*/, NodeId /*touched*/) override {}
-  std::optional<std::int64_t> value() const override { return value_; }
-
- protected:
-  std::optional<std::int64_t> value_;
-};
-
 /// The fraction of deliveries that preceded one of the message's causes.
-class Early : public AtTheEnd<Early> {
+class Early : public Measure<Early> {
  public:
   void end(const World& world) override;
 };
 
 /// The mean time from a message's arrival to its delivery. It has no value if a server has crashed.
-class Waits : public AtTheEnd<Waits> {
+class Waits : public Measure<Waits> {
  public:
   void end(const World& world) override;
 };
 
 /// Messages per broadcast: all that the network carried, including retransmissions, minus client
 /// traffic and heartbeats. It has no value if a server has crashed.
-class MessagesOfBroadcast : public AtTheEnd<MessagesOfBroadcast> {
+class MessagesOfBroadcast : public Measure<MessagesOfBroadcast> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
@@ -43,7 +30,7 @@ class MessagesOfBroadcast : public AtTheEnd<MessagesOfBroadcast> {
 };
 
 /// The largest amount by which a server's hybrid time is ahead of its own wall clock at the end.
-class HybridLead : public AtTheEnd<HybridLead> {
+class HybridLead : public Measure<HybridLead> {
  public:
   void end(const World& world) override;
 };

@@ -30,10 +30,9 @@ constexpr auto kInvariants = invariants_of<Server>(
     Invariant<NearTheWall>{
         "a hybrid clock never exceeds the highest wall time that any server has read",
         "Kulkarni et al. 2014, theorem 3"},
-    Invariant<BeliefsAreTrue>{
-        "a server's messages and clocks match its disk, and its lower bounds on other "
-        "servers' clocks are correct",
-        "Lamport 1978", false, InvariantKind::kRule});
+    rule<BeliefsAreTrue>("a server's messages and clocks match its disk, and its lower bounds on "
+                         "other servers' clocks are correct",
+                         "Lamport 1978"));
 
 constexpr std::array kMutants = {
     MutantInfo{"keeps-its-own-time",
@@ -53,20 +52,20 @@ constexpr std::array kMutants = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{
+    measure<Early>(
         "early",
         "fraction of deliveries that occur before a causal dependency of the message is delivered",
-        "Birman, Schiper and Stephenson 1991, section 5", MeasureKind::kNumber,
-        &make_measure<Early>},
-    MeasureInfo{"waits", "mean time from a message's arrival to its delivery", "Lamport 1978",
-                MeasureKind::kTime, &make_measure<Waits>},
-    MeasureInfo{
+        "Birman, Schiper and Stephenson 1991, section 5"),
+    measure<Waits>("waits", "mean time from a message's arrival to its delivery", "Lamport 1978",
+                   MeasureKind::kTime),
+    measure<MessagesOfBroadcast>(
         "messages_of_broadcast",
         "messages per broadcast, including retransmissions but not heartbeats or client traffic",
-        "Lamport 1978", MeasureKind::kNumber, &make_measure<MessagesOfBroadcast>},
-    MeasureInfo{"hybrid_lead",
-                "largest lead of a hybrid clock over its server's wall clock at the end of the run",
-                "Kulkarni et al. 2014", MeasureKind::kTime, &make_measure<HybridLead>},
+        "Lamport 1978"),
+    measure<HybridLead>(
+        "hybrid_lead",
+        "largest lead of a hybrid clock over its server's wall clock at the end of the run",
+        "Kulkarni et al. 2014", MeasureKind::kTime),
 };
 
 constexpr std::array kNone = {setting("order", Delivery::kNone)};

@@ -37,16 +37,11 @@ class Waiting : public Measure<Waiting> {
 template <auto count>
 class Tallied : public Measure<Tallied<count>> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override {
     constexpr std::int64_t kOne = 1'000'000'000;  // Measures are in billionths.
     const std::optional<Tally> tally = tally_of(world);
-    if (tally) value_ = static_cast<std::int64_t>(std::invoke(count, *tally)) * kOne;
+    if (tally) this->value_ = static_cast<std::int64_t>(std::invoke(count, *tally)) * kOne;
   }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 template <Ended::Why reason>

@@ -54,26 +54,19 @@ constexpr auto kInvariants = infos_of(
     Invariant<DoneOnce>{
         "no single consumer processes a message twice",
         "Hohpe and Woolf 2003, Enterprise Integration Patterns: Idempotent Receiver"},
-    Invariant<QueuesFollowCommands>{
-        .about = "a queue retains each message until the message is acknowledged or "
-                 "dead-lettered for a valid reason, delivers messages in order as soon "
-                 "as a consumer has capacity, and honours the visibility timeout",
-        .source = "RabbitMQ: AMQP 0-9-1 Model Explained",
-        .kind = InvariantKind::kRule},
-    Invariant<AcknowledgedIsDurable>{
-        .about = "a broker confirms only committed messages, and a consumer acknowledges "
-                 "a message only after the message's effect is durable",
-        .source = kConfirms,
-        .kind = InvariantKind::kRule},
-    Invariant<AcknowledgedIsFinal>{
-        .about = "a broker never redelivers an acknowledged message, even after a restart",
-        .source = kConfirms,
-        .kind = InvariantKind::kRule},
-    Invariant<AllProcessed>{
-        .about = "eventually, every queue that has a consumer is empty, and every broker "
-                 "has caught up",
-        .source = kReliability,
-        .kind = InvariantKind::kLiveness});
+    rule<QueuesFollowCommands>(
+        "a queue retains each message until the message is acknowledged or dead-lettered for a "
+        "valid reason, delivers messages in order as soon as a consumer has capacity, and honours "
+        "the visibility timeout",
+        "RabbitMQ: AMQP 0-9-1 Model Explained"),
+    rule<AcknowledgedIsDurable>("a broker confirms only committed messages, and a consumer "
+                                "acknowledges a message only after the message's effect is durable",
+                                kConfirms),
+    rule<AcknowledgedIsFinal>(
+        "a broker never redelivers an acknowledged message, even after a restart", kConfirms),
+    liveness<AllProcessed>(
+        "eventually, every queue that has a consumer is empty, and every broker has caught up",
+        kReliability));
 
 constexpr MakeWatch kWatches[] = {
     make_watch<Broker, ConfirmedIsKept, NothingLost, OneHolder, WithinPrefetch, DeadInTheEnd,
@@ -126,9 +119,9 @@ constexpr MeasureInfo tallied(std::string_view name, std::string_view about,
 }
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"waiting",
-                "mean time from publication until a consumer first starts to process a message",
-                "RabbitMQ: Consumer Prefetch", MeasureKind::kTime, &make_measure<Waiting>},
+    measure<Waiting>(
+        "waiting", "mean time from publication until a consumer first starts to process a message",
+        "RabbitMQ: Consumer Prefetch", MeasureKind::kTime),
     tallied<&Tally::processed>("processed", "distinct messages processed, summed over the queues",
                                kReliability),
     tallied<&Tally::duplicates>(

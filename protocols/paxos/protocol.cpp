@@ -37,34 +37,23 @@ constexpr auto kInvariants = invariants_of<Replica>(
         "a chosen value was accepted in one ballot by a set of acceptors that intersects "
         "every phase 1 quorum",
         "Lamport 2001, section 2.2 (P2c); Howard et al. 2016, section 4"},
-    Invariant<MemoryMatchesDisk>{
-        .about = "promises, acceptances, snapshots and disk IDs are durable before they "
-                 "are sent, and are restored after a restart",
-        .source = "Lamport 2001, section 2.5; Chandra et al. 2007, section 5.1",
-        .kind = InvariantKind::kRule},
-    Invariant<StateIsConsistent>{.about =
-                                     "a replica's log and timers match its role, and its store and "
-                                     "membership follow from the chosen values",
-                                 .source = "Lamport 2001, section 3",
-                                 .kind = InvariantKind::kRule},
-    Invariant<MessagesAreTrue>{.about = "each message reports the state of its sender",
-                               .source = "Lamport 2001, section 2.2",
-                               .kind = InvariantKind::kRule},
-    Invariant<RequestsAreServed>{
-        .about =
-            "each message, timer and membership change has the effect that the protocol specifies",
-        .source = "Lamport 2001, sections 2.2 to 3",
-        .kind = InvariantKind::kRule},
-    Invariant<ProposerFollowsReplies>{
-        .about = "a proposer becomes leader, proposes and decides exactly when it has "
-                 "the required replies to its current ballot",
-        .source = "Lamport 2001, sections 2.2 and 3",
-        .kind = InvariantKind::kRule},
-    Invariant<CaughtUp>{.about =
-                            "after the faults end, a leader has decided every slot and membership "
-                            "change, and all live members have learned those decisions",
-                        .source = "Lamport 2001, section 2.4",
-                        .kind = InvariantKind::kLiveness});
+    rule<MemoryMatchesDisk>("promises, acceptances, snapshots and disk IDs are durable before they "
+                            "are sent, and are restored after a restart",
+                            "Lamport 2001, section 2.5; Chandra et al. 2007, section 5.1"),
+    rule<StateIsConsistent>("a replica's log and timers match its role, and its store and "
+                            "membership follow from the chosen values",
+                            "Lamport 2001, section 3"),
+    rule<MessagesAreTrue>("each message reports the state of its sender",
+                          "Lamport 2001, section 2.2"),
+    rule<RequestsAreServed>(
+        "each message, timer and membership change has the effect that the protocol specifies",
+        "Lamport 2001, sections 2.2 to 3"),
+    rule<ProposerFollowsReplies>("a proposer becomes leader, proposes and decides exactly when it "
+                                 "has the required replies to its current ballot",
+                                 "Lamport 2001, sections 2.2 and 3"),
+    liveness<CaughtUp>("after the faults end, a leader has decided every slot and membership "
+                       "change, and all live members have learned those decisions",
+                       "Lamport 2001, section 2.4"));
 
 constexpr std::string_view kAgree = Agreement::kName;
 constexpr std::string_view kPromise = PromisesKept::kName;

@@ -26,13 +26,12 @@ constexpr auto kInvariants = invariants_of<Replica>(
         "honest replica prepares a different batch for that sequence number in a later view",
         kPaper},
     Invariant<OnlyAsked>{"every executed request was signed by its client", kPaper},
-    Invariant<ProofsAreValid>{
-        "every proposal, commit, checkpoint and view that an honest replica accepts has "
-        "a valid proof",
-        kPaper, false, InvariantKind::kRule},
-    Invariant<PromisesAreDurable>{
+    rule<ProofsAreValid>("every proposal, commit, checkpoint and view that an honest replica "
+                         "accepts has a valid proof",
+                         kPaper),
+    rule<PromisesAreDurable>(
         "a replica's memory and disk hold the same votes, and no vote is sent before it is durable",
-        kPaper, false, InvariantKind::kRule},
+        kPaper),
     Invariant<CaughtUp>{
         "a replica with pending requests eventually catches up with the other replicas", kPaper,
         true, InvariantKind::kLiveness});

@@ -21,16 +21,12 @@ constexpr auto kInvariants = invariants_of<Peer>(
         "a node's active and passive views are bounded and disjoint, and neither view "
         "contains the node itself",
         "Leitao, Pereira and Rodrigues, DSN 2007, section 4"},
-    Invariant<TreeIsMaintained>{
-        .about = "a node pushes values on eager links, announces values on lazy links, "
-                 "and prunes and grafts links as specified",
-        .source = "Leitao, Pereira and Rodrigues, SRDS 2007, section 4",
-        .kind = InvariantKind::kRule},
-    Invariant<OverlayIsRepaired>{
-        .about = "at the end of the run, every node has live neighbours and has received "
-                 "every announced value",
-        .source = "Leitao, Pereira and Rodrigues, DSN 2007, section 4.3",
-        .kind = InvariantKind::kLiveness});
+    rule<TreeIsMaintained>("a node pushes values on eager links, announces values on lazy links, "
+                           "and prunes and grafts links as specified",
+                           "Leitao, Pereira and Rodrigues, SRDS 2007, section 4"),
+    liveness<OverlayIsRepaired>("at the end of the run, every node has live neighbours and has "
+                                "received every announced value",
+                                "Leitao, Pereira and Rodrigues, DSN 2007, section 4.3"));
 
 constexpr std::array kMutants = {
     MutantInfo{"never-grafts", "never requests an announced value that does not arrive",

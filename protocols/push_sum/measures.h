@@ -14,7 +14,6 @@ namespace seedbed::push_sum {
 class Rounds : public Measure<Rounds> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   bool is_near(const Summer& s) const;
@@ -22,7 +21,6 @@ class Rounds : public Measure<Rounds> {
   PerNode<std::uint8_t> near_;
   std::uint32_t how_many_ = 0;
   Mass total_;
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::push_sum

@@ -20,11 +20,9 @@ constexpr auto kInvariants = invariants_of<Summer>(
     Invariant<Convergence>{.about = "at the end of the run, all estimates agree within 1 %",
                            .source = "Kempe, Dobra and Gehrke 2003, theorem 3.1",
                            .at_end = true},
-    Invariant<SharesAreTransferred>{
-        .about = "each share is half of the sender's mass, is persisted before it is "
-                 "sent, and is added exactly once",
-        .source = "Kempe, Dobra and Gehrke 2003, section 2",
-        .kind = InvariantKind::kRule});
+    rule<SharesAreTransferred>("each share is half of the sender's mass, is persisted before it is "
+                               "sent, and is added exactly once",
+                               "Kempe, Dobra and Gehrke 2003, section 2"));
 
 constexpr std::array kMutants = {
     MutantInfo{"keeps-both-halves",
@@ -37,11 +35,8 @@ constexpr std::array kMutants = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{.name = "rounds",
-                .about = "cycles until all estimates are within 1 % of the true value",
-                .source = "Kempe, Dobra and Gehrke 2003, theorem 3.1",
-                .kind = MeasureKind::kNumber,
-                .make = &make_measure<Rounds>},
+    measure<Rounds>("rounds", "cycles until all estimates are within 1 % of the true value",
+                    "Kempe, Dobra and Gehrke 2003, theorem 3.1"),
 };
 
 constexpr std::array kCount = {setting("least_value", 1), setting("most_value", 1),

@@ -9,12 +9,7 @@ namespace seedbed::quorum_store {
 /// client to the same key. A read is fresh if it returns that write or one that is not older.
 class FreshReads : public Measure<FreshReads> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::quorum_store

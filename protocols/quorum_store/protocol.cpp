@@ -33,17 +33,15 @@ constexpr auto kInvariants = invariants_of<Server>(
                             "Apache Cassandra: tombstones, gc_grace_seconds"},
     Invariant<ReplicasAgree>{"at the end of the run, all replicas of a key store the same versions",
                              kDynamo, true},
-    Invariant<QuorumsAreMet>{
-        "an operation succeeds only after R or W different servers have responded, and a "
-        "write is executed once",
-        kDynamo, false, InvariantKind::kRule},
-    Invariant<ReadsSeeWrites>{
-        "with R + W > N and no fallback servers, a read returns a version at least as "
-        "recent as the last acknowledged write",
-        kDynamo, false, InvariantKind::kRule},
-    Invariant<MemoryMatchesDisk>{
+    rule<QuorumsAreMet>("an operation succeeds only after R or W different servers have responded, "
+                        "and a write is executed once",
+                        kDynamo),
+    rule<ReadsSeeWrites>("with R + W > N and no fallback servers, a read returns a version at "
+                         "least as recent as the last acknowledged write",
+                         kDynamo),
+    rule<MemoryMatchesDisk>(
         "a server's versions and hints match its disk, and an acknowledged write is on W disks",
-        kDynamo, false, InvariantKind::kRule},
+        kDynamo),
     Invariant<RepairsFinish>{
         "hinted handoff, anti-entropy and read repair each complete once the faults have ended",
         kDynamo, true, InvariantKind::kLiveness});
@@ -78,10 +76,9 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"fresh_reads", "fraction of reads that observe the same client's preceding write",
-                "Bailis et al. 2012, Probabilistically Bounded Staleness for Practical Partial "
-                "Quorums",
-                MeasureKind::kNumber, &make_measure<FreshReads>},
+    measure<FreshReads>(
+        "fresh_reads", "fraction of reads that observe the same client's preceding write",
+        "Bailis et al. 2012, Probabilistically Bounded Staleness for Practical Partial Quorums"),
 };
 
 constexpr VariantInfo::Setting kDynamos[] = {setting("resolve", Resolve::kSiblings),

@@ -29,11 +29,9 @@ class NoElection : public Measure<NoElection> {
   void end(const World&) override {
     if (!value_) value_ = 1;
   }
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   std::uint64_t seen_ = 0;  // role changes
-  std::optional<std::int64_t> value_;
 };
 
 /// Whether the first election needed more than one term.

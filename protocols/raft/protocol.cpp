@@ -44,11 +44,9 @@ constexpr auto kInvariants = invariants_of<Server>(
         "Ongaro 2014, sections 5.1 and 6.3"),
     rule<ClientRules>("a request is redirected, answered, or appended once",
                       "Ongaro 2014, sections 6.2 and 6.3"),
-    Invariant<CaughtUp>{.about =
-                            "after the recovery phase, every live member has applied the leader's "
-                            "log, and no membership change or transfer is pending",
-                        .source = "Ongaro 2014, sections 3.5, 3.10 and 4.2",
-                        .kind = InvariantKind::kLiveness});
+    liveness<CaughtUp>("after the recovery phase, every live member has applied the leader's log, "
+                       "and no membership change or transfer is pending",
+                       "Ongaro 2014, sections 3.5, 3.10 and 4.2"));
 
 constexpr std::string_view kElection = ElectionSafety::kName;
 constexpr std::string_view kComplete = LeaderCompleteness::kName;
@@ -154,16 +152,14 @@ constexpr std::array kVariants = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"time_to_elect",
-                "time from the leader's crash until all other servers have received a message from "
-                "a new leader",
-                "Ongaro and Ousterhout 2014, section 9.3", MeasureKind::kTime,
-                &make_measure<TimeToElect>},
-    MeasureInfo{"no_election", "whether the run ended without a leader being elected",
-                "Ongaro and Ousterhout 2014, section 9.3", MeasureKind::kYesOrNo,
-                &make_measure<NoElection>},
-    MeasureInfo{"split_vote", "whether the first election needed more than one term",
-                "Ongaro 2014, section 9.2", MeasureKind::kYesOrNo, &make_measure<SplitVote>},
+    measure<TimeToElect>("time_to_elect",
+                         "time from the leader's crash until all other servers have received a "
+                         "message from a new leader",
+                         "Ongaro and Ousterhout 2014, section 9.3", MeasureKind::kTime),
+    measure<NoElection>("no_election", "whether the run ended without a leader being elected",
+                        "Ongaro and Ousterhout 2014, section 9.3", MeasureKind::kYesOrNo),
+    measure<SplitVote>("split_vote", "whether the first election needed more than one term",
+                       "Ongaro 2014, section 9.2", MeasureKind::kYesOrNo),
 };
 
 /// Elections are rounds of one timeout each at the most; one fails where votes split or messages

@@ -43,7 +43,7 @@ void Lost::look(const World& world, NodeId touched) {
 
 void Lost::end(const World&) {
   if (!kept_) return;
-  lost_ =
+  value_ =
       static_cast<std::int64_t>(acknowledged_ - std::min(acknowledged_, *kept_)) * 1'000'000'000;
 }
 
@@ -58,14 +58,14 @@ void ChainRepairTime::begin(const World& world) {
   const Chain* const chain = chain_of(world);
   const ChainServer* const head =
       chain == nullptr ? nullptr : Servers<ChainServer>(world)[chain->servers.front()];
-  if (head != nullptr) lost_ = head->log().last_index();
+  if (head != nullptr) value_ = head->log().last_index();
 }
 
 bool ChainRepairTime::is_back(const World& world) const {
   const Chain* const chain = chain_of(world);
   const ChainServer* const tail =
       chain == nullptr ? nullptr : Servers<ChainServer>(world)[chain->servers.back()];
-  return tail != nullptr && lost_ > 0 && tail->log().last_index() >= lost_;
+  return tail != nullptr && value_ > 0 && tail->log().last_index() >= value_;
 }
 
 namespace {

@@ -68,12 +68,10 @@ class Lost : public Measure<Lost> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World&) override;
-  std::optional<std::int64_t> value() const override { return lost_; }
 
  private:
   Index acknowledged_ = 0;
   std::optional<Index> kept_;
-  std::optional<std::int64_t> lost_;  // In billionths.
 };
 
 /// It ends when the next tail receives a read.
@@ -89,7 +87,7 @@ class ChainRepairTime : public Outage<ChainRepairTime> {
   bool is_back(const World& world) const;
 
  private:
-  Index lost_ = 0;
+  Index value_ = 0;
 };
 
 /// Counts the acknowledged writes that the current leader or head lacks. Without one, the counts

@@ -1,5 +1,5 @@
 // The registry entry of the replicated store.
-#include "sim/protocol/protocol.h"
+#include "sim/protocol/builder.h"
 
 #include <array>
 
@@ -107,24 +107,25 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"writes_again",
-                "time from the detection of a failure until the next leader can acknowledge a "
-                "write, or the next head has received a write",
-                kChainPaper, MeasureKind::kTime, &make_measure<WriteOutage>},
-    MeasureInfo{"lost",
-                "number of writes that the first leader acknowledged and the second leader lacks",
-                kNoach, MeasureKind::kNumber, &make_measure<Lost>},
-    MeasureInfo{"reads_again",
-                "time from the removal of a chain's tail until the next tail receives a read",
-                kChainPaper, MeasureKind::kTime, &make_measure<ReadOutage>},
-    MeasureInfo{"whole_again",
-                "time from the removal of a middle server until the tail has received the entries "
-                "that the head held at the removal",
-                kChainPaper, MeasureKind::kTime, &make_measure<ChainRepairTime>},
-    MeasureInfo{
+    measure<WriteOutage>("writes_again",
+                         "time from the detection of a failure until the next leader can "
+                         "acknowledge a write, or the next head has received a write",
+                         kChainPaper, MeasureKind::kTime),
+    measure<Lost>("lost",
+                  "number of writes that the first leader acknowledged and the second leader lacks",
+                  kNoach),
+    measure<ReadOutage>(
+        "reads_again",
+        "time from the removal of a chain's tail until the next tail receives a read", kChainPaper,
+        MeasureKind::kTime),
+    measure<ChainRepairTime>("whole_again",
+                             "time from the removal of a middle server until the tail has received "
+                             "the entries that the head held at the removal",
+                             kChainPaper, MeasureKind::kTime),
+    measure<FollowerOutage>(
         "waits_no_more",
         "time from a follower's removal from the in-sync set until the leader commits again",
-        kChainPaper, MeasureKind::kTime, &make_measure<FollowerOutage>},
+        kChainPaper, MeasureKind::kTime),
 };
 
 constexpr VariantInfo::Setting kAsync[] = {setting("waits_for", Waits::kNobody)};

@@ -37,26 +37,20 @@ constexpr auto kInvariants = invariants_of<Server>(
         .about = "at the end of the run, every saga has finished or is still being processed",
         .source = "Garcia-Molina and Salem 1987, section 1",
         .at_end = true},
-    Invariant<EntriesAreJustified>{
-        .about = "each journal entry is written once and follows from earlier entries on "
-                 "any node; responses to clients match the journal",
-        .source = "Garcia-Molina and Salem 1987, sections 1, 4 and 5",
-        .kind = InvariantKind::kRule},
-    Invariant<RecordsMatchJournal>{
-        .about = "values, semantic locks and anomaly counts match the journal, and the "
-                 "journal is durable before a message is sent",
-        .source = "Garcia-Molina and Salem 1987, section 4; Richardson 2018, section 4.3",
-        .kind = InvariantKind::kRule},
-    Invariant<OrchestrationRules>{
-        .about = "the orchestrator sends commands for exactly the steps that are due and honours "
-                 "their timeouts, backoff and retry limits; every command receives a response",
-        .source = "Richardson 2018, sections 3.2.3 and 4.2.2",
-        .kind = InvariantKind::kRule},
-    Invariant<ChoreographyRules>{
-        .about = "an event is published once it is durable and is retried until it is "
-                 "acknowledged, and the receiver handles the event immediately",
-        .source = "Richardson 2018, sections 3.3.7 and 4.2.1",
-        .kind = InvariantKind::kRule},
+    rule<EntriesAreJustified>("each journal entry is written once and follows from earlier entries "
+                              "on any node; responses to clients match the journal",
+                              "Garcia-Molina and Salem 1987, sections 1, 4 and 5"),
+    rule<RecordsMatchJournal>(
+        "values, semantic locks and anomaly counts match the journal, and the journal is durable "
+        "before a message is sent",
+        "Garcia-Molina and Salem 1987, section 4; Richardson 2018, section 4.3"),
+    rule<OrchestrationRules>(
+        "the orchestrator sends commands for exactly the steps that are due and honours their "
+        "timeouts, backoff and retry limits; every command receives a response",
+        "Richardson 2018, sections 3.2.3 and 4.2.2"),
+    rule<ChoreographyRules>("an event is published once it is durable and is retried until it is "
+                            "acknowledged, and the receiver handles the event immediately",
+                            "Richardson 2018, sections 3.3.7 and 4.2.1"),
     Invariant<SagasFinish>{
         .about = "after the faults end, every saga is completed or compensated, and no "
                  "semantic lock, command or event remains",

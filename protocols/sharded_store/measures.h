@@ -12,21 +12,15 @@ namespace seedbed::sharded_store {
 class ShareError : public Measure<ShareError> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// The share of the shards that have another owner in the second configuration than in the first.
 class MovedShare : public Measure<MovedShare> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   std::vector<NodeId> before_;
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::sharded_store

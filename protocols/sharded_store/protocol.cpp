@@ -40,18 +40,13 @@ constexpr auto kInvariants = invariants_of<Server>(
         "if all servers are up at the end of the run, each shard is on the server that "
         "the last configuration specifies",
         kSource, true},
-    Invariant<MemoryMatchesDisk>{.about = "a server's configuration and shards match its disk",
-                                 .source = kSource,
-                                 .kind = InvariantKind::kRule},
-    Invariant<MoveRules>{
-        .about = "the membership changes as requested, shards are sent to their owners, "
-                 "and an unacknowledged Move is retried",
-        .source = kSource,
-        .kind = InvariantKind::kRule},
-    Invariant<CaughtUp>{.about = "after the recovery phase, every server has received the last "
-                                 "configuration and holds only the shards that it owns",
-                        .source = kSource,
-                        .kind = InvariantKind::kLiveness});
+    rule<MemoryMatchesDisk>("a server's configuration and shards match its disk", kSource),
+    rule<MoveRules>("the membership changes as requested, shards are sent to their owners, and an "
+                    "unacknowledged Move is retried",
+                    kSource),
+    liveness<CaughtUp>("after the recovery phase, every server has received the last configuration "
+                       "and holds only the shards that it owns",
+                       kSource));
 
 constexpr std::array kMutants = {
     MutantInfo{"answers-while-giving", "keeps serving a shard while handing it off",
@@ -129,12 +124,12 @@ constexpr std::array kActions = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{
-        "share_error", "standard error of the fraction of the hash ring that each member owns",
-        "Lamping and Veach 2014, section 4", MeasureKind::kNumber, &make_measure<ShareError>},
-    MeasureInfo{"moved_share", "fraction of the shards moved by the first membership change",
-                "Lamping and Veach 2014, section 2", MeasureKind::kNumber,
-                &make_measure<MovedShare>},
+    measure<ShareError>("share_error",
+                        "standard error of the fraction of the hash ring that each member owns",
+                        "Lamping and Veach 2014, section 4"),
+    measure<MovedShare>("moved_share",
+                        "fraction of the shards moved by the first membership change",
+                        "Lamping and Veach 2014, section 2"),
 };
 
 /// A lost Move is repeated after at most kBeatsBetweenMoves heartbeats. Two more heartbeats spread

@@ -21,26 +21,19 @@ template <Shares shares>
 class PairsThatShare : public Measure<PairsThatShare<shares>> {
  public:
   void look(const World& world, NodeId) override {
-    if (!value_) value_ = fraction_of_pairs(world, shares);
+    if (!this->value_) this->value_ = fraction_of_pairs(world, shares);
   }
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// The fraction of tenants for which more than 10% of requests fail.
 class Suffering : public Measure<Suffering> {
  public:
   void between(Time from, Time until) override { from_ = from, until_ = until; }
-  void look(const World&, NodeId) override {}
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   Time from_;
   Time until_ = Time::never();
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::shared_tables

@@ -25,13 +25,11 @@ constexpr auto kInvariants = invariants_of<Server>(
     Invariant<IndexAgrees>{
         "at the end of the run, a global index contains the current version of every row",
         kKleppmann, true},
-    Invariant<RowsAreDurable>{
-        "an acknowledged row is on the disks of all its replicas, and a server retains "
-        "every update that an index lacks",
-        kKleppmann, false, InvariantKind::kRule},
-    Invariant<AnswersMatch>{
-        "a response contains no duplicate rows, and only rows that match the query", kKleppmann,
-        false, InvariantKind::kRule},
+    rule<RowsAreDurable>("an acknowledged row is on the disks of all its replicas, and a server "
+                         "retains every update that an index lacks",
+                         kKleppmann),
+    rule<AnswersMatch>("a response contains no duplicate rows, and only rows that match the query",
+                       kKleppmann),
     Invariant<WorkFinishes>{
         "after the faults end, every request whose rows have a live replica receives a "
         "response, and no index retains a stale value",
@@ -55,14 +53,15 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"share_all", "fraction of pairs of tenants that share all their servers",
-                kMacCarthaigh, MeasureKind::kNumber, &make_measure<PairsThatShare<Shares::kAll>>},
-    MeasureInfo{"share_some", "fraction of pairs of tenants that share some but not all servers",
-                kMacCarthaigh, MeasureKind::kNumber, &make_measure<PairsThatShare<Shares::kSome>>},
-    MeasureInfo{"share_none", "fraction of pairs of tenants that share no server", kMacCarthaigh,
-                MeasureKind::kNumber, &make_measure<PairsThatShare<Shares::kNone>>},
-    MeasureInfo{"suffering", "fraction of tenants for which more than 10% of requests fail",
-                "all requests that were started", MeasureKind::kNumber, &make_measure<Suffering>},
+    measure<PairsThatShare<Shares::kAll>>(
+        "share_all", "fraction of pairs of tenants that share all their servers", kMacCarthaigh),
+    measure<PairsThatShare<Shares::kSome>>(
+        "share_some", "fraction of pairs of tenants that share some but not all servers",
+        kMacCarthaigh),
+    measure<PairsThatShare<Shares::kNone>>(
+        "share_none", "fraction of pairs of tenants that share no server", kMacCarthaigh),
+    measure<Suffering>("suffering", "fraction of tenants for which more than 10% of requests fail",
+                       "all requests that were started"),
 };
 
 constexpr VariantInfo::Setting kSilo[] = {setting("tenancy", Tenancy::kSilo)};

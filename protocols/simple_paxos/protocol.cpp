@@ -24,16 +24,12 @@ constexpr auto kInvariants = invariants_of<Server>(
         .about = "if a majority is up at the end, every live process has learned the value",
         .source = "Lamport 2001, sections 2.1 and 2.4",
         .at_end = true},
-    Invariant<MemoryMatchesDisk>{
-        .about = "a process writes its state to stable storage before sending it, and "
-                 "restores it after a restart",
-        .source = "Lamport 2001, section 2.5",
-        .kind = InvariantKind::kRule},
-    Invariant<ProposalsAreSafe>{
-        .about = "a proposal has a unique number, the promises of a majority, and the "
-                 "value of the highest-numbered proposal that they report",
-        .source = "Lamport 2001, section 2.2 (P2c)",
-        .kind = InvariantKind::kRule});
+    rule<MemoryMatchesDisk>("a process writes its state to stable storage before sending it, and "
+                            "restores it after a restart",
+                            "Lamport 2001, section 2.5"),
+    rule<ProposalsAreSafe>("a proposal has a unique number, the promises of a majority, and the "
+                           "value of the highest-numbered proposal that they report",
+                           "Lamport 2001, section 2.2 (P2c)"));
 
 constexpr std::array kMutants = {
     MutantInfo{"forgets-promise", "responds without writing to stable storage", PromisesKept::kName,

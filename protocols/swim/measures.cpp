@@ -41,7 +41,7 @@ void FirstDetection<kState>::look(const World& world, NodeId touched) {
   }
   const bool all = std::all_of(crashes_.begin(), crashes_.end(),
                                [](const Crash& crash) { return crash.detected; });
-  if (all) value_ = sum_.count() / static_cast<std::int64_t>(crashes_.size());
+  if (all) this->value_ = sum_.count() / static_cast<std::int64_t>(crashes_.size());
 }
 
 template <State kState>

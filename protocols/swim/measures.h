@@ -16,7 +16,6 @@ template <State kState>
 class FirstDetection : public Measure<FirstDetection<kState>> {
  public:
   void look(const World& world, NodeId touched) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   struct Crash {
@@ -29,7 +28,6 @@ class FirstDetection : public Measure<FirstDetection<kState>> {
   std::uint64_t seen_ = 0;  // role changes
   std::vector<Crash> crashes_;
   Duration sum_;
-  std::optional<std::int64_t> value_;
 };
 
 /// Messages that a member sends in a protocol period while it is up, without those of the workload.
@@ -37,7 +35,6 @@ class Load : public Measure<Load> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   std::uint64_t seen_ = 0;      // messages
@@ -48,18 +45,12 @@ class Load : public Measure<Load> {
   Int128 uptime_ = 0;  // of all members together until `at_`, in nanoseconds
   Time at_;
   Duration period_;
-  std::optional<std::int64_t> value_;
 };
 
 /// The share of probes that fail.
 class FailedProbes : public Measure<FailedProbes> {
  public:
-  void look(const World&, NodeId) override {}
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
-
- private:
-  std::optional<std::int64_t> value_;
 };
 
 /// How often a healthy member declared another healthy one dead, or heard it. Healthy is who was
@@ -68,14 +59,12 @@ class FalsePositives : public Measure<FalsePositives> {
  public:
   void look(const World& world, NodeId touched) override;
   void end(const World& world) override;
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   void note_the_sick(const World& world);
 
   std::vector<bool> sick_;  // by node
   std::vector<std::pair<NodeId, NodeId>> declared_;
-  std::optional<std::int64_t> value_;
 };
 
 }  // namespace seedbed::swim

@@ -34,16 +34,12 @@ constexpr auto kInvariants = invariants_of<Server>(
                           "Das, Gupta and Motivala 2002, section 4.3"},
     Invariant<RetransmissionBound>{"a member sends each update at most lambda log n times",
                                    "Das, Gupta and Motivala 2002, sections 4.1 and 5"},
-    Invariant<ProbesAreTrue>{
-        .about = "a member suspects a target, or declares the target dead, if and only "
-                 "if the probe was not acknowledged",
-        .source = "Das, Gupta and Motivala 2002, section 3.1",
-        .kind = InvariantKind::kRule},
-    Invariant<UpdatesAreApplied>{
-        .about = "a member accepts and disseminates exactly the updates that override "
-                 "its current entries",
-        .source = "Das, Gupta and Motivala 2002, sections 4.1 and 4.2",
-        .kind = InvariantKind::kRule});
+    rule<ProbesAreTrue>("a member suspects a target, or declares the target dead, if and only if "
+                        "the probe was not acknowledged",
+                        "Das, Gupta and Motivala 2002, section 3.1"),
+    rule<UpdatesAreApplied>(
+        "a member accepts and disseminates exactly the updates that override its current entries",
+        "Das, Gupta and Motivala 2002, sections 4.1 and 4.2"));
 
 constexpr std::array kMutants = {
     MutantInfo{"no-refutation", "does not refute suspicions about itself", Refutation::kName,
@@ -74,18 +70,19 @@ constexpr std::array kMetrics = {
 constexpr std::string_view kLifeguardPaper = "Dadgar, Phillips and Currey 2017, section V";
 constexpr std::string_view kDasGupta = "Das, Gupta and Motivala 2002, section 3.1";
 constexpr std::array kMeasures = {
-    MeasureInfo{"first_detection",
-                "mean time from a crash until the member is first suspected or declared dead",
-                kDasGupta, MeasureKind::kTime, &make_measure<FirstDetection<State::kSuspect>>},
-    MeasureInfo{"first_death", "mean time from a crash until the member is first declared dead",
-                kLifeguardPaper, MeasureKind::kTime, &make_measure<FirstDetection<State::kDead>>},
-    MeasureInfo{"load", "messages sent per member per protocol period", kDasGupta,
-                MeasureKind::kNumber, &make_measure<Load>},
-    MeasureInfo{"failed_probes", "fraction of probes that fail", kDasGupta, MeasureKind::kNumber,
-                &make_measure<FailedProbes>},
-    MeasureInfo{"false_positives",
-                "number of times that a healthy member considered another healthy member dead",
-                kLifeguardPaper, MeasureKind::kNumber, &make_measure<FalsePositives>},
+    measure<FirstDetection<State::kSuspect>>(
+        "first_detection",
+        "mean time from a crash until the member is first suspected or declared dead", kDasGupta,
+        MeasureKind::kTime),
+    measure<FirstDetection<State::kDead>>(
+        "first_death", "mean time from a crash until the member is first declared dead",
+        kLifeguardPaper, MeasureKind::kTime),
+    measure<Load>("load", "messages sent per member per protocol period", kDasGupta),
+    measure<FailedProbes>("failed_probes", "fraction of probes that fail", kDasGupta),
+    measure<FalsePositives>(
+        "false_positives",
+        "number of times that a healthy member considered another healthy member dead",
+        kLifeguardPaper),
 };
 
 constexpr std::array kBasic = {setting("suspicion", 0), setting("round_robin", false)};

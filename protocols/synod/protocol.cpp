@@ -33,21 +33,15 @@ constexpr auto kInvariants = invariants_of<Replica>(
                               "Lamport 2001, section 2.2; Lamport 2006, section 3.1"},
     Invariant<ChosenByAQuorum>{"a chosen value was accepted by a quorum in one round",
                                "Lamport 2001, section 2.1; Lamport 2006, section 3.3"},
-    Invariant<MemoryMatchesDisk>{
-        .about = "an acceptor's state matches its journal, and promises and votes are "
-                 "durable before they are sent",
-        .source = "Lamport 2001, section 2.5",
-        .kind = InvariantKind::kRule},
-    Invariant<ProposerFollowsReplies>{
-        .about = "a proposer proposes and decides only when it has the required replies "
-                 "to its current round",
-        .source = "Lamport 2001, section 2.2; Lamport 2006, section 3.2",
-        .kind = InvariantKind::kRule},
-    Invariant<CaughtUp>{.about =
-                            "after the faults end, there is one leader, and all live members have "
-                            "executed every slot",
-                        .source = "Lamport 2001, section 2.4",
-                        .kind = InvariantKind::kLiveness});
+    rule<MemoryMatchesDisk>("an acceptor's state matches its journal, and promises and votes are "
+                            "durable before they are sent",
+                            "Lamport 2001, section 2.5"),
+    rule<ProposerFollowsReplies>("a proposer proposes and decides only when it has the required "
+                                 "replies to its current round",
+                                 "Lamport 2001, section 2.2; Lamport 2006, section 3.2"),
+    liveness<CaughtUp>(
+        "after the faults end, there is one leader, and all live members have executed every slot",
+        "Lamport 2001, section 2.4"));
 
 constexpr std::array kMutants = {
     MutantInfo{"forgets-promise", "forgets its promises on restart", PromisesKept::kName,

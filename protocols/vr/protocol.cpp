@@ -41,26 +41,19 @@ constexpr auto kInvariants = invariants_of<Replica>(
         "Liskov and Cowling 2012, sections 4.1 and 4.2"},
     Invariant<CommittedByAMajority>{"every committed operation was prepared by a majority",
                                     "Liskov and Cowling 2012, section 4.1"},
-    Invariant<MessagesAreTrue>{
-        .about = "each message reports the state of its sender, whose status allows it "
-                 "to send the message",
-        .source = "Liskov and Cowling 2012, sections 4 and 5.2",
-        .kind = InvariantKind::kRule},
-    Invariant<QuorumsAreReal>{
-        .about = "a replica commits, changes its view and ends its recovery only after "
-                 "a quorum of matching messages",
-        .source = "Liskov and Cowling 2012, sections 4.1 to 4.3",
-        .kind = InvariantKind::kRule},
-    Invariant<StateIsConsistent>{
-        .about = "a backup's log is a prefix of its primary's log, each replica's store matches "
-                 "the committed operations, and a replica's incarnation number is durable",
-        .source = "Liskov and Cowling 2012, section 4",
-        .kind = InvariantKind::kRule},
-    Invariant<CaughtUp>{.about =
-                            "after the faults end, all live replicas are in the same view and have "
-                            "executed the primary's whole log",
-                        .source = "Liskov and Cowling 2012, section 4",
-                        .kind = InvariantKind::kLiveness});
+    rule<MessagesAreTrue>(
+        "each message reports the state of its sender, whose status allows it to send the message",
+        "Liskov and Cowling 2012, sections 4 and 5.2"),
+    rule<QuorumsAreReal>("a replica commits, changes its view and ends its recovery only after a "
+                         "quorum of matching messages",
+                         "Liskov and Cowling 2012, sections 4.1 to 4.3"),
+    rule<StateIsConsistent>(
+        "a backup's log is a prefix of its primary's log, each replica's store matches the "
+        "committed operations, and a replica's incarnation number is durable",
+        "Liskov and Cowling 2012, section 4"),
+    liveness<CaughtUp>("after the faults end, all live replicas are in the same view and have "
+                       "executed the primary's whole log",
+                       "Liskov and Cowling 2012, section 4"));
 
 constexpr std::string_view kSafety = ViewChangeSafety::kName;
 constexpr std::string_view kViews = ViewsKept::kName;

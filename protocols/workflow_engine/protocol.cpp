@@ -1,5 +1,5 @@
 // The workflow engine's registry entry.
-#include "sim/protocol/protocol.h"
+#include "sim/protocol/builder.h"
 
 #include <algorithm>
 #include <array>
@@ -116,8 +116,9 @@ constexpr std::array kMetrics = {
 };
 
 constexpr std::array kMeasures = {
-    MeasureInfo{"events_of_flow", "mean number of events in the history of a completed flow",
-                "Temporal: Events reference", MeasureKind::kNumber, &make_measure<EventsOfFlow>},
+    measure<EventsOfFlow>("events_of_flow",
+                          "mean number of events in the history of a completed flow",
+                          "Temporal: Events reference"),
 };
 
 constexpr std::array kTopics = {

@@ -4,8 +4,7 @@
 //
 //   class TimeToElect : public Measure<TimeToElect> {
 //    public:
-//     void look(const World& world, NodeId touched) override;
-//     std::optional<std::int64_t> value() const override;
+//     void look(const World& world, NodeId touched) override;  // It sets `value_`.
 //   };
 #pragma once
 
@@ -45,6 +44,17 @@ class Measure : public MeasureBase {
   std::unique_ptr<MeasureBase> clone() const final {
     return std::make_unique<Derived>(static_cast<const Derived&>(*this));
   }
+  void look(const World& /*world*/, NodeId /*touched*/) override {}
+  std::optional<std::int64_t> value() const override { return value_; }
+
+ protected:
+  std::optional<std::int64_t> value_;
+};
+
+/// A measure that `find` computes from the world at the end of a run.
+template <std::optional<std::int64_t> (*find)(const World&)>
+struct MeasureAtEnd : Measure<MeasureAtEnd<find>> {
+  void end(const World& world) override { this->value_ = find(world); }
 };
 
 /// The factory of a measure, for the protocol's table.

@@ -37,6 +37,23 @@ struct Invariant {
   InvariantKind kind = InvariantKind::kTheorem;
 };
 
+/// Shorthands for the other kinds of invariants.
+template <class I>
+constexpr Invariant<I> rule(std::string_view about, std::string_view source = "") {
+  return {about, source, false, InvariantKind::kRule};
+}
+template <class I>
+constexpr Invariant<I> liveness(std::string_view about, std::string_view source = "") {
+  return {about, source, false, InvariantKind::kLiveness};
+}
+
+/// The entry of the measure class `M` in `Protocol::measures`.
+template <class M>
+constexpr MeasureInfo measure(std::string_view name, std::string_view about,
+                              std::string_view source, MeasureKind kind = MeasureKind::kNumber) {
+  return {name, about, source, kind, &make_measure<M>};
+}
+
 /// The values for `Protocol::invariants` and `Protocol::watches`.
 template <std::size_t N>
 struct InvariantList {

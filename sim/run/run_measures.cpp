@@ -38,16 +38,14 @@ class OfOperations : public Measure<OfOperations<find>> {
     std::erase_if(window.operations, [this](const Operation& op) {
       return op.invoked_at < from_ || op.invoked_at >= until_;
     });
-    value_ = find(window);
+    this->value_ = find(window);
   }
-  std::optional<std::int64_t> value() const override { return value_; }
 
  private:
   Time from_;
   Time until_ = Time::never();
   std::uint64_t before_ = 0;
   std::uint64_t until_then_ = 0;
-  std::optional<std::int64_t> value_;
 };
 
 std::int64_t succeeded(const Window& window) {
