@@ -66,7 +66,10 @@ void Node::on(Context& ctx, const Envelope& from, const Served& m) {
 }
 
 void Node::on(Context&, const Envelope&, const Replicate& m) {
-  if (is_member_ && !m.keys.empty()) blocks_.made().insert(m.keys.begin(), m.keys.end());
+  if (!is_member_ || m.keys.empty()) return;
+  // Most messages bring nothing new, which one pass over both sorted lists shows.
+  if (blocks_ && std::ranges::includes(*blocks_, m.keys)) return;
+  blocks_.made().insert(m.keys.begin(), m.keys.end());
 }
 
 void Node::on(Context& ctx, const ReplicateTimer&) {

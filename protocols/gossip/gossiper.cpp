@@ -104,7 +104,7 @@ bool Gossiper::learn(Context& ctx, const Update& update) {
 
 void Gossiper::put(Context& ctx, Item& item, const Update& update) {
   if (!update.dead) {
-    ++item.deliveries;
+    has_repeated_ |= ++item.deliveries > 1;
     ++deliveries_;
   }
   item.stamp = update.stamp;

@@ -68,6 +68,8 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   const std::vector<NodeId>& newcomers() const { return newcomers_; }
   /// How often it gave a value to the application.
   std::uint32_t deliveries() const { return deliveries_; }
+  /// Whether some value was delivered more than once since the last boot.
+  bool has_repeated() const { return has_repeated_; }
   /// What the application was given and has not taken back.
   std::vector<Value> delivered(Value from = 0) const;
 
@@ -129,6 +131,7 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   std::int64_t cycle_ = 0;
   Duration phase_;  // of its cycles
   std::uint32_t deliveries_ = 0;
+  bool has_repeated_ = false;
   bool awaits_cycle_ = false;
   std::vector<NodeId> newcomers_;  // servers that the world did not begin with, as they are met
 };

@@ -5,8 +5,9 @@
 namespace seedbed::gossip {
 
 void DeliveredOnce::after(const Servers<Gossiper>&, NodeId n, const Gossiper& s, Report& report) {
+  if (!s.items().empty()) report.examined();
+  if (!s.has_repeated()) return;
   for (const auto& [value, item] : s.items()) {
-    report.examined();
     if (item.deliveries <= 1) continue;
     report.fail("delivered again", {n},
                 fmt::format("value {} was delivered {} times", value, item.deliveries));

@@ -8,8 +8,9 @@
 namespace seedbed::plumtree {
 
 void DeliveredOnce::after(const Servers<Peer>&, NodeId n, const Peer& s, Report& report) {
+  if (!s.received().empty()) report.examined();
+  if (!s.has_repeated()) return;
   for (const auto& [value, received] : s.received()) {
-    report.examined();
     if (received.deliveries <= 1) continue;
     report.fail("delivered again", {n},
                 fmt::format("value {} was delivered {} times", value, received.deliveries));

@@ -68,6 +68,8 @@ class Peer : public Process<Peer, broadcast::Request, Join, ForwardJoin, Neighbo
   const Views& views() const { return views_; }
   const FlatMap<Value, Received>& received() const { return received_; }
   std::uint64_t deliveries() const { return deliveries_; }
+  /// Whether some value was delivered more than once since the last boot.
+  bool has_repeated() const { return has_repeated_; }
   std::uint64_t checksum() const { return checksum_; }
   /// How many values were announced to it and have not arrived.
   std::size_t waiting() const { return announced_.size(); }
@@ -113,6 +115,7 @@ class Peer : public Process<Peer, broadcast::Request, Join, ForwardJoin, Neighbo
   FlatMap<Value, Announced> announced_;
   std::uint64_t checksum_ = 0;  // of the values received: the sum of their hashes
   std::uint64_t deliveries_ = 0;
+  bool has_repeated_ = false;
   static constexpr std::uint32_t kPatience = 10;
   std::uint32_t refused_ = 0;  // how often in a row somebody had no room for it
   bool joined_ = false;

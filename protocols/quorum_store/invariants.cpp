@@ -34,6 +34,11 @@ bool CausalPasts::knew(Key key, const causality::Dot& write, const causality::Do
   return found != writes_.end() && found->second.past.includes(earlier);
 }
 
+causality::Dots CausalPasts::past(Key key, const causality::Dot& write) const {
+  const auto found = writes_.find({key, write});
+  return found == writes_.end() ? causality::Dots{} : found->second.past;
+}
+
 std::span<const causality::Dot> CausalPasts::successors(Key key,
                                                         const causality::Dot& write) const {
   const auto found = writes_.find({key, write});
@@ -98,9 +103,9 @@ void SiblingsAreConcurrent::after(const Servers<Server>&, NodeId n, const Server
 
 /// A crash undoes the deletions that were not on disk yet.
 void StaysDeleted::forget_unsynced(NodeId n, const Server& s) {
-  for (auto& [key, deletions] : deleted_[n]) {
+  for (auto& [key, deleted] : deleted_[n]) {
     const auto copy = s.copies().find(key);
-    std::erase_if(deletions, [&](const causality::Dot& deletion) {
+    std::erase_if(deleted.deletions, [&](const causality::Dot& deletion) {
       return copy == s.copies().end() || !copy->second.context().includes(deletion);
     });
   }
@@ -114,19 +119,24 @@ void StaysDeleted::after(const Servers<Server>& servers, NodeId n, const Server&
   const Key key = s.changed().key;
   const auto copy = s.copies().find(key);
   if (copy == s.copies().end()) return;
-  std::vector<causality::Dot>& deleted = deleted_[n][key];
+  Deleted& deleted = deleted_[n][key];
+  std::vector<causality::Dot>& deletions = deleted.deletions;
   for (const auto& version : copy->second.versions()) {
-    const auto undone = std::find_if(deleted.begin(), deleted.end(), [&](const auto& deletion) {
-      return pasts_.knew(key, deletion, version.dot);
-    });
-    if (undone != deleted.end()) {
+    const auto knew = [&](const auto& deletion) { return pasts_.knew(key, deletion, version.dot); };
+    const auto undone = deleted.replaced.includes(version.dot)
+                            ? std::ranges::find_if(deletions, knew)
+                            : deletions.end();
+    if (undone != deletions.end()) {
       report.fail("what was deleted is back", {n},
                   fmt::format("{} has resurrected {} to key {}, which was deleted by {}",
                               to_text(n), name_of_write(version.dot), key, name_of_write(*undone)));
     }
-    if (version.value.deleted) report.examined();
-    const bool is_new = std::find(deleted.begin(), deleted.end(), version.dot) == deleted.end();
-    if (version.value.deleted && is_new) deleted.push_back(version.dot);
+    if (!version.value.deleted) continue;
+    report.examined();
+    deleted.replaced.merge(pasts_.past(key, version.dot));
+    if (std::find(deletions.rbegin(), deletions.rend(), version.dot) == deletions.rend()) {
+      deletions.push_back(version.dot);
+    }
   }
 }
 

@@ -23,6 +23,7 @@ class CausalPasts {
   void learn(NodeId n, const Server& s);
 
   bool knew(Key key, const causality::Dot& write, const causality::Dot& earlier) const;
+  causality::Dots past(Key key, const causality::Dot& write) const;
   /// The writes that directly replaced this one.
   std::span<const causality::Dot> successors(Key key, const causality::Dot& write) const;
 
@@ -92,11 +93,15 @@ class StaysDeleted {
   void after(const Servers<Server>&, NodeId n, const Server& s, Report& report);
 
  private:
+  struct Deleted {
+    std::vector<causality::Dot> deletions;
+    causality::Dots replaced;  // It includes the past of every deletion, and saves searching them.
+  };
   void forget_unsynced(NodeId n, const Server& s);
 
   CausalPasts pasts_;
   PerNode<std::uint32_t> incarnations_;
-  PerNode<std::map<Key, std::vector<causality::Dot>>> deleted_;
+  PerNode<std::map<Key, Deleted>> deleted_;
 };
 
 /// At the end, all replicas of a key have the same versions.

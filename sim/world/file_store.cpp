@@ -99,17 +99,16 @@ std::string FileStore::apply_astray(Step step, std::uint64_t index, std::uint64_
   return lifted;
 }
 
-bool FileStore::is_named(Inode inode) const {
-  const auto has = [inode](const Directory& names) {
-    return std::any_of(names.begin(), names.end(),
-                       [inode](const auto& name) { return name.second == inode; });
-  };
-  return has(names_) || has(durable_names_) ||
-         std::any_of(later_names_.begin(), later_names_.end(), has);
-}
-
 void FileStore::drop_nameless() {
-  std::erase_if(files_, [this](const auto& file) { return !is_named(file.first); });
+  std::vector<Inode> named;
+  const auto add = [&](const Directory& names) {
+    for (const auto& [name, inode] : names) named.push_back(inode);
+  };
+  add(names_);
+  add(durable_names_);
+  std::ranges::for_each(later_names_, add);
+  std::ranges::sort(named);
+  std::erase_if(files_, [&](const auto& f) { return !std::ranges::binary_search(named, f.first); });
 }
 
 // --- crashes

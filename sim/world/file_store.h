@@ -73,7 +73,6 @@ class FileStore : public DurableBase {
   };
 
   void directory_changed() { later_names_.push_back(names_); }
-  bool is_named(Inode inode) const;
   void drop_nameless();
   void tear(File& file, std::uint64_t bits) const;
   std::uint64_t sectors(std::uint64_t size) const { return (size + sector - 1) / sector; }
