@@ -1,7 +1,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
+#include <memory>
 
 #include "sim/check/history/map_reader.h"
 #include "sim/check/history/numbers.h"
@@ -14,10 +16,15 @@ namespace {
 
 using Kind = Value::Kind;
 
-bool is_blank(char c) { return c == ' ' || c == ',' || (c >= '\t' && c <= '\r'); }
-bool ends_word(char c) {
-  return is_blank(c) || std::string_view("()[]{}\";").find(c) != std::string_view::npos;
-}
+constexpr bool is_blank(char c) { return c == ' ' || c == ',' || (c >= '\t' && c <= '\r'); }
+constexpr std::array<bool, 256> kEndsWord = [] {
+  std::array<bool, 256> ends{};
+  for (const char c : std::string_view(" ,\t\n\v\f\r()[]{}\";")) {
+    ends[static_cast<unsigned char>(c)] = true;
+  }
+  return ends;
+}();
+bool ends_word(char c) { return kEndsWord[static_cast<unsigned char>(c)]; }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 void append_utf8(std::string& out, std::uint32_t c) {
@@ -46,10 +53,11 @@ constexpr std::pair<std::string_view, std::string_view> kCharacters[] = {
 
 class EdnReader {
  public:
-  EdnReader(std::string_view text, const std::function<void(const Value&)>& visit)
-      : text_(text), builder_(visit) {}
+  explicit EdnReader(const std::function<void(const Value&)>& visit) : builder_(visit) {}
 
-  void read() {
+  void read(std::string_view text) {
+    text_ = text;
+    at_ = 0;
     for (skip_blank(); at_ < text_.size(); skip_blank()) read_form();
     builder_.finish(at_);
   }
@@ -215,7 +223,11 @@ class EdnReader {
 }  // namespace
 
 void read_edn(std::string_view text, const std::function<void(const Value&)>& visit) {
-  EdnReader(text, visit).read();
+  EdnReader(visit).read(text);
+}
+
+std::function<void(std::string_view)> edn_reader(const std::function<void(const Value&)>& visit) {
+  return [reader = std::make_shared<EdnReader>(visit)](std::string_view t) { reader->read(t); };
 }
 
 Forms forms_of(std::string_view text, std::uint64_t offset, Arena& arena) {

@@ -25,6 +25,10 @@ constexpr std::size_t kDeepest = 64;
 void for_each_map(std::string_view text, Syntax syntax,
                   const std::function<void(const Value& map)>& visit);
 
+/// Returns a function that does the same for many EDN texts, and reuses its memory. `visit` must
+/// outlive it.
+std::function<void(std::string_view)> edn_reader(const std::function<void(const Value&)>& visit);
+
 /// The EDN forms of a field of a line or a table, kept in `arena` and placed at `offset`.
 struct Forms {
   std::span<const Value> values;

@@ -149,20 +149,25 @@ namespace history {
 void for_each_run_map(const RunHistory& run, const std::function<void(const Value& map)>& visit) {
   const auto word = [](std::string_view text) { return Value::of(Value::Kind::kKeyword, text); };
   std::int64_t index = 0;
+  std::uint64_t operation = 0;
+  std::vector<Value> items;
+  // Values of services are EDN already where the clients note them.
+  const std::function<void(const Value&)> complete = [&](const Value& told) {
+    items.insert(items.end(), told.items().begin(), told.items().end());
+    Value map = Value::of(Value::Kind::kMap, std::span<const Value>(items));
+    map.set_offset(operation);
+    visit(map);
+  };
+  const auto read = edn_reader(complete);
+  std::string text;
   each_line(run, [&](const Line& line) {
-    std::vector<Value> items = {
-        word("index"), Value::of(index++), word("time"), Value::of(line.time.count()),
-        word("type"),  word(line.type),    word("f"),    word(line.function)};
+    operation = line.operation;
+    items = {word("index"), Value::of(index++), word("time"), Value::of(line.time.count()),
+             word("type"),  word(line.type),    word("f"),    word(line.function)};
     if (line.process) {
       items.insert(items.end(), {word("process"), Value::of(std::int64_t{*line.process})});
     }
-    // Values of services are EDN already where the clients note them.
-    for_each_map("{" + line.told + "}", Syntax::kEdn, [&](const Value& told) {
-      items.insert(items.end(), told.items().begin(), told.items().end());
-      Value map = Value::of(Value::Kind::kMap, std::span<const Value>(items));
-      map.set_offset(line.operation);
-      visit(map);
-    });
+    read(text.assign("{").append(line.told).append("}"));
   });
 }
 
