@@ -70,11 +70,15 @@ ScenarioSource::ScenarioSource(ScenarioOptions options)
   FileText file = read_text_file(path_ == "-" ? "/dev/stdin" : path_, kMostBytes);
   if (!file.error.empty()) throw BadInput(fmt::format("{}: {}", path_, file.error));
   text_ = std::move(file.text);
+  Errors errors({path_});
+  std::optional<YamlNode> root = parse_yaml(text_, 0, "", errors);
+  if (root && root->is_map() && errors.none()) parsed_ = std::make_shared<YamlNode>(*root);
 }
 
 ReadResult ScenarioSource::try_to_read(std::span<const Setting> more) const {
   std::vector<Setting> settings = parse_settings(options_.settings);
   settings.insert(settings.end(), more.begin(), more.end());
+  if (parsed_) return read_parsed_scenario(path_, *parsed_, settings);
   return read_scenario(path_, text_, settings);
 }
 

@@ -87,6 +87,7 @@ class ScenarioSource {
   ScenarioOptions options_;
   std::string path_;  // of the file that `options_` names
   std::string text_;
+  std::shared_ptr<const YamlNode> parsed_;  // It is null if the text has a syntax error.
 };
 
 /// Reports each swarm setting that the scenario rejected, with the reason.

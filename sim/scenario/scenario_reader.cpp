@@ -29,6 +29,22 @@ bool refuse_stranger(const YamlNode& root, Errors& errors) {
   return true;
 }
 
+ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<const Setting> settings,
+                     Errors& errors) {
+  if (refuse_stranger(root, errors)) return {std::nullopt, errors.take()};
+  Draft draft;
+  draft.scenario.file = file_name;
+  ReadContext context{errors, std::filesystem::path(file_name).parent_path().string()};
+  if (root.is_map()) apply_settings(settings, root, errors);
+  if (const YamlNode* protocol = root.find("protocol")) context.protocol = protocol->text;
+  const Cursor cursor(root, context);
+  read_keys(cursor, draft);
+  settle_draft(cursor, draft);
+  if (!errors.none()) return {std::nullopt, errors.take()};
+  draft.scenario.data_files = std::move(context.data_files);
+  return {std::move(draft.scenario), {}};
+}
+
 }  // namespace
 
 ReadResult read_scenario(const std::string& file_name, std::string_view text,
@@ -39,18 +55,14 @@ ReadResult read_scenario(const std::string& file_name, std::string_view text,
     errors.add({}, "", "the document is empty");
     root.reset();
   }
-  if (!root || refuse_stranger(*root, errors)) return {std::nullopt, errors.take()};
-  Draft draft;
-  draft.scenario.file = file_name;
-  ReadContext context{errors, std::filesystem::path(file_name).parent_path().string()};
-  if (root->is_map()) apply_settings(settings, *root, errors);
-  if (const YamlNode* protocol = root->find("protocol")) context.protocol = protocol->text;
-  const Cursor cursor(*root, context);
-  read_keys(cursor, draft);
-  settle_draft(cursor, draft);
-  if (!errors.none()) return {std::nullopt, errors.take()};
-  draft.scenario.data_files = std::move(context.data_files);
-  return {std::move(draft.scenario), {}};
+  if (!root) return {std::nullopt, errors.take()};
+  return read_tree(file_name, std::move(*root), settings, errors);
+}
+
+ReadResult read_parsed_scenario(const std::string& file_name, const YamlNode& root,
+                                std::span<const Setting> settings) {
+  Errors errors(names_of_sources(file_name, settings));
+  return read_tree(file_name, root, settings, errors);
 }
 
 ReadResult read_scenario_file(const std::string& path, std::span<const Setting> settings) {

@@ -22,6 +22,8 @@
 
 namespace seedbed {
 
+struct YamlNode;
+
 struct ReadResult {
   std::optional<Scenario> scenario;   // there exactly where there are no errors
   std::vector<ScenarioError> errors;  // by place: the file's, other files', the settings'
@@ -30,6 +32,9 @@ struct ReadResult {
 /// `file_name` stands in the errors; files that the scenario names are relative to its folder.
 ReadResult read_scenario(const std::string& file_name, std::string_view text,
                          std::span<const Setting> settings);
+/// Reads a tree that parse_yaml() returned without errors. A sweep thus parses its file only once.
+ReadResult read_parsed_scenario(const std::string& file_name, const YamlNode& root,
+                                std::span<const Setting> settings);
 ReadResult read_scenario_file(const std::string& path, std::span<const Setting> settings);
 /// The same for programs of one scenario: throws std::invalid_argument with all that is wrong.
 std::shared_ptr<Scenario> open_scenario(const std::string& path,

@@ -249,8 +249,10 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
-  std::vector<FieldShape> all = keys_of_kind(nullptr);
   const std::vector<std::string_view> known = reader.known();
+  const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
+  if (std::ranges::all_of(at.node().children, is_known)) return;
+  std::vector<FieldShape> all = keys_of_kind(nullptr);
   std::vector<std::string_view> foreign;
   for (const FieldShape& key : all) {
     if (std::find(known.begin(), known.end(), key.name) == known.end()) foreign.push_back(key.name);

@@ -135,6 +135,8 @@ std::vector<ScenarioError> Errors::take() {
 }
 
 std::string printable(std::string_view text) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
+  if (text.size() <= kLongestQuote && std::ranges::all_of(text, is_plain)) return std::string(text);
   const std::string_view shown = prefix(text, kLongestQuote);
   std::string out;
   for (std::size_t i = 0; i < shown.size();) {
