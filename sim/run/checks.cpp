@@ -16,9 +16,13 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::string_view kStopped = "the run stopped at a violation";
 constexpr std::string_view kMeasured = "the run ended as soon as its measures were taken";
 constexpr std::string_view kNotListed = "not listed under `check:`";
+
+std::string_view why_stopped(const Run& run) {
+  return run.not_simulated().empty() ? "the run stopped at a violation"
+                                     : "the run stopped at something that is not simulated";
+}
 
 CheckResult undecided(std::string_view name, std::string_view kind, std::string_view why) {
   return {std::string(name), std::string(kind), Verdict::kUnknown, std::string(why), {}};
@@ -46,14 +50,14 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (const auto why = reason_to_omit(run.scenario(), info); !why.empty()) return because(why);
   if (info.kind == InvariantKind::kLiveness) {
     if (run.stopped_early() || run.measured())
-      return because(run.measured() ? kMeasured : kStopped);
+      return because(run.measured() ? kMeasured : why_stopped(run));
     if (const auto why = why_not_settled(run); !why.empty()) return because(why);
   }
   const Coverage coverage = run.coverage(info.name);
   if (!coverage.skipped.empty()) return because(coverage.skipped);
-  if (info.at_end && run.stopped_early()) return undecided(info.name, "always", kStopped);
+  if (info.at_end && run.stopped_early()) return undecided(info.name, "always", why_stopped(run));
   if (info.at_end && run.measured()) return because(kMeasured);
-  if (!coverage.examined) return because(run.stopped_early() ? kStopped : coverage.vacuous_if);
+  if (!coverage.examined) return because(run.stopped_early() ? why_stopped(run) : coverage.vacuous_if);
   if (coverage.assumed) check.note = "it ran, but does not report what it examined";
   return check;
 }
@@ -61,7 +65,7 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
   if (!run.scenario().progress) return unchecked("progress", "run", "`progress: off` is set");
   if (run.measured()) return unchecked("progress", "run", kMeasured);
-  if (run.stopped_early()) return undecided("progress", "run", kStopped);
+  if (run.stopped_early()) return undecided("progress", "run", why_stopped(run));
   return check_progress(run, operations);
 }
 
@@ -74,7 +78,7 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
   if (!scenario.workload) return because("there is no workload");
   if (!is_selected(scenario, "recovery")) return because(kNotListed);
   if (run.measured()) return because(kMeasured);
-  if (run.stopped_early()) return because(kStopped);
+  if (run.stopped_early()) return because(why_stopped(run));
   return check_recovery(run, operations);
 }
 
@@ -89,7 +93,7 @@ void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
           scenario.checks ? kNotListed : "the protocol does not guarantee it with these settings";
       outcomes.emplace_back(unchecked(check.name, "history", why));
     } else if (run.stopped_early()) {
-      outcomes.emplace_back(undecided(check.name, "history", kStopped));
+      outcomes.emplace_back(undecided(check.name, "history", why_stopped(run)));
     } else {
       outcomes.push_back(checks.evaluate(check));
     }
@@ -109,6 +113,9 @@ void limit_passes_to_the_stop(const Run& run, std::vector<CheckResult>& checks) 
 std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operation>& operations) {
   const Scenario& scenario = run.scenario();
   std::vector<CheckOutcome> outcomes;
+  if (!run.not_simulated().empty()) {
+    outcomes.emplace_back(undecided("simulation", "run", run.not_simulated()));
+  }
   for (const InvariantInfo& info : scenario.protocol->invariants) {
     outcomes.push_back(invariant_outcome(run, info));
   }

@@ -10,6 +10,7 @@
 #include <typeinfo>
 
 #include "sim/base/text.h"
+#include "sim/external/running_program.h"
 #include "sim/run/liveness.h"
 #include "sim/run/result.h"
 #include "sim/workload/plan.h"
@@ -243,6 +244,11 @@ void Run::thrown() {
     if (const auto* ended = dynamic_cast<const EndOfProcess*>(&failed)) {
       finding.invariant = ended->check();
     }
+  } catch (const external::NotSimulated& gap) {
+    not_simulated_ = fmt::format("the program on {} {}",
+                                 node_name(world_.acting(), world_.servers()), gap.what());
+    over_ = true;
+    return;
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const std::exception& e) {

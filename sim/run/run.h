@@ -39,6 +39,8 @@ class Run {
   bool over() const { return over_; }
   /// Ended at a violation, before its time.
   bool stopped_early() const { return over_ && !finished_; }
+  /// What a real program did that is not simulated, which ended the run without a verdict; or "".
+  const std::string& not_simulated() const { return not_simulated_; }
 
   /// Before the first event: finds out this, too, beside what the scenario has published.
   void measure(const MeasureInfo& info) { measures_.emplace_back(info.make()); }
@@ -119,6 +121,7 @@ class Run {
   bool over_ = false;
   bool finished_ = false;
   Cloned<calls::Meter> meter_;
+  std::string not_simulated_;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -169,6 +169,7 @@ struct DiskConfig {
   std::uint32_t sector = 512;   // bytes that a torn write leaves whole
   Duration restart{
       1'000'000'000};  // until a node that a failed sync or read brought down starts again
+  Duration writeback{30'000'000'000};  // until a real program's unsynced data is durable; 0: never
 };
 
 enum class TieBreak : std::uint8_t { kFifo, kRandom };

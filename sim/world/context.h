@@ -175,7 +175,7 @@ class Context {
     DiskController::when_synced(world_, site_, world_.pool_.make(std::move(tag)));
   }
   /// The lower-level door: files.
-  Disk disk() { return Disk(storage(), world_.disks_.condition(world_, site_)); }
+  Disk disk() { return Disk(storage(), disk_condition()); }
   /// What a crash would leave now: for who handles SyncFailed.
   Recovered durable() const { return Recovered(site_.service.storage.get()); }
 
@@ -217,9 +217,11 @@ class Context {
 
  private:
   friend class World;
+  friend class ProgramNode;
   template <class M>
   friend class Signed;
   static constexpr Duration kHalts{std::int64_t{1} << 62};
+  DiskCondition disk_condition() const { return world_.disks_.condition(world_, site_); }
   Storage& storage() {
     if (!site_.service.storage) DiskController::open_storage(world_, site_);
     return *site_.service.storage;

@@ -66,6 +66,11 @@ void Storage::tear(std::uint64_t bits) {
   tear_files(bits);
 }
 
+void Storage::lose_power(Time now, std::uint64_t bits, bool torn) {
+  if (torn) tear(bits);
+  for (auto& store : stores_) store->lose_power(now, bits, torn);
+}
+
 void Storage::tear_files(std::uint64_t bits) {
   for (auto& store : stores_) store->tear(bits);
 }

@@ -24,6 +24,7 @@
 #include "sim/base/cloned.h"
 #include "sim/base/ids.h"
 #include "sim/base/shared_log.h"
+#include "sim/base/time.h"
 #include "sim/kernel/payload.h"
 #include "sim/world/pending.h"
 
@@ -45,6 +46,8 @@ class DurableBase {
   /// A part of what is not durable reaches the platter all the same, drawn: of files. (Of slots and
   /// logs it is a prefix of the writes that were being synced: see Storage::tear.)
   virtual void tear(std::uint64_t /*bits*/) {}
+  /// The node loses power. Only a store whose unsynced data outlives `forget` needs to act.
+  virtual void lose_power(Time /*now*/, std::uint64_t /*bits*/, bool /*torn*/) {}
   /// The last `count` durable entries of a log are gone, in silence. Returns how many there were.
   virtual std::uint64_t lose_tail(std::uint64_t /*count*/) { return 0; }
 
@@ -297,6 +300,8 @@ class Storage {
   void fail(SyncOutcome outcome);
   /// A crash leaves a part of what is not durable, drawn; `forget` is to follow.
   void tear(std::uint64_t bits);
+  /// Tells every store that the power has failed; `forget` is to follow.
+  void lose_power(Time now, std::uint64_t bits, bool torn);
   /// Of files only: a sync that failed.
   void tear_files(std::uint64_t bits);
   /// The sync is over: hands out who waited. Call `clear()` on the batch when they are served.
@@ -378,6 +383,7 @@ class Recovered {
   bool damaged() const { return storage_ != nullptr && storage_->damaged(); }
 
  private:
+  friend class ProgramNode;
   template <class Store>
   const Store* find(const PayloadType* type) const {
     return storage_ == nullptr ? nullptr : storage_->find<Store>(type);

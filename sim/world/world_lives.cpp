@@ -24,7 +24,7 @@ void World::crash(NodeId id, Probability torn) {
     if (at.service.storage) {
       Storage& storage = *at.service.storage;
       const std::uint64_t bits = DiskController::moment(*this, at).draw(kTorn);
-      if (decide(bits, torn)) storage.tear(bits);
+      storage.lose_power(now(), bits, decide(bits, torn));
       storage.forget([this](Payload p) { pool_.release(p); });
     }
     services_.stop(at.service);

@@ -72,6 +72,8 @@ void fields(F& f, DiskConfig& disk) {
     SizeForm{512, 65'536, 512});
   f("restart", disk.restart,
     "delay before a node restarts after crashing on a failed fsync or read");
+  f("writeback", disk.writeback,
+    "age at which a real program's unsynced writes become durable (default: 30s; 0s: never)");
 }
 
 }  // namespace seedbed
