@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <optional>
 
 #include "protocols/maelstrom/services.h"
 #include "sim/base/text_encoding.h"
+#include "sim/external/environment.h"
 
 namespace seedbed::maelstrom {
 
@@ -17,6 +17,7 @@ constexpr Duration kInitWithin = 10_s;
 constexpr std::int64_t kInit = 1;
 constexpr std::int64_t kTopology = 2;
 constexpr std::size_t kShown = 300;
+constexpr std::size_t kLongestLogLine = 65'536;
 
 /// Returns the number after the prefix `kind`, such as 3 for "n3".
 std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
@@ -29,12 +30,10 @@ std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
   return number;
 }
 
-Clocks clocks_of(const Context& ctx) { return {ctx.now().count(), ctx.wall().count()}; }
-
 /// Returns the start of the text as valid UTF-8, whatever the program wrote.
-std::string shown(std::string_view text) {
+std::string shown(std::string_view text, std::size_t most = kShown) {
   std::string out;
-  while (!text.empty() && out.size() < kShown) {
+  while (!text.empty() && out.size() < most) {
     const std::size_t size = utf8_size(text);
     out += size == 0 ? fmt::format("\\x{:02x}", static_cast<unsigned char>(text[0]))
                      : std::string(text.substr(0, size));
@@ -76,20 +75,22 @@ void Server::deploy(const Deployment& deployment) { deployment_ = deployment; }
 // --- lifecycle
 
 void Server::start(Context& ctx, const Recovered&) {
-  Folder::Files files;
-  if (!read_all(ctx.disk(), files)) return ctx.halt();
   if (!parameters_.command) {
     throw CannotRun("missing program to run on each node: set `with: { command: ... }`");
   }
   session_ = static_cast<tx::SessionId>(ctx.now().count()) + 1;
-  const LivingProgram::Options options = {.command = parameters_.command.words(),
-                                          .seed = ctx.rng().next(),
-                                          .node = ctx.self().value,
-                                          .processors = static_cast<int>(parameters_.processors),
-                                          .shuffle = parameters_.shuffle,
-                                          .memory = std::uint64_t{parameters_.memory} << 20};
+  const auto processors = static_cast<int>(parameters_.processors);
+  const external::ProgramOptions options = {
+      .command = parameters_.command.words(),
+      .environment = external::environment(),
+      .seed = ctx.rng().next(),
+      .first_id = 5'000'000 + 10'000 * static_cast<int>(ctx.self().value % 100'000),
+      .processors = processors,
+      .shuffle = parameters_.shuffle,
+      .memory = std::uint64_t{parameters_.memory} << 20};
   try {
-    program_.start(options, std::move(files), clocks_of(ctx), syncing(ctx));
+    ProgramNode(ctx).start({.name = fmt::format("n{}", ctx.self().value), .processors = processors},
+                           options);
   } catch (const external::ProgramFailed& failed) {
     throw CannotRun(failed.what());
   }
@@ -183,74 +184,55 @@ void Server::give(Context& ctx, std::string_view line) {
 }
 
 void Server::on(Context& ctx, const Processed&) {
-  for (const std::string& line : std::exchange(arrived_, {})) program_.give(line);
+  for (const std::string& line : std::exchange(arrived_, {})) ProgramNode(ctx)->give(line + '\n');
   let_run(ctx);
 }
 
 // --- output
 
 void Server::let_run(Context& ctx) {
+  take_turn(ctx, [](ProgramNode node) { node.run(); });
+}
+
+void Server::on(Context& ctx, const ProgramSynced& m) {
+  take_turn(ctx, [&](ProgramNode node) { node.resume(m); });
+}
+
+void Server::on(Context& ctx, const SyncFailed& m) {
+  take_turn(ctx, [&](ProgramNode node) { node.resume(m); });
+}
+
+void Server::take_turn(Context& ctx, const std::function<void(ProgramNode)>& turn) {
   try {
-    program_.run(clocks_of(ctx), syncing(ctx));
+    turn(ProgramNode(ctx));
   } catch (const external::ProgramFailed& failed) {
     misbehaves("does not come to rest", fmt::format("the program {}", failed.what()));
   }
   attend(ctx);
 }
 
-/// The program blocks until the simulated disk completes the sync.
-LivingProgram::OnSync Server::syncing(Context& ctx) {
-  return [this, &ctx](Folder& folder, const std::string& path, int sync) {
-    syncs_.insert(sync);
-    Disk disk = ctx.disk();
-    if (const int error = folder.synced(disk, path)) {
-      ctx.after({}, FilesSynced{sync, error});
-    } else {
-      ctx.when_synced(FilesSynced{sync, 0});
-    }
-  };
-}
-
-void Server::on(Context& ctx, const FilesSynced& m) {
-  if (syncs_.erase(m.sync) == 0) return;  // It has already failed.
-  program_.synced(m.sync, m.error);
-  let_run(ctx);
-}
-
-void Server::on(Context& ctx, const SyncFailed&) {
-  for (const int sync : std::exchange(syncs_, {})) program_.synced(sync, EIO);
-  let_run(ctx);
-}
-
 /// Handles the program's output and state after a turn.
 void Server::attend(Context& ctx) {
+  ProgramNode node(ctx);
   send_output(ctx);
-  for (const std::string& line : program_.take_errors()) {
-    stderr_tail_ = shown(line);
-    ctx.after({}, Said{stderr_tail_});
+  for (const std::string& line : node->take_log())
+    ctx.after({}, Said{shown(line, kLongestLogLine)});
+  if (!node->untraced().empty()) diary_->untraced = node->untraced();
+  if (!node->doubts().empty()) diary_->doubts.insert(node->doubts());
+  if (!node->refused().empty()) diary_->refused.insert(node->refused());
+  if (!node->alive()) {
+    std::string message = "the program " + node->end();
+    const bool one_line = node->log_tail().size() == 1;
+    if (!node->log_tail().empty()) message += one_line ? ":" : "; its standard error ends with:";
+    for (const std::string& line : node->log_tail())
+      message += (one_line ? " " : "\n") + shown(line);
+    misbehaves(node->end(), message);
   }
-  if (!program_.untraced().empty()) {
-    diary_->untraced = program_.untraced();
-    Disk disk = ctx.disk();
-    program_.keep_files(disk);
-  }
-  if (!program_.doubts().empty()) diary_->doubts.insert(program_.doubts());
-  if (!program_.refused().empty()) diary_->refused.insert(program_.refused());
-  if (!program_.alive()) {
-    misbehaves(program_.end(), fmt::format("the program {}{}", program_.end(),
-                                           stderr_tail_.empty() ? "" : ": " + stderr_tail_));
-  }
-  const std::int64_t wakes = program_.wakes();
-  if (wakes == std::exchange(wakes_, wakes) && wakes > ctx.now().count()) return;
-  if (wakes == external::kNever) {
-    ctx.cancel(wake_);
-  } else {
-    ctx.restart(wake_, std::max(Duration(wakes - ctx.now().count()), 1_ns), Wake{});
-  }
+  node.schedule(wake_, Wake{});
 }
 
 void Server::send_output(Context& ctx) {
-  for (const std::string& line : program_.take_lines()) {
+  for (const std::string& line : ProgramNode(ctx)->take_lines()) {
     ++written_;
     send_line(ctx, line);
   }

@@ -4,14 +4,15 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "protocols/maelstrom/living_program.h"
 #include "protocols/maelstrom/translate.h"
 #include "protocols/maelstrom/wire.h"
+#include "sim/protocol/program_node.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 
@@ -45,7 +46,7 @@ struct Diary {
   std::string untraced;           // The reason why programs run in real time.
 };
 
-class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Processed, FilesSynced,
+class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Processed, ProgramSynced,
                               SyncFailed, Said, kv::Request, broadcast::Request, tx::Request,
                               values::Request> {
  public:
@@ -59,8 +60,8 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   void on(Context& ctx, const InitOverdue&);
   void on(Context& ctx, const Wake&) { let_run(ctx); }
   void on(Context& ctx, const Processed&);
-  void on(Context& ctx, const FilesSynced& m);
-  void on(Context& ctx, const SyncFailed&);
+  void on(Context& ctx, const ProgramSynced& m);
+  void on(Context& ctx, const SyncFailed& m);
   void on(Context&, const Said&) {}
   void on(Context& ctx, const kv::Request& m) { ask(ctx, m.id.client, body_of(m)); }
   void on(Context& ctx, const Envelope& from, const broadcast::Request& m);
@@ -75,7 +76,7 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   void ask(Context& ctx, NodeId client, const std::string& body);
   void give(Context& ctx, std::string_view line);
   void let_run(Context& ctx);
-  LivingProgram::OnSync syncing(Context& ctx);
+  void take_turn(Context& ctx, const std::function<void(ProgramNode)>& turn);
   void attend(Context& ctx);
   void send_output(Context& ctx);
   void send_line(Context& ctx, const std::string& line);
@@ -86,15 +87,11 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   Parameters parameters_;
   Deployment deployment_;
   std::shared_ptr<Diary> diary_ = std::make_shared<Diary>();
-  LivingProgram program_;
-  TimerId wake_;
-  std::int64_t wakes_ = external::kNever;
-  std::set<int> syncs_;  // Syncs in progress.
+  ProgramTimer wake_;
   tx::SessionId session_ = tx::kNoSession;
   bool ready_ = false;  // Whether the program has responded to `init`.
   bool owes_topology_ok_ = false;
   std::vector<std::string> arrived_;  // Lines not yet passed to the program.
-  std::string stderr_tail_;           // The end of its standard error.
   std::uint64_t given_ = 0;           // Number of lines passed to the program.
   std::uint64_t written_ = 0;
 };

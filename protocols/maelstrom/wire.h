@@ -22,11 +22,6 @@ struct InitOverdue {};
 /// The program's wake-up time has come, or its processing time has elapsed.
 struct Wake {};
 struct Processed {};
-/// A sync of the program's files has completed.
-struct FilesSynced {
-  int sync = 0;
-  int error = 0;  // 0 or an errno.
-};
 /// A line that the program wrote to its standard error.
 struct Said {
   static constexpr auto kName = "Said";
