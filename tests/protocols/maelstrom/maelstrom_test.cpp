@@ -194,9 +194,54 @@ TEST_F(Maelstrom, OperationsMayBeListedAsLongAsProgramsSettle) {
 
 TEST_F(Maelstrom, TheResultSaysHowFarItCanBeReplayed) {
   EXPECT_THAT(result_of(kEcho).notes, Contains(kReplaysExactly));
-  const std::string alarm = std::string("import signal\nsignal.alarm(5)\n") + kEcho;
-  EXPECT_THAT(result_of(alarm).notes,
-              Contains(HasSubstr("replay may differ: a program set an alarm")));
+  const std::string outside = "open('" + folder_ / "shared" + "', 'w')\n" + kEcho;
+  EXPECT_THAT(result_of(outside).notes, Contains(HasSubstr("replay may differ: a program opened")));
+}
+
+TEST_F(Maelstrom, ACallThatIsNotSimulatedMakesTheVerdictUnknown) {
+  const Result result =
+      result_of(std::string("import ctypes\n") + kEcho + "    ctypes.CDLL(None).msgget(0, 0)\n");
+  EXPECT_EQ(result.verdict, Verdict::kUnknown) << what_fails(result);
+  EXPECT_EQ(result.checks.at(0).note,
+            "the program on n1 used the system call msgget, which is not simulated");
+}
+
+TEST_F(Maelstrom, TheWholeStackTraceOfACrashIsShown) {
+  EXPECT_THAT(what_fails(result_of("def cause(): raise KeyError(7)\ncause()\n")),
+              ::testing::AllOf(HasSubstr("in cause"), HasSubstr("KeyError: 7")));
+}
+
+/// Acknowledges each element after a write with O_SYNC.
+constexpr auto kStore = R"(
+import json, os, sys
+file = os.open("set", os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_SYNC)
+for line in sys.stdin:
+    m = json.loads(line)
+    b = m["body"]
+    reply = {"type": b["type"] + "_ok", "in_reply_to": b["msg_id"]}
+    if b["type"] == "read": reply["value"] = [int(e) for e in open("set").read().split("\n")[:-1]]
+    try: b["type"] == "add" and os.write(file, b"%d\n" % b["element"])
+    except OSError as e: reply.update(type="error", code=13); print(e.strerror, file=sys.stderr)
+    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
+)";
+
+TEST_F(Maelstrom, DiskFaultsApplyToItsFiles) {
+  const auto after = [&](const std::string& fault, const std::string& disk = "") {
+    seedbed::Run run(scenario(
+        kStore, disk + "chaos: [" + fault + "{ at: 1500ms, crash: n1, for: 100ms }]\n", "g-set"));
+    run.to_end();
+    return judge(run);
+  };
+  const Result sound = after("");
+  EXPECT_EQ(sound.verdict, Verdict::kPass) << what_fails(sound);
+  for (const std::string fault : {"disk_full", "disk_error"}) {
+    const Result result = after("{ at: 500ms, " + fault + ": n1, for: 500ms }, ");
+    EXPECT_EQ(result.verdict, Verdict::kPass) << fault << what_fails(result);
+    EXPECT_GT(result.info, sound.info + 2) << fault;
+  }
+  const std::string lies = "{ at: 500ms, sync_lies: n1, for: 1400ms }, ";
+  EXPECT_THAT(what_fails(after(lies)), StartsWith("elements"));
+  EXPECT_EQ(after(lies, "disk: { writeback: 1ns }\n").verdict, Verdict::kPass);
 }
 
 }  // namespace
