@@ -26,6 +26,13 @@ CommandLine keep_command(std::vector<std::string> words) {
   return command;
 }
 
+std::vector<std::pair<std::string, std::string>> TextMap::entries() const {
+  const std::vector<std::string>& words = CommandLine{number}.words();
+  std::vector<std::pair<std::string, std::string>> all;
+  for (std::size_t i = 0; i + 1 < words.size(); i += 2) all.emplace_back(words[i], words[i + 1]);
+  return all;
+}
+
 std::vector<std::string> split_command(std::string_view text) {
   std::vector<std::string> words;
   std::string word;

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace seedbed {
@@ -21,6 +22,13 @@ struct CommandLine {
 
 /// Interns a command. Equal commands get the same number.
 CommandLine keep_command(std::vector<std::string> words);
+
+/// A map from names to texts, interned as a command whose words alternate between the two.
+struct TextMap {
+  std::int64_t number = 0;
+  /// In the order in which the scenario lists them.
+  std::vector<std::pair<std::string, std::string>> entries() const;
+};
 
 /// Splits words as a shell does, honouring quotes. Returns no words if a quote is unterminated.
 std::vector<std::string> split_command(std::string_view text);

@@ -16,6 +16,7 @@ std::string_view name_of(ValueKind kind) {
     case ValueKind::kWord: return "word";
     case ValueKind::kRate: return "rate";
     case ValueKind::kCommand: return "command";
+    case ValueKind::kTextMap: return "map";
   }
   return "?";
 }
@@ -37,6 +38,13 @@ std::string to_text(ValueKind kind, Value value) {
     }
     case ValueKind::kCommand:
       return value.lo == 0 ? "none" : to_text(CommandLine{value.lo}.words());
+    case ValueKind::kTextMap: {
+      std::string text;
+      for (const auto& [name, entry] : TextMap{value.lo}.entries()) {
+        text += fmt::format("{}{}: {}", text.empty() ? "{ " : ", ", name, entry);
+      }
+      return text.empty() ? "none" : text + " }";
+    }
   }
   return "?";
 }

@@ -26,6 +26,7 @@ enum class ValueKind : std::uint8_t {
   kWord,     // one of a few: an enumeration with name_of
   kRate,     // so many a second
   kCommand,  // a program and its arguments
+  kTextMap,  // names, each with a text
 };
 std::string_view name_of(ValueKind kind);
 
@@ -76,6 +77,7 @@ constexpr Value bits_of(bool v) { return {v, 0}; }
 constexpr Value bits_of(Duration v) { return {v.count(), 0}; }
 constexpr Value bits_of(Probability v) { return {v.ppb, 0}; }
 constexpr Value bits_of(CommandLine v) { return {v.number, 0}; }
+constexpr Value bits_of(TextMap v) { return {v.number, 0}; }
 constexpr Value bits_of(PerSecond v) { return {static_cast<std::int64_t>(v.millihertz), 0}; }
 template <class E>
 requires std::is_enum_v<E>
@@ -90,6 +92,7 @@ constexpr ValueKind kind_of() {
   else if constexpr (std::same_as<T, Probability>) return ValueKind::kProbability;
   else if constexpr (std::same_as<T, PerSecond>) return ValueKind::kRate;
   else if constexpr (std::same_as<T, CommandLine>) return ValueKind::kCommand;
+  else if constexpr (std::same_as<T, TextMap>) return ValueKind::kTextMap;
   else if constexpr (std::is_enum_v<T>) return ValueKind::kWord;
   else return ValueKind::kInteger;
 }
@@ -121,6 +124,10 @@ struct ParameterCollector {
                                            std::string_view about) {
     return (*this)(name, field, about, field, field);
   }
+  constexpr ParameterCollector& operator()(std::string_view name, const TextMap& field,
+                                           std::string_view about) {
+    return (*this)(name, field, about, field, field, kNotDrawn);
+  }
 };
 
 struct ParameterCounter {
@@ -138,7 +145,7 @@ struct ParameterBinder {
     else if constexpr (std::same_as<T, Range<Duration>>) field = {Duration(v.lo), Duration(v.hi)};
     else if constexpr (std::same_as<T, Probability>) field = {static_cast<std::uint32_t>(v.lo)};
     else if constexpr (std::same_as<T, PerSecond>) field = {static_cast<std::uint64_t>(v.lo)};
-    else if constexpr (std::same_as<T, CommandLine>) field = {v.lo};
+    else if constexpr (std::same_as<T, CommandLine> || std::same_as<T, TextMap>) field = {v.lo};
     else field = static_cast<T>(v.lo);
     return *this;
   }

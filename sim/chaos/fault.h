@@ -123,7 +123,7 @@ std::string_view name_of(const Fault& fault);
 namespace faults {
 
 // Nodes.
-extern const FaultInfo kCrash, kKill, kWipe, kPause, kSlow, kJoin, kLeave;
+extern const FaultInfo kCrash, kTerminate, kKill, kWipe, kPause, kSlow, kJoin, kLeave;
 // Traitors.
 extern const FaultInfo kBetray;
 // Links.

@@ -14,6 +14,7 @@ namespace {
 constexpr const FaultInfo* kFaults[] = {
     // Nodes.
     &faults::kCrash,
+    &faults::kTerminate,
     &faults::kKill,
     &faults::kWipe,
     &faults::kPause,
@@ -108,7 +109,7 @@ std::string text_of(Range<Duration> by) { return to_text(by.min) + ".." + to_tex
 static bool serves(const World& world, NodeId n) {
   const ProcessBase* process = world.process(n);
   return n.value <= world.initial_servers() && process != nullptr &&
-         process->role() != kRecovering && !world.is_traitor(n);
+         process->role() != kRecovering && process->role() != kDown && !world.is_traitor(n);
 }
 
 /// The role of one whose disk is empty: it may begin for the first time, or have lost what it knew.

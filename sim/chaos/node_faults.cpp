@@ -18,6 +18,11 @@ constexpr FaultField kCrashFields[] = {
      "100ms..5s"},
     kSkew,
 };
+constexpr FaultField kTerminateFields[] = {
+    {"terminate", &Fault::who, true, "nodes whose processes are killed", kWhoever},
+    {"for", &Fault::lasts, false, "downtime before the restart (default: until the end of the run)",
+     "100ms..5s"},
+};
 constexpr FaultField kKillFields[] = {
     {"kill", &Fault::who, true, "nodes to stop permanently", "random"}};
 // Not in swarms: a protocol that trusts its disk, as most do, need not survive this.
@@ -42,6 +47,20 @@ constexpr FaultField kPauseFields[] = {
 
 void begin_crash(World& world, Firing& firing) {
   for (const NodeId n : hit_living(world, firing)) world.crash(n, world.disk_config().torn);
+}
+
+void begin_terminate(World& world, Firing& firing) {
+  hit_living(world, firing);
+  const auto has_ended = [&](NodeId n) { return world.process(n)->role() == kDown; };
+  std::erase_if(firing.under_way.hits, [&](const auto& hit) { return has_ended(hit.node); });
+  std::erase_if(firing.record.on, has_ended);
+  for (const NodeId n : firing.record.on) world.terminate(n);
+}
+
+void end_terminate(World& world, const UnderWay& under_way) {
+  for (const UnderWay::Hit& hit : under_way.hits) {
+    if (world.incarnation(hit.node) == hit.incarnation) world.relaunch(hit.node);
+  }
 }
 
 void begin_kill(World& world, Firing& firing) {
@@ -115,6 +134,18 @@ constinit const FaultInfo faults::kCrash = {
     .fields = kCrashFields,
     .begin = begin_crash,
     .end = restart_skewed,
+};
+
+constinit const FaultInfo faults::kTerminate = {
+    .name = "terminate",
+    .about =
+        "A node's processes are killed, as by kill -9, and restart later. Unlike in a crash, the "
+        "page cache survives, so unsynced writes are kept. The connections of real servers are "
+        "closed or reset at once.",
+    .source = "Jepsen, nemesis kill (SIGKILL)",
+    .fields = kTerminateFields,
+    .begin = begin_terminate,
+    .end = end_terminate,
 };
 
 constinit const FaultInfo faults::kKill = {

@@ -61,7 +61,7 @@ std::string exercised_by(const Scenario& scenario, const Result& result,
   for (const NotChecked& check : result.not_checked) add(checks, check.name, used(false));
   for (std::size_t i = 0; i < protocol.parameters.size(); ++i) {
     const Parameter& parameter = protocol.parameters[i];
-    if (parameter.kind == ValueKind::kCommand) continue;
+    if (parameter.kind == ValueKind::kCommand || parameter.kind == ValueKind::kTextMap) continue;
     add(parameters, parameter.name, to_text(parameter, scenario.parameters[i]));
   }
   for (const std::string_view type : handlers.listed()) {

@@ -87,6 +87,8 @@ bool may_resize(const Scenario& scenario) {
   const auto is_specific = [](const ChaosEntry& entry) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
+  // A server's start script may be written for one size of cluster.
+  if (scenario.protocol->network_servers != nullptr) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);

@@ -35,7 +35,14 @@ class FaultDrawer {
         protocol_(*scenario.protocol),
         nodes_(nodes),
         without_(without),
-        draws_(draws) {}
+        draws_(draws),
+        servers_(protocol_.network_servers) {
+    for (const RoleInfo& role : protocol_.roles) {
+      if (servers_ == nullptr || servers_->knows_role(scenario.parameters, role.name)) {
+        roles_.push_back(role);
+      }
+    }
+  }
 
   std::vector<std::string> draw() && {
     choose_window();
@@ -113,9 +120,9 @@ class FaultDrawer {
         !condition.empty() && percent(85) && !protocol_.real_programs ? "it" : victim();
     const FaultInfo* kind =
         pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
-                      &kIsolate, &kPause, &kOneWay, &kPartition});
+                      &kIsolate, &kPause, &kOneWay, &kPartition, &kTerminate, &kTerminate});
     if (kind == nullptr) return;
-    const bool restarts = kind == &kCrash || kind == &kTornWrite;
+    const bool restarts = kind == &kCrash || kind == &kTornWrite || kind == &kTerminate;
     FaultKeys keys = {{"for", value(restarts ? kShort : kNoticeable)}};
     if (kind == &kOneWay) {
       const std::string others = value("all | all | random | majority");
@@ -219,10 +226,13 @@ class FaultDrawer {
     const std::uint64_t which = draws_.of("window").below(100);
     from_ = which < 60 ? scenario_.duration / 10 : Duration{};
     until_ = which < 90 ? scenario_.duration : scenario_.duration / 10;
+    if (servers_ == nullptr) return;
+    from_ = std::max(from_, servers_->warmup(scenario_.parameters));
+    until_ = scenario_.duration;
   }
 
   std::string once() const {
-    return fmt::format("at: {}..{}", to_text(from_), to_text(until_ * 9 / 10));
+    return fmt::format("at: {}..{}", to_text(from_), to_text(std::max(from_, until_ * 9 / 10)));
   }
 
   /// Fires about `least` to `most` times within the window, at least `pause` apart if possible.
@@ -239,9 +249,9 @@ class FaultDrawer {
   static std::string restart() { return "over crash or over torn_write"; }
 
   std::string role_change() {
-    if (protocol_.roles.empty()) return restart();
+    if (roles_.empty()) return restart();
     return fmt::format("becomes {}",
-                       percent(65) ? protocol_.roles[0].name : pick(protocol_.roles).name);
+                       percent(65) ? roles_[0].name : pick(roles_).name);
   }
 
   /// Returns a trigger that changes the state of one server, or shows that it has changed.
@@ -261,9 +271,9 @@ class FaultDrawer {
   // --- Targets
 
   std::string one_victim() {
-    if (protocol_.roles.empty() || percent(45)) return "random";
-    if (percent(55)) return std::string(protocol_.roles[0].name);
-    return fmt::format("random(1 {})", pick(protocol_.roles).name);
+    if (roles_.empty() || percent(45)) return "random";
+    if (percent(55)) return std::string(roles_[0].name);
+    return fmt::format("random(1 {})", pick(roles_).name);
   }
   std::string victim() {
     return percent(80) ? one_victim() : value("2+ random(2) | 3+ minority | majority | all");
@@ -304,6 +314,8 @@ class FaultDrawer {
 
   bool is_left_out(std::string_view name) const { return std::ranges::count(without_, name) > 0; }
   bool allows(const FaultInfo& kind) const {
+    // Without connections, it is only a crash after which nothing happens to be lost.
+    if (&kind == &faults::kTerminate && servers_ == nullptr) return false;
     const bool needs_delays = &kind == &faults::kHold || &kind == &faults::kReplay;
     return protocol_.tolerates(kind) && !is_left_out(kind.name) &&
            !(needs_delays && scenario_.world.network.streams);
@@ -377,6 +389,8 @@ class FaultDrawer {
   std::uint32_t nodes_;
   std::span<const std::string> without_;
   const SwarmDraws& draws_;
+  const NetworkServers* servers_;
+  std::vector<RoleInfo> roles_;  // Those that a server can have in this scenario.
   Rng rng_;
   Duration from_;  // Faults begin between these two times.
   Duration until_;

@@ -52,7 +52,8 @@ std::optional<Value> parse_parameter(const Parameter& parameter, std::string_vie
         if (parameter.word(number) == text) return Value{number, 0};
       }
       break;
-    case ValueKind::kCommand: break;
+    case ValueKind::kCommand:
+    case ValueKind::kTextMap: break;
   }
   return std::nullopt;
 }

@@ -61,7 +61,8 @@ std::vector<NamedFile> files_named_by(const Scenario& scenario) {
   const Protocol& protocol = *scenario.protocol;
   if (std::string plugin = plugin_of(protocol); !plugin.empty()) paths.push_back(std::move(plugin));
   for (std::size_t i = 0; i < protocol.parameters.size(); ++i) {
-    if (protocol.parameters[i].kind != ValueKind::kCommand) continue;
+    const ValueKind kind = protocol.parameters[i].kind;
+    if (kind != ValueKind::kCommand && kind != ValueKind::kTextMap) continue;
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
   }
   std::vector<NamedFile> files;

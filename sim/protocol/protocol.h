@@ -150,6 +150,19 @@ struct NodeClass {
   bool (*runs_on)(NodeId node, const Deployment& deployment);
 };
 
+/// What a protocol adds whose nodes are network servers, which know nothing of Seedbed's workloads.
+struct NetworkServers {
+  /// Creates the process that runs beside each client, as its service kAdapterService, and passes
+  /// its requests on to the servers.
+  std::unique_ptr<ProcessBase> (*adapter)(const Deployment& deployment);
+  /// How long the servers get to start before clients and repeating faults begin.
+  Duration (*warmup)(std::span<const Value> parameters);
+  /// Whether the scenario says how to recognise a server of this role.
+  bool (*knows_role)(std::span<const Value> parameters, std::string_view role);
+  /// Why a run without a workload has shown nothing of the servers, or "".
+  std::string (*idle)(const World& world);
+};
+
 /// This machine, or what the scenario names, cannot do what a protocol needs: what() says why.
 class CannotRun : public std::runtime_error {
  public:
@@ -248,6 +261,7 @@ struct Protocol {
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
+  const NetworkServers* network_servers = nullptr;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -268,6 +282,7 @@ struct Protocol {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
+    if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
     return !excludes(fault) && !(&fault == &faults::kReplay && excludes(faults::kDuplicate));

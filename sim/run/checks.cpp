@@ -58,7 +58,20 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   return check;
 }
 
+/// Why real servers may never have served anything in this run, or "".
+std::string why_nothing_served(const Run& run) {
+  const NetworkServers* const servers = run.scenario().protocol->network_servers;
+  if (servers == nullptr) return "";
+  if (!run.scenario().workload) return servers->idle(run.world());
+  const bool is_unnoticed =
+      !run.scenario().progress && run.world().history().count(Completion::kOk) == 0;
+  return is_unnoticed ? "no operation was acknowledged" : "";
+}
+
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
+  if (const std::string why = why_nothing_served(run); !why.empty()) {
+    return undecided("progress", "run", why);
+  }
   if (!run.scenario().progress) return unchecked("progress", "run", "`progress: off` is set");
   if (run.measured()) return unchecked("progress", "run", kMeasured);
   if (run.stopped_early()) return undecided("progress", "run", kStopped);
@@ -92,6 +105,11 @@ void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
       outcomes.emplace_back(undecided(check.name, "history", kStopped));
     } else {
       outcomes.push_back(checks.evaluate(check));
+      // Real servers that are misconfigured serve nothing, which must not look like success.
+      const NotChecked* const skipped = std::get_if<NotChecked>(&outcomes.back());
+      if (skipped != nullptr && scenario.protocol->network_servers != nullptr) {
+        outcomes.back() = undecided(check.name, "history", "not checked: " + skipped->reason);
+      }
     }
   }
 }

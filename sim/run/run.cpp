@@ -120,18 +120,23 @@ static std::vector<std::unique_ptr<ProcessBase>> make_servers(const Scenario& sc
   return processes;
 }
 
-void Run::add_servers() {
-  const Scenario& scenario = *scenario_;
-  const Protocol& protocol = *scenario.protocol;
-  const std::vector<std::uint32_t> groups = scenario.group_sizes();
+static Deployment deployment_of(const Scenario& scenario) {
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
-  deployment.groups = groups;
   if (scenario.workload) {
     deployment.clients = scenario.workload->clients;
     deployment.service = scenario.workload->kind->service;
     deployment.workload = &*scenario.workload;
   }
+  return deployment;
+}
+
+void Run::add_servers() {
+  const Scenario& scenario = *scenario_;
+  const Protocol& protocol = *scenario.protocol;
+  const std::vector<std::uint32_t> groups = scenario.group_sizes();
+  Deployment deployment = deployment_of(scenario);
+  deployment.groups = groups;
   std::vector<std::shared_ptr<const ProcessBase>> servers;
   for (auto& process : make_servers(scenario)) {
     servers.push_back(deployed(std::move(process), protocol, deployment));
@@ -166,10 +171,16 @@ void Run::add_workload() {
   }
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
+  const NetworkServers* const servers = scenario_->protocol->network_servers;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
-                                     scenario_->final_reads_at());
+                                     scenario_->final_reads_at(), servers != nullptr);
   for (std::uint32_t i = 0; i < config.clients; ++i) {
-    world_.add_node({config.kind->client(plan, i)});
+    if (servers == nullptr) {
+      world_.add_node({config.kind->client(plan, i)});
+    } else {
+      world_.add_node({config.kind->client(plan, i), servers->adapter(deployment_of(*scenario_))},
+                      servers->warmup(scenario_->parameters));
+    }
   }
 }
 

@@ -19,6 +19,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/interfaces/adapter.h"
 #include "sim/workload/client_timers.h"
 #include "sim/workload/open_operations.h"
 #include "sim/workload/plan.h"
@@ -30,7 +31,7 @@ namespace seedbed {
 /// `Attempt` is the client's own state for each operation in flight. `Messages` are the responses
 /// and timers that it handles, other than NextOperation and GiveUp.
 template <class Derived, class Attempt, class... Messages>
-class ClientDriver : public Process<Derived, NextOperation, GiveUp, Messages...> {
+class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminate, Messages...> {
  public:
   /// `number` is the client's zero-based index.
   ClientDriver(std::shared_ptr<const ClientPlan> plan, std::uint32_t number)
@@ -49,6 +50,9 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Messages...>
   }
   /// By default, the outcome of an operation that times out is unknown.
   void on(Context& ctx, const GiveUp& m) { complete(ctx, m.sequence, Completion::kInfo); }
+  void on(Context& ctx, const Indeterminate& m) {
+    if (open_.find(m.sequence) != nullptr) derived().on(ctx, GiveUp{m.sequence});
+  }
 
   // A client may hide these defaults with its own members.
   void prepare(Context&) {}
@@ -87,6 +91,18 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Messages...>
   Open& begin(Context& ctx, std::string_view function, std::string value, Duration timeout) {
     return begin(ctx, ctx.history().invoke(ctx.true_now(), ctx.self(), function, std::move(value)),
                  timeout);
+  }
+  /// Sends a request to a server, through the client's adapter if it has one. `timeout` is that of
+  /// the operation.
+  template <Described Request>
+  void send(Context& ctx, NodeId server, Request request, Duration timeout) const {
+    if (!plan_->has_adapters) return ctx.send(server, std::move(request));
+    ctx.send(Address{ctx.self(), kAdapterService},
+             Adapted<Request>{server, timeout, reading_back_, std::move(request)});
+  }
+  /// Returns the server that a response is from. An adapter responds for the one that was asked.
+  NodeId responder(const Envelope& from, NodeId asked) const {
+    return plan_->has_adapters ? asked : from.from.node;
   }
   /// Restarts the operation's AskAgain timer.
   void retry_later(Context& ctx, Open& open) const {

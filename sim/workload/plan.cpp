@@ -41,8 +41,10 @@ std::vector<std::uint64_t> share_keys(const WorkloadConfig& config) {
 }  // namespace
 
 std::shared_ptr<const ClientPlan> ClientPlan::make(const WorkloadConfig& config, std::uint64_t seed,
-                                                   Time until, Time read_back_at) {
+                                                   Time until, Time read_back_at,
+                                                   bool has_adapters) {
   auto plan = std::make_shared<ClientPlan>();
+  plan->has_adapters = has_adapters;
   plan->config = config;
   plan->seed = hash_of(seed, hash_text(config.kind->name));
   plan->until = until;

@@ -25,9 +25,11 @@ struct ClientPlan {
   Latency interval = Latency::constant({});
   std::vector<std::uint64_t> key_bounds;     // cumulative share of each key, of 2^64
   std::vector<std::vector<ListedOperation>> listed;  // of each client, by time; empty: drawn
+  bool has_adapters = false;  // Requests go to the service kAdapterService of the client's node.
 
   static std::shared_ptr<const ClientPlan> make(const WorkloadConfig& config, std::uint64_t seed,
-                                                Time until, Time read_back_at);
+                                                Time until, Time read_back_at,
+                                                bool has_adapters = false);
 
   bool is_listed() const { return !listed.empty(); }
   bool open_loop() const { return is_listed() || config.rate_millihertz.has_value(); }

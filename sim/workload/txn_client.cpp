@@ -32,9 +32,9 @@ void TxnClient::ask(Context& ctx, std::uint64_t sequence, NodeId server) {
     if (known != sessions_.end()) open.session = known->second;
   }
   retry_later(ctx, open);
-  ctx.send(
-      server,
-      tx::Request{{ctx.self(), sequence}, open.session, open_.lowest(), open.asked.operations});
+  send(ctx, server,
+       tx::Request{{ctx.self(), sequence}, open.session, open_.lowest(), open.asked.operations},
+       plan_->config.timeout);
 }
 
 void TxnClient::on(Context& ctx, const AskAgain& m) {
@@ -49,7 +49,7 @@ void TxnClient::on(Context& ctx, const Envelope& from, const tx::Reply& m) {
   Open* const found = open_.find(m.id.sequence);
   if (found == nullptr) return;
   Open& open = *found;
-  const NodeId server = from.from.node;
+  const NodeId server = responder(from, open.search.asked());
   // Asked under a session, it is that server's affair.
   if (open.session != tx::kNoSession && open.search.asked() != server) return;
   switch (m.outcome) {

@@ -29,8 +29,9 @@ void ValuesClient::ask_for_positions(Context& ctx) {
   std::string keys;
   for (std::uint32_t key = 0; key < plan_->config.keys; ++key) keys += fmt::format("{} ", key);
   ++ctx.history().side_requests(kListOffsets).sent;
-  ctx.send(server_,
-           values::Request{{ctx.self(), kCommitted}, std::string(kListOffsets), "[" + keys + "]"});
+  send(ctx, server_,
+       values::Request{{ctx.self(), kCommitted}, std::string(kListOffsets), "[" + keys + "]"},
+       plan_->config.timeout);
 }
 
 /// Commits the last offset read from each partition.
@@ -39,8 +40,9 @@ void ValuesClient::commit_positions(Context& ctx) {
   for (const auto& [key, next] : positions_) offsets += fmt::format("{} {} ", key, next - 1);
   if (offsets.empty()) return;
   ++ctx.history().side_requests(kCommitOffsets).sent;
-  ctx.send(server_, values::Request{
-                        {ctx.self(), kCommit}, std::string(kCommitOffsets), "{" + offsets + "}"});
+  send(ctx, server_,
+       values::Request{{ctx.self(), kCommit}, std::string(kCommitOffsets), "{" + offsets + "}"},
+       plan_->config.timeout);
 }
 
 void ValuesClient::issue(Context& ctx) {
@@ -66,7 +68,7 @@ void ValuesClient::invoke(Context& ctx, Asked asked, NodeId server, Duration pat
   if (!siblings_.versions().empty() && m.function == "add") {
     ctx.send(server, versioned::Add{m, versioned::union_of(siblings_), siblings_.context()});
   } else {
-    ctx.send(server, std::move(m));
+    send(ctx, server, std::move(m), patience);
   }
   open.function = asked.function;
   open.value = std::move(asked.value);

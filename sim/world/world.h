@@ -47,6 +47,14 @@ struct RoleChange {
   std::uint64_t epoch = 0;
 };
 
+/// The role of a node that has crashed, or whose programs have ended.
+inline constexpr std::string_view kDown = "down";
+
+/// A process that lists these two models a whole machine. The fault `terminate` leaves it running,
+/// and tells it when to kill its programs and when to start them again.
+struct Terminate {};
+struct Relaunch {};
+
 /// What one event did. `action` is the number of an action that is now due; `node` is the node
 /// whose process ran, or nobody.
 struct Step {
@@ -62,9 +70,9 @@ class World {
   /// `spares` are servers that the world begins without, and that may join it.
   World(const WorldConfig& config, std::uint32_t servers, std::uint32_t spares = 0);
 
-  /// Adds the next node, with one service for each prototype; it boots at the present time, but for
+  /// Adds the next node, with one service for each prototype; it boots after `delay`, but for
   /// the spares: those come right after the servers, before everybody else.
-  NodeId add_node(std::vector<std::shared_ptr<const ProcessBase>> services);
+  NodeId add_node(std::vector<std::shared_ptr<const ProcessBase>> services, Duration delay = {});
 
   /// Takes the earliest event and lets it happen; false when there is none. What it did is written
   /// where it is wanted: handed on in 16 bytes at a time it would be read before it is written.
@@ -119,6 +127,10 @@ class World {
     const Service& at = service(node(n), s);
     return types_[at.prototype] == &type ? at.process : nullptr;
   }
+  /// The process that the service starts from at each boot.
+  const ProcessBase& prototype(NodeId n, ServiceId s = {}) const {
+    return *prototypes_[service(node(n), s).prototype];
+  }
   /// Of which type its process is, up or down.
   const ProcessType& type(const Service& s) const { return *types_[s.prototype]; }
   const NodeClock& clock(NodeId n) const {
@@ -167,6 +179,10 @@ class World {
   void crash(NodeId n, Probability torn);
   /// Boots again, with what its disk still has. Only if down.
   void restart(NodeId n);
+  /// Kills the process but keeps all that it has written, synced or not. Only if up.
+  void terminate(NodeId n);
+  /// Starts what `terminate` has killed.
+  void relaunch(NodeId n);
   /// Crashes, never to return.
   void kill(NodeId n);
   /// The disk is an empty one. Only while it is down.

@@ -37,7 +37,7 @@ World::World(const WorldConfig& config, std::uint32_t servers, std::uint32_t spa
   if (config_.clocks.ntp.every.count() > 0) ClockRates::start_polls(*this);
 }
 
-NodeId World::add_node(std::vector<std::shared_ptr<const ProcessBase>> services) {
+NodeId World::add_node(std::vector<std::shared_ptr<const ProcessBase>> services, Duration delay) {
   const NodeId id{nodes() + 1};
   const auto stream = [&](std::string_view name, std::uint64_t which) {
     return Rng(hash_of(config_.seed, hash_text(name), id.value, which));
@@ -60,7 +60,7 @@ NodeId World::add_node(std::vector<std::shared_ptr<const ProcessBase>> services)
   if (id.value > initial_servers_ && id.value <= servers_) {
     n.state = Node::State::kSpare;
   } else {
-    scheduler_.at(now(), 0, {.head = Event::Kind::kBoot, .node = id});
+    scheduler_.at(now() + delay, 0, {.head = Event::Kind::kBoot, .node = id});
   }
   return id;
 }

@@ -8,6 +8,19 @@ namespace {
 
 constexpr std::uint64_t kTorn = hash_text("torn");
 
+/// Makes everything that was written durable at once.
+void write_through(Storage& storage) {
+  if (storage.find<FileStore>(nullptr) != nullptr) {
+    Disk disk(storage);
+    for (const std::string& path : disk.list()) disk.sync(path);
+    disk.sync_directory();
+  }
+  storage.flush();
+  storage.apply(storage.syncing_writes());
+  storage.begin_sync();
+  storage.apply(storage.syncing_writes());
+}
+
 }  // namespace
 
 void World::crash(NodeId id, Probability torn) {
@@ -31,12 +44,39 @@ void World::crash(NodeId id, Probability torn) {
     at.service.role = 0;
   }
   cpus_.drop_work(*this, id);
-  role_changes_.append({now(), id, "down", 0});
+  role_changes_.append({now(), id, kDown, 0});
 }
 
 void World::restart(NodeId id) {
   if (node(id).state != Node::State::kDown) return;
   scheduler_.at(now(), 0, {.head = Event::Kind::kBoot, .node = id});
+}
+
+void World::terminate(NodeId id) {
+  Node& n = node(id);
+  if (n.state != Node::State::kUp) return;
+  if (prototype(id).handles(kPayloadType<Terminate>)) {
+    // This is no event of its own, which would wait behind the mail of a paused or busy node.
+    const Site at = site(id, n, {});
+    Context ctx(*this, at);
+    const Payload order = pool_.make(Terminate{});
+    at.service.process->handle(ctx, {}, pool_.header(order));
+    pool_.release(order);
+    note_role(at, at.service.process->role());
+    while (n.is_paused()) resume(id);
+    return;
+  }
+  for (std::size_t s = 0; s < n.services; ++s) {
+    Service& of_node = services_[n.first_service + s];
+    if (of_node.storage) write_through(*of_node.storage);
+  }
+  crash(id, {});
+}
+
+void World::relaunch(NodeId id) {
+  // A machine that has crashed since then comes back when the crash ends.
+  if (!prototype(id).handles(kPayloadType<Relaunch>)) return restart(id);
+  if (is_up(id)) inject(id, {}, Relaunch{});
 }
 
 void World::kill(NodeId id) {

@@ -44,6 +44,7 @@ bool is_built_on(const std::string& from, const std::string& target) {
       {"protocols/commit_over_raft", "protocols/two_phase_commit"},
       {"protocols/message_queue", "protocols/raft"},
       {"protocols/paxos_commit", "protocols/two_phase_commit"},
+      {"protocols/servers", "protocols/maelstrom"},
       {"protocols/three_phase_commit", "protocols/two_phase_commit"},
       {"protocols/workflow_engine", "protocols/saga"}};
   const auto [first, last] = kBuiltOn.equal_range(from);

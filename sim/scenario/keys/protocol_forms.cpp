@@ -84,6 +84,23 @@ void read_command(const Cursor& at, Value& out) {
   out.lo = keep_command(std::move(words)).number;
 }
 
+void read_text_map(const Cursor& at, Value& out) {
+  if (!at.expect_map("a map from names to strings")) return;
+  std::vector<std::string> words;
+  for (const YamlNode& child : at.node().children) {
+    words.push_back(child.key);
+    TextForm{}.read(at.child(child), words.emplace_back());
+  }
+  out.lo = keep_command(std::move(words)).number;
+}
+
+Shape text_map_shape() {
+  Shape s;
+  s.kind = Shape::Kind::kMap;
+  s.open = true;
+  return s;
+}
+
 struct ParameterForm {
   const Parameter* parameter;
 
@@ -118,6 +135,7 @@ struct ParameterForm {
       }
       case ValueKind::kRate: return read_rate(at, out);
       case ValueKind::kCommand: return read_command(at, out);
+      case ValueKind::kTextMap: return read_text_map(at, out);
     }
   }
 
@@ -132,6 +150,7 @@ struct ParameterForm {
       case ValueKind::kWord: return shape_of(words());
       case ValueKind::kRate: return RateForm{}.shape();
       case ValueKind::kCommand: return Shape::either({TextForm{true}.shape(), kWordsForm.shape()});
+      case ValueKind::kTextMap: return text_map_shape();
     }
     return {};
   }

@@ -232,6 +232,49 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
   }
 }
 
+/// Returns a role that the fault selects but that no server can have, or "".
+std::string unknown_role(const Fault& fault, const Scenario& s) {
+  std::vector<const Selector*> selectors = {&fault.who, &fault.link.from, &fault.link.to,
+                                            &fault.on.who};
+  if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
+  for (const Selector* selector : selectors) {
+    const std::string& role = selector->role;
+    if (!role.empty() && !s.protocol->network_servers->knows_role(s.parameters, role)) return role;
+  }
+  return "";
+}
+
+void choose_for_servers(const Cursor& root, Scenario& s) {
+  if (s.protocol == nullptr || s.protocol->network_servers == nullptr) return;
+  if (!root.errors().none()) return;
+  const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
+  if (warmup >= s.duration) {
+    root.nearest("duration")
+        .error(fmt::format("expected more than the warm-up of {}, which is part of it, got {}",
+                           to_text(warmup), to_text(s.duration)));
+  }
+  if (s.workload) {
+    // Real servers respond in no simulated time, so clients that never pause are very expensive.
+    const YamlNode& keys = root.nearest("workload").node();
+    if (keys.find("think") == nullptr && keys.find("rate") == nullptr) s.workload->think = 100_ms;
+    const auto is_early = [&](const ListedOperation& op) { return op.at < Time{} + warmup; };
+    if (std::ranges::any_of(s.workload->listed, is_early)) {
+      root.nearest("workload")
+          .error(fmt::format("an operation starts during the warm-up of {}", to_text(warmup)));
+    }
+  }
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    const Cursor at = root.nearest("chaos").item(i);
+    if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
+    for (const Fault& fault : s.chaos[i].one_of) {
+      if (const std::string role = unknown_role(fault, s); !role.empty()) {
+        at.error(fmt::format("no server can be recognised as {0}; name a line of its log in "
+                             "`with: {{ roles: {{ {0}: TEXT }} }}`", role));
+      }
+    }
+  }
+}
+
 void check_times(const Cursor& root, const Scenario& s) {
   if (!root.errors().clean("duration")) return;
   const Time end = Time{} + s.duration;
@@ -318,6 +361,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   choose_parameters(root, draft);
   check_workload(root, draft);
   choose_for_programs(root, draft.scenario);
+  choose_for_servers(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);
   check_times(root, draft.scenario);

@@ -36,6 +36,7 @@ std::string heading(std::string_view text) {
 
 std::string bounds_of(const Parameter& p) {
   if (p.kind == ValueKind::kBoolean || p.kind == ValueKind::kCommand) return "";
+  if (p.kind == ValueKind::kTextMap) return "";
   if (p.kind == ValueKind::kWord) {
     std::string words;
     for (std::int64_t i = p.bounds.lo; i <= p.bounds.hi; ++i) {

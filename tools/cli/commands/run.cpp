@@ -23,6 +23,7 @@
 #include "sim/run/run.h"
 #include "sim/trace/text_trace.h"
 #include "tools/cli/commands/command.h"
+#include "tools/cli/text/data_folders.h"
 #include "tools/cli/text/output_file.h"
 #include "tools/cli/text/run_progress.h"
 #include "tools/cli/text/run_text.h"
@@ -43,6 +44,7 @@ struct RunOptions {
   bool in_process = false;                   // without limits; a crash ends the program
   std::optional<std::uint64_t> break_at;     // for a debugger: an event
   std::optional<std::uint64_t> state_after;  // only that, after so many events
+  DataOptions data;
   std::string history;                       // a file
   std::string trace;                         // a file, or "-"
   std::string spans;                         // the same
@@ -144,6 +146,18 @@ class Breakpoint : public Observer {
   std::uint64_t event_;
 };
 
+/// Runs it to its end, and writes --data on the way.
+void run_copying_data(const DataOptions& options, Run& run, RunCosts& costs) {
+  if (options.directory.empty()) return run_to_end(run, costs);
+  const DataFolders folders(options, run);
+  const auto start = std::chrono::steady_clock::now();
+  run.to(folders.due());
+  const double before_copy = seconds_since(start);
+  folders.copy();
+  run_to_end(run, costs);
+  costs.wall_s += before_copy;
+}
+
 /// Runs it to its end, and writes --trace or --spans meanwhile.
 void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool repeated) {
   const bool may_crash = !loaded_plugins().empty() || options.break_at;
@@ -164,7 +178,8 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
   }
   std::optional<Breakpoint> breakpoint;
   if (options.break_at) run.observers().add(breakpoint.emplace(*options.break_at));
-  run_to_end(run, costs);
+  // The process that ran this before may have made the copies, which are never overwritten.
+  run_copying_data(repeated ? DataOptions{} : options.data, run, costs);
   run.observe(nullptr);
   if (spans) spans->close();
   if (file) file->close();
@@ -277,6 +292,15 @@ void add_run_command(CLI::App& app, int& exit_code) {
   command->add_flag("--quiet", options.quiet, "print only the verdict");
   command->add_option("--history", options.history,
                       "write the client history to this file, in Jepsen's EDN format");
+  CLI::Option* data =
+      command
+          ->add_option("--data", options.data.directory,
+                       "copy the data folder of each real program to DIR/n1, DIR/n2, ...")
+          ->type_name("DIR");
+  command
+      ->add_option("--data-at", options.data.at,
+                   "with --data: time of the copies, such as 12s (default: the end of the run)")
+      ->needs(data);
   CLI::Option* trace =
       command->add_option("--trace", options.trace,
                           "write every event and message to this file as text ('-' for stdout)");

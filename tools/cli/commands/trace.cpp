@@ -9,6 +9,7 @@
 #include "sim/report/span_file.h"
 #include "sim/run/plugin.h"
 #include "sim/run/result.h"
+#include "sim/trace/packet_capture.h"
 #include "sim/trace/text_trace.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/text/output_file.h"
@@ -54,10 +55,10 @@ class Windowed : public Observer {
   const MessageLog::Window& window_;
 };
 
-/// Returns null for text and otlp, which do not use a MessageLog. Throws BadInput.
+/// Returns null for text, otlp and pcap, which do not use a MessageLog. Throws BadInput.
 const ExportFormat* export_format_named(const std::string& name) {
-  if (name == "text" || name == "otlp") return nullptr;
-  std::string all = "text, otlp";
+  if (name == "text" || name == "otlp" || name == "pcap") return nullptr;
+  std::string all = "text, otlp, pcap";
   for (const ExportFormat& known : export_formats()) {
     if (known.name == name) return &known;
     all += fmt::format(", {}", known.name);
@@ -83,6 +84,11 @@ class WindowWriter {
     SpanFile spans(run_, Probability::percent(100), sink(), window_);
     follow(spans.observer(), [&] { return spans.is_complete(); });
     spans.close();
+  }
+
+  void write_packets() {
+    PacketCapture capture(sink(), window_);
+    follow(capture, [] { return true; });
   }
 
   void write(const ExportFormat& format) {
@@ -122,6 +128,12 @@ void write_window(const TraceOptions& options, Run& run) {
                                      .nodes = nodes_of(options.nodes, run)};
   if (window.from >= window.until) throw BadInput("--until: must be later than --from");
   const ExportFormat* format = export_format_named(options.format);
+  if (const Protocol& protocol = *run.scenario().protocol;
+      options.format == "pcap" && protocol.network_servers == nullptr) {
+    throw BadInput(fmt::format(
+        "--export pcap: expected `protocol: servers`, got {}, whose messages are not packets",
+        protocol.name));
+  }
   const bool may_crash = !loaded_plugins().empty();
   OutputFile file(options.out,
                   may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull);
@@ -130,6 +142,8 @@ void write_window(const TraceOptions& options, Run& run) {
     writer.write(*format);
   } else if (options.format == "otlp") {
     writer.write_spans();
+  } else if (options.format == "pcap") {
+    writer.write_packets();
   } else {
     writer.write_text();
   }
@@ -161,7 +175,7 @@ void add_trace_command(CLI::App& app, int& exit_code) {
   command
       ->add_option("--export", options.format,
                    "output format: text, json, perfetto (ui.perfetto.dev), otlp (Jaeger), shiviz, "
-                   "or mermaid (for short windows)")
+                   "mermaid (for short windows), or pcap (Wireshark; for real servers)")
       ->capture_default_str();
   command->add_option("-o,--out", options.out, "output file (default: stdout)");
   command->add_option("--from", options.from, "start of the time window, such as 5s");

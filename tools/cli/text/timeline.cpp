@@ -89,7 +89,9 @@ void add_roles(const Run& run, std::vector<Moment>& moments) {
     const RoleChange& change = changes[i];
     if (change.role != roles.front().name) continue;
     std::string text = fmt::format("{} {}", node_name(change.node, ~0U), change.role);
-    if (change.epoch > 0) text += fmt::format(", term {}", change.epoch);
+    if (change.epoch > 0 && !run.scenario().protocol->real_programs) {
+      text += fmt::format(", term {}", change.epoch);
+    }
     moments.push_back({change.at, styled(Style::kCyan, text), true});
   }
 }

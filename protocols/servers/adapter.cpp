@@ -1,0 +1,144 @@
+#include "protocols/servers/adapter.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+#include <variant>
+
+namespace seedbed::servers {
+
+namespace {
+
+/// The adapter never forgets a transaction that it has begun, so one session is enough.
+constexpr tx::SessionId kSession = 1;
+constexpr Duration kBetweenFinalReads = 200_ms;
+
+template <class Reply>
+void tell_client(Context& ctx, Reply reply) {
+  ctx.send_unsynced(Address{ctx.self(), ServiceId{}}, std::move(reply));
+}
+
+/// Whether the response is an error other than "no such key", which is a result of a read.
+bool is_failure(const history::Value& body) {
+  constexpr std::int64_t kNoSuchKey = 20;
+  const history::Value* const code = body.get("code");
+  return body.get("type")->is("error") && code->integer() != kNoSuchKey;
+}
+
+}  // namespace
+
+void Adapter::deploy(const Deployment& deployment) {
+  Host::deploy(deployment);
+  service_ = deployment.service;
+}
+
+// --- Requests
+
+template <class M>
+void Adapter::enqueue(Context& ctx, const Adapted<M>& m, const std::string& body) {
+  Request request{.sequence = m.request.id.sequence,
+                  .line = fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})",
+                                      cluster_.name_of(ctx.self()), cluster_.name_of(m.server), body),
+                  .timeout = m.timeout,
+                  .expires = ctx.now() + m.timeout,
+                  .is_final = m.is_final};
+  maelstrom::read_object(
+      body, [&](const history::Value& read) { request.msg_id = read.get("msg_id")->integer(); });
+  waiting_.push_back(std::move(request));
+  on(ctx, NextRequest{});
+}
+
+void Adapter::on(Context& ctx, const Adapted<kv::Request>& m) {
+  enqueue(ctx, m, maelstrom::body_of(m.request));
+}
+
+void Adapter::on(Context& ctx, const Adapted<broadcast::Request>& m) {
+  if (m.request.function == broadcast::Function::kRetract) {  // Maelstrom has no such request.
+    return tell_client(ctx, broadcast::Reply{m.request.id, broadcast::Outcome::kRefused, {}});
+  }
+  enqueue(ctx, m, maelstrom::body_of(m.request));
+}
+
+void Adapter::on(Context& ctx, const Adapted<tx::Request>& m) {
+  if (m.request.session != kSession) {
+    return tell_client(
+        ctx, tx::Reply{.id = m.request.id, .outcome = tx::Outcome::kExpired, .session = kSession});
+  }
+  enqueue(ctx, m, maelstrom::body_of(m.request));
+}
+
+void Adapter::on(Context& ctx, const Adapted<values::Request>& m) {
+  enqueue(ctx, m, maelstrom::body_of(m.request, service_));
+}
+
+void Adapter::on(Context& ctx, const NextRequest&) {
+  while (!waiting_.empty() && waiting_.front().expires <= ctx.now()) waiting_.pop_front();
+  if (current_ || waiting_.empty()) return;
+  current_ = std::move(waiting_.front());
+  waiting_.pop_front();
+  was_asked_ = true;
+  stuck_ = ctx.after(current_->timeout, AdapterStuck{});
+  ProgramNode(ctx)->give(current_->line + '\n');
+  run(ctx);
+}
+
+/// A client library may wait for ever for a server that has lost power.
+void Adapter::on(Context& ctx, const AdapterStuck&) {
+  ctx.count("adapter_restarts");
+  kill(ctx);
+  current_.reset();
+  launch(ctx);
+  on(ctx, NextRequest{});
+}
+
+// --- Responses
+
+void Adapter::on_output(Context& ctx, const std::string& line) {
+  try {
+    maelstrom::read_object(line, [&](const history::Value& message) {
+      const history::Value* const body = message.get("body");
+      if (body == nullptr || !body->is_map()) throw history::BadHistory(0, "missing `body`");
+      const history::Value* const id = body->get("in_reply_to");
+      if (!current_) throw history::BadHistory(0, "no request is open");
+      if (id == nullptr || !id->is_integer() || id->integer() != current_->msg_id) {
+        throw history::BadHistory(0, fmt::format("expected `in_reply_to` {}", current_->msg_id));
+      }
+      on_response(ctx, *body);
+    });
+  } catch (const history::BadHistory& wrong) {
+    throw AssertionFailed("adapter: an invalid response",
+                          fmt::format("the adapter wrote an invalid response ({}); it must log to "
+                                      "standard error only: {}",
+                                      wrong.what(), printable(line.substr(0, 300))));
+  }
+}
+
+void Adapter::on_response(Context& ctx, const history::Value& body) {
+  maelstrom::Answer answer = maelstrom::answer_to(ctx.self(), service_, kSession, body);
+  Request request = *std::exchange(current_, std::nullopt);
+  ctx.cancel(stuck_);
+  // The checks depend on the final reads, which a stale connection must not spoil.
+  if (request.is_final && is_failure(body) && ctx.now() + kBetweenFinalReads < request.expires) {
+    waiting_.push_back(std::move(request));
+    ctx.after(kBetweenFinalReads, NextRequest{});
+    return;
+  }
+  std::visit(
+      [&]<class Reply>(Reply& reply) {
+        if constexpr (std::same_as<Reply, std::monostate>) {
+          tell_client(ctx, Indeterminate{request.sequence});
+        } else {
+          tell_client(ctx, std::move(reply));
+        }
+      },
+      answer);
+  if (!waiting_.empty()) ctx.after({}, NextRequest{});
+}
+
+void Adapter::on_exit(Context& ctx, int, const std::string& end) {
+  const std::string message = fmt::format("the adapter of {} {}", cluster_.name_of(ctx.self()), end);
+  if (!was_asked_) throw CannotRun(message);
+  throw AssertionFailed("adapter: ended by itself", message);
+}
+
+}  // namespace seedbed::servers

@@ -1,0 +1,60 @@
+// The keys under `with:`.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/base/parameters.h"
+
+namespace seedbed::servers {
+
+struct Parameters {
+  CommandLine command;
+  CommandLine client;
+  Duration warmup = 2_s;
+  TextMap roles;
+  TextMap env;
+  TextMap needs;
+  Duration restart = 1_s;
+  Duration recovery = 20_s;
+  Probability split = Probability::percent(5);
+  Duration nap = 50_ms;
+  bool lane = true;
+  std::uint32_t processors = 1;
+  bool shuffle = false;
+  std::uint32_t memory = 2'048;
+
+  constexpr void parameters(auto& p) {
+    p("command", command,
+      "the command that starts a server on each node, and again after it has stopped; file names "
+      "are relative to the scenario");
+    p("client", client,
+      "the adapter that runs beside each client; it reads requests as lines of JSON and makes them "
+      "of the servers");
+    p("warmup", warmup,
+      "time at the start of the run before clients and repeating faults begin; it is part of "
+      "`duration`",
+      Duration{}, 3'600_s, kNotDrawn);
+    p("roles", roles,
+      "for leader, follower and candidate, a part of the log line by which a server announces that "
+      "role; separate alternatives with ' | '");
+    p("env", env, "environment variables for the servers and adapters");
+    p("needs", needs,
+      "programs or absolute paths that must exist, each with the command that installs it");
+    p("restart", restart, "delay before a server that has exited is started again", 1_ms, 3'600_s,
+      kNotDrawn);
+    p("recovery", recovery, "time after the last fault within which clients must be served again",
+      Duration{}, 3'600_s, kNotDrawn);
+    p("split", split, "probability that a TCP segment is split in two, which causes short reads",
+      Probability{}, Probability::percent(100), " | 0% | 50%");
+    p("nap", nap, "shortest sleep of the Go runtime's monitor thread; longer makes runs faster",
+      Duration{}, 1_s, kNotDrawn);
+    p("lane", lane,
+      "whether Go programs read and write sockets without stopping, which is faster but makes a "
+      "reset read as the end of the file");
+    p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
+    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
+    p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
+  }
+};
+
+}  // namespace seedbed::servers

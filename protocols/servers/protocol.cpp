@@ -1,0 +1,150 @@
+#include "sim/protocol/protocol.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "protocols/servers/adapter.h"
+#include "protocols/servers/server.h"
+
+namespace seedbed::servers {
+
+extern const Protocol kProtocol;
+
+namespace {
+
+constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies,
+                                                &faults::kLoseTail, &faults::kBitRot,
+                                                &faults::kMisdirect};
+/// TCP provides the order.
+constexpr std::string_view kWeatherBeyond[] = {"network.order"};
+
+constexpr MetricInfo kMetrics[] = {
+    {"server_exits", "times that a server exited by itself and was started again"},
+    {"adapter_restarts", "times that an adapter was killed because it did not respond in time"},
+    {"retransmissions", "TCP segments that were sent again"},
+};
+
+constexpr TopicInfo kTopics[] = {
+    {"real-servers", "unmodified servers, TCP, UDP, sockets, client adapters, pcap, Wireshark", "",
+     ""},
+};
+
+Parameters parameters_of(std::span<const Value> values) {
+  return bind_parameters<Parameters>(values);
+}
+
+std::string_view validate(std::span<const Value> values, std::uint32_t) {
+  const Parameters parameters = parameters_of(values);
+  for (const auto& [name, text] : parameters.roles.entries()) {
+    if (find_role(name) == nullptr) {
+      return "expected the keys of `roles` to be leader, follower, candidate, primary or replica";
+    }
+    if (text.empty()) return "expected a part of a log line for each of `roles`, got an empty one";
+  }
+  for (const auto& [name, value] : parameters.env.entries()) {
+    if (name.empty() || name.find('=') != name.npos) {
+      return "expected the keys of `env` to be names of variables, without '='";
+    }
+  }
+  return "";
+}
+
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig&, bool) {
+  return parameters_of(values).recovery;
+}
+
+void deploy(ProcessBase& process, const Deployment& deployment) {
+  static_cast<Server&>(process).deploy(deployment);
+}
+
+std::unique_ptr<ProcessBase> make_adapter(const Deployment& deployment) {
+  auto adapter = std::make_unique<Adapter>();
+  adapter->configure(parameters_of(deployment.parameters));
+  adapter->deploy(deployment);
+  return adapter;
+}
+
+Duration warmup(std::span<const Value> values) { return parameters_of(values).warmup; }
+
+bool knows_role(std::span<const Value> values, std::string_view role) {
+  return std::ranges::any_of(parameters_of(values).roles.entries(), [&](const auto& entry) {
+    return find_role(entry.first) == find_role(role);
+  });
+}
+
+/// Merges the diaries of the servers, which share one, and of the adapters.
+Diary diary_of(const World& world) {
+  Diary all;
+  for (NodeId n{1}; n.value <= world.nodes(); ++n.value) {
+    const bool is_server = n.value <= world.servers();
+    const ProcessBase& process = world.prototype(n, is_server ? ServiceId{} : kAdapterService);
+    if (&process.type() != (is_server ? &Server::kType : &Adapter::kType)) continue;
+    const Diary& diary = is_server ? static_cast<const Server&>(process).diary()
+                                   : static_cast<const Adapter&>(process).diary();
+    all.exits.insert(diary.exits.begin(), diary.exits.end());
+    all.doubts.insert(diary.doubts.begin(), diary.doubts.end());
+    all.refused.insert(diary.refused.begin(), diary.refused.end());
+  }
+  return all;
+}
+
+std::vector<std::string> notes(const World& world) {
+  const Diary diary = diary_of(world);
+  std::vector<std::string> all = {std::string(kReplaysExactly)};
+  if (!diary.doubts.empty()) {
+    all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
+                         fmt::join(diary.doubts, "; "));
+  }
+  if (!diary.refused.empty()) {
+    all.push_back(fmt::format("refused connections to {}; programs can reach only the nodes",
+                              fmt::join(diary.refused, ", ")));
+  }
+  for (const auto& [name, exits] : diary.exits) {
+    all.push_back(fmt::format("the server on {} exited {}; {}", name,
+                              exits.count == 1 ? "once" : fmt::format("{} times", exits.count),
+                              exits.last));
+  }
+  return all;
+}
+
+std::string idle(const World& world) {
+  if (diary_of(world).exits.size() >= world.initial_servers()) return "every server has exited";
+  return world.messages().delivered == 0 ? "the servers exchanged no packets" : "";
+}
+
+constexpr NetworkServers kNetworkServers = {make_adapter, warmup, knows_role, idle};
+
+}  // namespace
+
+constinit const Protocol kProtocol = {
+    .name = "servers",
+    .title = "Real network servers as nodes",
+    .paper = "Kingsbury, Jepsen: jepsen.io",
+    .about =
+        "Each node runs an unmodified server, such as etcd or Redis, with simulated TCP, UDP, "
+        "clocks, random bytes and disk, so a seed determines the whole run. Beside each client "
+        "runs an adapter, which reads requests as lines of JSON and uses the server's own client "
+        "library. This is not a sandbox: run only programs that you trust. It requires Linux on "
+        "x86-64 and permission to use ptrace: if kernel.yama.ptrace_scope is 2 or more, set it to "
+        "1, and give a container that forbids ptrace --cap-add=SYS_PTRACE.",
+    .workload = "broadcast, counter, echo, kv, log, set, txn, unique-ids",
+    .max_nodes = kMostMachines,
+    .parameters = kParametersOf<Parameters>,
+    .roles = kRoles,
+    .beyond_its_model = kBeyondItsModel,
+    .weather_beyond_its_model = kWeatherBeyond,
+    .metrics = kMetrics,
+    .validate = validate,
+    .recovery = recovery,
+    .make = make_process<Server, Parameters>,
+    .deploy = deploy,
+    .topics = kTopics,
+    .real_programs = true,
+    .notes = notes,
+    .needs_every_server = true,
+    .network_servers = &kNetworkServers,
+};
+
+}  // namespace seedbed::servers

@@ -1,0 +1,46 @@
+// A node that runs a real server. Like a supervisor, it starts the server again when that exits.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "protocols/servers/host.h"
+
+namespace seedbed::servers {
+
+inline constexpr RoleInfo kRoles[] = {{"leader", "leaders", "primary", "primaries"},
+                                      {"follower", "followers", "replica", "replicas"},
+                                      {"candidate", "candidates"}};
+
+/// Returns the role of this name or its alias, or null.
+const RoleInfo* find_role(std::string_view name);
+
+class Server final : public HostProcess<Server, Terminate, Relaunch>, public Host {
+ public:
+  void configure(const Parameters& parameters);
+
+  void start(Context& ctx, const Recovered&) { on(ctx, Relaunch{}); }
+  void leave(Context& ctx) override { kill(ctx); }
+  using Host::on;
+  void on(Context& ctx, const Terminate&) { kill(ctx); }
+  void on(Context& ctx, const Relaunch&);
+
+  std::string_view role() const override { return is_running_ ? role_ : kDown; }
+  /// Among several leaders, the one that announced it last counts.
+  std::uint64_t epoch() const override { return announced_at_; }
+  void describe(auto& d) const { d("running", is_running_)("connections", tcp_.connections()); }
+
+ private:
+  void on_log(Context& ctx, std::string_view line) override;
+  void on_exit(Context& ctx, int status, const std::string& end) override;
+
+  /// Each is a part of a log line, and the role that it announces.
+  std::vector<std::pair<std::string, std::string_view>> announcements_;
+  std::string_view role_;
+  std::uint64_t announced_at_ = 0;  // In milliseconds of true time.
+};
+
+}  // namespace seedbed::servers

@@ -1,0 +1,74 @@
+#include "tools/cli/text/data_folders.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "sim/base/text.h"
+#include "sim/host/errors.h"
+#include "sim/host/option_values.h"
+#include "sim/protocol/program_node.h"
+#include "sim/run/result.h"
+#include "tools/cli/text/screen.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+/// Sockets and pipes hold no data, so they are left out.
+void copy_tree(const std::filesystem::path& from, const std::filesystem::path& to) {
+  std::filesystem::create_directories(to);
+  for (const auto& entry : std::filesystem::directory_iterator(from)) {
+    const std::filesystem::path target = to / entry.path().filename();
+    if (entry.is_symlink()) {
+      std::filesystem::copy_symlink(entry, target);
+    } else if (entry.is_directory()) {
+      copy_tree(entry, target);
+    } else if (entry.is_regular_file()) {
+      std::filesystem::copy_file(entry, target);
+    }
+  }
+}
+
+}  // namespace
+
+DataFolders::DataFolders(const DataOptions& options, const Run& run)
+    : directory_(options.directory),
+      run_(run),
+      due_(host::time_of(options.at, "--data-at", Time::never())) {
+  const Scenario& scenario = run.scenario();
+  if (!scenario.protocol->real_programs) {
+    throw host::BadInput(fmt::format("--data: expected real programs, got the protocol {}, whose "
+                                     "nodes have no folders", scenario.protocol->name));
+  }
+  if (due_ != Time::never() && due_ > scenario.end()) {
+    throw host::BadInput(fmt::format("--data-at: expected at most {}, the end of the run, got {}",
+                                     to_text(scenario.end() - Time{}), to_text(due_ - Time{})));
+  }
+  std::error_code failed;
+  std::filesystem::create_directories(directory_, failed);
+  if (failed || !std::filesystem::is_empty(directory_, failed)) {
+    throw host::BadInput(fmt::format("--data: expected a new or empty directory, got {}{}",
+                                     directory_, failed ? ": " + failed.message() : ""));
+  }
+}
+
+void DataFolders::copy() const {
+  const World& world = run_.world();
+  if (due_ != Time::never() && run_.stopped_early()) {
+    print_wrapped(stderr, fmt::format("warning: --data-at: the run stopped at {}, so the folders "
+                                      "are from that time\n", to_text(world.now())));
+  }
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    const external::RealNode* const machine = ProgramNode::find(world, n);
+    if (machine == nullptr) continue;
+    try {
+      copy_tree(machine->data(), std::filesystem::path(directory_) / node_name(n, world.servers()));
+    } catch (const std::filesystem::filesystem_error& failed) {
+      throw host::BadInput(fmt::format("--data: cannot copy {}: {}", failed.path1().string(),
+                                       failed.code().message()));
+    }
+  }
+}
+
+}  // namespace seedbed::cli
