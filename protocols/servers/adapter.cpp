@@ -36,12 +36,13 @@ void Adapter::deploy(const Deployment& deployment) {
 
 template <class M>
 void Adapter::enqueue(Context& ctx, const Adapted<M>& m, const std::string& body) {
-  Request request{.sequence = m.request.id.sequence,
-                  .line = fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})",
-                                      cluster_.name_of(ctx.self()), cluster_.name_of(m.server), body),
-                  .timeout = m.timeout,
-                  .expires = ctx.now() + m.timeout,
-                  .is_final = m.is_final};
+  Request request{
+      .sequence = m.request.id.sequence,
+      .line = fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})", cluster_.name_of(ctx.self()),
+                          cluster_.name_of(m.server), body),
+      .timeout = m.timeout,
+      .expires = ctx.now() + m.timeout,
+      .is_final = m.is_final};
   maelstrom::read_object(
       body, [&](const history::Value& read) { request.msg_id = read.get("msg_id")->integer(); });
   waiting_.push_back(std::move(request));
@@ -136,7 +137,8 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
 }
 
 void Adapter::on_exit(Context& ctx, int, const std::string& end) {
-  const std::string message = fmt::format("the adapter of {} {}", cluster_.name_of(ctx.self()), end);
+  const std::string message =
+      fmt::format("the adapter of {} {}", cluster_.name_of(ctx.self()), end);
   if (!was_asked_) throw CannotRun(message);
   throw AssertionFailed("adapter: ended by itself", message);
 }

@@ -1,5 +1,6 @@
 // The process beside each client that runs the scenario's adapter program. It passes the client's
-// requests to the program one at a time, as lines of Maelstrom's JSON, and translates the responses.
+// requests to the program one at a time, as lines of Maelstrom's JSON, and translates the
+// responses.
 #pragma once
 
 #include <cstdint>
@@ -19,11 +20,10 @@ struct NextRequest {};
 /// The program has not responded to its request in time.
 struct AdapterStuck {};
 
-class Adapter final
-    : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
-                         Adapted<broadcast::Request>, Adapted<tx::Request>,
-                         Adapted<values::Request>>,
-      public Host {
+class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
+                                         Adapted<broadcast::Request>, Adapted<tx::Request>,
+                                         Adapted<values::Request>>,
+                      public Host {
  public:
   void deploy(const Deployment& deployment);
 

@@ -106,9 +106,9 @@ void Host::send_segments(Context& ctx) {
     if (out.kind != external::Segment::kDatagram) {
       tcp_.send(ctx, out);
     } else if (const auto peer = cluster_.find(out.to.ip)) {
-      ctx.send_unsynced(*peer, ip::Datagram{{out.from.ip, out.from.port},
-                                            {out.to.ip, out.to.port},
-                                            std::move(out.bytes)});
+      ctx.send_unsynced(
+          *peer, ip::Datagram{
+                     {out.from.ip, out.from.port}, {out.to.ip, out.to.port}, std::move(out.bytes)});
     }
   }
 }

@@ -27,8 +27,8 @@ struct Diary {
     std::string last;  // When and how it ended, and the end of its log.
   };
   std::map<std::string, Exits> exits;  // By the name of the server.
-  std::set<std::string> doubts;   // Reasons why a replay may differ.
-  std::set<std::string> refused;  // Connections that were refused.
+  std::set<std::string> doubts;        // Reasons why a replay may differ.
+  std::set<std::string> refused;       // Connections that were refused.
 };
 
 class Host {

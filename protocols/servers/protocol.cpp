@@ -14,9 +14,8 @@ extern const Protocol kProtocol;
 
 namespace {
 
-constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies,
-                                                &faults::kLoseTail, &faults::kBitRot,
-                                                &faults::kMisdirect};
+constexpr const FaultInfo* kBeyondItsModel[] = {
+    &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
 /// TCP provides the order.
 constexpr std::string_view kWeatherBeyond[] = {"network.order"};
 

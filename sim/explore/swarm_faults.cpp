@@ -250,8 +250,7 @@ class FaultDrawer {
 
   std::string role_change() {
     if (roles_.empty()) return restart();
-    return fmt::format("becomes {}",
-                       percent(65) ? roles_[0].name : pick(roles_).name);
+    return fmt::format("becomes {}", percent(65) ? roles_[0].name : pick(roles_).name);
   }
 
   /// Returns a trigger that changes the state of one server, or shows that it has changed.

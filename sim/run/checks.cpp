@@ -57,7 +57,8 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (!coverage.skipped.empty()) return because(coverage.skipped);
   if (info.at_end && run.stopped_early()) return undecided(info.name, "always", why_stopped(run));
   if (info.at_end && run.measured()) return because(kMeasured);
-  if (!coverage.examined) return because(run.stopped_early() ? why_stopped(run) : coverage.vacuous_if);
+  if (!coverage.examined)
+    return because(run.stopped_early() ? why_stopped(run) : coverage.vacuous_if);
   if (coverage.assumed) check.note = "it ran, but does not report what it examined";
   return check;
 }

@@ -304,6 +304,7 @@ class World {
   void happen(const Scheduler<Event>::Due& due, Node& n, PayloadHeader* payload, Step& step);
   void wake(NodeId id, Node& n, std::uint32_t incarnation, Step& step);
   std::uint32_t number_of(std::shared_ptr<const ProcessBase> prototype);
+  void stop(NodeId id, Node& n);
   void boot(NodeId n, std::uint32_t after);
   bool start(const Site& at);
   const Service* handle(const Event& event, Node& n, PayloadHeader* payload);

@@ -26,6 +26,16 @@ void write_through(Storage& storage) {
 void World::crash(NodeId id, Probability torn) {
   Node& n = node(id);
   if (n.state != Node::State::kUp) return;
+  for (std::size_t s = 0; s < n.services; ++s) {
+    const Site at = site(id, n, ServiceId{static_cast<std::uint8_t>(s)});
+    if (!at.service.storage) continue;
+    const std::uint64_t bits = DiskController::moment(*this, at).draw(kTorn);
+    at.service.storage->lose_power(now(), bits, decide(bits, torn));
+  }
+  stop(id, n);
+}
+
+void World::stop(NodeId id, Node& n) {
   n.state = Node::State::kDown;
   n.holds &= Node::kSlow;  // that is the machine's, not the process's
   n.wake_scheduled = false;
@@ -34,12 +44,7 @@ void World::crash(NodeId id, Probability torn) {
   }
   for (std::size_t s = 0; s < n.services; ++s) {
     const Site at = site(id, n, ServiceId{static_cast<std::uint8_t>(s)});
-    if (at.service.storage) {
-      Storage& storage = *at.service.storage;
-      const std::uint64_t bits = DiskController::moment(*this, at).draw(kTorn);
-      storage.lose_power(now(), bits, decide(bits, torn));
-      storage.forget([this](Payload p) { pool_.release(p); });
-    }
+    if (at.service.storage) at.service.storage->forget([this](Payload p) { pool_.release(p); });
     services_.stop(at.service);
     at.service.role = 0;
   }
@@ -70,7 +75,7 @@ void World::terminate(NodeId id) {
     Service& of_node = services_[n.first_service + s];
     if (of_node.storage) write_through(*of_node.storage);
   }
-  crash(id, {});
+  stop(id, n);
 }
 
 void World::relaunch(NodeId id) {

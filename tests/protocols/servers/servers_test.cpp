@@ -204,7 +204,8 @@ TEST_F(Servers, SwarmsRespectTheWarmUpAndTheScenariosRoles) {
 
 std::uint32_t number_at(std::string_view bytes, std::size_t offset, std::size_t size) {
   std::uint32_t number = 0;
-  for (const char c : bytes.substr(offset, size)) number = number << 8 | static_cast<std::uint8_t>(c);
+  for (const char c : bytes.substr(offset, size))
+    number = number << 8 | static_cast<std::uint8_t>(c);
   return number;
 }
 
@@ -247,7 +248,8 @@ TEST_F(Servers, RunCopiesTheDataFoldersAtAChosenTime) {
   const auto log_size = [&](const std::string& at) {
     const testing::Outcome outcome = testing::seedbed(
         fmt::format("run {} --set with.env.SYNC=no --set 'chaos=[{{ at: 2s, crash: n1 }}]' "
-                    "--data {} --data-at {}", store_scenario(), folder_ / at, at));
+                    "--data {} --data-at {}",
+                    store_scenario(), folder_ / at, at));
     EXPECT_EQ(outcome.err, "");
     std::error_code missing;
     const auto size = std::filesystem::file_size(folder_ / (at + "/n1/log"), missing);

@@ -29,8 +29,8 @@ class TcpEnd : public Process<TcpEnd, Emit, ip::Segment, Retransmit, AckDue> {
   void start(Context&, const Recovered&) {}
   void on(Context& ctx, const Emit& m) {
     const bool opens = ctx.self() == kOpener;
-    tcp_.send(ctx, {m.kind, 7, opens, {kPair.ip_of(kOpener), 1}, {kPair.ip_of(kAcceptor), 2},
-                    m.bytes});
+    tcp_.send(ctx,
+              {m.kind, 7, opens, {kPair.ip_of(kOpener), 1}, {kPair.ip_of(kAcceptor), 2}, m.bytes});
   }
   void on(Context& ctx, const ip::Segment& segment) {
     for (const external::Segment& next : tcp_.receive(ctx, segment)) {

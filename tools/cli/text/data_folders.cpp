@@ -38,8 +38,10 @@ DataFolders::DataFolders(const DataOptions& options, const Run& run)
       due_(host::time_of(options.at, "--data-at", Time::never())) {
   const Scenario& scenario = run.scenario();
   if (!scenario.protocol->real_programs) {
-    throw host::BadInput(fmt::format("--data: expected real programs, got the protocol {}, whose "
-                                     "nodes have no folders", scenario.protocol->name));
+    throw host::BadInput(
+        fmt::format("--data: expected real programs, got the protocol {}, whose "
+                    "nodes have no folders",
+                    scenario.protocol->name));
   }
   if (due_ != Time::never() && due_ > scenario.end()) {
     throw host::BadInput(fmt::format("--data-at: expected at most {}, the end of the run, got {}",
@@ -57,7 +59,8 @@ void DataFolders::copy() const {
   const World& world = run_.world();
   if (due_ != Time::never() && run_.stopped_early()) {
     print_wrapped(stderr, fmt::format("warning: --data-at: the run stopped at {}, so the folders "
-                                      "are from that time\n", to_text(world.now())));
+                                      "are from that time\n",
+                                      to_text(world.now())));
   }
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const external::RealNode* const machine = ProgramNode::find(world, n);
