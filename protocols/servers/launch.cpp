@@ -126,8 +126,9 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
                     .scenario = mount_scenario(words),
                     .processors = processors};
   external::ProgramOptions& program = launch.program;
-  // A server's standard output is part of its log; an adapter's carries its responses.
-  program.command = {"/bin/sh", "-c", is_server ? R"(exec "$@" >&2)" : R"(exec "$@")", "sh"};
+  // The shell finds the program on the machine's PATH, and logs why it cannot be started.
+  program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
+  program.output_to_log = is_server;
   program.command.insert(program.command.end(), words.begin(), words.end());
   program.environment = environment_of(parameters, cluster, node);
   program.seed = seed;

@@ -58,13 +58,13 @@ class Windowed : public Observer {
 /// Returns null for text, otlp and pcap, which do not use a MessageLog. Throws BadInput.
 const ExportFormat* export_format_named(const std::string& name) {
   if (name == "text" || name == "otlp" || name == "pcap") return nullptr;
-  std::string all = "text, otlp, pcap";
+  std::string all = "text, otlp";
   for (const ExportFormat& known : export_formats()) {
     if (known.name == name) return &known;
     all += fmt::format(", {}", known.name);
   }
   throw BadInput(
-      fmt::format("--export: unknown format '{}'; expected one of: {}", shown(name), all));
+      fmt::format("--export: unknown format '{}'; expected one of: {}, pcap", shown(name), all));
 }
 
 /// Writes a window of a run as it executes. After the window, the run continues only until the
