@@ -19,9 +19,15 @@ std::optional<LatencyFigures> latency_figures(const std::vector<Operation>& oper
   return LatencyFigures{at(500), at(900), at(990), at(999), at(1000)};
 }
 
+Time clients_start(const Scenario& scenario) {
+  const NetworkServers* const servers = scenario.protocol->network_servers;
+  return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
+}
+
 /// Returns acknowledged operations per second, counting those that started while the workload ran.
 std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
-  const Duration ran = std::min(run.world().now() - Time{}, run.scenario().duration);
+  const Duration ran =
+      std::min(run.world().now(), Time{} + run.scenario().duration) - clients_start(run.scenario());
   if (ran.count() <= 0) return 0;
   const auto acknowledged =
       std::count_if(operations.begin(), operations.end(), [&](const auto& op) {
@@ -41,6 +47,7 @@ bool is_answered(const Operation& op) {
 std::optional<Gap> longest_gap(const Run& run, const std::vector<Operation>& operations,
                                Time from) {
   const Time end = std::min(run.world().now(), Time{} + run.scenario().duration);
+  from = std::max(from, clients_start(run.scenario()));
   const auto pending = [&](const Operation& op) {
     return op.invoked_at < end && op.returned_at > from;
   };

@@ -128,11 +128,12 @@ std::string PacketCapture::tcp_packet(const ip::Segment& segment) {
   put_number(header, segment.to.port, 2);
   put_number(header, at(own, segment.number), 4);
   put_number(header, (flags & kAck) != 0 ? at(peer, segment.received) : 0, 4);
-  put_number(header, has_options ? 0x60 : 0x50, 1);  // The header's length in words.
+  put_number(header, has_options ? 0x70 : 0x50, 1);  // The header's length in words.
   put_number(header, flags, 1);
-  put_number(header, 0xffff, 2);                       // The window.
-  put_number(header, 0, 4);                            // The checksum and the urgent pointer.
-  if (has_options) put_number(header, 0x01030307, 4);  // Scale the window by 128.
+  put_number(header, 0xffff, 2);  // The window.
+  put_number(header, 0, 4);       // The checksum and the urgent pointer.
+  // The options allow segments of 16 KiB, and scale the window by 128.
+  if (has_options) put_number(header, 0x02044000'01030307, 8);
   return ip_packet(segment.from, segment.to, kProtocolTcp, header + segment.bytes);
 }
 

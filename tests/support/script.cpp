@@ -90,6 +90,7 @@ Value parse_value(ValueKind kind, const std::string& text) {
     case ValueKind::kDurationRange:
     case ValueKind::kWord:
     case ValueKind::kRate:
+    case ValueKind::kTextMap:
     case ValueKind::kCommand: break;
   }
   const auto range = must(parse_range(text));
