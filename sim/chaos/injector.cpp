@@ -148,7 +148,8 @@ void Injector::fire(World& world, std::size_t index) {
     if (fault.info == &faults::kHeal) heal_now(world, firing);
     fault.info->begin(world, firing);
   }
-  if (!firing.record.on.empty()) effective_[index] = true;
+  // A fault that is omitted on purpose must not fail `progress` as an entry without effect.
+  if (!firing.record.on.empty() || records_.size() == left_out_) effective_[index] = true;
   if (fault.action == nullptr) firing.exact.who = Selector::of(firing.record.on);
   firing.record.exact = std::make_shared<const Fault>(std::move(firing.exact));
   const bool lasting = fault.info->end != nullptr && !firing.record.on.empty();

@@ -63,6 +63,17 @@ bool fails_so(const std::shared_ptr<const Scenario>& scenario, std::uint64_t fin
   return fingerprint_of(sound) != fingerprint;
 }
 
+Failing at_most(std::size_t runs, Failing failing, bool* ran_out) {
+  const auto left = std::make_shared<std::size_t>(runs);
+  return [left, failing = std::move(failing), ran_out](std::size_t count, const auto& make) {
+    const std::size_t allowed = std::min(count, *left);
+    const std::optional<std::size_t> found = allowed == 0 ? std::nullopt : failing(allowed, make);
+    *left -= found ? *found + 1 : allowed;
+    if (!found && allowed < count && ran_out != nullptr) *ran_out = true;
+    return found;
+  };
+}
+
 /// Where there are too many faults: what single links lose instead of some of them, and if that is
 /// not enough, what becomes of single messages instead of all weather.
 static Reproduction fewer_faults(Reproduction listed, const Failing& failing) {

@@ -32,6 +32,14 @@ using Failing = std::function<std::optional<std::size_t>(
 /// failure is none of its rule's.
 bool fails_so(const std::shared_ptr<const Scenario>& scenario, std::uint64_t fingerprint);
 
+/// Tries no more candidates once `runs` have been tried. It counts them in order, up to the first
+/// that fails, so the result does not depend on how many run in parallel. Sets `*ran_out` if a
+/// candidate went untried.
+Failing at_most(std::size_t runs, Failing failing, bool* ran_out = nullptr);
+
+/// `root`, which means `scenario`, with a shorter duration and without the faults after it.
+YamlNode cut_to(YamlNode root, const Scenario& scenario, Duration length);
+
 Reproduction simplify(Reproduction start, const Failing& failing);
 /// With so few operations, under whichever of many seeds still fails; else as it is.
 Reproduction tighten(Reproduction drawn, std::size_t operations, const Failing& failing);
@@ -49,5 +57,15 @@ Reproduction minimize(Reproduction listed, const Failing& failing, std::size_t e
 /// Both, under several seeds that fail: the one that ends up smallest. Delta debugging stops where
 /// no single item can go, and elsewhere it may stop lower.
 Reproduction smallest(const Reproduction& drawn, const Failing& failing);
+
+/// Replaces all three steps for real programs. `runs` is about how many candidates `failing` allows.
+/// `can_list`: whether its run ends normally, so that its faults and operations can be listed.
+Reproduction shrink_programs(Reproduction start, const Failing& failing, std::size_t runs,
+                             bool can_list);
+/// A cheaper `minimize`, which starts with the operations and tries no other seeds.
+Reproduction minimize_operations(Reproduction listed, const Failing& failing);
+
+/// Whether its nodes are real network servers.
+inline bool runs_servers(const Scenario& scenario) { return scenario.protocol->name == "servers"; }
 
 }  // namespace seedbed

@@ -1,18 +1,31 @@
-// Shrinks a failure (sim/explore/shrink.h) within a time budget, for `seedbed shrink` and for
+// Shrinks a failure (sim/explore/shrink.h) within a budget, for `seedbed shrink` and for
 // sim/public/tries.h.
 //
 //   const RunRow failure = outcome_of(scenario_of(start), pool);
-//   document_of(shrink_failure(start, failure, pool, 60s).found);
+//   document_of(shrink_failure(start, failure, pool, {.time = 60s}).found);
 #pragma once
 
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include "sim/explore/reproduction.h"
+#include "sim/host/listener.h"
 #include "sim/host/pool.h"
 
 namespace seedbed::host {
+
+/// The default number of candidates for real programs.
+inline constexpr std::size_t kRunsOfPrograms = 100;
+
+struct ShrinkBudget {
+  std::optional<std::chrono::nanoseconds> time = {};
+  std::optional<std::size_t> runs =
+      {};  // Candidates; by default unlimited for simulated protocols.
+  /// Otherwise, simulated candidates that are far slower than the original are abandoned.
+  bool keep_timeout = false;
+};
 
 struct Shrunk {
   Reproduction found;
@@ -29,8 +42,8 @@ RunRow outcome_of(const std::shared_ptr<const Scenario>& scenario, const Pool& p
 bool can_be_written_down(const RunRow& failure);
 
 /// Returns the smallest scenario found with the fingerprint of `failure`, the outcome of `start`.
-/// Unless `keep_timeout` is set, it abandons candidates that are far slower than the original.
+/// If the number of runs is limited, it tells `listener` of its progress.
 Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Pool& pool,
-                      std::chrono::nanoseconds budget, bool keep_timeout = false);
+                      const ShrinkBudget& budget, Listener* listener = nullptr);
 
 }  // namespace seedbed::host

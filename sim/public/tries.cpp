@@ -117,7 +117,8 @@ std::string smallest_of(const Source& source, std::uint64_t seed, const Tries& t
   const RunRow failure = host::outcome_of(with_seed(source.scenario, seed), pool_of(tries));
   if (!failure.fingerprint) return "\nthe failure did not recur in a second run\n";
   const Reproduction start{source.file, *source.root, seed, nullptr};
-  const host::Shrunk shrunk = host::shrink_failure(start, failure, pool_of(tries), tries.budget);
+  const host::Shrunk shrunk =
+      host::shrink_failure(start, failure, pool_of(tries), {.time = tries.budget});
   const bool crashed = has_crashed(shrunk.failure);
   const Reproduction small = crashed ? shrunk.found : expecting_its_violations(shrunk.found);
   return fmt::format("\nin the shrunk scenario: {}\n{}",

@@ -24,7 +24,8 @@ namespace {
 struct ShrinkOptions {
   ScenarioOptions scenario;
   std::string out;  // a file; "": stdout
-  std::string budget = "60s";
+  std::optional<std::string> budget;
+  std::optional<std::size_t> runs;
   unsigned jobs = 0;
   bool json = false;
 };
@@ -74,35 +75,37 @@ void move_files(YamlNode& node, const std::filesystem::path& from,
   }
 }
 
-/// The same for a command whose words name files beside the scenario.
-void move_command(YamlNode& command, const std::filesystem::path& from,
-                  const std::filesystem::path& to) {
-  const auto moved = [&](const std::string& word) {
-    std::error_code failed;
-    const bool beside = std::filesystem::is_regular_file(from / word, failed);
-    return beside && std::filesystem::path(word).is_relative()
-               ? std::filesystem::proximate(from / word, to).string()
-               : word;
-  };
-  for (YamlNode& word : command.children) word.text = moved(word.text);
-  if (!command.is_scalar()) return;
-  std::vector<std::string> words = split_command(command.text);
-  for (std::string& word : words) word = moved(word);
-  command.text = to_text(words);
-}
-
 std::filesystem::path folder_of(const std::string& file) {
   return std::filesystem::absolute(file).parent_path();
 }
 
-void move_to(const std::string& out, Reproduction& r) {
+/// The same for the words of a command that name files. `resolved` has their absolute paths, which
+/// are kept if the document goes to stdout, because it may be saved anywhere.
+void move_command(YamlNode& command, const std::vector<std::string>& resolved,
+                  const std::string& out) {
+  std::vector<std::string> words;
+  if (command.is_scalar()) words = split_command(command.text);
+  for (const YamlNode& word : command.children) words.push_back(word.text);
+  for (std::size_t i = 0; i < std::min(words.size(), resolved.size()); ++i) {
+    if (words[i] == resolved[i] || std::filesystem::path(words[i]).is_absolute()) continue;
+    words[i] = out.empty() ? resolved[i]
+                           : std::filesystem::proximate(resolved[i], folder_of(out)).string();
+    if (!command.is_scalar()) command.children[i].text = words[i];
+  }
+  if (command.is_scalar()) command.text = to_text(words);
+}
+
+void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
+  YamlNode* with = r.root.find("with");
+  for (std::size_t i = 0; with != nullptr && i < origin.parameters.size(); ++i) {
+    const Parameter& parameter = origin.protocol->parameters[i];
+    YamlNode* command = with->find(parameter.name);
+    if (parameter.kind != ValueKind::kCommand || command == nullptr) continue;
+    move_command(*command, CommandLine{origin.parameters[i].lo}.words(), out);
+  }
+  if (out.empty()) return;
   if (YamlNode* network = r.root.find("network")) {
     move_files(*network, folder_of(r.file), folder_of(out));
-  }
-  if (YamlNode* with = r.root.find("with")) {
-    if (YamlNode* command = with->find("command")) {
-      move_command(*command, folder_of(r.file), folder_of(out));
-    }
   }
   r.file = out;
 }
@@ -139,6 +142,17 @@ std::string size_text(const ReproductionSize& size) {
                      count_of(size.operations, "operation"), count_of(size.nodes, "node"),
                      to_text(size.simulated),
                      size.decisions == 0 ? "" : ", " + count_of(size.decisions, "message fault"));
+}
+
+/// A limit on runs alone makes the result independent of the machine's speed.
+ShrinkBudget budget_of(const ShrinkOptions& options, const Scenario& scenario) {
+  ShrinkBudget budget{.runs = options.runs, .keep_timeout = !options.scenario.timeout.empty()};
+  if (options.budget) {
+    budget.time = duration_of(*options.budget, "--budget");
+  } else if (!options.runs && !scenario.protocol->real_programs) {
+    budget.time = std::chrono::seconds(60);
+  }
+  return budget;
 }
 
 struct Shrinking {
@@ -191,12 +205,11 @@ static int shrink(const ShrinkOptions& options) {
     return kBadInput;
   }
   heed_interrupts();
-  const auto budget = duration_of(options.budget, "--budget");
-  s.shrunk = shrink_failure(s.start, s.failure, pool, budget.value_or(std::chrono::hours(24 * 365)),
-                            !options.scenario.timeout.empty());
+  Console console;
+  s.shrunk = shrink_failure(s.start, s.failure, pool, budget_of(options, *origin), &console);
   Reproduction& found = s.shrunk.found;
   describe(found, *origin, s.shrunk.failure);
-  if (!options.out.empty()) move_to(options.out, found);
+  move_to(options.out, *origin, found);
   if (YamlNode* plugin = found.root.find("plugin")) {
     plugin->text = std::filesystem::proximate(plugin->text, folder_of(found.file)).string();
   }
@@ -232,10 +245,14 @@ void add_shrink_command(CLI::App& app, int& exit_code) {
   add_scenario(*command, options.scenario, true);
   command->add_option("--out,-o", options.out, "output file (default: stdout)")
       ->type_name("FILE.yaml");
+  command->add_option("--budget", options.budget,
+                      "time limit; when it expires, write the smallest scenario found (default: "
+                      "60s, or none if the number of runs is limited)");
   command
-      ->add_option("--budget", options.budget,
-                   "time limit; when it expires, write the smallest scenario found")
-      ->capture_default_str();
+      ->add_option("--runs", options.runs,
+                   "number of smaller scenarios to try (default: 100 for external programs, "
+                   "otherwise unlimited)")
+      ->check(CLI::Range(1U, 1'000'000'000U));
   command->add_option("--jobs,-j", options.jobs, kJobsHelp)->check(CLI::Range(1U, 4096U));
   command->add_flag("--json", options.json, kJsonHelp);
 }

@@ -1,10 +1,12 @@
 // seedbed why SCENARIO --seed N: prints the causal trace of a failure.
 #include <fmt/format.h>
 
+#include "sim/explore/shrink.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/run/result.h"
 #include "tools/cli/commands/command.h"
+#include "tools/cli/commands/why_faults.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
 
@@ -38,6 +40,11 @@ int print_why(const WhyOptions& options, Run& simulation) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
   const std::string again = repeat_command(options.scenario, scenario->world.seed);
+  if (runs_servers(*scenario) && !options.event && breakdown_of(simulation) == nullptr) {
+    const Violation violation = wanted_violation(judge(simulation), options.check);
+    print_needed_faults(simulation, violation, again, options.json);
+    return kAsExpected;
+  }
   WhyStory story{.run = simulation, .command = again};
   if (options.event) {
     if (*options.event == 0 || *options.event > simulation.world().events()) {

@@ -57,11 +57,12 @@ std::string Progress::time_left(std::uint64_t done) const {
   return left > 1e17 ? "" : fmt::format(", {} left", rough_time(left));
 }
 
-std::string Progress::line(std::uint64_t done, std::uint64_t failures) const {
+std::string Progress::line(std::uint64_t done, std::optional<std::uint64_t> failures) const {
   std::string text = grouped(done);
   if (total_) text += " of " + grouped(*total_);
-  text +=
-      fmt::format(" runs, {:.0f}/s, {} failed{}", rate(done), grouped(failures), time_left(done));
+  text += fmt::format(" runs, {:.{}f}/s", rate(done), rate(done) < 10 ? 1 : 0);
+  if (failures) text += fmt::format(", {} failed", grouped(*failures));
+  text += time_left(done);
   if (!terminal_) return text;
   std::string share;
   if (total_ && *total_ > 0) {
@@ -75,7 +76,7 @@ std::string Progress::line(std::uint64_t done, std::uint64_t failures) const {
   return share.size() + text.size() <= most ? share + text : text.substr(0, most);
 }
 
-void Progress::tick(std::uint64_t done, std::uint64_t failures) {
+void Progress::tick(std::uint64_t done, std::optional<std::uint64_t> failures) {
   const auto now = Clock::now();
   if (now - last_ < (terminal_ ? Clock::duration(kEachMove) : Clock::duration(kEachLine))) return;
   last_ = now;

@@ -20,7 +20,7 @@ class Progress {
   Progress(std::optional<std::uint64_t> total, std::uint64_t already,
            std::optional<std::chrono::nanoseconds> budget);
 
-  void tick(std::uint64_t done, std::uint64_t failures);
+  void tick(std::uint64_t done, std::optional<std::uint64_t> failures);
   /// Clears the line.
   void end();
 
@@ -29,7 +29,7 @@ class Progress {
   double rate(std::uint64_t done) const;
 
  private:
-  std::string line(std::uint64_t done, std::uint64_t failures) const;
+  std::string line(std::uint64_t done, std::optional<std::uint64_t> failures) const;
   std::string time_left(std::uint64_t done) const;
 
   std::optional<std::uint64_t> total_;

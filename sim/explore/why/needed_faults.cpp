@@ -1,0 +1,52 @@
+#include "sim/explore/why/needed_faults.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+
+#include "sim/explore/delta_debugging.h"
+#include "sim/run/result.h"
+
+namespace seedbed {
+
+namespace {
+
+using FaultIndexes = std::vector<std::size_t>;
+
+bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario> scenario,
+                     std::string_view check) {
+  Run run(std::move(scenario));
+  do {
+    const std::size_t next = run.chaos().records().size();
+    if (!std::ranges::binary_search(faults, next)) run.leave_out_fault(next);
+  } while (run.step());
+  const std::vector<CheckResult> checks = judge(run).checks;
+  return std::ranges::any_of(
+      checks, [&](const CheckResult& c) { return c.name == check && c.verdict == Verdict::kFail; });
+}
+
+}  // namespace
+
+// Omitting one fault at a time is not enough: if either of two faults causes the failure, neither
+// would appear to be needed.
+NeededFaults needed_faults(const Run& failed, std::string_view check,
+                           const std::function<void(std::size_t done)>& before_run) {
+  const auto scenario = std::make_shared<const Scenario>(failed.scenario());
+  FaultIndexes all;
+  for (std::size_t i = 0; i < failed.chaos().records().size(); ++i) {
+    if (!failed.chaos().records()[i].on.empty()) all.push_back(i);
+  }
+  NeededFaults found;
+  const FirstFailing<FaultIndexes> first = [&](std::size_t count,
+                                               const auto& faults) -> std::optional<std::size_t> {
+    for (std::size_t i = 0; i < count; ++i) {
+      before_run(found.runs++);
+      if (fails_with_only(faults(i), scenario, check)) return i;
+    }
+    return std::nullopt;
+  };
+  found.needed = fewest(all, first);
+  return found;
+}
+
+}  // namespace seedbed

@@ -1,0 +1,96 @@
+#include "tools/cli/commands/why_faults.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "sim/base/text.h"
+#include "sim/explore/why/needed_faults.h"
+#include "sim/host/worker.h"
+#include "sim/run/result.h"
+#include "tools/cli/text/progress.h"
+#include "tools/cli/text/screen.h"
+#include "tools/cli/text/terminal.h"
+#include "tools/cli/text/timeline.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+struct ExplainedFault {
+  double at_s = 0;
+  std::string what;  // "crash n1 for 1s"
+  bool is_needed = false;
+};
+
+double seconds_since_start(Time t) { return static_cast<double>(t.count()) / 1e9; }
+
+std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults& found) {
+  std::vector<ExplainedFault> faults;
+  for (std::size_t i = 0; i < run.chaos().records().size(); ++i) {
+    const FaultRecord& fault = run.chaos().records()[i];
+    if (fault.on.empty()) continue;
+    std::string what =
+        fmt::format("{} {}", fault.name, join_names(fault.on, run.world().servers()));
+    if (!fault.detail.empty()) what += fmt::format(" ({})", fault.detail);
+    if (fault.until) what += " for " + to_text((*fault.until - fault.at) / 1'000'000 * 1'000'000);
+    faults.push_back(
+        {seconds_since_start(fault.at), what, std::ranges::binary_search(found.needed, i)});
+  }
+  return faults;
+}
+
+std::string conclusion_of(const NeededFaults& found, std::size_t faults, const std::string& check) {
+  if (faults == 0) return "No fault was injected, so the failure needs none.";
+  if (found.needed.empty()) return fmt::format("{} also fails without any of these faults.", check);
+  const std::string which =
+      found.needed.size() == 1 ? "the fault marked !" : "any one of the faults marked !";
+  if (found.needed.size() == faults) {
+    return fmt::format("With this seed, {} does not fail without {}.", check, which);
+  }
+  return fmt::format(
+      "With this seed, {} still fails without all the unmarked faults, but not if {} is omitted as "
+      "well.",
+      check, which);
+}
+
+}  // namespace
+
+void print_needed_faults(const Run& failed, const Violation& violation, const std::string& command,
+                         bool json) {
+  Progress progress(std::nullopt, 0, std::nullopt);
+  const NeededFaults found = needed_faults(failed, violation.check, [&](std::size_t done) {
+    begin_next_run();
+    progress.tick(done, std::nullopt);
+  });
+  progress.end();
+  const std::vector<ExplainedFault> faults = explained_faults(failed, found);
+  if (json) {
+    using Document = nlohmann::ordered_json;
+    Document document{{"scenario", failed.scenario().name},
+                      {"seed", failed.scenario().world.seed},
+                      {"violation",
+                       {{"check", violation.check},
+                        {"at_s", seconds_since_start(violation.at)},
+                        {"message", violation.message}}},
+                      {"faults", Document::array()},
+                      {"runs", found.runs},
+                      {"command", command}};
+    for (const ExplainedFault& fault : faults) {
+      document["faults"].push_back(
+          {{"at_s", fault.at_s}, {"what", fault.what}, {"needed", fault.is_needed}});
+    }
+    return fmt::print("{}\n", document.dump(2, ' ', false, Document::error_handler_t::replace));
+  }
+  fmt::print("{} at {}: {}\n\n", styled(Style::kBold, shown(violation.check)),
+             to_text(violation.at), shown(violation.message));
+  for (const ExplainedFault& fault : faults) {
+    fmt::print("{:>9.3f}s {} {}\n", fault.at_s, fault.is_needed ? '!' : ' ', shown(fault.what));
+  }
+  if (!faults.empty()) fmt::print("\n");
+  print_wrapped(stdout, conclusion_of(found, faults.size(), shown(violation.check)) + "\n");
+  fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
+}
+
+}  // namespace seedbed::cli
