@@ -31,6 +31,7 @@ void try_scenario(std::string_view bytes) {
     expect(error.text().find('\n') == std::string::npos, "an error is a line");
   }
   if (!read.scenario || !is_small(*read.scenario)) return;
+  if (read.scenario->protocol->real_programs) return;  // Its command could be anything.
   constexpr int kSteps = 2'000;
   Run run(std::make_shared<const Scenario>(*read.scenario));
   for (int i = 0; i < kSteps && run.step(); ++i) {

@@ -26,6 +26,12 @@ constexpr std::string_view kLeftOut[] = {
     "tools/seedbed bench scenarios/papers/",  // thousands of trials: run.Published checks figures
 };
 
+/// `tools/test --servers` runs these scenarios. Their output depends on the servers' versions.
+bool needs_a_server(const Command& command) {
+  return command.text.find("scenarios/servers/") != std::string::npos ||
+         command.text.find("etcd-small.yaml") != std::string::npos;
+}
+
 /// Many seeds are for a night; here they are few, unless the page shows what they find.
 std::string shortened(const Command& command) {
   if (command.output) return command.text;
@@ -67,6 +73,7 @@ TEST_P(Pages, ShowWhatTheirCommandsPrint) {
   for (const Command& c : commands) {
     const auto is_left_out = [&](std::string_view begin) { return c.text.starts_with(begin); };
     if (std::any_of(std::begin(kLeftOut), std::end(kLeftOut), is_left_out)) continue;
+    if (needs_a_server(c)) continue;
     const Outcome outcome = run(shortened(c));
     const std::string where = GetParam() + ":" + std::to_string(c.line) + ": " + c.text;
     if (!c.output) {

@@ -1,9 +1,10 @@
-// seedbed new node: creates a starter program and its scenario.
+// seedbed new node and seedbed new server: create a starter program and its scenario.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/commands/new_files.h"
 #include "tools/cli/text/screen.h"
@@ -16,6 +17,11 @@ namespace {
 struct NewNodeOptions {
   std::string language;
   std::string folder;  // "": node-LANGUAGE
+};
+
+struct NewServerOptions {
+  std::string name;
+  std::string folder;  // "": the name
 };
 
 namespace fs = std::filesystem;
@@ -82,12 +88,41 @@ static int new_node(const NewNodeOptions& options) {
   return kAsExpected;
 }
 
+static int new_server(const NewServerOptions& options) {
+  constexpr std::string_view kNameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-";
+  constexpr std::string_view kPlaceholder = "@name@";
+  const std::string& name = options.name;
+  if (name.find_first_not_of(kNameCharacters) != name.npos || name.empty() || name[0] < 'a') {
+    throw BadInput(fmt::format(
+        "new server: expected a name of a-z, 0-9, _ and - that starts with a letter, got '{}'",
+        shown(name)));
+  }
+  const fs::path folder = options.folder.empty() ? name : options.folder;
+  std::vector<NewFile> files = templates_in("server/");
+  for (NewFile& file : files) {
+    const std::size_t at = file.text.find(kPlaceholder);
+    if (at != file.text.npos) file.text.replace(at, kPlaceholder.size(), text_to_line(name));
+  }
+  std::string text = write_new(folder, files);
+  text += fmt::format(
+      "\nThe scenario passes as it is, and fails if the server does not sync its log:\n"
+      "  {0} run {1}\n"
+      "  {0} run {1} --set with.env.SYNC=never\n\n"
+      "To test your own server, start it in start.sh, call it in adapter.py, and delete "
+      "server.py.\n",
+      shell_quoted(program_called()), shell_quoted((folder / "scenario.yaml").string()));
+  print_wrapped(stdout, text);
+  return kAsExpected;
+}
+
 void add_new_command(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("new", "Create starter files for your own system");
   command->require_subcommand(0, 1);
   command->callback([command] {
     if (command->get_subcommands().empty()) {
-      throw BadInput("new: expected 'seedbed new protocol NAME' or 'seedbed new node'");
+      throw BadInput(
+          "new: expected 'seedbed new protocol NAME', 'seedbed new node' or 'seedbed new server "
+          "NAME'");
     }
   });
   add_new_protocol_command(*command, exit_code);
@@ -96,6 +131,11 @@ void add_new_command(CLI::App& app, int& exit_code) {
       new_node, exit_code);
   node->add_option("--language,-l", options.language, "python, go, js, java, rust, ruby or c++");
   node->add_option("folder", options.folder, "output directory (default: node-LANGUAGE)");
+  auto [server, server_options] = add_command(
+      *command, "server", "Create a start script, an adapter and a scenario for a network server",
+      new_server, exit_code);
+  server->add_option("name", server_options.name, "name of the system, such as mydb")->required();
+  server->add_option("folder", server_options.folder, "output directory (default: the name)");
 }
 
 }  // namespace seedbed::cli

@@ -46,7 +46,8 @@ constexpr ManText kManTexts[] = {
     {"shrink",
      "Removes faults, operations, clients and nodes from a failing run, and shortens it, for as "
      "long as the failure signature stays the same. The result is an ordinary scenario that can "
-     "serve as a regression test.",
+     "serve as a regression test. For external programs and real servers, it tries 100 smaller "
+     "scenarios unless --runs says otherwise.",
      {{{"Find a failing seed", "sweep scenarios/raft/chaos.yaml --mutant applies-twice"},
        {"Shrink one of the failing seeds",
         "shrink scenarios/raft/chaos.yaml --mutant applies-twice --seed 20"}}}},
@@ -85,8 +86,8 @@ constexpr ManText kManTexts[] = {
        {"Check it", "check history.edn"},
        {"Check a Jepsen list-append history", "check jepsen.edn --model list-append"}}}},
     {"new",
-     "Creates working starter files for a C++ protocol or for a program in another language, and "
-     "prints the commands to run next. It never overwrites a file.",
+     "Creates working starter files for a C++ protocol, a program in another language or a "
+     "network server, and prints the commands to run next. It never overwrites a file.",
      {{{"Create a C++ protocol", "new protocol relay"},
        {"Create a Python program", "new node --language python"}}}},
     {"new protocol",
@@ -102,6 +103,12 @@ constexpr ManText kManTexts[] = {
      "sweep to find.",
      {{{"Create the program in ./node-python", "new node --language python"},
        {"Find its bug", "sweep node-python/node.yaml --seeds 1..30"}}}},
+    {"new server",
+     "Creates a script that starts a network server, an adapter through which clients use it, and "
+     "a scenario with crashes. A small key-value server in Python stands in for yours, so the "
+     "scenario runs as it is.",
+     {{{"Create the files in ./mydb", "new server mydb"},
+       {"Run the scenario", "run mydb/scenario.yaml"}}}},
     {"help",
      "Prints the options of a command, or the list of commands if none is given.",
      {{{"Show the options of sweep", "help sweep"}}}},

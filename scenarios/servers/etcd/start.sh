@@ -1,0 +1,12 @@
+#!/bin/sh
+# Starts one member of an etcd cluster, with etcd's default timeouts. ETCD names the binary.
+etcd=${ETCD:-etcd}
+if ! command -v "$etcd" >/dev/null; then
+  echo "$etcd: not found; run 'apt-get install etcd-server', or set with.env.ETCD to an absolute path" >&2
+  exit 127
+fi
+cluster=
+for member in $NODES; do cluster=$cluster${cluster:+,}$member=http://$member:2380; done
+exec "$etcd" --name "$NODE" --data-dir /data/etcd --logger zap --initial-cluster "$cluster" \
+  --listen-peer-urls "http://$ADDRESS:2380" --initial-advertise-peer-urls "http://$NODE:2380" \
+  --listen-client-urls "http://$ADDRESS:2379" --advertise-client-urls "http://$NODE:2379"

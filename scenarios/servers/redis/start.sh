@@ -1,0 +1,23 @@
+#!/bin/sh
+# Starts a Redis server and a Sentinel. n1 is the first primary. Both programs rewrite their
+# configuration files when the primary changes, so these are written only at the first boot.
+if [ ! -f configured ]; then
+  cat >redis.conf <<END
+bind $ADDRESS
+protected-mode no
+appendonly yes
+appendfsync always
+repl-diskless-sync-delay 0
+END
+  [ "$NODE" = n1 ] || echo "replicaof 127.0.1.1 6379" >>redis.conf
+  cat >sentinel.conf <<END
+bind $ADDRESS
+sentinel monitor main 127.0.1.1 6379 2
+sentinel down-after-milliseconds main 1000
+sentinel failover-timeout main 3000
+END
+  sync && touch configured && sync
+fi
+grep -q ^replicaof redis.conf || echo "starting as the primary"
+redis-server /data/redis.conf &
+exec redis-sentinel /data/sentinel.conf

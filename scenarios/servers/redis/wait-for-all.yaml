@@ -1,0 +1,20 @@
+name: redis-wait-for-all
+about: Redis Sentinel keeps every write that both replicas confirmed, but accepts none while a node is cut off.
+protocol: servers
+with:
+  command: sh start.sh
+  client: /usr/bin/python3 adapter.py
+  env: { WAIT: 2 }
+  needs:
+    redis-server: apt-get install redis-server
+    redis-sentinel: apt-get install redis-sentinel
+    /usr/lib/python3/dist-packages/redis: apt-get install python3-redis
+  roles: { leader: starting as the primary | MASTER MODE enabled, follower: Connecting to MASTER }
+  warmup: 3s
+nodes: 3
+duration: 20s
+settle: 20s
+network: { latency: 1ms..5ms }
+workload: { kind: set, clients: 2, think: 200ms }
+chaos:
+  - { at: 11s..13s, isolate: leader, for: 2s..6s }

@@ -1,0 +1,131 @@
+// `new server`, `shrink` and `why` with real programs. Only DebianServers needs more than Python,
+// and it runs with `tools/test --servers`.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "tests/cli/command_line.h"
+#include "tests/support/programs.h"
+#include "tests/support/scenarios.h"
+#include "tests/support/temporary_folder.h"
+
+namespace seedbed::testing {
+namespace {
+
+using ::testing::HasSubstr;
+
+nlohmann::json json_printed_by(const std::string& arguments) {
+  const Outcome outcome = shell("'" + binary() + "' " + arguments + " --json");
+  EXPECT_EQ(outcome.code, 0) << arguments << "\n" << outcome.out << outcome.err;
+  return nlohmann::json::parse(outcome.out);
+}
+
+class NewServer : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    SEEDBED_NEEDS("python3");
+    const Outcome created = seedbed("new server mydb " + folder_ / "mydb");
+    ASSERT_EQ(created.code, 0) << created.err;
+  }
+
+  TemporaryFolder folder_;
+  std::string scenario_ = folder_ / "mydb/scenario.yaml";
+  std::string unsynced_ = scenario_ + " --set with.env.SYNC=never";
+};
+
+TEST_F(NewServer, PassesUneditedAndReplays) {
+  const Outcome run = seedbed("run " + scenario_ + " --verify");
+  EXPECT_EQ(run.code, 0) << run.out << run.err;
+  EXPECT_THAT(run.out, HasSubstr("exact replay verified"));
+}
+
+TEST_F(NewServer, WhyNamesThePowerFailureAndNotTheOtherFaults) {
+  const nlohmann::json faults = json_printed_by("why " + unsynced_)["faults"];
+  ASSERT_EQ(faults.size(), 3U);
+  for (const nlohmann::json& fault : faults) {
+    EXPECT_EQ(fault["needed"], fault["what"].get<std::string>().starts_with("crash")) << fault;
+  }
+}
+
+TEST_F(NewServer, AShrunkFileFindsTheScriptAndTheAdapterFromAnotherFolder) {
+  const std::string file = folder_ / "small.yaml";
+  const nlohmann::json shrunk = json_printed_by("shrink " + unsynced_ + " --runs 3 -o " + file);
+  EXPECT_LT(shrunk["after"]["simulated_s"], shrunk["before"]["simulated_s"]);
+  EXPECT_EQ(shrunk["cut_short"], true);
+  EXPECT_THAT(slurp(file), HasSubstr("mydb/adapter.py"));
+  EXPECT_EQ(seedbed("run " + file).code, 0);
+}
+
+TEST(NewServerName, MustBeUsableAsAFolder) {
+  const Outcome refused = seedbed("new server ../up");
+  EXPECT_EQ(refused.code, 2);
+  EXPECT_THAT(refused.err, HasSubstr("expected a name of a-z"));
+}
+
+TEST(PythonAdapter, ReportsOnlyCertainOutcomesAsCertain) {
+  if (!is_installed("python3")) GTEST_SKIP() << "python3 is not installed";
+  const Outcome tests = shell("PYTHONPATH=tools/python python3 -B tests/cli/adapter_test.py");
+  EXPECT_EQ(tests.code, 0) << tests.err;
+}
+
+TEST(ShrinkPrograms, LeavesOnePartitionOneBroadcastAndTheReads) {
+  SEEDBED_NEEDS("python3");
+  const TemporaryFolder folder;
+  std::ofstream(folder / "once.py") << R"(import json, sys
+seen = []
+for line in sys.stdin:
+    m = json.loads(line)
+    body, reply = m["body"], {}
+    def send(to, **body): print(json.dumps({"src": m["dest"], "dest": to, "body": body}), flush=True)
+    if body["type"] == "init": peers = set(body["node_ids"]) - {m["dest"]}
+    if body["type"] == "read": reply = {"messages": seen}
+    if "message" in body: seen.append(body["message"])
+    if body["type"] == "broadcast":
+        for peer in sorted(peers): send(peer, type="gossip", message=body["message"])
+    if "msg_id" in body: send(m["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **reply)
+)";
+  std::ofstream(folder / "s.yaml")
+      << "protocol: maelstrom\nwith: { command: python3 -S once.py }\nnodes: 2\nduration: 20s\n"
+         "workload: { kind: broadcast, clients: 2, rate: 10/s }\n"
+         "chaos: [{ every: 5s..8s, partition: halves, for: 4s }]\n";
+  const nlohmann::json shrunk = json_printed_by("shrink " + folder / "s.yaml" + " --jobs 1");
+  EXPECT_GT(shrunk["before"]["operations"], 150);
+  EXPECT_EQ(shrunk["after"]["faults"], 1);
+  EXPECT_EQ(shrunk["after"]["operations"], 3);
+  // A scenario on stdout may be saved anywhere.
+  std::filesystem::create_directory(folder / "elsewhere");
+  std::ofstream(folder / "elsewhere/small.yaml") << shrunk["document"].get<std::string>();
+  EXPECT_EQ(seedbed("run " + folder / "elsewhere/small.yaml").code, 0);
+}
+
+class DebianServers : public ::testing::TestWithParam<std::string> {
+ protected:
+  void SetUp() override { SEEDBED_NEEDS("sh"); }
+  static std::string file() { return "scenarios/" + GetParam(); }
+};
+
+TEST_P(DebianServers, ReplayExactly) {
+  const Outcome run = seedbed("run " + file() + " --verify");
+  EXPECT_THAT(run.out, HasSubstr("exact replay verified")) << run.err;
+  if (read(GetParam())->expect_violates.empty()) {
+    EXPECT_EQ(run.code, 0) << run.out;
+  }
+}
+
+/// Which seeds fail depends on the versions of the servers, so an unsafe setting gets several.
+TEST_P(DebianServers, EndAsTheyExpect) {
+  const Outcome sweep = shell("'" + binary() + "' sweep " + file() + " --seeds 1..10");
+  EXPECT_EQ(sweep.code, 0) << sweep.out << sweep.err;
+}
+
+INSTANTIATE_TEST_SUITE_P(Scenarios, DebianServers,
+                         ::testing::ValuesIn(scenario_files([](const std::string& name) {
+                           return name.starts_with("servers/");
+                         })),
+                         [](const auto& tested) { return test_name(tested.param); });
+
+}  // namespace
+}  // namespace seedbed::testing
