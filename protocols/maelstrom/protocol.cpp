@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/services.h"
+#include "sim/workload/client.h"
 
 namespace seedbed::maelstrom {
 
@@ -80,6 +82,7 @@ constinit const Protocol kProtocol = {
     .real_programs = true,
     .notes = notes,
     .helper = make_services,
+    .client = make_client<Client>,
 };
 
 }  // namespace seedbed::maelstrom

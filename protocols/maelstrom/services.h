@@ -21,27 +21,24 @@ class Services : public Process<Services, Line> {
   void on(Context& ctx, const Envelope& from, const Line& line);
 
  private:
-  /// Keys and values are JSON text, because a key may be any value.
+  /// Keys and values are canonical JSON, because each may be any value.
   using Map = std::map<std::string, std::string>;
-  struct Replica {
-    std::uint64_t clock = 0;
-    Map map;
-    std::map<std::string, std::uint64_t> times;
+  struct Change {
+    std::uint64_t state = 0;  // The first state with this value.
+    std::string value;
   };
 
   std::string answer(Context& ctx, std::string_view service, const std::string& who,
                      const Value& body);
   std::string sequential(Context& ctx, const std::string& who, const Value& body);
-  std::string last_write_wins(Context& ctx, const Value& body);
 
   Map linearizable_;
-  /// A read may see any of the last 32 states, but never an older one than the same node saw
-  /// before. A write sees the latest state.
-  std::deque<Map> states_{Map{}};
-  std::uint64_t first_state_ = 0;
-  std::map<std::string, std::uint64_t> seen_;
-  /// Two replicas, which occasionally merge one into the other.
-  Replica replicas_[2];
+  /// The changes of each key of `seq-kv` that a request can still see, oldest first.
+  std::map<std::string, std::deque<Change>> changes_;
+  std::uint64_t last_state_ = 0;
+  std::map<std::string, std::uint64_t> seen_;  // The last state that each node saw.
+  /// Each request to `lww-kv` goes to one of two replicas. As in Maelstrom, they never merge.
+  Map replicas_[2];
   std::uint64_t next_timestamp_ = 0;
 };
 

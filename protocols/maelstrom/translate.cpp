@@ -22,15 +22,6 @@ std::int64_t message_id(const kv::RequestId& id, std::int64_t function = 0) {
   return (static_cast<std::int64_t>(id.sequence) + 1) * kFunctions + function;
 }
 
-/// Whether the error means that the request had no effect. Codes 0 and 13 and user-defined codes
-/// are indeterminate.
-bool is_definite(std::int64_t code) {
-  constexpr std::int64_t kDefinite[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
-  return std::find(std::begin(kDefinite), std::end(kDefinite), code) != std::end(kDefinite);
-}
-constexpr std::int64_t kNoSuchKey = 20;
-constexpr std::int64_t kOtherValue = 22;
-
 std::int64_t integer_in(const Value& body, std::string_view key) {
   const Value* const value = body.get(key);
   if (value == nullptr || !value->is_integer()) {
@@ -73,6 +64,45 @@ std::string_view result_field(std::string_view function, std::string_view servic
   return function == "list_committed_offsets" ? "offsets" : "";
 }
 
+/// Maelstrom's schemas accept null for an empty list, but not for an empty map.
+bool is_list_of(const Value& value, bool (*is_item)(const Value&)) {
+  return value.is_nil() || (value.is_list() && std::ranges::all_of(value.items(), is_item));
+}
+bool is_map_of(const Value& value, bool (*is_item)(const Value&)) {
+  for (std::size_t i = 1; i < value.items().size(); i += 2) {
+    if (!is_item(value.items()[i])) return false;
+  }
+  return value.is_map();
+}
+bool is_offset_and_message(const Value& v) {
+  return v.is_list() && v.items().size() == 2 && v.items()[0].is_integer();
+}
+bool is_micro_operation(const Value& v) {
+  return v.is_list() && v.items().size() == 3 && v.items()[0].is_text();
+}
+
+/// Returns what the result should have been, or "" if it matches the schema.
+std::string_view expected_instead(const Value& result, std::string_view function,
+                                  std::string_view service) {
+  if (function == "send" || (function == "read" && service == "counter")) {
+    return result.is_integer() ? "" : "an integer";
+  }
+  if (function == "read" && service != "kv") {
+    return result.is_list() || result.is_nil() ? "" : "a list";
+  }
+  if (function == "txn") {
+    return is_list_of(result, is_micro_operation) ? "" : "a list of [function, key, value]";
+  }
+  if (function == "poll") {
+    const auto is_messages = [](const Value& v) { return is_list_of(v, is_offset_and_message); };
+    return is_map_of(result, is_messages) ? "" : "an object with lists of [offset, message]";
+  }
+  if (function != "list_committed_offsets") return "";
+  return is_map_of(result, [](const Value& v) { return v.is_integer(); })
+             ? ""
+             : "an object with integer offsets";
+}
+
 struct Meant {
   kv::RequestId id;
   std::int64_t function = 0;
@@ -88,15 +118,7 @@ Answer kv_answer(const Meant& meant, const Value& body) {
   if (is_definite(meant.error)) return kv::Reply{meant.id, kv::Outcome::kRefused};
   if (meant.error >= 0) return {};
   kv::Reply reply{meant.id};
-  if (function == kv::Function::kRead) {
-    const Value& value = value_in(body, "value");
-    if (!value.is_integer() && !value.is_nil()) {
-      throw AssertionFailed(
-          "value.is_integer() || value.is_nil(): a read of something else than a number: {}",
-          fmt::format("expected a read to return an integer or null, got {}", json_of(body)));
-    }
-    if (value.is_integer()) reply.value = value.integer();
-  }
+  if (function == kv::Function::kRead) reply.value = register_value(value_in(body, "value"));
   return reply;
 }
 
@@ -134,11 +156,6 @@ Answer txn_answer(const Meant& meant, tx::SessionId session, const Value& body) 
   }
   for (const Value& operation : value_in(body, "txn").items()) {
     const auto parts = operation.items();
-    if (parts.size() != 3) {
-      throw AssertionFailed(
-          "parts.size() == 3: a transaction with something else than operations: {}",
-          fmt::format("expected [function, key, value] for each operation: {}", json_of(body)));
-    }
     if (parts[0].is("r")) reply.reads.push_back(numbers_of(parts[2], body));
   }
   return reply;
@@ -181,28 +198,52 @@ Answer values_answer(const Meant& meant, const Value& body) {
 
 }  // namespace
 
-std::string body_of(const kv::Request& request) {
-  const kv::Command& c = request.command;
-  const std::int64_t id = message_id(request.id, static_cast<std::int64_t>(c.function));
+std::optional<std::int64_t> error_in(const Value& body) {
+  constexpr std::int64_t kCrash = 13;
+  const Value* const type = body.get("type");
+  if (type == nullptr || !type->is("error")) return std::nullopt;
+  const Value* const code = body.get("code");
+  return code != nullptr && code->is_integer() && code->integer() >= 0 ? code->integer() : kCrash;
+}
+
+bool is_definite(std::int64_t code) {
+  constexpr std::int64_t kDefinite[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
+  return std::find(std::begin(kDefinite), std::end(kDefinite), code) != std::end(kDefinite);
+}
+
+kv::Value register_value(const Value& result) {
+  if (!result.is_integer() && !result.is_nil()) {
+    throw AssertionFailed(
+        "value.is_integer() || value.is_nil(): a read of something else than a number: {}",
+        fmt::format("expected a read to return an integer or null, got {}", json_of(result)));
+  }
+  return result.is_nil() ? kv::kNil : result.integer();
+}
+
+std::string request_body(const kv::Command& c, std::int64_t id) {
+  const auto json = [](kv::Value v) { return v == kv::kNil ? "null" : std::to_string(v); };
   switch (c.function) {
     case kv::Function::kRead:
       return fmt::format(R"({{"type":"read","key":{},"msg_id":{}}})", c.key, id);
     case kv::Function::kWrite:
-      return fmt::format(R"({{"type":"write","key":{},"value":{},"msg_id":{}}})", c.key, c.value,
-                         id);
+      return fmt::format(R"({{"type":"write","key":{},"value":{},"msg_id":{}}})", c.key,
+                         json(c.value), id);
     case kv::Function::kCas:
       return fmt::format(R"({{"type":"cas","key":{},"from":{},"to":{},"msg_id":{}}})", c.key,
-                         c.expected, c.value, id);
+                         json(c.expected), json(c.value), id);
   }
   return {};
 }
 
+std::string body_of(const kv::Request& request) {
+  const auto function = static_cast<std::int64_t>(request.command.function);
+  return request_body(request.command, message_id(request.id, function));
+}
+
 std::string body_of(const broadcast::Request& request) {
   const std::int64_t id = message_id(request.id, static_cast<std::int64_t>(request.function));
-  if (request.function == broadcast::Function::kRead) {
-    return fmt::format(R"({{"type":"read","msg_id":{}}})", id);
-  }
-  return fmt::format(R"({{"type":"broadcast","message":{},"msg_id":{}}})", request.value, id);
+  const bool reads = request.function == broadcast::Function::kRead;
+  return request_body("broadcast", reads ? "read" : "broadcast", std::to_string(request.value), id);
 }
 
 std::string body_of(const tx::Request& request) {
@@ -231,32 +272,43 @@ std::string body_of(const values::Request& request, std::string_view service) {
   const auto* const function =
       std::find(std::begin(kValues), std::end(kValues), std::string_view(request.function));
   const std::int64_t id = message_id(request.id, function - std::begin(kValues));
-  if (request.function == "send") {  // [partition message]
-    std::string key;
-    std::string message;
-    read_object(fmt::format(R"({{"v":{}}})", json_of_edn(request.value)), [&](const Value& map) {
-      const auto pair = map.get("v")->items();
-      key = json_of(pair[0]);
-      message = json_of(pair[1]);
-    });
-    return fmt::format(R"({{"type":"send","key":"{}","msg":{},"msg_id":{}}})", key, message, id);
-  }
-  if (request.function == "list_committed_offsets") {  // [0 1]
-    return fmt::format(R"({{"type":"list_committed_offsets","keys":{},"msg_id":{}}})",
-                       names_of(request.value), id);
-  }
-  const bool offsets = request.function == "poll" || request.function == "commit_offsets";
-  const std::string_view field = request.function == "echo"  ? "echo"
-                                 : offsets                   ? "offsets"
-                                 : request.function != "add" ? ""
-                                 : service == "set"          ? "element"
-                                                             : "delta";
-  const std::string value =
-      field.empty() ? "" : fmt::format(R"("{}":{},)", field, json_of_edn(request.value));
-  return fmt::format(R"({{"type":"{}",{}"msg_id":{}}})", request.function, value, id);
+  return request_body(service, request.function, request.value, id);
 }
 
-void check_response(const Value& body, std::string_view function, std::string_view service) {
+std::string request_body(std::string_view service, std::string_view function,
+                         std::string_view value, std::int64_t id) {
+  std::string fields;
+  if (function == "send") {
+    read_object(fmt::format(R"({{"v":{}}})", json_of_edn(value)), [&](const Value& map) {
+      const auto pair = map.get("v")->items();
+      fields = fmt::format(R"("key":"{}","msg":{},)", json_of(pair[0]), json_of(pair[1]));
+    });
+  } else if (function == "list_committed_offsets") {
+    fields = fmt::format(R"("keys":{},)", names_of(value));
+  } else if (function != "read" && function != "generate") {
+    const std::string_view field = function == "echo" || function == "txn" ? function
+                                   : function == "broadcast"               ? "message"
+                                   : function != "add"                     ? "offsets"
+                                   : service == "set"                      ? "element"
+                                                                           : "delta";
+    fields = fmt::format(R"("{}":{},)", field, json_of_edn(value));
+  }
+  return fmt::format(R"({{"type":"{}",{}"msg_id":{}}})", function, fields, id);
+}
+
+void check_txn_values(const Value& txn, bool lists) {
+  for (const Value& operation : txn.items()) {
+    const auto parts = operation.items();
+    const bool is_read = parts[0].is("r") && (!lists || parts[2].is_list() || parts[2].is_nil());
+    if (is_read || parts[0].is(lists ? "append" : "w")) continue;
+    throw AssertionFailed("txn: an operation of another workload",
+                          fmt::format("expected {} in `txn`, got {}",
+                                      lists ? "an append or the read of a list" : "a read or a write",
+                                      json_of(operation)));
+  }
+}
+
+Value check_response(const Value& body, std::string_view function, std::string_view service) {
   if (!value_in(body, "type").is(fmt::format("{}_ok", function))) {
     throw AssertionFailed(
         "value_in(body, \"type\").is(fmt::format(\"{}_ok\", function)): an answer to `{}` of "
@@ -275,15 +327,22 @@ void check_response(const Value& body, std::string_view function, std::string_vi
                                         json_of(key), json_of(body)));
     }
   }
+  if (body.get("msg_id") != nullptr) integer_in(body, "msg_id");
+  if (result.empty()) return {};
+  const Value& value = value_in(body, result);
+  if (const auto expected = expected_instead(value, function, service); !expected.empty()) {
+    throw AssertionFailed(fmt::format("`{}_ok` has a result of another type", function),
+                          fmt::format("expected {} as `{}`, got {}", expected, result, json_of(body)));
+  }
+  return value;
 }
 
 Answer answer_to(NodeId client, std::string_view service, tx::SessionId session,
                  const Value& body) {
   const std::int64_t number = integer_in(body, "in_reply_to");
   Meant meant{{client, static_cast<std::uint64_t>(number / kFunctions - 1)}, number % kFunctions};
-  const Value& type = value_in(body, "type");
-  if (type.is("error")) {
-    meant.error = integer_in(body, "code");
+  if (const auto code = error_in(body)) {
+    meant.error = *code;
   } else {
     const auto functions = functions_of(service);
     const auto asked = static_cast<std::size_t>(meant.function);

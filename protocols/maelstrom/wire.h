@@ -4,7 +4,12 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/time.h"
+
 namespace seedbed::maelstrom {
+
+/// The time in which a program must respond to `init` and `topology`.
+inline constexpr Duration kInitWithin = 10_s;
 
 /// A JSON object on one line: `{"src": "n1", "dest": "n2", "body": {"type": "gossip", ...}}`.
 struct Line {
@@ -14,6 +19,8 @@ struct Line {
 };
 /// Returns the body, for traces, which already show the sender and the receiver.
 std::string brief_text(const Line& line);
+/// Returns the start of the text as valid UTF-8, whatever the program wrote.
+std::string shown(std::string_view text);
 
 /// Sends `init` to the program, after all programs have started.
 struct Initialise {};

@@ -131,6 +131,8 @@ struct TopicInfo {
   std::string_view see;    // "scenarios/saga/trip.yaml: what can be seen there"
 };
 
+struct ClientPlan;
+
 /// What is known before the first node boots.
 struct Deployment {
   std::uint64_t seed = 0;
@@ -248,6 +250,9 @@ struct Protocol {
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
+  /// Creates the client with this zero-based number, in place of the workload's own.
+  std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
+                                               std::uint32_t number) = nullptr;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {

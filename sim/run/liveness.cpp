@@ -282,7 +282,11 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
   };
   const History& history = run.world().history();
   const auto failing = kind_without_success(run, operations);
-  if (scenario.workload && history.count(Completion::kOk) == 0) {
+  if (const auto malformed = kind_only_malformed(history, operations); !malformed.empty()) {
+    fail(run.world().now(), fmt::format("malformed responses to {}", malformed),
+         fmt::format("no `{}` request got a valid response: {}", malformed,
+                     history.malformed().at(malformed).first));
+  } else if (scenario.workload && history.count(Completion::kOk) == 0) {
     fail(run.world().now(), "nothing was acknowledged",
          fmt::format("no operation was acknowledged ({} attempted)", history.invocations()));
   } else if (failing && failing->is_broken) {

@@ -61,6 +61,19 @@ bool has_unexplained_failures(const Workload& workload, std::string_view functio
 
 }  // namespace
 
+std::string_view kind_only_malformed(const History& history,
+                                     const std::vector<Operation>& operations) {
+  for (const auto& entry : history.malformed()) {
+    const auto side = history.side_requests().find(entry.first);
+    if (side != history.side_requests().end() && side->second.succeeded > 0) continue;
+    const auto succeeded = [&](const Operation& op) {
+      return op.function == entry.first && op.completion == Completion::kOk;
+    };
+    if (std::ranges::none_of(operations, succeeded)) return entry.first;
+  }
+  return {};
+}
+
 std::optional<FailingKind> kind_without_success(const Run& run,
                                                 const std::vector<Operation>& operations) {
   const Scenario& scenario = run.scenario();

@@ -24,4 +24,8 @@ struct FailingKind {
 std::optional<FailingKind> kind_without_success(const Run& run,
                                                 const std::vector<Operation>& operations);
 
+/// Returns a kind of request that got malformed responses and never succeeded, or "".
+std::string_view kind_only_malformed(const History& history,
+                                     const std::vector<Operation>& operations);
+
 }  // namespace seedbed

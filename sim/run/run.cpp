@@ -168,9 +168,9 @@ void Run::add_workload() {
   world_.history().set_timeout(config.timeout);
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
                                      scenario_->final_reads_at());
-  for (std::uint32_t i = 0; i < config.clients; ++i) {
-    world_.add_node({config.kind->client(plan, i)});
-  }
+  const auto own = scenario_->protocol->client;
+  const auto make = own != nullptr ? own : config.kind->client;
+  for (std::uint32_t i = 0; i < config.clients; ++i) world_.add_node({make(plan, i)});
 }
 
 void Run::watch_invariants() {

@@ -30,7 +30,7 @@ class Workflow;
 struct Workload;
 extern const Workload kKvWorkload;
 
-enum class KeyDistribution : std::uint8_t { kUniform, kZipf, kHot };
+enum class KeyDistribution : std::uint8_t { kUniform, kZipf, kHot, kExponential };
 
 /// Which server a client asks first: the one that answered last, its own, or each one in turn.
 enum class Asks : std::uint8_t { kAny, kNear, kEach };
@@ -126,7 +126,20 @@ struct RateStep {
   std::uint64_t millihertz = 0;
 };
 
-enum class Arrivals : std::uint8_t { kPoisson, kEven };
+enum class Arrivals : std::uint8_t { kPoisson, kEven, kUniform };
+
+/// Settings of the clients that behave as Maelstrom's do (protocols/maelstrom/client.h).
+struct MaelstromConfig {
+  bool is_used = false;
+  /// A key of `txn` or `log` is replaced after this many writes. 0 leaves it to `key_life`.
+  std::uint32_t writes_per_key = 16;
+  /// In `kv`, groups of two clients per server share a key, and half of a group only reads.
+  bool groups = false;
+  /// `kv` writes each value once, instead of values from 0 to 4. The weaker models need that.
+  bool unique_values = false;
+  /// Whether a broadcast read may list a value twice, which Maelstrom does not detect.
+  bool allows_duplicates = false;
+};
 
 struct WorkloadConfig {
   std::uint32_t clients = 8;
@@ -168,6 +181,7 @@ struct WorkloadConfig {
   Probability probe;  // that an acknowledged write is followed at once by one read per server
   /// The values that the scenario gives to `Workload::parameters`; see settings_of().
   std::vector<std::optional<Value>> settings;
+  MaelstromConfig maelstrom;
 
   Duration retry_after() const { return retry.value_or(std::max(timeout / 5, kLeastRetry)); }
   static constexpr Duration kLeastRetry = 1_us;

@@ -14,7 +14,8 @@ constexpr std::uint64_t kIntervals = hash_text("interval");
 constexpr std::uint64_t kOperations = hash_text("operation");
 constexpr std::uint64_t kServers = hash_text("servers");
 
-/// Key k has weight 1 / (k + 1)^s (Zipf) or 1 (uniform); returned as bounds in [0, 2^64).
+/// Key k has weight 1 / (k + 1)^s (Zipf), 1 / 2^k (exponential) or 1 (uniform); returned as bounds
+/// in [0, 2^64).
 std::vector<std::uint64_t> share_keys(const WorkloadConfig& config) {
   std::vector<double> weights;
   double total = 0;
@@ -25,6 +26,9 @@ std::vector<std::uint64_t> share_keys(const WorkloadConfig& config) {
     if (config.distribution == KeyDistribution::kHot && config.keys > 1) {
       const double rest = Probability::kOne - config.hot.ppb;
       weights.back() = k == 0 ? config.hot.ppb : rest / (config.keys - 1);
+    }
+    if (config.distribution == KeyDistribution::kExponential) {
+      weights.back() = k == 0 ? 1.0 : weights[k - 1] / 2;
     }
     total += weights.back();
   }
@@ -60,6 +64,7 @@ std::shared_ptr<const ClientPlan> ClientPlan::make(const WorkloadConfig& config,
     const Duration mean(1'000'000'000'000 * std::int64_t{config.clients} / millihertz);
     const bool even = config.arrivals == Arrivals::kEven;
     plan->interval = even ? Latency::constant(mean) : Latency::exponential(mean);
+    if (config.arrivals == Arrivals::kUniform) plan->interval = Latency::uniform({{}, mean * 2});
   }
   return plan;
 }

@@ -193,8 +193,8 @@ constexpr ValuesDialect kLogDialect = {
           }
           return fmt::format("[[:poll {}]]", value);
         }};
-constexpr std::string_view kLogFunctions[] = {"send", "poll"};
-constexpr std::string_view kLogExamples[] = {"'[[:send 3 17]]'", "'[[:poll]]'"};
+constexpr std::string_view kLogFunctions[] = {"send", "poll", "assign"};
+constexpr std::string_view kLogExamples[] = {"'[[:send 3 17]]'", "'[[:poll]]'", "'[3 4]'"};
 constexpr std::string_view kLogJudge = "kafka";
 constexpr WorkloadCheck kLogChecks[] = {
     {.name = "log",
@@ -205,8 +205,19 @@ constexpr WorkloadCheck kLogChecks[] = {
      .level = "jepsen",
      .examines = "send"}};
 
-std::string log_complaint(const WorkloadConfig&, std::string_view function,
+std::string assign_complaint(const WorkloadConfig& config, std::string_view value) {
+  if (!config.maelstrom.is_used) return "requires `protocol: maelstrom`";
+  Words words(value);
+  const bool opens = words.eat("[");
+  while (words.number()) continue;
+  return opens && words.eat("]") && words.at_end()
+             ? ""
+             : "expected the partitions to poll from now on, such as [3 4]";
+}
+
+std::string log_complaint(const WorkloadConfig& config, std::string_view function,
                           std::string_view value) {
+  if (function == "assign") return assign_complaint(config, value);
   const LogWords words = log_words(value);
   if (function == "poll")
     return words.polls ? "" : "expected [[:poll]]; each client tracks its own offsets";
@@ -287,6 +298,7 @@ constexpr std::string_view kLogLasting[] = {"keys"};
 constexpr WorkloadField kLogFields[] = {
     {"keys", in<&WorkloadConfig::keys>, "number of partitions in the log (default: 4)", 1},
     kDistributionField,
+    kWritesPerKeyField,
 };
 
 constinit const Workload kLogWorkload = {

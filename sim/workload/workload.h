@@ -74,6 +74,10 @@ inline constexpr WorkloadField kKeysField = {"keys", in<&WorkloadConfig::keys>,
 inline constexpr WorkloadField kDistributionField = {
     "distribution", in<>, "distribution of requests over the keys (default: uniform)"};
 
+inline constexpr WorkloadField kWritesPerKeyField = {
+    "max_writes_per_key", in<&WorkloadConfig::maelstrom, &MaelstromConfig::writes_per_key>,
+    "with `protocol: maelstrom`: number of writes after which a key is replaced (default: 16)", 1};
+
 /// A key of a workload, and its values as `Parameter::swarm` lists them.
 struct WorkloadDraw {
   std::string_view key;

@@ -11,6 +11,7 @@
 //   for (const Operation& op : history.operations()) ...
 #pragma once
 
+#include <any>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -97,6 +98,22 @@ class History {
   SideRequests& side_requests(std::string_view function) { return side_requests_[function]; }
   const std::map<std::string_view, SideRequests>& side_requests() const { return side_requests_; }
 
+  /// Responses to one kind of request that broke the service's schema.
+  struct Malformed {
+    std::uint64_t count = 0;
+    std::string first;  // What was wrong with the first one.
+  };
+  /// `function` is a literal.
+  Malformed& malformed(std::string_view function) { return malformed_[function]; }
+  const std::map<std::string_view, Malformed>& malformed() const { return malformed_; }
+
+  /// State that all clients share, such as a common generator. It is copied with the world, and
+  /// `T` is the same throughout a run.
+  template <class T>
+  T& shared() {
+    return shared_.has_value() ? std::any_cast<T&>(shared_) : shared_.emplace<T>();
+  }
+
   /// Its operations are texts, not commands.
   bool of_texts() const { return !asked_.empty(); }
 
@@ -167,6 +184,8 @@ class History {
   std::optional<Duration> timeout_;
   FlatMap<std::uint32_t, Client> clients_;
   std::map<std::string_view, SideRequests> side_requests_;
+  std::map<std::string_view, Malformed> malformed_;
+  std::any shared_;
   std::size_t completed_[3] = {0, 0, 0};
   std::uint64_t event_ = 0;
 };

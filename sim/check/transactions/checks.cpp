@@ -7,6 +7,7 @@
 
 #include "sim/check/history/check_rows.h"
 #include "sim/check/transactions/asked.h"
+#include "sim/check/transactions/elle_models.h"
 #include "sim/check/transactions/judge.h"
 #include "sim/check/transactions/readers.h"
 #include "sim/check/transactions/witness.h"
@@ -109,6 +110,9 @@ std::string_view without_suffix(std::string_view level) {
 bool has_suffix(std::string_view level) {
   return level.ends_with(kAtCommit) && txn::level_named(without_suffix(level)) != nullptr;
 }
+bool is_unlisted_level(std::string_view level) {
+  return has_suffix(level) || txn::elle_model_named(level) != nullptr;
+}
 
 CheckReport judge(const CheckInput& in, const CheckOptions& options, Model model) {
   History history = read_transactions(in, options, model);
@@ -129,6 +133,9 @@ CheckReport judge(const CheckInput& in, const CheckOptions& options, Model model
     const txn::Asked asked = txn::asked_of(*in.asked);
     report.level = asked.name;
     found = judge_asked(history, asked, budget);
+  } else if (const txn::ElleModel* elle = txn::elle_model_named(options.level)) {
+    report.level = options.level;
+    found = check_elle_model(history, *elle, budget);
   } else {
     report.level = options.level;
     found = check_transactions(history, *txn::level_named(without_suffix(options.level)), budget);
@@ -162,15 +169,16 @@ constexpr HistoryCheck kChecks[] = {
      "list. Read committed and snapshot isolation follow Adya's definitions, without session "
      "order. Any level accepts the suffix `:writes-at-commit`, as in "
      "snapshot-isolation:writes-at-commit, for systems in which transactions do not see their own "
-     "writes.",
+     "writes. Elle's models, such as read-uncommitted and cursor-stability, are levels too; the "
+     "suffix `:elle` selects Elle's meaning of a name that both have.",
      "Adya 1999; Kingsbury and Alvaro 2020 (Elle); Cerone and Gotsman 2016", kListLevels,
-     kListFormats, judge_lists, has_suffix},
+     kListFormats, judge_lists, is_unlisted_level},
     {"rw-register",
      "Transactions over registers: [:w k v] and [:r k v], where each value is written at most once "
-     "per key. Levels up to snapshot isolation include session order. The suffix "
-     "`:writes-at-commit` works as for `list-append`.",
+     "per key. Levels up to snapshot isolation include session order. Elle's models and the "
+     "suffixes `:elle` and `:writes-at-commit` work as for `list-append`.",
      "Biswas and Enea 2019; Bayless et al. 2015; Huang et al. 2023 (PolySI)", kRegisterLevels,
-     kRegisterFormats, judge_registers, has_suffix},
+     kRegisterFormats, judge_registers, is_unlisted_level},
 };
 
 }  // namespace

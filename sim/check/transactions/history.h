@@ -80,6 +80,10 @@ class History {
   /// Writes take effect when their transaction commits: it reads what was there before, whatever
   /// it wrote.
   void write_at_commit();
+  /// Makes each transaction a session of its own.
+  void forget_sessions() {
+    for (Id t = 0; t < size(); ++t) transactions_[t].session = t;
+  }
 
   const Options& options() const { return options_; }
   std::size_t size() const { return transactions_.size(); }

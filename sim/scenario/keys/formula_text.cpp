@@ -419,7 +419,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   };
   for (const Workload* workload : all_workloads()) {
     if (!protocol.offers(workload->service)) continue;
-    add(words.messages, workload->replies);
+    if (protocol.client == nullptr) add(words.messages, workload->replies);
     add(words.functions, workload->functions);
   }
   if (!words.functions.empty()) words.functions.push_back(temporal::kAnyOperation);

@@ -232,6 +232,36 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
   }
 }
 
+/// Gives the keys that the scenario leaves out the values that Maelstrom's generators use.
+void choose_for_maelstrom(const Cursor& root, Scenario& s) {
+  if (s.protocol == nullptr || !s.workload) return;
+  const Cursor workload = root.nearest("workload");
+  const auto has = [&](std::string_view key) { return workload.node().find(key) != nullptr; };
+  if (s.protocol->name != "maelstrom") {
+    if (!has("max_writes_per_key")) return;
+    return workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
+  }
+  WorkloadConfig& w = *s.workload;
+  w.maelstrom.is_used = true;
+  w.maelstrom.allows_duplicates = !s.names("no_duplication");
+  if (!has("arrivals")) w.arrivals = Arrivals::kUniform;
+  // A grow-only counter is a counter whose decrements are left out, so reads outnumber adds.
+  const bool only_grows = w.kind == &kCounterWorkload && !w.counter.decrements;
+  if (!has("reads")) w.broadcast.reads = {only_grows ? 666'666'667U : 500'000'000U};
+  if (w.kind == &kTxnWorkload || w.kind == &kLogWorkload) {
+    if (!has("keys")) w.keys = 10;
+    if (!has("distribution")) w.distribution = KeyDistribution::kExponential;
+    if (has("key_life") && !has("max_writes_per_key")) w.maelstrom.writes_per_key = 0;
+  }
+  if (w.kind != &kKvWorkload) return;
+  w.maelstrom.unique_values = std::ranges::any_of(w.kind->checks, [&](const WorkloadCheck& check) {
+    return check.only_if_listed && s.names(check.name);
+  });
+  w.maelstrom.groups = !has("keys") && !has("mix") && !has("distribution") &&
+                       !w.maelstrom.unique_values && w.clients % (2 * s.nodes) == 0;
+  if (!has("mix")) w.mix = {{500'000'000}, {166'666'667}, {333'333'333}, {}};
+}
+
 void check_times(const Cursor& root, const Scenario& s) {
   if (!root.errors().clean("duration")) return;
   const Time end = Time{} + s.duration;
@@ -318,6 +348,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   choose_parameters(root, draft);
   check_workload(root, draft);
   choose_for_programs(root, draft.scenario);
+  choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);
   check_times(root, draft.scenario);

@@ -47,6 +47,7 @@ struct RatesForm {
 inline constexpr Choice<Arrivals> kArrivals[] = {
     {"poisson", Arrivals::kPoisson, "Poisson arrivals, as from many independent users"},
     {"even", Arrivals::kEven, "evenly spaced arrivals"},
+    {"uniform", Arrivals::kUniform, "gaps between zero and twice the mean, as in Jepsen"},
 };
 
 /// How many, or each of them: `[{ at: 1s, client: c1, write: 0, value: 7 }]`.

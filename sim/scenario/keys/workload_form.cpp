@@ -12,6 +12,7 @@ namespace {
 
 constexpr Choice<KeyDistribution> kDistributions[] = {
     {"uniform", KeyDistribution::kUniform, "all keys are equally likely"},
+    {"exponential", KeyDistribution::kExponential, "each key is twice as likely as the next"},
 };
 constexpr ChoiceForm<KeyDistribution> kDistributionForm = {kDistributions, "distribution"};
 
@@ -168,7 +169,7 @@ struct TextListedForm {
 
 constexpr ListedForm kListedForm{};
 constexpr ListForm<ListedForm> kAllListed = {"a list of operations", {}, 1};
-constexpr IntegerForm kCountForm{1, std::numeric_limits<std::int64_t>::max()};
+constexpr IntegerForm kCountForm{0, std::numeric_limits<std::int64_t>::max()};
 
 // --- kinds
 

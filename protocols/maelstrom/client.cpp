@@ -1,0 +1,395 @@
+#include "protocols/maelstrom/client.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <limits>
+#include <vector>
+
+#include "protocols/maelstrom/translate.h"
+#include "sim/workload/words.h"
+#include "sim/workload/workload.h"
+
+namespace seedbed::maelstrom {
+
+namespace {
+
+constexpr std::string_view kCommitOffsets = "commit_offsets";
+constexpr std::string_view kListOffsets = "list_committed_offsets";
+constexpr Range<Duration> kBetweenFinalPolls = {{}, 400_ms};
+
+Shared& shared(Context& ctx) { return ctx.history().shared<Shared>(); }
+
+bool is_side_request(std::string_view type) {
+  return type == kCommitOffsets || type == kListOffsets;
+}
+
+/// Returns the numbers in the value of an operation, such as 3 and 17 for "[[:send 3 17]]".
+std::vector<std::int64_t> numbers_in(std::string_view text) {
+  std::vector<std::int64_t> numbers;
+  for (Words words(text);;) {
+    if (const auto number = words.number()) {
+      numbers.push_back(*number);
+    } else if (!words.eat("[") && !words.eat(":send")) {
+      return numbers;
+    }
+  }
+}
+
+std::string edn_of(const Offsets& offsets) {
+  std::string text;
+  for (const auto& [key, offset] : offsets) text += fmt::format("{} {} ", key, offset);
+  return "{" + text + "}";
+}
+
+/// Returns the highest offset of each partition in the `msgs` of a poll.
+Offsets highest_offsets(const Value& messages) {
+  Offsets highest;
+  const auto items = messages.items();
+  for (std::size_t i = 0; i < items.size(); i += 2) {
+    const auto key = Words(items[i].text()).number();
+    for (const Value& pair : key ? items[i + 1].items() : std::span<const Value>()) {
+      highest[*key] = std::max(highest[*key], pair.items()[0].integer());
+    }
+  }
+  return highest;
+}
+
+/// Returns the transaction `asked` with the values that its reads have in `result`. A register that
+/// reads as 0, which Maelstrom never writes, counts as unwritten if `zero_is_nil`.
+std::string completed_txn(std::string_view asked, const Value& result, bool zero_is_nil) {
+  std::vector<std::span<const Value>> reads;
+  for (const Value& operation : result.items()) {
+    if (operation.items()[0].is("r")) reads.push_back(operation.items());
+  }
+  std::string text;
+  std::size_t next = 0;
+  for (std::size_t at; (at = asked.find("[:r ")) != asked.npos; ++next) {
+    const std::int64_t key = numbers_in(asked.substr(at + 4)).at(0);
+    if (next == reads.size() || reads[next][1] != Value::of(key)) {
+      throw AssertionFailed("txn: a read is missing",
+                            fmt::format("expected the read of key {} in `txn`, got {}", key,
+                                        json_of(result)));
+    }
+    const Value& seen = reads[next][2];
+    const bool is_zero = zero_is_nil && seen == Value::of(std::int64_t{0});
+    text += fmt::format("{}[:r {} {}]", asked.substr(0, at), key,
+                        is_zero ? "nil" : whole_text(seen));
+    asked.remove_prefix(asked.find(']', at) + 1);
+  }
+  return text + std::string(asked);
+}
+
+}  // namespace
+
+// --- when to do what
+
+void Client::start(Context& ctx, const Recovered&) {
+  sequence_ = plan_->next_sequence(ctx.true_now(), number_, ctx.history().start(ctx.self()));
+  forget_positions();
+  ctx.after({}, AwaitServers{});
+}
+
+/// A server that crashed while it started must not hold up the clients for ever.
+void Client::on(Context& ctx, const AwaitServers& m) {
+  const bool has_waited = m.waited > Duration{};
+  if (has_waited && (shared(ctx).starting.empty() || ctx.true_now() >= Time{} + kInitWithin)) {
+    return schedule(ctx, {});
+  }
+  const Duration wait = std::clamp<Duration>(m.waited, 1_us, 20_ms);
+  ctx.after(wait, AwaitServers{m.waited + wait});
+}
+
+/// Arms the timer for the next step of a client that has become idle.
+void Client::schedule(Context& ctx, Duration think) {
+  const Time now = ctx.true_now();
+  if (!queued_.empty()) {
+    ctx.after({}, NextOperation{});
+  } else if (plan_->is_listed()) {
+    if (sequence_ >= plan_->quota(number_)) return;
+    ctx.after(plan_->wait(now, number_, sequence_), NextOperation{});
+  } else if (final_rounds_ == 0) {
+    const bool paced = plan_->open_loop() && plan_->may_start(now, number_, sequence_);
+    const Time due = paced ? shared(ctx).generator.reserve(*plan_, turn(ctx)) : now + think;
+    ctx.after(std::min(due, std::max(plan_->until, now)) - now, NextOperation{});
+  } else if (is(kLogWorkload)) {
+    ctx.after(positions_.empty() ? Duration{} : ctx.rng().between(kBetweenFinalPolls),
+              NextOperation{});
+  } else if (plan_->config.all_read_back && final_rounds_ == 1) {
+    ctx.after((plan_->read_back_at - plan_->until) / 2, ReadBack{});
+  }
+}
+
+void Client::on(Context& ctx, const NextOperation&) {
+  const Duration timeout = plan_->config.timeout;
+  if (!queued_.empty()) {
+    // Servers that are down must not use up the time for reading the others.
+    const Duration window = plan_->read_back_at - plan_->until;
+    const bool shares_window = final_rounds_ > 0 && queued_.front().server && queued_.size() > 1;
+    const Duration share = shares_window ? window / ctx.most_servers() : timeout;
+    Queued next = std::move(queued_.front());
+    queued_.pop_front();
+    begin(ctx, std::move(next.call), next.server, std::min(timeout, share));
+  } else if (plan_->is_listed()) {
+    begin(ctx, plan_->listed[number_][sequence_], kNobody, timeout);
+  } else if (final_rounds_ > 0) {
+    if (auto call = next_final_poll(ctx)) begin(ctx, std::move(*call), kNobody, timeout);
+  } else if (plan_->may_start(ctx.true_now(), number_, sequence_)) {
+    begin(ctx, shared(ctx).generator.next(*plan_, turn(ctx)), kNobody, timeout);
+  } else {
+    ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
+  }
+}
+
+void Client::on(Context& ctx, const ReadBack&) {
+  if (const Duration early = plan_->until_read_back(ctx.true_now()); early > Duration{}) {
+    ctx.after(std::max<Duration>(early, 1_us), ReadBack{});  // The client's clock runs fast.
+    return;
+  }
+  ++final_rounds_;
+  queue_final_reads(ctx);
+  schedule(ctx, {});
+}
+
+/// Each client reads its own server, and the servers without a client are divided among them.
+void Client::queue_final_reads(Context& ctx) {
+  if (is(kEchoWorkload) || is(kUniqueIdsWorkload)) return;
+  if (is(kLogWorkload)) return queued_.push_back({call_of("assign", "[]"), kNobody});
+  if (is(kKvWorkload) || is(kTxnWorkload)) {
+    if (number_ != 0 && !plan_->config.all_read_back) return;
+    for (Call& read : shared(ctx).generator.last_reads(*plan_)) {
+      queued_.push_back({std::move(read), kNobody});
+    }
+    return;
+  }
+  const Call read = call_of("read", is(kBroadcastWorkload) ? "0" : "nil");
+  const std::uint32_t clients = plan_->config.clients;
+  const std::uint32_t with_client = std::min(clients, ctx.initial_servers());
+  queued_.push_back({read, own_server(ctx)});
+  for (NodeId n{with_client + 1 + number_}; n.value <= ctx.most_servers(); n.value += clients) {
+    if (ctx.has_joined(n)) queued_.push_back({read, n});
+  }
+}
+
+void Client::queue_probes(Context& ctx, kv::Key key) {
+  const std::uint64_t bits = hash_of(plan_->seed, hash_text("probe"), number_, sequence_);
+  if (plan_->is_listed() || !decide(bits, plan_->config.probe)) return;
+  for (std::uint32_t n = 0; n < ctx.initial_servers(); ++n) {
+    queued_.push_back({call_of({.key = key}), kNobody});
+  }
+}
+
+/// At the end, each client polls every partition from its beginning until it has caught up.
+std::optional<Call> Client::next_final_poll(Context& ctx) const {
+  std::vector<std::int64_t> keys;
+  bool is_behind = false;
+  for (const auto& [key, end] : shared(ctx).generator.ends()) {
+    keys.push_back(key);
+    const auto position = positions_.find(key);
+    is_behind |= position == positions_.end() || position->second <= end;
+  }
+  if (!is_behind) return std::nullopt;
+  if (!positions_.empty()) return call_of("poll", "[[:poll]]");
+  return call_of("assign", fmt::format("[{}]", fmt::join(keys, " ")));
+}
+
+Generator::Turn Client::turn(const Context& ctx) const {
+  return {number_, sequence_, ctx.initial_servers(), ctx.true_now()};
+}
+
+NodeId Client::own_server(const Context& ctx) const {
+  const WorkloadConfig& config = plan_->config;
+  if (config.asks == Asks::kNear) return config.near[number_];
+  return ctx.peers()[(number_ + (config.asks == Asks::kEach ? sequence_ : 0)) % ctx.peers().size()];
+}
+
+// --- requests
+
+void Client::begin(Context& ctx, Call call, NodeId server, Duration timeout) {
+  Open& open = open_.emplace(Open{});
+  open.call = std::move(call);
+  open.server = server ? server : own_server(ctx);
+  open.timeout = timeout;
+  ++sequence_;
+  if (is(kBroadcastWorkload)) return begin_broadcast(ctx);
+  if (is(kKvWorkload)) {
+    open.operation = ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.command);
+    return request(ctx, name_of(open.call.command.function), "");
+  }
+  open.operation =
+      ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.function, open.call.value);
+  if (is(kLogWorkload)) return begin_of_log(ctx);
+  request(ctx, open.call.function, open.call.value);
+}
+
+/// The history names the server: a broadcast is [value server], and a read is [server nil].
+void Client::begin_broadcast(Context& ctx) {
+  Open& open = open_.value();
+  const std::vector<std::int64_t> numbers = numbers_in(open.call.value);
+  const bool reads = open.call.function == "read";
+  const std::int64_t server = reads ? numbers.at(0) : numbers.size() > 1 ? numbers[1] : 0;
+  if (server != 0) open.server = {static_cast<std::uint32_t>(server)};
+  open.call.value = reads ? fmt::format("[{} nil]", open.server.value)
+                          : fmt::format("[{} {}]", numbers.at(0), open.server.value);
+  open.operation =
+      ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.function, open.call.value);
+  if (open.call.function == "retract") return finish(ctx, Completion::kFail);  // No such request.
+  request(ctx, open.call.function, std::to_string(numbers[0]));
+}
+
+void Client::begin_of_log(Context& ctx) {
+  const Call& call = open_.value().call;
+  const std::vector<std::int64_t> numbers = numbers_in(call.value);
+  if (call.function == "poll") return request(ctx, "poll", edn_of(positions_));
+  if (call.function == "send") {
+    return request(ctx, "send", fmt::format("[{}]", fmt::join(numbers, " ")));
+  }
+  if (numbers.empty() || final_rounds_ > 0) return assign(ctx);
+  request(ctx, kListOffsets, call.value);
+}
+
+void Client::request(Context& ctx, std::string_view type, std::string_view value) {
+  Open& open = open_.value();
+  open.request = type;
+  open.message_id = ++shared(ctx).message_ids[ctx.self()];
+  open.give_up = ctx.after(open.timeout, GiveUp{sequence_ - 1});
+  if (is_side_request(type)) ++ctx.history().side_requests(type).sent;
+  if (open.server.value > ctx.most_servers()) return;  // A script named a server that is not there.
+  const std::string body =
+      is(kKvWorkload) ? request_body(open.call.command, open.message_id)
+                      : request_body(plan_->config.kind->service, type, value, open.message_id);
+  ctx.send(open.server, Line{fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})",
+                                         ctx.names()(ctx.self()), ctx.names()(open.server), body)});
+}
+
+// --- responses
+
+/// Anything but the response to the open request is ignored.
+void Client::on(Context& ctx, const Line& line) {
+  if (!open_) return;
+  read_object(line.text, [&](const Value& message) {
+    const Value& body = *message.get("body");
+    const Value* const to = body.get("in_reply_to");
+    if (to != nullptr && *to == Value::of(open_.value().message_id)) on_response(ctx, body);
+  });
+}
+
+void Client::on_response(Context& ctx, const Value& body) {
+  const Open& open = open_.value();
+  const std::string_view type = open.request;
+  ctx.cancel(open.give_up);
+  if (const auto code = error_in(body)) return on_error(ctx, *code);
+  Value result;
+  std::string txn;
+  try {
+    result = check_response(body, type, plan_->config.kind->service);
+    const auto writes_zero = [](const Call& call) { return call.value.find(" 0]") != call.value.npos; };
+    if (is(kTxnWorkload)) {
+      check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
+      txn = completed_txn(open.call.value, result,
+                          std::ranges::none_of(plan_->config.listed, writes_zero));
+    }
+  } catch (const AssertionFailed& wrong) {
+    History::Malformed& malformed = ctx.history().malformed(type);
+    if (malformed.count++ == 0) malformed.first = shown(wrong.what());
+    return finish_unknown(ctx);
+  }
+  if (is_side_request(type)) ++ctx.history().side_requests(type).succeeded;
+  if (is(kTxnWorkload)) return finish(ctx, Completion::kOk, std::move(txn));
+  if (is(kLogWorkload)) return on_log_result(ctx, result);
+  on_result(ctx, result);
+}
+
+void Client::on_error(Context& ctx, std::int64_t code) {
+  const Open& open = open_.value();
+  if (is(kKvWorkload) && open.request == "read" && code == kNoSuchKey) {
+    return finish(ctx, Completion::kOk);
+  }
+  if (open.request == "cas" && (code == kNoSuchKey || code == kOtherValue)) {
+    return finish(ctx, Completion::kFail);
+  }
+  // Maelstrom's checks allow for an add or a broadcast that takes effect despite any error.
+  const bool may_happen = open.request == "add" || open.request == "broadcast";
+  if (!is_definite(code) || may_happen) return finish_unknown(ctx);
+  ctx.history().note_refusal(open.operation);
+  finish(ctx, Completion::kFail);
+}
+
+void Client::on_result(Context& ctx, const Value& result) {
+  const Open& open = open_.value();
+  const std::string_view type = open.request;
+  if (is(kKvWorkload)) return finish(ctx, Completion::kOk, "", register_value(result));
+  if (type == "add" || type == "broadcast") return finish(ctx, Completion::kOk, open.call.value);
+  std::string value = type == "read" && result.is_nil() ? "[]" : whole_text(result);
+  if (type == "echo") value = fmt::format("[{} {}]", open.call.value, value);
+  if (is(kBroadcastWorkload)) value = fmt::format("[{} {}]", open.server.value, value);
+  finish(ctx, Completion::kOk, std::move(value));
+}
+
+/// A poll counts, and moves the client on, only once its offsets are committed.
+void Client::on_log_result(Context& ctx, const Value& result) {
+  Open& open = open_.value();
+  Generator& generator = shared(ctx).generator;
+  if (open.request == kListOffsets) return assign(ctx);
+  if (open.request == "send") {
+    const std::vector<std::int64_t> sent = numbers_in(open.call.value);
+    generator.note_sent(sent.at(0), result.integer());
+    return finish(ctx, Completion::kOk,
+                  fmt::format("[[:send {} [{} {}]]]", sent[0], result.integer(), sent.at(1)));
+  }
+  if (open.request == "poll") {
+    open.polled = whole_text(result);
+    open.highest = highest_offsets(result);
+    if (!open.highest.empty()) return request(ctx, kCommitOffsets, edn_of(open.highest));
+  }
+  for (const auto& [key, offset] : open.highest) {
+    const bool has_next = offset < std::numeric_limits<std::int64_t>::max();
+    positions_[key] = std::max(positions_[key], has_next ? offset + 1 : offset);
+    generator.note_polled(key, offset);
+  }
+  finish(ctx, Completion::kOk, fmt::format("[[:poll {}]]", open.polled));
+}
+
+/// A new partition is polled from offset 0: Maelstrom asks for the committed offsets, but does not
+/// use them.
+void Client::assign(Context& ctx) {
+  const std::string keys = open_.value().call.value;
+  Offsets assigned;
+  for (const std::int64_t key : numbers_in(keys)) assigned[key] = positions_[key];
+  positions_ = std::move(assigned);
+  finish(ctx, Completion::kOk, keys);
+}
+
+/// A script without any `assign` polls all partitions.
+void Client::forget_positions() {
+  const WorkloadConfig& config = plan_->config;
+  positions_.clear();
+  if (!is(kLogWorkload) || !plan_->is_listed()) return;
+  if (std::ranges::count(config.listed, "assign", &Call::function) > 0) return;
+  for (std::int64_t key = 0; key < config.keys; ++key) positions_[key] = 0;
+}
+
+/// A request that changes nothing has simply failed. After any other, the client starts afresh.
+void Client::finish_unknown(Context& ctx) {
+  const std::string_view type = open_.value().request;
+  if (type == "read" || type == kListOffsets) return finish(ctx, Completion::kFail);
+  forget_positions();
+  finish(ctx, Completion::kInfo);
+}
+
+void Client::finish(Context& ctx, Completion completion, std::string value, kv::Value read) {
+  const Open open = std::exchange(open_, std::nullopt).value();
+  const kv::Command& command = open.call.command;
+  if (is(kKvWorkload)) {
+    ctx.history().complete(ctx.true_now(), open.operation, completion, read);
+    shared(ctx).generator.note_completion(command, completion);
+    const bool wrote = completion == Completion::kOk && command.function != kv::Function::kRead;
+    if (wrote) queue_probes(ctx, command.key);
+  } else {
+    ctx.history().complete(ctx.true_now(), open.operation, completion, std::move(value));
+  }
+  schedule(ctx, plan_->config.think);
+}
+
+}  // namespace seedbed::maelstrom
