@@ -1,2 +1,2 @@
 seedbed_protocol(maelstrom SOURCES folder.cpp json.cpp living_program.cpp protocol.cpp server.cpp
-                                   services.cpp translate.cpp)
+                                   services.cpp topology.cpp translate.cpp)

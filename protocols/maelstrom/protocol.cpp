@@ -15,6 +15,11 @@ namespace {
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kSyncLies, &faults::kBitRot};
 constexpr std::string_view kWeatherBeyond[] = {"network.duplicate", "network.corrupt"};
 
+constexpr MetricInfo kMetrics[] = {
+    {kServerMessages, "messages between servers, or between servers and services such as lin-kv"},
+    {kClientMessages, "messages from and to clients, including `init` and `topology`"},
+};
+
 constexpr TopicInfo kTopics[] = {
     {"real-programs",
      "any language, Maelstrom, unmodified programs, Python, Go, Java, Node.js, "
@@ -74,6 +79,7 @@ constinit const Protocol kProtocol = {
     .parameters = kParametersOf<Parameters>,
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kWeatherBeyond,
+    .metrics = kMetrics,
     .make = make_process<Server, Parameters>,
     .deploy = deploy,
     .topics = kTopics,

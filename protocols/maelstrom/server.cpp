@@ -101,13 +101,12 @@ void Server::on(Context& ctx, const Initialise&) {
   ctx.after(kInitWithin, InitOverdue{});
   std::string names;
   for (std::uint32_t n = 1; n <= deployment_.nodes; ++n) {
-    names += fmt::format(R"({}"n{}")", names.empty() ? "" : ",", n);
+    names += fmt::format(R"({}"{}")", names.empty() ? "" : ",", ctx.names()({n}));
   }
-  give(ctx,
-       fmt::format(
-           R"({{"src":"c0","dest":"n{0}","body":{{"type":"init","msg_id":{1},"node_id":"n{0}",)"
-           R"("node_ids":[{2}]}}}})",
-           ctx.self().value, kInit, names));
+  give(ctx, fmt::format(
+                R"({{"src":"c0","dest":"{0}","body":{{"type":"init","msg_id":{1},"node_id":"{0}",)"
+                R"("node_ids":[{2}]}}}})",
+                ctx.names()(ctx.self()), kInit, names));
 }
 
 void Server::on(Context&, const InitOverdue&) {
@@ -126,36 +125,16 @@ void Server::on_ready(Context& ctx) {
   owes_topology_ok_ = true;
   give(ctx,
        fmt::format(
-           R"({{"src":"c0","dest":"n{}","body":{{"type":"topology","msg_id":{},"topology":{}}}}})",
-           ctx.self().value, kTopology, topology()));
-}
-
-/// Lists each node's neighbours in a grid, which is Maelstrom's default topology.
-std::string Server::topology() const {
-  const std::uint32_t nodes = deployment_.nodes;
-  std::uint32_t width = 1;
-  while (width * width < nodes) ++width;
-  std::string text;
-  for (std::uint32_t n = 0; n < nodes; ++n) {
-    std::string neighbours;
-    const auto add = [&](bool is_there, std::uint32_t other) {
-      if (!is_there || other >= nodes) return;
-      neighbours += fmt::format(R"({}"n{}")", neighbours.empty() ? "" : ",", other + 1);
-    };
-    add(n >= width, n - width);
-    add(true, n + width);
-    add(n % width > 0, n - 1);
-    add(n % width + 1 < width, n + 1);
-    text += fmt::format(R"({}"n{}":[{}])", text.empty() ? "" : ",", n + 1, neighbours);
-  }
-  return "{" + text + "}";
+           R"({{"src":"c0","dest":"{}","body":{{"type":"topology","msg_id":{},"topology":{}}}}})",
+           ctx.names()(ctx.self()), kTopology,
+           topology_json(parameters_.topology, deployment_.nodes, ctx.names())));
 }
 
 // --- input
 
 void Server::ask(Context& ctx, NodeId client, const std::string& body) {
-  give(ctx, fmt::format(R"({{"src":"c{}","dest":"n{}","body":{}}})",
-                        client.value - deployment_.servers, ctx.self().value, body));
+  give(ctx, fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})", ctx.names()(client),
+                        ctx.names()(ctx.self()), body));
 }
 
 void Server::on(Context& ctx, const Envelope& from, const broadcast::Request& m) {
@@ -173,9 +152,14 @@ void Server::on(Context& ctx, const Envelope& from, const tx::Request& m) {
   ask(ctx, m.id.client, body_of(m));
 }
 
-void Server::on(Context& ctx, const Line& line) { give(ctx, line.text); }
+void Server::on(Context& ctx, const Envelope& from, const Line& line) {
+  // A message from another server was counted when it was sent.
+  if (from.from.node.value > deployment_.servers + deployment_.clients) ctx.count(kServerMessages);
+  give(ctx, line.text);
+}
 
 void Server::give(Context& ctx, std::string_view line) {
+  if (line.starts_with(R"({"src":"c)")) ctx.count(kClientMessages);
   // Delivered messages carry an id.
   arrived_.push_back(fmt::format(R"({{"id":{},{})", ++given_, line.substr(line.find('{') + 1)));
   if (parameters_.processing == Duration{}) return on(ctx, Processed{});
@@ -269,11 +253,12 @@ void Server::send_line(Context& ctx, const std::string& line) {
       if (type == nullptr || !type->is_text()) throw history::BadHistory(0, "missing `type`");
       const std::string_view name = to->text();
       const auto client = number_of(name, 'c');
+      ctx.count(client ? kClientMessages : kServerMessages);
       if (client && *client <= deployment_.clients) {
         return send_answer(ctx, {*client == 0 ? 0 : *client + deployment_.servers}, *body);
       }
       std::uint32_t node = 0;
-      if (const auto server = number_of(name, 'n')) node = *server;
+      if (const auto server = number_of(name, 'n')) node = ctx.names().server(*server).value;
       if (Services::offers(name)) node = deployment_.servers + deployment_.clients + 1;
       const bool there = node != 0 && (node <= deployment_.servers || Services::offers(name));
       if (!there) throw history::BadHistory(0, fmt::format("unknown node {}", name));

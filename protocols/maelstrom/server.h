@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "protocols/maelstrom/living_program.h"
+#include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/translate.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/protocol/protocol.h"
@@ -23,6 +24,7 @@ struct Parameters {
   std::uint32_t processors = 1;
   bool shuffle = false;
   std::uint32_t memory = 2'048;
+  Neighbours topology = Neighbours::kGrid;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -35,8 +37,14 @@ struct Parameters {
     p("processors", processors, "number of CPUs reported to the program", 1U, 64U);
     p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
     p("memory", memory, "memory limit per node, in MiB", 16U, 1'048'576U);
+    p("topology", topology, "neighbours that the `topology` message suggests to each node",
+      Neighbours::kGrid, Neighbours::kTree4);
   }
 };
+
+/// The metrics from which a result computes Maelstrom's messages per operation.
+inline constexpr std::string_view kServerMessages = "server_messages";
+inline constexpr std::string_view kClientMessages = "client_messages";
 
 /// Observations about a run's programs that appear in no message. No event depends on them.
 struct Diary {
@@ -54,7 +62,7 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   const Diary& diary() const { return *diary_; }
 
   void start(Context& ctx, const Recovered& durable);
-  void on(Context& ctx, const Line& line);
+  void on(Context& ctx, const Envelope& from, const Line& line);
   void on(Context& ctx, const Initialise&);
   void on(Context& ctx, const InitOverdue&);
   void on(Context& ctx, const Wake&) { let_run(ctx); }
@@ -81,7 +89,6 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   void send_line(Context& ctx, const std::string& line);
   void send_answer(Context& ctx, NodeId client, const Value& body);
   void on_ready(Context& ctx);
-  std::string topology() const;
 
   Parameters parameters_;
   Deployment deployment_;

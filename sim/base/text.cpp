@@ -23,10 +23,6 @@ std::string decimal(std::uint64_t value, std::uint64_t one, int digits) {
                           : fmt::format("{}.{}", value / one, fraction);
 }
 
-bool is_word_character(char c) {
-  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> row(b.size() + 1);
   for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
@@ -42,19 +38,6 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }
 
 }  // namespace
-
-void rename_clients(std::string& text, std::uint32_t servers) {
-  bool quoted = false;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '"') quoted = !quoted;
-    if (quoted || text[i] != 'n' || (i > 0 && is_word_character(text[i - 1]))) continue;
-    const char* const begin = text.data() + i;
-    std::uint32_t node = 0;
-    const auto [end, error] = std::from_chars(begin + 1, text.c_str() + text.size(), node);
-    if (error != std::errc{} || node <= servers || is_word_character(*end)) continue;
-    text.replace(i, static_cast<std::size_t>(end - begin), fmt::format("c{}", node - servers));
-  }
-}
 
 std::string to_text(Duration d) {
   if (d.count() == 0) return "0s";

@@ -22,12 +22,8 @@ std::string to_text(Duration d);
 std::string to_text(Time t);
 /// "0.5%", exact.
 std::string to_text(Probability p);
+/// The id, such as "n4". NodeNames (node_names.h) turns ids into names.
 inline std::string to_text(NodeId n) { return n ? fmt::format("n{}", n.value) : "nobody"; }
-
-/// Rewrites the ids of clients in `text`: with 3 servers, "n4#38" becomes "c1#38". A NodeId does
-/// not know whether it is a client, so to_text prints every node as nN. Quoted strings are
-/// unchanged.
-void rename_clients(std::string& text, std::uint32_t servers);
 
 namespace detail {
 namespace own_text {

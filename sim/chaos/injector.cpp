@@ -57,8 +57,12 @@ void Injector::schedule_next(World& world, std::size_t index) {
     return;
   }
   if (entry.at && firings_[index] != 0) return;
+  if (entry.alternates) {
+    if (firings_[index] == 0) return schedule(world, index, std::max(entry.from, world.now()));
+    waits_[index].since = records_.back().until.value_or(world.now());
+  }
   Rng rng = stream_of(seed_, entry, firings_[index]);
-  schedule(world, index, draw_due(entry, world.now(), rng));
+  schedule(world, index, draw_due(entry, waits_[index].since, rng));
 }
 
 void Injector::reschedule(World& world) {
@@ -67,6 +71,7 @@ void Injector::reschedule(World& world) {
   for (std::size_t i = 0; i < waits_.size(); ++i) {
     const Wait& wait = waits_[i];
     if (wait.due == Time::never() || wait.due <= world.now()) continue;
+    if ((*plan_)[i].alternates && firings_[i] == 0) continue;  // Its first time is not random.
     Rng rng = stream_of(hash_of(seed_, hash_text("wait")), (*plan_)[i], firings_[i]);
     Time due = world.now();
     for (int tries = 0; tries < kTries && due <= world.now(); ++tries) {
@@ -148,6 +153,7 @@ void Injector::fire(World& world, std::size_t index) {
     if (fault.info == &faults::kHeal) heal_now(world, firing);
     fault.info->begin(world, firing);
   }
+  firing.record.detail = world.names().rewritten(std::move(firing.record.detail));
   if (!firing.record.on.empty()) effective_[index] = true;
   if (fault.action == nullptr) firing.exact.who = Selector::of(firing.record.on);
   firing.record.exact = std::make_shared<const Fault>(std::move(firing.exact));

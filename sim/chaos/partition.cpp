@@ -95,6 +95,10 @@ Cut cut_by_shape(const PartitionShape& shape, const World& world, Rng& rng) {
       return cut_between({{order.begin(), middle}, {middle, order.end()}});
     case PartitionShape::Kind::kBridge:  // the one in the middle is in neither half
       return cut_between({{order.begin(), middle}, {middle + 1, order.end()}});
+    case PartitionShape::Kind::kMinorityThird: {
+      const auto rest = order.begin() + (std::ssize(order) - 1) / 3;
+      return cut_between({{order.begin(), rest}, {rest, order.end()}});
+    }
     case PartitionShape::Kind::kRandom: return cut_between(random_groups(order, rng));
     case PartitionShape::Kind::kRing: return ring_of(order, 1);
     case PartitionShape::Kind::kMajorityRing:  // 2 reach + 1 > n / 2

@@ -56,7 +56,15 @@ struct ProtocolAction {
 
 /// How the servers fall apart.
 struct PartitionShape {
-  enum class Kind : std::uint8_t { kGroups, kHalves, kRing, kMajorityRing, kBridge, kRandom };
+  enum class Kind : std::uint8_t {
+    kGroups,
+    kHalves,
+    kRing,
+    kMajorityRing,
+    kBridge,
+    kRandom,
+    kMinorityThird,
+  };
   Kind kind = Kind::kHalves;
   std::vector<std::vector<NodeId>> groups;  // kGroups; nodes in no group keep all their links
 };
@@ -139,6 +147,8 @@ struct ChaosEntry {
   /// With `after` and `every`: after each wait, it fires when the condition next holds.
   bool repeats_after() const { return !after.empty() && every.max > Duration{}; }
   std::string ends_after;  // Its faults end early when this condition holds.
+  /// `gap:`. The first fault begins at `from`, and `every` counts from the end of the previous one.
+  bool alternates = false;
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

@@ -64,19 +64,19 @@ class Fates final : public Observer {
 };
 
 /// Its lines: a ring is the links that it cuts.
-void add_lines(const FaultRecord& record, const Fault& exact, std::uint32_t servers,
+void add_lines(const FaultRecord& record, const Fault& exact, const NodeNames& names,
                std::vector<std::string>& lines) {
   const PartitionShape::Kind shape = exact.partition.kind;
   const bool ring =
       record.info == &faults::kPartition &&
       (shape == PartitionShape::Kind::kRing || shape == PartitionShape::Kind::kMajorityRing);
-  if (!ring) return lines.push_back(line_of(record.at, exact, servers));
+  if (!ring) return lines.push_back(line_of(record.at, exact, names));
   for (const std::vector<NodeId>& pair : exact.partition.groups) {
     Fault cut;
     cut.info = &faults::kCut;
     cut.who = Selector::of(pair);
     cut.lasts = exact.lasts;
-    lines.push_back(line_of(record.at, cut, servers));
+    lines.push_back(line_of(record.at, cut, names));
   }
 }
 
@@ -93,7 +93,7 @@ std::vector<std::string> faults_of(const Run& run) {
     const bool ends =
         record.info->end != nullptr && record.until && (drawn || *record.until < healed);
     if (ends) exact.lasts = {*record.until - record.at, *record.until - record.at};
-    add_lines(record, exact, run.scenario().servers(), lines);
+    add_lines(record, exact, run.scenario().node_names(), lines);
   }
   return lines;
 }

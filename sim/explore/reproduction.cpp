@@ -44,13 +44,13 @@ void put_in_order(YamlNode& root) {
 }
 
 /// The tree with the lists in it.
-YamlNode whole_tree(const Reproduction& r, std::uint32_t servers) {
+YamlNode whole_tree(const Reproduction& r, const NodeNames& names) {
   YamlNode root = with(r.root, "seed", fmt::format("{}", r.seed));
   if (r.lists == nullptr) return root;
   std::vector<std::string> faults, operations, decisions;
   for (const ChaosEntry& entry : r.lists->chaos) faults.push_back(entry.text);
   for (const ListedOperation& op : r.lists->operations) operations.push_back(line_of(op));
-  for (const Decision& d : r.lists->decisions) decisions.push_back(line_of(d, servers));
+  for (const Decision& d : r.lists->decisions) decisions.push_back(line_of(d, names));
   if (operations.empty()) {
     root = without(std::move(root), "workload");
   } else if (const YamlNode* workload = root.find("workload")) {
@@ -109,7 +109,7 @@ std::string document_of(const Reproduction& r) {
   SEEDBED_ASSERT(result.scenario.has_value(), "the shrunk scenario is invalid: {}",
                  result.errors.empty() ? "" : result.errors[0].text());
   const Scenario* const base = &*result.scenario;
-  YamlNode root = whole_tree(r, base->servers());
+  YamlNode root = whole_tree(r, base->node_names());
   put_in_order(root);
   Errors none({r.file});
   Aliases(base->protocol->name).convert(root, "", Spelling::kStandard, none);

@@ -34,12 +34,12 @@ std::vector<NodeId> nodes_of(const std::string& text, const Run& run) {
     from = end + 1;
     const std::size_t before = nodes.size();
     for (std::uint32_t n = 1; n <= run.world().nodes(); ++n) {
-      if (node_name(NodeId{n}, run.scenario().servers()) == name) nodes.push_back({n});
+      if (run.world().names()(NodeId{n}) == name) nodes.push_back({n});
     }
     if (nodes.size() == before) {
       throw BadInput(fmt::format(
-          "--nodes: unknown node '{}'; expected a server (n1, n2, ...) or a client (c1, c2, ...)",
-          shown(name)));
+          "--nodes: unknown node '{}'; expected a server ({}, ...) or a client (c1, ...)",
+          shown(name), run.world().names()({1})));
     }
   }
   std::sort(nodes.begin(), nodes.end());

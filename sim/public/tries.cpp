@@ -78,7 +78,7 @@ std::string text_of(const Run& run, const Result& result) {
   const Violation& v = *result.first_violation;
   std::string nodes;
   for (const NodeId n : v.nodes) {
-    nodes += (nodes.empty() ? " on " : ", ") + node_name(n, run.scenario().servers());
+    nodes += (nodes.empty() ? " on " : ", ") + run.world().names()(n);
   }
   return fmt::format("{} at {}, event {}{}:\n{}\n", v.check, to_text(v.at), v.event, nodes,
                      v.message);

@@ -315,7 +315,7 @@ void Export::write_until(std::size_t messages_end) {
   if (due.begin < due.end) messages_ = messages[due.end - 1].number + 1;
 }
 
-std::string Export::name(NodeId node) const { return node_name(node, run_.scenario().servers()); }
+std::string Export::name(NodeId node) const { return run_.world().names()(node); }
 
 std::vector<const FaultRecord*> Export::faults() const {
   std::vector<const FaultRecord*> faults;

@@ -41,7 +41,7 @@ Json metrics_json(const Impact& impact) {
 std::vector<std::string> names_in(const Run& run, const std::set<NodeId>& nodes) {
   std::vector<std::string> names;
   names.reserve(nodes.size());
-  for (const NodeId n : nodes) names.push_back(node_name(n, run.scenario().servers()));
+  for (const NodeId n : nodes) names.push_back(run.world().names()(n));
   return names;
 }
 

@@ -97,7 +97,7 @@ std::string operations_json(const std::vector<Operation>& operations,
   OperationsJson list = OperationsJson::array();
   for (const Operation& op : worth_a_look) {
     const bool returned = op.returned_at != Time::never();
-    list.push_back({{"client", node_name(op.client, scenario.servers())},
+    list.push_back({{"client", scenario.node_names()(op.client)},
                     {"asked", op.asked.empty() && op.function == name_of(op.command.function)
                                   ? brief_text(op.command)
                                   : std::string(op.function) + " " + std::string(op.asked)},

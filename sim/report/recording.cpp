@@ -170,7 +170,7 @@ class States {
     if (process == nullptr) return Recording::kNoState;
     std::string text;
     process->text(text);
-    rename_clients(text, run_.scenario().servers());
+    text = run_.world().names().rewritten_content(std::move(text));
     const auto [known, is_new] = known_.try_emplace(std::move(text), recording_.states.size());
     if (is_new) recording_.states.push_back(known->first);
     return known->second;

@@ -17,35 +17,35 @@ using Json = nlohmann::ordered_json;
 double seconds(Time t) { return static_cast<double>(t.count()) / 1e9; }
 double milliseconds(Duration d) { return static_cast<double>(d.count()) / 1e6; }
 
-Json names(const std::vector<NodeId>& nodes, std::uint32_t servers) {
+Json names(const std::vector<NodeId>& nodes, const NodeNames& name) {
   Json list = Json::array();
-  for (const NodeId n : nodes) list.push_back(node_name(n, servers));
+  for (const NodeId n : nodes) list.push_back(name(n));
   return list;
 }
 
-Json violation_json(const Violation& v, std::uint32_t servers) {
+Json violation_json(const Violation& v, const NodeNames& name) {
   return {{"at_s", seconds(v.at)},
           {"event", v.event},
-          {"nodes", names(v.nodes, servers)},
+          {"nodes", names(v.nodes, name)},
           {"message", v.message},
           {"fingerprint", fmt::format("{:016x}", v.fingerprint())}};
 }
 
-Json fault_json(const FaultRecord& fault, std::uint32_t servers) {
+Json fault_json(const FaultRecord& fault, const NodeNames& name) {
   Json json{{"at_s", seconds(fault.at)},
             {"until_s", fault.until ? Json(seconds(*fault.until)) : Json(nullptr)},
             {"kind", fault.name},
-            {"on", names(fault.on, servers)}};
+            {"on", names(fault.on, name)}};
   if (!fault.detail.empty()) json["detail"] = fault.detail;
   return json;
 }
 
-Json check_json(const CheckResult& check, std::uint32_t servers) {
+Json check_json(const CheckResult& check, const NodeNames& name) {
   Json json{{"name", check.name}, {"kind", check.kind}, {"verdict", name_of(check.verdict)}};
   if (!check.note.empty()) json["note"] = check.note;
   json["violations"] = Json::array();
   for (const Violation& v : check.violations) {
-    json["violations"].push_back(violation_json(v, servers));
+    json["violations"].push_back(violation_json(v, name));
   }
   return json;
 }
@@ -66,14 +66,14 @@ Json gap_json(const std::optional<Gap>& gap) {
 
 /// Who became what, "down" included, in the order in which it happened.
 Json roles_json(const Run& run) {
-  const std::uint32_t servers = run.scenario().servers();
+  const NodeNames& name = run.world().names();
   const auto& changes = run.world().role_changes();
   Json list = Json::array();
   for (std::uint64_t i = changes.first_index(); i <= changes.last_index(); ++i) {
     const RoleChange& change = changes[i];
-    if (change.node.value > servers) continue;
+    if (change.node.value > name.servers) continue;
     list.push_back({{"at_s", seconds(change.at)},
-                    {"node", node_name(change.node, servers)},
+                    {"node", name(change.node)},
                     {"role", change.role},
                     {"term", change.epoch}});
   }
@@ -116,13 +116,29 @@ Json services_json(const std::vector<calls::ServiceLoad>& services) {
   return list;
 }
 
+/// The keys are those of Maelstrom's results.edn.
+Json maelstrom_json(const MaelstromFigures& f, std::uint64_t ok) {
+  const auto messages = [&](std::uint64_t count) {
+    return Json{{"msg_count", count}, {"msgs_per_op", f.per_operation(count)}};
+  };
+  Json stable = nullptr;
+  for (const auto& [quantile, latency] : f.stable_latencies) {
+    const double fraction = static_cast<double>(quantile.ppb) / Probability::kOne;
+    stable[fmt::format("{}", fraction)] = latency.count() / 1'000'000;
+  }
+  return {{"ok_fraction", f.per_operation(ok)},
+          {"servers", messages(f.server_messages)},
+          {"all", messages(f.server_messages + f.client_messages)},
+          {"stable_latencies_ms", stable}};
+}
+
 Json text_or_null(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
 }  // namespace
 
 std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
                         const std::vector<std::string>& drawn) {
-  const std::uint32_t servers = run.scenario().servers();
+  const NodeNames& name = run.world().names();
   Json json{{"scenario", r.scenario},
             {"protocol", r.protocol},
             {"variant", text_or_null(r.variant)},
@@ -154,10 +170,10 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
             {"throughput_per_s", static_cast<double>(r.throughput_millihertz) / 1e3},
             {"latency_ms", latency_json(r.latency)}};
   json["faults"] = Json::array();
-  for (const FaultRecord& fault : r.faults) json["faults"].push_back(fault_json(fault, servers));
+  for (const FaultRecord& fault : r.faults) json["faults"].push_back(fault_json(fault, name));
   json["role_changes"] = roles_json(run);
   json["checks"] = Json::array();
-  for (const CheckResult& check : r.checks) json["checks"].push_back(check_json(check, servers));
+  for (const CheckResult& check : r.checks) json["checks"].push_back(check_json(check, name));
   json["not_checked"] = Json::array();
   for (const NotChecked& check : r.not_checked) {
     json["not_checked"].push_back(
@@ -166,6 +182,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
   json["metrics"] = Json::object();
   for (const auto& [name, value] : r.metrics) json["metrics"][name] = value;
   if (!r.services.empty()) json["services"] = services_json(r.services);
+  if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;
   json["fault_points"] = Json::array();
   for (const FaultPointCount& point : r.fault_points) {

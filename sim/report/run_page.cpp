@@ -218,7 +218,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
                 {"result", PageJson::parse(about.json)}};
   data["result"].erase("role_changes");  // They are stored more compactly above.
   for (const NodeId n : moments.nodes) {
-    data["nodes"].push_back(node_name(n, scenario.servers()));
+    data["nodes"].push_back(scenario.node_names()(n));
   }
   for (const RoleInfo& role : scenario.protocol->roles) data["roles"].push_back(role.name);
   data.update(PageJson::parse(operations_json(operations, worth_a_look, scenario)));

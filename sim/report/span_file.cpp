@@ -33,7 +33,7 @@ std::string service_name(const Scenario& scenario, NodeId node) {
   for (const NodeGroup& group : scenario.groups) {
     if (node.value <= (last += group.count)) return group.name;
   }
-  return node_name(node, scenario.servers());
+  return scenario.node_names()(node);
 }
 
 bool begins_operation(const Trace& trace, const Span& span) {
@@ -87,7 +87,7 @@ void SpanFile::write(const Trace& trace) {
     Json line;
     Json& resource = line["resource"]["attributes"];
     resource.push_back(attribute("service.name", service_name(scenario_, node)));
-    resource.push_back(attribute("service.instance.id", node_name(node, scenario_.servers())));
+    resource.push_back(attribute("service.instance.id", scenario_.node_names()(node)));
     Json& scope = line["scopeSpans"][0];
     scope["scope"]["name"] = "seedbed";
     scope["spans"] = std::move(of_node);

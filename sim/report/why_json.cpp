@@ -45,12 +45,12 @@ std::string undecided_text(const NoReturn& n) {
 }
 
 std::string why_json(const WhyStory& story) {
-  const std::uint32_t servers = story.run.scenario().servers();
+  const NodeNames& name = story.run.world().names();
   const std::string check = story.violation ? story.violation->check : "";
   const auto line_json = [&](const StoryLine& line) -> WhyJson {
     return {{"event", line.event},
             {"at_s", at_seconds(line.at)},
-            {"node", line.node ? WhyJson(node_name(line.node, servers)) : WhyJson(nullptr)},
+            {"node", line.node ? WhyJson(name(line.node)) : WhyJson(nullptr)},
             {"what", line.what},
             {"content", line.content},
             {"changed", line.changed}};

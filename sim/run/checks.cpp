@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/run/availability_check.h"
 #include "sim/run/liveness.h"
 #include "sim/run/workload_checks.h"
 #include "sim/workload/workload.h"
@@ -117,6 +118,11 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   outcomes.push_back(progress_outcome(run, operations));
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
+  }
+  if (scenario.availability && run.stopped_early()) {
+    outcomes.emplace_back(undecided("availability", "run", kStopped));
+  } else if (scenario.availability) {
+    outcomes.push_back(check_availability(run, operations));
   }
   for (const temporal::Outcome& outcome : run.temporal_outcomes()) {
     CheckResult check = as_found(run, outcome.property->name);

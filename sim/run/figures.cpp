@@ -5,6 +5,7 @@
 #include "sim/metrics/availability.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed {
 
@@ -29,6 +30,20 @@ std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operat
       });
   return static_cast<std::uint64_t>(acknowledged) * 1'000'000 /
          std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
+}
+
+MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>& operations) {
+  MaelstromFigures figures;
+  figures.operations = operations.size();
+  for (const auto& [name, count] : run.world().metrics()) {
+    if (name == "server_messages") figures.server_messages = count;
+    if (name == "client_messages") figures.client_messages = count;
+  }
+  const std::string_view service = run.scenario().workload->kind->service;
+  if (service == "broadcast" || service == "set") {
+    figures.stable_latencies = metrics::stable_quantiles(metrics::stable_latencies(operations));
+  }
+  return figures;
 }
 
 }  // namespace
@@ -68,6 +83,9 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   }
   result.longest_gap = longest_gap(run, operations, {});
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
+  if (scenario.protocol->name == "maelstrom" && !operations.empty()) {
+    result.maelstrom = maelstrom_figures(run, operations);
+  }
 }
 
 }  // namespace seedbed

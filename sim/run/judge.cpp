@@ -42,11 +42,6 @@ void add_readings(calls::Readings readings, Result& result) {
 
 }  // namespace
 
-std::string node_name(NodeId n, std::uint32_t servers) {
-  if (!n) return "nobody";
-  return n.value <= servers ? fmt::format("n{}", n.value) : fmt::format("c{}", n.value - servers);
-}
-
 Result judge(const Run& run) {
   const Scenario& scenario = run.scenario();
   const World& world = run.world();

@@ -247,7 +247,7 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
            "all faults ended at {} and the service had {} to recover, but the {} that {} "
            "started at {} got no response{}",
            to_text(window.calm), to_text(window.bound), text_of(first),
-           node_name(first.client, run.world().servers()), to_text(first.invoked_at),
+           run.world().names()(first.client), to_text(first.invoked_at),
            unanswered == 1 ? "" : fmt::format(" ({} operations in total got none)", unanswered)),
        "the service did not come back"});
   return check;
@@ -314,7 +314,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
     fail(run.world().now(), "a traitor told no lie",
          fmt::format(
              "the Byzantine node {} never lied, because it sent no field '{}' that it could change",
-             to_text(traitor.node), traitor.how.field));
+             run.world().names()(traitor.node), traitor.how.field));
   }
   if (check.verdict == Verdict::kFail) return check;
   if (failing) {

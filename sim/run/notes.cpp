@@ -21,7 +21,7 @@ std::string outsiders(const Run& run) {
   std::vector<std::string> names;
   for (std::uint32_t i = world.initial_servers() + 1; i <= world.servers(); ++i) {
     const NodeId n{i};
-    if (world.is_up(n) && !members.contains(n)) names.push_back(node_name(n, world.servers()));
+    if (world.is_up(n) && !members.contains(n)) names.push_back(world.names()(n));
   }
   if (names.empty()) return "";
   const auto asks = std::find_if(protocol.actions.begin(), protocol.actions.end(),

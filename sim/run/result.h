@@ -13,6 +13,7 @@
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
 #include "sim/metrics/outcome.h"
+#include "sim/metrics/stable_latency.h"
 #include "sim/run/curve.h"
 #include "sim/workload/service_meter.h"
 #include "sim/world/world.h"
@@ -53,6 +54,18 @@ struct Measured {
   std::optional<std::int64_t> value;  // none: the run ended without
 };
 
+/// The figures by which Maelstrom's challenges are graded, counted as Maelstrom counts them.
+struct MaelstromFigures {
+  std::uint64_t operations = 0;       // All that were invoked, including the final reads.
+  std::uint64_t server_messages = 0;  // Between servers, or between servers and services.
+  std::uint64_t client_messages = 0;
+  std::vector<metrics::StableLatency> stable_latencies;  // Empty if no value became stable.
+
+  double per_operation(std::uint64_t count) const {
+    return static_cast<double>(count) / static_cast<double>(operations);
+  }
+};
+
 struct Result {
   std::string scenario;
   std::string protocol;
@@ -86,6 +99,7 @@ struct Result {
   metrics::OutcomeCounts outcomes;
   std::vector<NotChecked> not_checked;  // no name is both here and in `checks`
   std::vector<calls::ServiceLoad> services;  // empty unless the workload is `calls`
+  std::optional<MaelstromFigures> maelstrom;  // only of that protocol, if it had operations
 };
 
 class Run;
@@ -93,8 +107,5 @@ class Run;
 /// Judges a run that is over: its invariants' findings, the checks that need the end, the figures.
 /// A run that stopped early leaves the latter undecided.
 Result judge(const Run& run);
-
-/// How nodes are called: n1, n2, ... and the clients c1, c2, ...
-std::string node_name(NodeId n, std::uint32_t servers);
 
 }  // namespace seedbed

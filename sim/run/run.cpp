@@ -73,7 +73,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
     watched.push_back({"", temporal::Operator::kTrigger, t.when, {}, {}});
   }
   if (!watched.empty() || scenario_->breakdown) {
-    temporal_ = std::make_unique<Temporal>(watched, world_.servers(), scenario_->breakdown);
+    temporal_ = std::make_unique<Temporal>(watched, scenario_->node_names(), scenario_->breakdown);
   }
   if (scenario_->published) {
     for (const PublishedMeasure& p : scenario_->published->measures) {
@@ -123,6 +123,7 @@ static std::vector<std::unique_ptr<ProcessBase>> make_servers(const Scenario& sc
 void Run::add_servers() {
   const Scenario& scenario = *scenario_;
   const Protocol& protocol = *scenario.protocol;
+  world_.set_names(scenario.node_names());
   const std::vector<std::uint32_t> groups = scenario.group_sizes();
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
@@ -232,16 +233,17 @@ void Run::thrown() {
   const std::string& handled = world_.failed_in();
   const auto threw = [&](const std::string& type, const std::string& description) {
     if (scenario_->protocol->real_programs) throw;
-    finding.message = "threw " + description;
+    finding.message = "threw " + world_.names().rewritten(description);
     finding.shape = fmt::format("threw {} in {}", type, handled.substr(0, handled.find(' ')));
   };
   try {
     throw;
   } catch (const AssertionFailed& failed) {
-    finding.message = failed.what();
+    finding.message = world_.names().rewritten_content(failed.what());
     finding.shape = failed.shape();
     if (const auto* ended = dynamic_cast<const EndOfProcess*>(&failed)) {
       finding.invariant = ended->check();
+      finding.message = failed.what();  // It already has the names.
     }
   } catch (const std::bad_alloc&) {
     throw;
@@ -252,8 +254,7 @@ void Run::thrown() {
   }
   const NodeId n = world_.acting();
   if (!handled.empty()) {
-    finding.message +=
-        fmt::format(", while {} was handling {}", node_name(n, world_.servers()), handled);
+    finding.message += fmt::format(", while {} was handling {}", world_.names()(n), handled);
   }
   if (n) finding.nodes = {n};
   found(std::move(finding));
@@ -452,7 +453,10 @@ SEEDBED_HOT void Run::check_invariants(const Step& step) {
 }
 
 void Run::found_all(std::vector<Report::Finding> findings) {
-  for (Report::Finding& finding : findings) found(std::move(finding));
+  for (Report::Finding& finding : findings) {
+    finding.message = world_.names().rewritten(std::move(finding.message));
+    found(std::move(finding));
+  }
 }
 
 void Run::found(Report::Finding finding) {
@@ -461,7 +465,6 @@ void Run::found(Report::Finding finding) {
   };
   // Many violations of one check must not crowd out the first of another.
   if (violations_.size() < kMostViolations || !has_failed(finding.invariant)) {
-    rename_clients(finding.message, world_.servers());
     violations_.push_back({std::string(finding.invariant), world_.now(), world_.events(),
                            std::move(finding.nodes), std::move(finding.message),
                            std::move(finding.shape)});

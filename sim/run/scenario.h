@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/node_names.h"
 #include "sim/base/parameters.h"
 #include "sim/base/time.h"
 #include "sim/chaos/plan.h"
@@ -100,6 +101,9 @@ struct Scenario {
   Duration calm;
   std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
   bool rules = false;            // Invariants of the kind kRule are evaluated, too.
+  std::uint32_t first_node = 1;  // The number in the first server's name.
+  /// The least fraction of the operations that must succeed.
+  std::optional<Probability> availability;
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }
@@ -122,6 +126,9 @@ struct Scenario {
   }
 
   std::uint32_t servers() const { return nodes + spares; }
+  NodeNames node_names() const {
+    return {servers(), first_node, protocol != nullptr && protocol->real_programs};
+  }
   /// Without groups each node is one.
   std::vector<std::uint32_t> group_sizes() const {
     std::vector<std::uint32_t> sizes;

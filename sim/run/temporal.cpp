@@ -8,11 +8,11 @@ namespace seedbed {
 
 using temporal::Happens;
 
-Temporal::Temporal(const std::vector<temporal::Property>& properties, std::uint32_t servers,
+Temporal::Temporal(const std::vector<temporal::Property>& properties, const NodeNames& names,
                    const std::optional<Breakdown>& breakdown)
-    : state_{.watch = temporal::Watch(properties, servers),
+    : state_{.watch = temporal::Watch(properties, names.servers),
              .breakdown = breakdown,
-             .servers = servers} {
+             .names = names} {
   const auto asks = [&](std::initializer_list<Happens> kinds) {
     bool any = false;
     for (const Happens kind : kinds) any |= state_.watch.asks_for(kind);
@@ -104,7 +104,7 @@ void Temporal::break_down(const Event& event, const PayloadHeader* payload) cons
   throw EndOfProcess(
       *state_.breakdown,
       fmt::format("{}, while {} was handling {}", state_.breakdown->message,
-                  node_name(event.node, state_.servers), text_of(event, payload, state_.servers)));
+                  state_.names(event.node), text_of(event, payload, state_.names)));
 }
 
 void Temporal::on_turn(const Event& event, const PayloadHeader* payload) {

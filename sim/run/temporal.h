@@ -1,7 +1,7 @@
 // Tells a temporal watch (sim/check/temporal) what happens in a run: messages as an observer of the
 // world, faults, role changes and operations by looking for new ones after each event. A value.
 //
-//   Temporal temporal(scenario.properties, world.servers());
+//   Temporal temporal(scenario.properties, world.names());
 //   temporal.before(world);  auto step = world.step();
 //   temporal.after(world, chaos, step, report);
 #pragma once
@@ -34,7 +34,7 @@ class EndOfProcess : public AssertionFailed {
 
 class Temporal final : public Observer {
  public:
-  Temporal(const std::vector<temporal::Property>& properties, std::uint32_t servers,
+  Temporal(const std::vector<temporal::Property>& properties, const NodeNames& names,
            const std::optional<Breakdown>& breakdown = {});
 
   /// Makes this the last observer, so that the others see an event before a breakdown throws.
@@ -65,7 +65,7 @@ class Temporal final : public Observer {
     std::size_t completions = 0;
     std::vector<std::size_t> under_way = {};  // faults that have an end
     std::optional<Breakdown> breakdown = {};
-    std::uint32_t servers = 0;
+    NodeNames names;
   };
 
   void arriving(const Event& event, const PayloadHeader* payload);

@@ -69,9 +69,8 @@ CheckResult WorkloadChecks::by_own_code(const WorkloadCheck& check) const {
                                  ended ? op.returned_at : op.invoked_at,
                                  ended ? op.returned_in : run_.world().events(),
                                  {op.client},
-                                 first.message,
+                                 run_.world().names().rewritten(first.message),
                                  first.signature});
-    rename_clients(result.violations.back().message, run_.scenario().servers());
   } else if (!report.why_undecided.empty()) {
     result.verdict = Verdict::kUnknown;
     result.note = std::move(report.why_undecided);
@@ -94,7 +93,7 @@ CheckResult WorkloadChecks::by_history_check(const WorkloadCheck& check, std::st
 }
 
 CheckResult WorkloadChecks::by_kv_order(std::string_view name, std::string_view level) const {
-  const auto client = [this](NodeId n) { return node_name(n, run_.scenario().servers()); };
+  const auto client = run_.world().names();
   const auto result_of = [&](const auto& found) {
     CheckResult check{std::string(name), "history", found.verdict, "", {}};
     if (found.verdict == Verdict::kUnknown) check.note = found.message;

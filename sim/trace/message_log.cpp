@@ -85,7 +85,7 @@ void MessageLog::on_send(const MessageKey& key, const PayloadHeader& message, co
                                      .handler = disk_is_done_ ? cause_of(payload) : running_,
                                      .number = sent_++});
   message.type->text(message.object(), m.text);
-  rename_clients(m.text, world_.servers());
+  m.text = world_.names().rewritten_content(std::move(m.text));
   if (m.lost || m.cut) return;
   const Key place{key.from, key.to, payload.value};
   under_way_[place].emplace_back(key.sent + fate.delay, messages_.size() - 1);
@@ -190,7 +190,7 @@ void MessageLog::handle(const Event& event, const PayloadHeader* payload, std::s
                                               .message = message,
                                               .cause = cause});
   if (payload != nullptr) payload->type->text(payload->object(), h.text);
-  rename_clients(h.text, world_.servers());
+  h.text = world_.names().rewritten_content(std::move(h.text));
 }
 
 }  // namespace seedbed

@@ -75,7 +75,7 @@ void SpanTrace::begin(const Event& event, const PayloadHeader* payload) {
                      .incarnation = world_.incarnation(event.node),
                      .place = {}};
   if (payload != nullptr) payload->type->text(payload->object(), running_->content);
-  rename_clients(running_->content, world_.servers());
+  running_->content = world_.names().rewritten_content(std::move(running_->content));
 }
 
 void SpanTrace::end() {

@@ -4,16 +4,18 @@
 
 namespace seedbed {
 
-std::string TextTrace::name(NodeId n) const {
-  if (!n) return "-";
-  return n.value <= servers_ ? fmt::format("n{}", n.value) : fmt::format("c{}", n.value - servers_);
+std::string TextTrace::name(NodeId n) const { return n ? names_(n) : "-"; }
+
+std::string TextTrace::content(const PayloadHeader& payload) const {
+  std::string text;
+  payload.type->text(payload.object(), text);
+  return names_.rewritten_content(std::move(text));
 }
 
 void TextTrace::on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
                         bool cut) {
   line_ = fmt::format("  {}  {} -> {}  ", to_text(key.sent), name(key.from), name(key.to));
-  message.type->text(message.object(), line_);
-  rename_clients(line_, servers_);
+  line_ += content(message);
   if (cut) {
     line_ += "  cut";
   } else if (fate.lost) {
@@ -31,11 +33,7 @@ void TextTrace::on_event(std::uint64_t number, Time now, const Event& event,
                          const PayloadHeader* payload, std::uint64_t digest) {
   line_ =
       fmt::format("#{}  {}  {}  {}", number, to_text(now), name(event.node), name_of(event.kind()));
-  if (payload != nullptr) {
-    line_ += "  ";
-    payload->type->text(payload->object(), line_);
-    rename_clients(line_, servers_);
-  }
+  if (payload != nullptr) line_ += "  " + content(*payload);
   if (event.kind() == Event::Kind::kMessage) line_ += "  from " + name(event.from);
   line_ += fmt::format("  digest={:016x}\n", digest);
   sink_(line_);

@@ -1,7 +1,7 @@
 // A run as lines of text, one an event and one a message sent, for people and for `diff`. Two runs
 // are the same exactly where their lines are.
 //
-//   TextTrace trace(scenario->servers(), [&](std::string_view line) { out << line; });
+//   TextTrace trace(scenario->node_names(), [&](std::string_view line) { out << line; });
 //   run.observe(&trace);
 #pragma once
 
@@ -18,7 +18,7 @@ class TextTrace : public Observer {
  public:
   using Sink = std::function<void(std::string_view line)>;  // with its newline
 
-  TextTrace(std::uint32_t servers, Sink sink) : servers_(servers), sink_(std::move(sink)) {}
+  TextTrace(const NodeNames& names, Sink sink) : names_(names), sink_(std::move(sink)) {}
 
   /// "  12.000350s  n1 -> n3  AppendEntries term=2 ...  3.2ms" or "... lost" or "... cut"
   void on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
@@ -28,9 +28,10 @@ class TextTrace : public Observer {
                 std::uint64_t digest) override;
 
  private:
+  std::string content(const PayloadHeader& payload) const;
   std::string name(NodeId n) const;
 
-  std::uint32_t servers_;
+  NodeNames names_;
   Sink sink_;
   std::string line_;
 };

@@ -74,6 +74,8 @@ class Context {
   std::uint32_t initial_servers() const { return world_.initial_servers(); }
   /// No server will ever have a higher id than this.
   std::uint32_t most_servers() const { return world_.servers(); }
+  /// The names of the nodes, for processes that pass them to real programs.
+  const NodeNames& names() const { return world_.names(); }
   /// Not a spare that has never been there. For workloads only: what a name service would know.
   bool has_joined(NodeId server) const { return !world_.is_spare(server); }
 

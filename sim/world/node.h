@@ -11,6 +11,7 @@
 
 #include "sim/base/cloned.h"
 #include "sim/base/ids.h"
+#include "sim/base/node_names.h"
 #include "sim/kernel/payload.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/world/clock.h"
@@ -56,9 +57,8 @@ struct Event {
 };
 static_assert(sizeof(QueueEntry<Event>) == 32);
 std::string_view name_of(Event::Kind kind);
-/// What its node is to handle, for people: "Ping round=7 from n2", "boot". Those after the first
-/// `servers` are clients.
-std::string text_of(const Event& event, const PayloadHeader* payload, std::uint32_t servers);
+/// What its node is to handle, for people: "Ping round=7 from n2", "boot".
+std::string text_of(const Event& event, const PayloadHeader* payload, const NodeNames& names);
 
 /// How many things a node has done at the present instant.
 class InstantCounts {

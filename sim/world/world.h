@@ -82,6 +82,8 @@ class World {
   /// n1 to n`servers` are servers: those that were there at the beginning, and spares.
   std::uint32_t servers() const { return servers_; }
   std::uint32_t initial_servers() const { return initial_servers_; }
+  const NodeNames& names() const { return names_; }
+  void set_names(const NodeNames& names) { names_ = names; }
   std::uint32_t nodes() const { return static_cast<std::uint32_t>(nodes_.size()); }
   const MessageCounts& messages() const { return messages_; }
   /// Forced writes: how often a disk was asked to sync.
@@ -325,6 +327,7 @@ class World {
   ObserverList observers_;
   std::uint64_t syncs_ = 0;
   std::string failed_in_;
+  NodeNames names_{.servers = servers_};
   LinkLayer links_;
   Time backlog_until_;
   std::optional<Time> calm_since_;

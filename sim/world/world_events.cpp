@@ -17,15 +17,12 @@ std::string_view name_of(Event::Kind kind) {
   return kNames[static_cast<std::uint8_t>(kind)];
 }
 
-std::string text_of(const Event& event, const PayloadHeader* payload, std::uint32_t servers) {
+std::string text_of(const Event& event, const PayloadHeader* payload, const NodeNames& names) {
   if (payload == nullptr) return std::string(name_of(event.kind()));
   std::string text;
   payload->type->text(payload->object(), text);
-  rename_clients(text, servers);
-  if (event.kind() != Event::Kind::kMessage) return text;
-  const std::uint32_t from = event.from.value;
-  return text + (from <= servers ? fmt::format(" from n{}", from)
-                                 : fmt::format(" from c{}", from - servers));
+  text = names.rewritten_content(std::move(text));
+  return event.kind() == Event::Kind::kMessage ? text + " from " + names(event.from) : text;
 }
 
 World::World(const WorldConfig& config, std::uint32_t servers, std::uint32_t spares)
@@ -251,7 +248,7 @@ SEEDBED_HOT const Service* World::handle(const Event& event, Node& n, PayloadHea
     at.service.process->handle(ctx, envelope, *payload);
   } catch (...) {
     // From what outlives the handler anyway: all of `event` would have to be kept for each one.
-    failed_in_ = text_of({.head = event.kind(), .from = envelope.from.node}, payload, servers_);
+    failed_in_ = text_of({.head = event.kind(), .from = envelope.from.node}, payload, names_);
     throw;
   }
   pool_.release(event.payload, *payload);

@@ -28,19 +28,6 @@ TEST(Text, ProbabilitiesArePercentages) {
   EXPECT_EQ(to_text(Probability{1}), "0.0000001%");
 }
 
-TEST(Text, RenameClientsRewritesOnlyClientIds) {
-  const auto renamed = [](std::string text) {
-    rename_clients(text, 3);
-    return text;
-  };
-  EXPECT_EQ(renamed("n4#38"), "c1#38");
-  EXPECT_EQ(renamed("from=n3 to=[n4 n12 n13] via n5"), "from=n3 to=[c1 c9 c10] via c2");
-  EXPECT_EQ(renamed("value=\"n4\" from n4"), "value=\"n4\" from c1");
-  for (const char* unchanged : {"", "n", "n1 n3", "txn4 n4x", "n99999999999"}) {
-    EXPECT_EQ(renamed(unchanged), unchanged);
-  }
-}
-
 TEST(Text, NearestFindsWhatWasMeant) {
   const std::vector<std::string_view> names = {"loss", "latency", "duplicate", "reorder"};
   EXPECT_EQ(nearest("los", names), "loss");

@@ -120,8 +120,8 @@ class Script::Printer : public Observer {
     if (quiet) return;
     std::string text;
     m.type->text(m.object(), text);
-    output += fmt::format("{}{}->{} {}\n", what, node_name(from, servers_), node_name(to, servers_),
-                          without_defaults(text));
+    const NodeNames name{servers_};
+    output += fmt::format("{}{}->{} {}\n", what, name(from), name(to), without_defaults(text));
   }
   const World& world_;
   std::uint32_t servers_;

@@ -20,14 +20,14 @@ Duration rounded(Duration d) {
 }
 
 std::string sent_in(const Record& record, std::uint64_t event) {
-  const std::uint32_t servers = record.run().scenario().servers();
+  const NodeNames& name = record.run().world().names();
   std::string text;
   std::size_t count = 0;
   for (std::size_t m = 0; m < record.messages().size(); ++m) {
     const Record::Message& message = record.messages()[m];
     if (record.sent(m).event != event || ++count > kMostMessages) continue;
-    text += fmt::format("{}{} to {}", text.empty() ? "sends " : ", ", message.name,
-                        node_name(message.to, servers));
+    text +=
+        fmt::format("{}{} to {}", text.empty() ? "sends " : ", ", message.name, name(message.to));
     if (message.lost || message.cut) text += " (lost)";
     if (message.arrived)
       text += fmt::format(" ({} later)", to_text(rounded(*message.arrived - message.sent)));
@@ -72,12 +72,12 @@ std::string content_of(const std::string& text) {
 
 StoryLine line_of_fault(const Record& record, std::size_t f) {
   const FaultRecord& fault = record.faults()[f];
-  const std::uint32_t servers = record.run().scenario().servers();
+  const NodeNames& name = record.run().world().names();
   StoryLine line{.event = record.event_of(f), .at = fault.at, .what = std::string(fault.name)};
   if (fault.on.size() == 1) {
     line.node = fault.on[0];
   } else if (fault.info != &faults::kPartition) {
-    for (const NodeId n : fault.on) line.what += " " + node_name(n, servers);
+    for (const NodeId n : fault.on) line.what += " " + name(n);
   }
   if (!fault.detail.empty()) line.what += " " + fault.detail;
   if (fault.until) line.what += " for " + to_text(rounded(*fault.until - fault.at));
@@ -98,7 +98,7 @@ StoryLine line_of_event(const Record& record, std::uint64_t event, Time at) {
     if (line.content.empty()) line.content = set_in(record, h);
     if (handler.message != MessageLog::kNone) {
       const NodeId from = record.messages()[handler.message].from;
-      line.what += " from " + node_name(from, record.run().scenario().servers());
+      line.what += " from " + record.run().world().names()(from);
     }
   }
   for (std::size_t m = 0; m < record.messages().size() && !line.node; ++m) {

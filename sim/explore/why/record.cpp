@@ -14,7 +14,7 @@ std::string state_of(const World& world, NodeId node) {
   if (process == nullptr) return "";
   std::string text;
   process->text(text);
-  rename_clients(text, world.servers());
+  text = world.names().rewritten_content(std::move(text));
   const std::string_view role = process->role();
   if (role.empty() || text.starts_with("role=")) return text;
   return "role=" + std::string(role) + " " + text;

@@ -100,12 +100,12 @@ std::vector<bool> causal_past(const Record& record, const std::vector<std::size_
 
 std::vector<StoryLine> tell(const Record& record, const std::vector<std::size_t>& ends,
                             bool happened, const Mattered& mattered, std::size_t most) {
-  const std::uint32_t servers = record.run().scenario().servers();
+  const NodeNames& name = record.run().world().names();
   std::vector<StoryLine> story;
   for (const StoryItem& item : choose(items_of(record, ends, happened, mattered), most)) {
     StoryLine& line = story.emplace_back(item.line);
     for (const NodeId n : item.from) {
-      line.what += (n == *item.from.begin() ? " from " : " ") + node_name(n, servers);
+      line.what += (n == *item.from.begin() ? " from " : " ") + name(n);
     }
     if (item.times > item.from.size() && item.times > 1) {
       line.what += fmt::format(", {} times", item.times);

@@ -62,7 +62,7 @@ class Items {
   }
 
  private:
-  std::string name(NodeId n) const { return node_name(n, servers_); }
+  std::string name(NodeId n) const { return record_.run().world().names()(n); }
   const Record::Handler& handler(std::size_t h) const { return record_.handlers()[h]; }
   bool is_needed(std::size_t h) const {
     return handler(h).message != kNowhere && mattered_.messages[handler(h).message];

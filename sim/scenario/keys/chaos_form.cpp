@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "sim/base/hash.h"
@@ -25,6 +26,8 @@ struct Timing {
   std::optional<Range<Duration>> at;
   std::optional<Range<Duration>> every;
   std::optional<Latency> every_law;
+  std::optional<Range<Duration>> gap;
+  std::optional<Latency> gap_law;
   std::string after;
   std::string ends_after;
   std::optional<Duration> from;
@@ -37,14 +40,18 @@ void fields(F& f, Timing& timing) {
   f("at", timing.at, "time of a one-off fault; a range is sampled at random");
   f("every", timing.every, "interval between repetitions of the fault",
     DrawnForm{1_ns, &timing.every_law});
+  f("gap", timing.gap,
+    "instead of `every`: interval from the end of the fault to its next start, so that repetitions "
+    "never overlap. The first one starts at `from`",
+    DrawnForm{1_ns, &timing.gap_law});
   f("after", timing.after,
     "trigger condition, such as `becomes leader`. The fault fires once, when the condition first "
     "holds; with `every`, it fires when the condition next holds after each interval. `it` selects "
     "the server that met the condition",
     TextForm{true});
   f("ends_after", timing.ends_after, "condition that ends the fault early", TextForm{true});
-  f("from", timing.from, "with `every`: start of the period in which the fault repeats");
-  f("until", timing.until, "with `every`: end of that period (exclusive)");
+  f("from", timing.from, "with `every` or `gap`: start of the period in which the fault repeats");
+  f("until", timing.until, "with `every` or `gap`: end of that period (exclusive)");
   f("id", timing.id, "name of the entry; its random choices depend only on this name", NameForm{});
   f("keep", timing.keep, "quorum of servers that the fault must leave running",
     ChoiceForm<Kept>{kKept});
@@ -54,6 +61,20 @@ void fields(F& f, Timing& timing) {
 bool repeats_after(const YamlNode& entry) {
   return entry.find("after") != nullptr && entry.find("every") != nullptr &&
          entry.find("flap") == nullptr;
+}
+
+void check_gap(const Cursor& at, const ChaosEntry& entry) {
+  for (const std::string_view key : {"at", "every", "after", "ends_after"}) {
+    if (at.node().find(key) == nullptr) continue;
+    return at.nearest("gap").key_error(fmt::format("`gap` and `{}` are mutually exclusive", key));
+  }
+  const auto ends = [](const Fault& fault) { return fault.lasts.has_value(); };
+  if (!at.errors().clean(at.path())) return;
+  if (!std::ranges::all_of(entry.one_of, ends)) {
+    at.nearest("gap").key_error("requires `for`, because it counts from the end of the fault");
+  } else if (entry.from >= entry.until) {
+    at.nearest("until").error("must be later than `from`");
+  }
 }
 
 /// When and what: the rules between an entry's keys.
@@ -106,7 +127,6 @@ struct EntryForm {
     } else {
       read_fault(reader, *who, out.one_of.emplace_back());
     }
-    check_timing(at, timing);
     out.id = timing.id;
     out.keeps_majority = timing.keep == Kept::kMajority;
     out.keeps_two_thirds = timing.keep == Kept::kTwoThirds;
@@ -122,6 +142,11 @@ struct EntryForm {
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
     out.text = to_line(at.node());
+    if (at.node().find("gap") == nullptr) return check_timing(at, timing);
+    out.alternates = true;
+    out.every = timing.gap.value_or(Range<Duration>{});
+    out.every_law = timing.gap_law;
+    check_gap(at, out);
   }
 
   Shape shape() const {
@@ -132,8 +157,8 @@ struct EntryForm {
     one_of(writer, scratch);
     Shape s = fault_shape(writer.take());
     s.exactly_one.back().emplace_back("one_of");
-    s.at_least_one.push_back({"at", "every", "after"});  // two, of a flap: its every is its own
-    s.cases.push_back({"at", "", {}, {"after", "from", "until"}});
+    s.at_least_one.push_back({"at", "every", "gap", "after"});  // A flap has two of them.
+    s.cases.push_back({"at", "", {}, {"after", "gap", "from", "until"}});
     return s;
   }
 };

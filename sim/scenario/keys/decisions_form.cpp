@@ -21,7 +21,7 @@ struct NodeForm {
     out = selector.nodes.front();
   }
   Shape shape() const {
-    return shape_of(UnitForm{"a node", "n1, n2, ..., c1, ...", "^[nc][1-9][0-9]*$", "n1"});
+    return shape_of(UnitForm{"a node", "n1, n2, ..., c1, ...", "^(n0|[nc][1-9][0-9]*)$", "n1"});
   }
 };
 

@@ -64,15 +64,22 @@ Who who_of(const Draft& draft) {
     for (const NodeGroup& g : *groups) who.nodes += g.count;
   }
   who.spares = draft.scenario.spares;
+  who.first_node = draft.scenario.first_node;
   if (topology.regions != nullptr) who.regions = topology.regions->places;
   who.clients = draft.workload ? draft.workload->clients : 0;
   who.protocol = draft.scenario.protocol;
   who.certain = draft.errors != nullptr && who.protocol != nullptr &&
                 !(draft.nodes && draft.groups) && draft.errors->clean("nodes") &&
                 draft.errors->clean("groups") && draft.errors->clean("spares") &&
+                draft.errors->clean("first_node") &&
                 draft.errors->clean("workload") && draft.errors->clean("network.topology");
   return who;
 }
+
+constexpr Choice<std::uint32_t> kFirstNodes[] = {
+    {"n0", 0, "servers are n0, n1, ..., as in Maelstrom"},
+    {"n1", 1, "servers are n1, n2, ..."},
+};
 
 /// `role:` of a group has one word so far, so nothing stores it.
 enum class NodeRole : std::uint8_t { kServer };
@@ -105,6 +112,8 @@ void fields(F& f, Draft& d) {
   f("mutant", s.mutant, "deliberate bug to enable in the protocol", MutantForm{s.protocol});
   f("with", d.with, "protocol parameters", WithForm{s.protocol});
   f("nodes", d.nodes, "number of servers, named n1, n2, ...", IntegerForm{1, kMostServers});
+  f("first_node", s.first_node, "name of the first server (default: n1)",
+    ChoiceForm<std::uint32_t>{kFirstNodes, "name"});
   f("groups", d.groups, "named groups of servers; an alternative to `nodes`",
     ListForm<MapForm<NodeGroup>>{
         "a list of groups", {"a group, such as { name: east, count: 3 }"}, 1});
@@ -144,6 +153,8 @@ void fields(F& f, Draft& d) {
     "progress requirement: the longest allowed time without a successful operation, or `off` if no "
     "operation can succeed",
     ProgressForm{});
+  f("availability", s.availability,
+    "fraction of all operations that must succeed, which the check `availability` verifies");
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});
   f("compare", s.compare, "settings, faults and seeds for `bench` to compare", CompareForm{});

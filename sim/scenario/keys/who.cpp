@@ -33,6 +33,8 @@ constexpr Choice<PartitionShape::Kind> kShapes[] = {
     {"majority_ring", PartitionShape::Kind::kMajorityRing,
      "each node can reach a different majority"},
     {"bridge", PartitionShape::Kind::kBridge, "two halves, plus one node that can reach both"},
+    {"minority_third", PartitionShape::Kind::kMinorityThird,
+     "the largest group of less than a third of the nodes, and the rest"},
     {"random", PartitionShape::Kind::kRandom, "two to four randomly chosen groups"},
 };
 constexpr std::uint32_t least_nodes(PartitionShape::Kind kind) {
@@ -40,6 +42,7 @@ constexpr std::uint32_t least_nodes(PartitionShape::Kind kind) {
     case PartitionShape::Kind::kHalves:
     case PartitionShape::Kind::kRandom: return 2;
     case PartitionShape::Kind::kBridge: return 3;
+    case PartitionShape::Kind::kMinorityThird:
     case PartitionShape::Kind::kRing:
     case PartitionShape::Kind::kMajorityRing: return 4;  // among 3, a ring reaches everybody
     case PartitionShape::Kind::kGroups: return 1;
@@ -57,7 +60,8 @@ std::optional<std::uint32_t> numbered(std::string_view name, char prefix) {
 }
 
 std::string everybody(const Who& who) {
-  std::string text = who.servers() == 1 ? "n1" : fmt::format("n1 to n{}", who.servers());
+  std::string text = who.names()({1});
+  if (who.servers() > 1) text += " to " + who.names()({who.servers()});
   if (who.clients == 1) text += ", c1";
   if (who.clients > 1) text += fmt::format(", c1 to c{}", who.clients);
   return text;
@@ -99,7 +103,9 @@ Named add_named(const Cursor& at, std::string_view name, const Who& who, std::ve
     at.error(fmt::format("unknown node {}; the scenario has {}", in_quotes(name), everybody(who)));
     return Named::kImpossible;
   };
-  if (const auto n = numbered(name, 'n')) return one_of(*n, who.servers(), 0);
+  if (const auto n = numbered(name, 'n')) {
+    return one_of(who.names().server(*n).value, who.servers(), 0);
+  }
   if (const auto c = numbered(name, 'c')) return one_of(*c, who.clients, who.servers());
   std::uint32_t first = 1;
   for (const NodeGroup& g : who.groups) {
@@ -111,6 +117,7 @@ Named add_named(const Cursor& at, std::string_view name, const Who& who, std::ve
     if (r.name == name) return add(first, r.nodes);
     first += r.nodes;
   }
+  if (name == "clients" && who.clients > 0) return add(who.servers() + 1, who.clients);
   return Named::kNo;
 }
 
@@ -140,10 +147,7 @@ void read_nodes(const Cursor& at, const Who& who, std::vector<NodeId>& out) {
   std::sort(out.begin(), out.end());
   const auto twice = std::adjacent_find(out.begin(), out.end());
   if (twice == out.end()) return;
-  const std::uint32_t id = twice->value;
-  at.error(fmt::format("{} is listed twice", id > who.servers()
-                                                 ? fmt::format("c{}", id - who.servers())
-                                                 : fmt::format("n{}", id)));
+  at.error(who.names()(*twice) + " is listed twice");
 }
 
 /// "random(2 followers)" -> "2 followers".
@@ -354,8 +358,8 @@ Shape PartitionForm::shape() const {
 }
 
 std::string Who::spare_names() const {
-  return spares == 1 ? fmt::format("n{}", nodes + 1)
-                     : fmt::format("n{} to n{}", nodes + 1, servers());
+  const std::string first = names()({nodes + 1});
+  return spares == 1 ? first : first + " to " + names()({servers()});
 }
 
 bool is_taken(std::string_view name, const Protocol* protocol) {

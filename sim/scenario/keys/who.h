@@ -1,6 +1,6 @@
-// Names for nodes, as chaos uses them: n3, c1, [n1, n2], a group, a region, a role (leader,
-// followers), all, random, random(2), random(40%), random(2 followers), minority, majority. Names
-// that can mean nobody in this scenario are errors.
+// Names for nodes, as chaos uses them: n3, c1, clients, [n1, n2], a group, a region, a role
+// (leader, followers), all, random, random(2), random(40%), random(2 followers), minority,
+// majority. Names that can mean nobody in this scenario are errors.
 //
 //   Who who{.nodes = 5, .clients = 8, .groups = {}, .protocol = find_protocol("raft")};
 //   SelectorForm{&who}.read(at, fault.who);
@@ -36,8 +36,10 @@ struct Who {
   mutable std::size_t named = 0;
   /// The entry that is being read has an `after`, so `it` means a server.
   mutable bool has_subject = false;
+  std::uint32_t first_node = 1;
 
   std::uint32_t servers() const { return nodes + spares; }
+  NodeNames names() const { return {servers(), first_node}; }
   /// "n6 to n7".
   std::string spare_names() const;
 };

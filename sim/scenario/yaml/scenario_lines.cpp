@@ -24,11 +24,11 @@ std::string thousandths(std::uint64_t n) {
 /// The value of a fault's field; "" where it is what it is when left out.
 struct FieldText {
   const Fault& fault;
-  std::uint32_t servers;
+  NodeNames name;
 
   std::string nodes(const std::vector<NodeId>& nodes) const {
     std::vector<std::string> names;
-    for (const NodeId n : nodes) names.push_back(node_name(n, servers));
+    for (const NodeId n : nodes) names.push_back(name(n));
     return names.size() == 1 ? names[0] : fmt::format("[{}]", fmt::join(names, ", "));
   }
   std::string link(const Link& link) const {
@@ -85,9 +85,9 @@ struct FieldText {
 
 }  // namespace
 
-std::string line_of(Time at, const Fault& fault, std::uint32_t servers) {
+std::string line_of(Time at, const Fault& fault, const NodeNames& names) {
   std::string line = "{ at: " + to_text(at - Time{});
-  const FieldText text{fault, servers};
+  const FieldText text{fault, names};
   if (fault.action != nullptr) {
     line += fmt::format(", {}: {}", fault.action->name, text(&Fault::who));
   } else {
@@ -123,13 +123,13 @@ std::string line_of(const ListedOperation& operation) {
   return line + " }";
 }
 
-std::string line_of(const Decision& decision, std::uint32_t servers) {
+std::string line_of(const Decision& decision, const NodeNames& names) {
   constexpr std::string_view kVerbs[] = {"lose", "keep", "delay", "duplicate"};
   const MessageKey& key = decision.key;
   std::string line = fmt::format("{{ {}: {}, from: {}, to: {}, sent: {}",
                                  kVerbs[static_cast<std::size_t>(decision.kind)],
-                                 text_to_line(decision.message), node_name(key.from, servers),
-                                 node_name(key.to, servers), to_text(key.sent - Time{}));
+                                 text_to_line(decision.message), names(key.from), names(key.to),
+                                 to_text(key.sent - Time{}));
   if (key.nth != 0) line += fmt::format(", nth: {}", key.nth);
   const bool late = decision.kind >= Decision::Kind::kDelay;
   if (late) line += ", by: " + to_text(decision.by);

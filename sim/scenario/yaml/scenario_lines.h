@@ -7,15 +7,16 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/base/node_names.h"
 #include "sim/chaos/fault.h"
 #include "sim/workload/config.h"
 #include "sim/world/decision.h"
 
 namespace seedbed {
 
-/// `fault` at that time. `servers`: nodes after those are the clients c1, c2, ...
-std::string line_of(Time at, const Fault& fault, std::uint32_t servers);
+/// `fault` at that time.
+std::string line_of(Time at, const Fault& fault, const NodeNames& names);
 std::string line_of(const ListedOperation& operation);
-std::string line_of(const Decision& decision, std::uint32_t servers);
+std::string line_of(const Decision& decision, const NodeNames& names);
 
 }  // namespace seedbed

@@ -29,6 +29,7 @@ void add_diff_command(CLI::App& app, int& exit_code);
 void add_check_command(CLI::App& app, int& exit_code);
 void add_new_command(CLI::App& app, int& exit_code);
 void add_new_protocol_command(CLI::App& app, int& exit_code);
+void add_maelstrom_command(CLI::App& app, int& exit_code);
 void add_verify_command(CLI::App& app, int& exit_code);
 void add_list_command(CLI::App& app, int& exit_code);
 void add_explain_command(CLI::App& app, int& exit_code);
@@ -48,6 +49,9 @@ std::pair<CLI::App*, Options&> add_command(CLI::App& app, const std::string& nam
 
 inline constexpr const char* kJsonHelp = "print only a JSON document on stdout";
 inline constexpr const char* kJobsHelp = "number of worker processes (default: one per CPU)";
+inline constexpr const char* kLogStderrHelp = "print the standard error of real programs on stderr";
+inline constexpr const char* kLogSendHelp = "print each message on stderr when it is sent";
+inline constexpr const char* kLogReceiveHelp = "print each message on stderr when it arrives";
 
 /// How `sweep`, `merge` and `bench` report what was found.
 struct ResultOptions {

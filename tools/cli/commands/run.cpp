@@ -23,6 +23,7 @@
 #include "sim/run/run.h"
 #include "sim/trace/text_trace.h"
 #include "tools/cli/commands/command.h"
+#include "tools/cli/text/node_logs.h"
 #include "tools/cli/text/output_file.h"
 #include "tools/cli/text/run_progress.h"
 #include "tools/cli/text/run_text.h"
@@ -50,6 +51,7 @@ struct RunOptions {
   std::string report;                        // an HTML file
   std::string from, until;                   // what it looks at closely; "": the whole run
   std::string nodes;                         // the same: "n1,c2"
+  LogOptions logs;
 };
 
 double seconds_since(std::chrono::steady_clock::time_point start) {
@@ -86,9 +88,9 @@ int print_all_states(Run& run, std::uint64_t events) {
     const ProcessBase* process = world.process(NodeId{i}, {});
     std::string text;
     if (process != nullptr) process->text(text);
-    rename_clients(text, run.scenario().servers());
+    text = run.world().names().rewritten_content(std::move(text));
     std::replace(text.begin(), text.end(), '\n', ' ');
-    fmt::print("{}  {}  {}\n", node_name(NodeId{i}, run.scenario().servers()),
+    fmt::print("{}  {}  {}\n", run.world().names()(NodeId{i}),
                process == nullptr ? "down" : process->role(), text);
   }
   return kAsExpected;
@@ -156,7 +158,7 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
   std::optional<SpanFile> spans;
   if (wanted(options.trace)) {
     file.emplace(options.trace, flush);
-    run.observers().add(trace.emplace(run.scenario().servers(), write));
+    run.observers().add(trace.emplace(run.world().names(), write));
   } else if (wanted(options.spans)) {
     const Probability sampled = share_of(options.sampled, "--sampled");
     file.emplace(options.spans, flush);
@@ -164,8 +166,13 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
   }
   std::optional<Breakpoint> breakpoint;
   if (options.break_at) run.observers().add(breakpoint.emplace(*options.break_at));
+  std::optional<NodeLogs> logs;
+  // The process that ran this before has printed all that there is, but may have lost the files.
+  const LogOptions logged = repeated ? LogOptions{options.logs.directory} : options.logs;
+  if (logged.any()) run.observers().add(logs.emplace(run.world(), logged));
   run_to_end(run, costs);
   run.observe(nullptr);
+  if (logs) logs->close();
   if (spans) spans->close();
   if (file) file->close();
 }
@@ -228,6 +235,9 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
       fmt::print("{}", end_of_story(simulation, *result.first_violation));
       fmt::print("why:    {}\n", repeat_command(options.scenario, result.seed, "why"));
       fmt::print("shrink: {}\n", repeat_command(options.scenario, result.seed, "shrink"));
+    }
+    if (!options.logs.directory.empty()) {
+      fmt::print("logs:   {}\n", shell_quoted(options.logs.directory));
     }
     fmt::print("{}", text.substr(last));  // a command is one line, to be pasted
     print_debugger(options, result);
@@ -299,6 +309,13 @@ void add_run_command(CLI::App& app, int& exit_code) {
       ->needs(report);
   command->add_option("--nodes", options.nodes, "with --report: nodes to include, such as n1,n3,c1")
       ->needs(report);
+  command
+      ->add_option("--logs", options.logs.directory,
+                   "write the standard error of each real program to DIR/n1.log, DIR/n2.log, ...")
+      ->type_name("DIR");
+  command->add_flag("--log-stderr", options.logs.errors, kLogStderrHelp);
+  command->add_flag("--log-net-send", options.logs.sent, kLogSendHelp);
+  command->add_flag("--log-net-recv", options.logs.received, kLogReceiveHelp);
   command->add_flag("--digest", options.digest_only, "print only the digest, without a verdict");
   command->add_option("--after", options.scenario.after,
                       "run this seed first in the same process, to detect leaked global state");

@@ -74,7 +74,7 @@ class WindowWriter {
       : run_(run), window_(window), file_(file) {}
 
   void write_text() {
-    TextTrace lines(run_.scenario().servers(), sink());
+    TextTrace lines(run_.world().names(), sink());
     Windowed observer(lines, window_);
     follow(observer, [] { return true; });
   }

@@ -35,6 +35,11 @@ const std::vector<CheckInfo>& general_checks() {
        "declares no recovery time, no operation starts late enough, or a majority of the servers "
        "have failed permanently or lost their data.",
        "Dwork, Lynch, Stockmeyer 1988, Consensus in the Presence of Partial Synchrony"},
+      {"availability",
+       "At least the fraction of all operations that the scenario's `availability` gives has "
+       "succeeded. Timeouts, errors, rejected compare-and-sets and aborted transactions count as "
+       "failures. Enabled only by that key.",
+       ""},
       {"assert", "No assertion in the protocol's code failed. Always enabled.", ""},
       {"always",
        "A temporal property, declared under `check:` with a name: { name: one-leader, always: "

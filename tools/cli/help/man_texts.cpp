@@ -84,6 +84,24 @@ constexpr ManText kManTexts[] = {
      {{{"Record a history", "run scenarios/raft/chaos.yaml --history history.edn"},
        {"Check it", "check history.edn"},
        {"Check a Jepsen list-append history", "check jepsen.edn --model list-append"}}}},
+    {"maelstrom",
+     "Accepts the command line of Maelstrom, the workbench for the Gossip Glomers challenges. Only "
+     "its test command exists: in place of serve, use --report.",
+     {{{"Test an echo server", "maelstrom test -w echo --bin scenarios/maelstrom/nodes/echo.py"}}}},
+    {"maelstrom test",
+     "Takes the options and defaults of maelstrom test, and runs the program in simulated time. "
+     "The result includes Maelstrom's messages per operation, stable latencies and fraction of "
+     "successful operations.\n"
+     "It writes an ordinary scenario, for run, sweep, shrink and why, and the standard error of "
+     "each node to a directory under store/, to which store/latest points.\n"
+     "The exit status is Maelstrom's: 0 if the test passed, 1 if it failed, 2 if the verdict is "
+     "unknown, 254 for invalid arguments and 255 for an internal error.",
+     {{{"Test a broadcast under partitions",
+        "maelstrom test -w broadcast --bin scenarios/maelstrom/nodes/broadcast.py --time-limit 20 "
+        "--nemesis partition"},
+       {"Try 100 seeds",
+        "maelstrom test -w unique-ids --bin scenarios/maelstrom/nodes/unique_ids.py --seeds "
+        "1..100"}}}},
     {"new",
      "Creates working starter files for a C++ protocol or for a program in another language, and "
      "prints the commands to run next. It never overwrites a file.",

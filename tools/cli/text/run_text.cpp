@@ -1,6 +1,7 @@
 #include "tools/cli/text/run_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
@@ -41,6 +42,26 @@ std::string service_table(const std::vector<calls::ServiceLoad>& services) {
   return text;
 }
 
+/// The labels are the keys of Maelstrom's results.
+std::string maelstrom_lines(const MaelstromFigures& f, std::uint64_t ok) {
+  // Rounding down keeps a single failure from appearing as 1.
+  std::string text =
+      fmt::format("  ok-fraction {}\n", std::floor(f.per_operation(ok * 1'000'000)) / 1e6);
+  text += fmt::format("  msgs-per-op {:.2f} between servers, {:.2f} in all\n",
+                      f.per_operation(f.server_messages),
+                      f.per_operation(f.server_messages + f.client_messages));
+  if (f.stable_latencies.empty()) return text;
+  std::vector<std::string> parts;
+  for (const auto& [quantile, latency] : f.stable_latencies) {
+    const std::uint32_t percent = quantile.ppb / (Probability::kOne / 100);
+    const std::string label = percent == 0     ? "min"
+                              : percent == 100 ? "max"
+                                               : fmt::format("p{}", percent);
+    parts.push_back(fmt::format("{} {}ms", label, latency.count() / 1'000'000));
+  }
+  return text + fmt::format("  stable-latencies {}\n", fmt::join(parts, ", "));
+}
+
 std::string figures(const Run& run, const Result& r, const Impact& impact, const RunCosts& costs) {
   std::string text = fmt::format("  operations  {}\n", operations_text(r));
   text += writes_line(audit_writes(run));
@@ -54,6 +75,7 @@ std::string figures(const Run& run, const Result& r, const Impact& impact, const
                   grouped(r.messages.sent), grouped(r.messages.delivered), grouped(r.messages.lost),
                   grouped(r.messages.cut), grouped(r.messages.duplicated));
   text += impact_lines(run, impact);
+  if (r.maelstrom) text += maelstrom_lines(*r.maelstrom, r.ok);
   for (const auto& [name, value] : r.metrics) {
     if (value == 0) continue;  // --json includes these.
     text += fmt::format("  {:<11} {}\n", name, grouped(value));

@@ -21,10 +21,10 @@ struct Moment {
   bool is_optional = false;  // Whether it may be omitted to save space.
 };
 
-void add_faults(const Result& result, std::uint32_t servers, std::vector<Moment>& moments) {
+void add_faults(const Result& result, const NodeNames& name, std::vector<Moment>& moments) {
   for (const FaultRecord& fault : result.faults) {
     std::string text = fmt::format("{:<10} ", fault.name);
-    text += fault.info == &faults::kPartition ? fault.detail : join_names(fault.on, servers);
+    text += fault.info == &faults::kPartition ? fault.detail : join_names(fault.on, name);
     if (fault.info != &faults::kPartition && !fault.detail.empty()) text += "  " + fault.detail;
     text = shown(text);
     if (fault.on.empty()) {
@@ -47,7 +47,7 @@ struct Stops {
 
 Moment moment_of(const Run& run, NodeId n, const Stops& stops) {
   const bool is_byzantine = run.world().is_traitor(n);
-  std::string text = fmt::format("{} {}", node_name(n, run.scenario().servers()),
+  std::string text = fmt::format("{} {}", run.world().names()(n),
                                  is_byzantine ? "resumes honest behaviour" : "halts itself");
   if (stops.count > 1) {
     text += fmt::format(" ({} times, last at {:.3f}s)", grouped(stops.count),
@@ -88,7 +88,7 @@ void add_roles(const Run& run, std::vector<Moment>& moments) {
   for (std::uint64_t i = changes.first_index(); i <= changes.last_index(); ++i) {
     const RoleChange& change = changes[i];
     if (change.role != roles.front().name) continue;
-    std::string text = fmt::format("{} {}", node_name(change.node, ~0U), change.role);
+    std::string text = fmt::format("{} {}", run.world().names()(change.node), change.role);
     if (change.epoch > 0) text += fmt::format(", term {}", change.epoch);
     moments.push_back({change.at, styled(Style::kCyan, text), true});
   }
@@ -127,17 +127,17 @@ std::string line_of(const Moment& m) {
 
 }  // namespace
 
-std::string join_names(const std::vector<NodeId>& nodes, std::uint32_t servers) {
+std::string join_names(const std::vector<NodeId>& nodes, const NodeNames& name) {
   if (nodes.empty()) return "no node";
   std::vector<std::string> names;
   names.reserve(nodes.size());
-  for (const NodeId n : nodes) names.push_back(node_name(n, servers));
+  for (const NodeId n : nodes) names.push_back(name(n));
   return fmt::format("{}", fmt::join(names, " "));
 }
 
 std::string timeline(const Run& run, const Result& result) {
   std::vector<Moment> moments;
-  add_faults(result, run.scenario().servers(), moments);
+  add_faults(result, run.world().names(), moments);
   if (moments.size() > kFirst + kLast) {
     const std::size_t more = moments.size() - kFirst - kLast;
     moments.erase(moments.begin() + kFirst, moments.end() - kLast);

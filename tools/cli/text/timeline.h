@@ -14,6 +14,6 @@ namespace seedbed::cli {
 
 std::string timeline(const Run& run, const Result& result);
 /// Returns "n1 n2", or "no node" for an empty list.
-std::string join_names(const std::vector<NodeId>& nodes, std::uint32_t servers);
+std::string join_names(const std::vector<NodeId>& nodes, const NodeNames& name);
 
 }  // namespace seedbed::cli

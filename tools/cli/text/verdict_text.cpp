@@ -53,7 +53,7 @@ std::string render_checks(const Run& run, const Result& result) {
     text += '\n';
     for (const Violation& v : check.violations) {
       const std::string where =
-          v.nodes.empty() ? "" : ", on " + join_names(v.nodes, run.scenario().servers());
+          v.nodes.empty() ? "" : ", on " + join_names(v.nodes, run.world().names());
       text += fmt::format("           at {}, event {}{}:\n           {}\n", to_text(v.at),
                           grouped(v.event), where, shown(v.message));
     }

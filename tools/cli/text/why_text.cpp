@@ -29,10 +29,10 @@ std::string_view mark_of(Reason reason) {
 
 double seconds_of(Time t) { return static_cast<double>(t.count()) / 1e9; }
 
-std::string line_of(const StoryLine& line, std::uint32_t servers, std::size_t width) {
+std::string line_of(const StoryLine& line, const NodeNames& name, std::size_t width) {
   std::string text = fmt::format("{:>9.3f}s {:>7} {} {:<3} {}", seconds_of(line.at),
                                  fmt::format("#{}", line.event), mark_of(line.reason),
-                                 line.node ? node_name(line.node, servers) : "", line.what);
+                                 line.node ? name(line.node) : "", line.what);
   const std::string& more = line.changed.empty() ? line.content : line.changed;
   if (!more.empty()) text += ": " + more;
   text = shown(text);
@@ -57,11 +57,11 @@ std::string legend(const Why& found, const std::string& check) {
 
 int percent_of(const Futures& f) { return (f.permille() + 5) / 10; }
 
-std::string no_return_text(const Why& found, std::uint32_t servers) {
+std::string no_return_text(const Why& found, const NodeNames& name) {
   const NoReturn& n = found.no_return;
   if (!found.missing.empty()) return found.missing;
   if (!found.turn) return undecided_text(n);
-  std::string event = found.turn->node ? node_name(found.turn->node, servers) + " " : "";
+  std::string event = found.turn->node ? name(found.turn->node) + " " : "";
   if (found.turn->what.find(" from ") != std::string::npos) event += "receives ";
   event += found.turn->what;
   const std::string& content = found.turn->content;
@@ -76,7 +76,7 @@ std::string no_return_text(const Why& found, std::uint32_t servers) {
 }  // namespace
 
 std::string why_text(const WhyStory& story) {
-  const std::uint32_t servers = story.run.scenario().servers();
+  const NodeNames& name = story.run.world().names();
   std::string text, check;
   if (story.violation) {
     check = shown(story.violation->check);
@@ -86,22 +86,22 @@ std::string why_text(const WhyStory& story) {
   if (story.found.first_event > 1) {
     text += fmt::format("  (the trace starts at event {})\n", grouped(story.found.first_event));
   }
-  for (const StoryLine& line : story.found.story) text += line_of(line, servers, width()) + '\n';
+  for (const StoryLine& line : story.found.story) text += line_of(line, name, width()) + '\n';
   text += '\n';
   if (story.violation) {
     text += legend(story.found, check);
-    text += no_return_text(story.found, servers) + '\n';
+    text += no_return_text(story.found, name) + '\n';
   }
   return text + styled(Style::kDim, "replay: " + story.command) + '\n';
 }
 
 std::string why_end(const WhyStory& story, std::size_t lines) {
-  const std::uint32_t servers = story.run.scenario().servers();
+  const NodeNames& name = story.run.world().names();
   const std::vector<StoryLine>& all = story.found.story;
   const std::size_t first = all.size() - std::min(lines, all.size());
   std::string text;
-  for (std::size_t i = first; i < all.size(); ++i) text += line_of(all[i], servers, width()) + '\n';
-  return text + no_return_text(story.found, servers) + '\n';
+  for (std::size_t i = first; i < all.size(); ++i) text += line_of(all[i], name, width()) + '\n';
+  return text + no_return_text(story.found, name) + '\n';
 }
 
 }  // namespace seedbed::cli

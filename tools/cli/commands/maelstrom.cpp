@@ -1,0 +1,231 @@
+// seedbed maelstrom test: writes the scenario that Maelstrom's options describe, and runs it.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "sim/base/hash.h"
+#include "sim/host/format.h"
+#include "sim/host/maelstrom_options.h"
+#include "sim/scenario/yaml/text_file.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/main.h"
+#include "tools/cli/text/screen.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+struct MaelstromTestOptions : MaelstromOptions {
+  std::string bin;
+  std::string node_list;
+  std::string nodes_file;
+  std::uint32_t test_count = 1;
+  std::uint64_t seed = 1;
+  std::string seeds;
+  std::string store = "store";
+  std::string scenario;
+  std::string logs;
+  std::vector<std::string> passed_on;  // Options for `run` or `sweep`.
+};
+
+/// Maelstrom does not search PATH either.
+std::string program_at(const std::string& path) {
+  std::error_code failed;
+  const std::filesystem::path program = std::filesystem::canonical(path, failed);
+  if (failed) throw BadInput(fmt::format("--bin: {}: {}", shown(path), failed.message()));
+  if (!std::filesystem::is_regular_file(program, failed) || access(program.c_str(), X_OK) != 0) {
+    throw BadInput(fmt::format("--bin: expected an executable file, got '{}'", shown(path)));
+  }
+  return program.string();
+}
+
+std::string scenario_text(const MaelstromTestOptions& options) {
+  MaelstromOptions test = options;
+  test.command.insert(test.command.begin(), program_at(options.bin));
+  std::string listed = options.node_list;
+  if (!options.nodes_file.empty()) {
+    const FileText file = read_text_file(options.nodes_file, kMostBytes);
+    if (!file.error.empty()) {
+      throw BadInput(fmt::format("--nodes-file: {}: {}", shown(options.nodes_file), file.error));
+    }
+    listed = file.text + "," + listed;
+  }
+  const std::vector<std::string> names = split_option_list(listed);
+  test.nodes.insert(test.nodes.begin(), names.begin(), names.end());
+  return maelstrom_scenario(test);
+}
+
+/// The directory is named after the scenario, so a later test cannot break this one's commands.
+std::filesystem::path make_test_directory(const MaelstromTestOptions& options,
+                                          const std::string& scenario) {
+  const std::filesystem::path store = options.store;
+  const std::filesystem::path test =
+      fmt::format("{}/{:08x}", options.workload, hash_text(scenario) >> 32);
+  std::error_code failed;
+  std::filesystem::create_directories(store / test, failed);
+  if (failed) {
+    throw BadInput(fmt::format("{}: {}; choose another directory with --store",
+                               shown((store / test).string()), failed.message()));
+  }
+  // The link is only a convenience, so it does not matter if the file system has none.
+  const std::filesystem::path latest = store / "latest";
+  if (std::filesystem::is_symlink(latest, failed)) std::filesystem::remove(latest, failed);
+  std::filesystem::create_directory_symlink(test, latest, failed);
+  return store / test;
+}
+
+int run_command(std::vector<std::string> words, const MaelstromTestOptions& options,
+                const std::string& file) {
+  words.insert(words.begin(), "seedbed");
+  words.insert(words.end(), options.passed_on.begin(), options.passed_on.end());
+  words.push_back(file.starts_with('-') ? "./" + file : file);
+  std::vector<char*> argv;
+  for (std::string& word : words) argv.push_back(word.data());
+  return parse_and_run(static_cast<int>(argv.size()), argv.data());
+}
+
+int maelstrom_test(const MaelstromTestOptions& options) {
+  const std::string text = scenario_text(options);
+  std::string file = options.scenario;
+  std::string logs = options.logs;
+  if (file.empty() || (logs.empty() && options.seeds.empty())) {
+    const std::filesystem::path directory = make_test_directory(options, text);
+    if (file.empty()) file = (directory / "scenario.yaml").string();
+    if (logs.empty()) logs = (directory / "node-logs").string();
+  }
+  write_file(file, text);
+  if (!options.nemesis.empty() && text.find("\nchaos:") == std::string::npos) {
+    print_wrapped(stderr, "note: --nemesis has no effect, because there is only one node\n");
+  }
+  if (!options.seeds.empty())
+    return run_command({"sweep", "--seeds", options.seeds}, options, file);
+  int code = kAsExpected;
+  for (std::uint64_t i = 0; i < options.test_count && code == kAsExpected; ++i) {
+    const std::string seed = std::to_string(options.seed + i);
+    code = run_command({"run", "--seed", seed, "--logs=" + logs}, options, file);
+  }
+  return code;
+}
+
+/// As in Maelstrom, the last value counts if an option is repeated.
+template <class T>
+CLI::Option* add_value(CLI::App& command, const std::string& name, T& value,
+                       const std::string& about) {
+  return command.add_option(name, value, about)->take_last()->capture_default_str();
+}
+
+void add_cluster_options(CLI::App& test, MaelstromTestOptions& o) {
+  add_value(test, "--bin", o.bin, "program that each node runs")->required()->type_name("FILE");
+  test.add_option("arguments", o.command, "arguments for the program, after --");
+  add_value(test, "--node-count", o.node_count, "number of nodes, named n0, n1, ... (default: 5)")
+      ->check(CLI::Range(1U, 10'000U));
+  test.add_option("-n,--node", o.nodes, "name of a node, as for --nodes; repeatable")
+      ->allow_extra_args(false);
+  add_value(test, "--nodes", o.node_list, "consecutive names from n0 or n1, such as n1,n2,n3");
+  add_value(test, "--nodes-file", o.nodes_file, "file with one such name per line")
+      ->type_name("FILE");
+  add_value(test, "--latency", o.latency, "mean latency between servers, in milliseconds")
+      ->check(CLI::Range(0U, 3'600'000U));
+  add_value(test, "--latency-dist", o.latency_dist, "constant, uniform or exponential");
+  add_value(test, "--topology", o.topology,
+            "neighbours that broadcast suggests: grid, line, total, tree, tree2, tree3 or tree4");
+  add_value(test, "--nemesis", o.nemesis, "faults to inject: partition");
+  add_value(test, "--nemesis-interval", o.nemesis_interval,
+            "mean length of a partition and of the pause after it, in seconds");
+}
+
+void add_workload_options(CLI::App& test, MaelstromTestOptions& o) {
+  const CLI::Range positive(1U, 1'000'000U);
+  add_value(test, "-w,--workload", o.workload,
+            "broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, txn-list-append, "
+            "txn-rw-register or unique-ids");
+  add_value(test, "--time-limit", o.time_limit, "length of the workload, in simulated seconds")
+      ->check(positive);
+  add_value(test, "--rate", o.rate, "operations per second over all clients");
+  add_value(test, "--concurrency", o.concurrency, "number of clients; 2n means 2 per node");
+  add_value(test, "--key-count", o.key_count, "number of keys in use at a time (kafka and txn-*)")
+      ->check(positive);
+  add_value(test, "--max-txn-length", o.max_txn_length, "maximum operations per transaction")
+      ->check(CLI::Range(1U, 100U));
+  add_value(test, "--max-writes-per-key", o.max_writes_per_key,
+            "writes after which a key is replaced (kafka and txn-*)")
+      ->check(positive);
+  add_value(test, "--consistency-models", o.consistency_models,
+            "isolation levels to check, separated by commas (txn-*)");
+  add_value(test, "--availability", o.availability,
+            "fraction of the operations that must succeed: total, or a number from 0 to 1");
+}
+
+void add_output_options(CLI::App& test, MaelstromTestOptions& o) {
+  CLI::Option* seeds =
+      add_value(test, "--seeds", o.seeds, "sweep this seed range, such as 1..100, in parallel");
+  add_value(test, "--seed", o.seed, "random seed")->excludes(seeds);
+  add_value(test, "--test-count", o.test_count, "number of seeds to run, until one fails")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->excludes(seeds);
+  const auto pass_flag = [&](const std::string& name, const std::string& about) {
+    return test.add_flag_callback(
+        name, [&o, name] { o.passed_on.push_back(name); }, about);
+  };
+  const auto pass_value = [&](const std::string& name, const std::string& about) {
+    const auto pass = [&o, name](const std::string& v) { o.passed_on.push_back(name + "=" + v); };
+    return test.add_option_function<std::string>(name, pass, about)->take_last();
+  };
+  pass_flag("--log-stderr", kLogStderrHelp)->excludes(seeds);
+  pass_flag("--log-net-send", kLogSendHelp)->excludes(seeds);
+  pass_flag("--log-net-recv", kLogReceiveHelp)->excludes(seeds);
+  pass_flag("--json", kJsonHelp);
+  pass_value("--report", "write an HTML report")->type_name("FILE");
+  pass_value("--jobs", std::string("with --seeds: ") + kJobsHelp)->needs(seeds)->type_name("UINT");
+  add_value(test, "--store", o.store, "directory for the scenarios and logs of all tests")
+      ->type_name("DIR");
+  add_value(test, "--scenario", o.scenario,
+            "write the scenario to this file instead, for sweep, shrink and why")
+      ->type_name("FILE");
+  add_value(test, "--logs", o.logs, "write the nodes' logs to this directory instead")
+      ->type_name("DIR")
+      ->excludes(seeds);
+}
+
+/// Maelstrom inherits these from Jepsen. It ignores those for SSH, and so does this command.
+void add_jepsen_options(CLI::App& test) {
+  const std::string ignored = "ignored, as in Maelstrom";
+  test.add_option("--username,--password,--ssh-private-key", ignored)->take_all();
+  test.add_flag("--no-ssh,--strict-host-key-checking", ignored);
+  const auto refuse = [&](const std::string& name, const std::string& advice) {
+    const std::string about = "not supported; " + advice;
+    test.add_flag_callback(
+        name, [name, about] { throw BadInput(name + ": " + about); }, about);
+  };
+  refuse("--leave-db-running", "programs run only in simulated time, so use --log-stderr");
+  refuse("--logging-json", "use --json for the result");
+}
+
+}  // namespace
+
+int maelstrom_exit_code(int code) {
+  switch (code) {
+    case kUndecided: return 2;
+    case kBadInput: return 254;
+    case kOurFault: return 255;
+    default: return code;
+  }
+}
+
+void add_maelstrom_command(CLI::App& app, int& exit_code) {
+  CLI::App* maelstrom =
+      app.add_subcommand("maelstrom", "Test a program with Maelstrom's command line");
+  maelstrom->callback([maelstrom] {
+    if (!maelstrom->get_subcommands().empty()) return;
+    throw BadInput("expected a command: seedbed maelstrom test -w WORKLOAD --bin PROGRAM");
+  });
+  auto [test, options] = add_command(*maelstrom, "test", "Test a program as `maelstrom test` does",
+                                     maelstrom_test, exit_code);
+  add_workload_options(*test, options);
+  add_cluster_options(*test, options);
+  add_output_options(*test, options);
+  add_jepsen_options(*test);
+}
+
+}  // namespace seedbed::cli

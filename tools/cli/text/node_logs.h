@@ -1,0 +1,52 @@
+// Writes what real programs print to their standard error, with simulated timestamps: to one file
+// per node, to the terminal, or both. It can also print every message.
+//
+//   NodeLogs logs(run.world(), {.directory = "logs"});    // logs/n1.log, logs/n2.log, ...
+//   run.observers().add(logs);
+//   run.to_end();
+//   logs.close();
+#pragma once
+
+#include <deque>
+#include <string>
+
+#include "sim/world/world.h"
+#include "tools/cli/text/output_file.h"
+
+namespace seedbed::cli {
+
+struct LogOptions {
+  std::string directory = {};  // Empty for no files.
+  // These are printed on stderr.
+  bool errors = false;
+  bool sent = false;
+  bool received = false;
+
+  bool any() const { return !directory.empty() || errors || sent || received; }
+};
+
+class NodeLogs : public Observer {
+ public:
+  /// Creates the directory and the files. Throws as fail_to_write does.
+  NodeLogs(const World& world, LogOptions options);
+
+  void on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
+               bool cut) override;
+  void on_event(std::uint64_t number, Time now, const Event& event, const PayloadHeader* payload,
+                std::uint64_t digest) override;
+
+  /// Adds the lines that were still queued when the run stopped, such as the reason for a crash.
+  /// Throws LostResult if anything could not be written.
+  void close();
+
+ private:
+  void log_if_said(Time now, NodeId node, const PayloadHeader* payload);
+  void print_message(Time now, std::string_view verb, NodeId from, NodeId to,
+                     const PayloadHeader& message) const;
+
+  const World& world_;
+  LogOptions options_;
+  std::deque<OutputFile> files_;  // One per server, or none.
+};
+
+}  // namespace seedbed::cli
