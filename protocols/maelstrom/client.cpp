@@ -68,14 +68,14 @@ std::string completed_txn(std::string_view asked, const Value& result, bool zero
   for (std::size_t at; (at = asked.find("[:r ")) != asked.npos; ++next) {
     const std::int64_t key = numbers_in(asked.substr(at + 4)).at(0);
     if (next == reads.size() || reads[next][1] != Value::of(key)) {
-      throw AssertionFailed("txn: a read is missing",
-                            fmt::format("expected the read of key {} in `txn`, got {}", key,
-                                        json_of(result)));
+      throw AssertionFailed(
+          "txn: a read is missing",
+          fmt::format("expected the read of key {} in `txn`, got {}", key, json_of(result)));
     }
     const Value& seen = reads[next][2];
     const bool is_zero = zero_is_nil && seen == Value::of(std::int64_t{0});
-    text += fmt::format("{}[:r {} {}]", asked.substr(0, at), key,
-                        is_zero ? "nil" : whole_text(seen));
+    text +=
+        fmt::format("{}[:r {} {}]", asked.substr(0, at), key, is_zero ? "nil" : whole_text(seen));
     asked.remove_prefix(asked.find(']', at) + 1);
   }
   return text + std::string(asked);
@@ -284,7 +284,9 @@ void Client::on_response(Context& ctx, const Value& body) {
   std::string txn;
   try {
     result = check_response(body, type, plan_->config.kind->service);
-    const auto writes_zero = [](const Call& call) { return call.value.find(" 0]") != call.value.npos; };
+    const auto writes_zero = [](const Call& call) {
+      return call.value.find(" 0]") != call.value.npos;
+    };
     if (is(kTxnWorkload)) {
       check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
       txn = completed_txn(open.call.value, result,

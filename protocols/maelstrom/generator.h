@@ -1,5 +1,6 @@
 // Chooses the operations of all clients and their start times, as Maelstrom's generators do. The
-// clients share one generator, so the rate is a total, and a key is replaced for all of them at once.
+// clients share one generator, so the rate is a total, and a key is replaced for all of them at
+// once.
 //
 //   const Time due = generator.reserve(plan, now, client, sequence);
 //   const Call call = generator.next(plan, {client, sequence, servers, due});

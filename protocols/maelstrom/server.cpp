@@ -6,16 +6,15 @@
 #include <cerrno>
 #include <optional>
 
+#include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/services.h"
+#include "protocols/maelstrom/translate.h"
 #include "sim/base/text_encoding.h"
 
 namespace seedbed::maelstrom {
 
 namespace {
 
-constexpr Duration kInitWithin = 10_s;
-constexpr std::int64_t kInit = 1;
-constexpr std::int64_t kTopology = 2;
 constexpr std::size_t kShown = 300;
 
 /// Returns the number after the prefix `kind`, such as 3 for "n3".
@@ -31,21 +30,21 @@ std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
 
 Clocks clocks_of(const Context& ctx) { return {ctx.now().count(), ctx.wall().count()}; }
 
-/// Returns the start of the text as valid UTF-8, whatever the program wrote.
-std::string shown(std::string_view text) {
-  std::string out;
-  while (!text.empty() && out.size() < kShown) {
-    const std::size_t size = utf8_size(text);
-    out += size == 0 ? fmt::format("\\x{:02x}", static_cast<unsigned char>(text[0]))
-                     : std::string(text.substr(0, size));
-    text.remove_prefix(std::max<std::size_t>(size, 1));
-  }
-  return out;
-}
-
 /// `shape` is the message without names and numbers.
 [[noreturn]] void misbehaves(const std::string& shape, const std::string& message) {
   throw AssertionFailed("program: " + shape, message);
+}
+
+/// Throws unless Maelstrom's network would accept the message. The body may be any object.
+void check_envelope(const Value& message) {
+  for (const std::string_view field : {"dest", "body", "src"}) {
+    const Value* const value = message.get(field);
+    if (value != nullptr && (field == "body" ? value->is_map() : value->is_text())) continue;
+    throw history::BadHistory(0, fmt::format("missing `{}`", field));
+  }
+  if (message.items().size() > (message.get("id") == nullptr ? 6U : 8U)) {
+    throw history::BadHistory(0, "a field other than `src`, `dest`, `body` and `id`");
+  }
 }
 
 /// A message that a program forwards unchanged already has an id.
@@ -61,6 +60,17 @@ std::string without_number(const Value& message) {
 }
 
 }  // namespace
+
+std::string shown(std::string_view text) {
+  std::string out;
+  while (!text.empty() && out.size() < kShown) {
+    const std::size_t size = utf8_size(text);
+    out += size == 0 ? fmt::format("\\x{:02x}", static_cast<unsigned char>(text[0]))
+                     : std::string(text.substr(0, size));
+    text.remove_prefix(std::max<std::size_t>(size, 1));
+  }
+  return out;
+}
 
 std::string brief_text(const Line& line) {
   std::string text;
@@ -81,7 +91,6 @@ void Server::start(Context& ctx, const Recovered&) {
   if (!parameters_.command) {
     throw CannotRun("missing program to run on each node: set `with: { command: ... }`");
   }
-  session_ = static_cast<tx::SessionId>(ctx.now().count()) + 1;
   const LivingProgram::Options options = {.command = parameters_.command.words(),
                                           .seed = ctx.rng().next(),
                                           .node = ctx.self().value,
@@ -93,68 +102,62 @@ void Server::start(Context& ctx, const Recovered&) {
   } catch (const external::ProgramFailed& failed) {
     throw CannotRun(failed.what());
   }
-  ctx.after({}, Initialise{});
+  send_init(ctx);
   attend(ctx);
 }
 
-void Server::on(Context& ctx, const Initialise&) {
+void Server::send_init(Context& ctx) {
+  ctx.history().shared<Shared>().starting.insert(ctx.self());
   ctx.after(kInitWithin, InitOverdue{});
   std::string names;
   for (std::uint32_t n = 1; n <= deployment_.nodes; ++n) {
     names += fmt::format(R"({}"{}")", names.empty() ? "" : ",", ctx.names()({n}));
   }
-  give(ctx, fmt::format(
-                R"({{"src":"c0","dest":"{0}","body":{{"type":"init","msg_id":{1},"node_id":"{0}",)"
-                R"("node_ids":[{2}]}}}})",
-                ctx.names()(ctx.self()), kInit, names));
+  send_setup(ctx, fmt::format(R"("type":"init","node_id":"{}","node_ids":[{}])",
+                              ctx.names()(ctx.self()), names));
+}
+
+/// The request is a timer, so that no fault can lose it and traces show it.
+void Server::send_setup(Context& ctx, std::string_view fields) {
+  ctx.after({}, Line{fmt::format(R"({{"src":"c0","dest":"{}","body":{{{},"msg_id":{}}}}})",
+                                 ctx.names()(ctx.self()), fields, static_cast<int>(awaits_))});
 }
 
 void Server::on(Context&, const InitOverdue&) {
-  if (owes_topology_ok_) {
-    misbehaves(
-        "no answer to topology",
-        fmt::format("the program did not respond to `topology` within {}", to_text(kInitWithin)));
-  }
-  if (ready_) return;
-  misbehaves("no answer to init",
-             fmt::format("the program did not respond to `init` within {}", to_text(kInitWithin)));
+  if (awaits_ == Awaits::kNothing) return;
+  const std::string_view request = awaits_ == Awaits::kInitOk ? "init" : "topology";
+  misbehaves(
+      fmt::format("no answer to {}", request),
+      fmt::format("the program did not respond to `{}` within {}", request, to_text(kInitWithin)));
 }
 
-void Server::on_ready(Context& ctx) {
-  if (std::exchange(ready_, true) || deployment_.service != "broadcast") return;
-  owes_topology_ok_ = true;
-  give(ctx,
-       fmt::format(
-           R"({{"src":"c0","dest":"{}","body":{{"type":"topology","msg_id":{},"topology":{}}}}})",
-           ctx.names()(ctx.self()), kTopology,
-           topology_json(parameters_.topology, deployment_.nodes, ctx.names())));
+void Server::on_setup_response(Context& ctx, const Value& body) {
+  const Value* const to = body.get("in_reply_to");
+  if (awaits_ == Awaits::kNothing || to == nullptr) return;
+  if (*to != Value::of(static_cast<std::int64_t>(awaits_))) return;
+  if (awaits_ == Awaits::kTopologyOk) {
+    check_response(body, "topology", deployment_.service);
+  } else if (const Value* const type = body.get("type"); type == nullptr || !type->is("init_ok")) {
+    misbehaves("no init_ok", fmt::format("expected `init_ok`, got {}", shown(json_of(body))));
+  } else if (deployment_.service == "broadcast") {
+    awaits_ = Awaits::kTopologyOk;
+    return send_setup(ctx, R"("type":"topology","topology":)" +
+                               topology_json(parameters_.topology, deployment_.nodes, ctx.names()));
+  }
+  awaits_ = Awaits::kNothing;
+  ctx.history().shared<Shared>().starting.erase(ctx.self());
+  for (std::string& request : std::exchange(held_, {})) ctx.after({}, Line{std::move(request)});
 }
 
 // --- input
 
-void Server::ask(Context& ctx, NodeId client, const std::string& body) {
-  give(ctx, fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})", ctx.names()(client),
-                        ctx.names()(ctx.self()), body));
-}
-
-void Server::on(Context& ctx, const Envelope& from, const broadcast::Request& m) {
-  if (m.function == broadcast::Function::kRetract) {  // Maelstrom has no such request.
-    return ctx.reply(from, broadcast::Reply{m.id, broadcast::Outcome::kRefused, {}});
-  }
-  ask(ctx, m.id.client, body_of(m));
-}
-
-void Server::on(Context& ctx, const Envelope& from, const tx::Request& m) {
-  if (m.session != session_) {
-    tx::Reply reply{.id = m.id, .outcome = tx::Outcome::kExpired, .session = session_};
-    return ctx.reply(from, std::move(reply));
-  }
-  ask(ctx, m.id.client, body_of(m));
-}
-
 void Server::on(Context& ctx, const Envelope& from, const Line& line) {
   // A message from another server was counted when it was sent.
   if (from.from.node.value > deployment_.servers + deployment_.clients) ctx.count(kServerMessages);
+  const std::uint32_t sender = from.from.node.value;
+  const bool is_request =
+      sender > deployment_.servers && sender <= deployment_.servers + deployment_.clients;
+  if (is_request && awaits_ != Awaits::kNothing) return held_.push_back(line.text);
   give(ctx, line.text);
 }
 
@@ -243,27 +246,17 @@ void Server::send_output(Context& ctx) {
 void Server::send_line(Context& ctx, const std::string& line) {
   try {
     read_object(line, [&](const Value& message) {
-      const Value* const to = message.get("dest");
-      const Value* const body = message.get("body");
-      if (to == nullptr || !to->is_text()) throw history::BadHistory(0, "missing `dest`");
-      if (body == nullptr || !body->is_map()) throw history::BadHistory(0, "missing `body`");
-      const Value* const from = message.get("src");
-      const Value* const type = body->get("type");
-      if (from == nullptr || !from->is_text()) throw history::BadHistory(0, "missing `src`");
-      if (type == nullptr || !type->is_text()) throw history::BadHistory(0, "missing `type`");
-      const std::string_view name = to->text();
-      const auto client = number_of(name, 'c');
-      ctx.count(client ? kClientMessages : kServerMessages);
-      if (client && *client <= deployment_.clients) {
-        return send_answer(ctx, {*client == 0 ? 0 : *client + deployment_.servers}, *body);
+      check_envelope(message);
+      const Value& body = *message.get("body");
+      const std::string_view name = message.get("dest")->text();
+      ctx.count(name.starts_with('c') ? kClientMessages : kServerMessages);
+      if (name == "c0") return on_setup_response(ctx, body);
+      const NodeId node = receiver(ctx, name);
+      if (!node) throw history::BadHistory(0, fmt::format("unknown node {}", shown(name)));
+      if (node.value <= deployment_.servers) {
+        storm_limit_.count(ctx.true_now(), body, parameters_.message_limit);
       }
-      std::uint32_t node = 0;
-      if (const auto server = number_of(name, 'n')) node = ctx.names().server(*server).value;
-      if (Services::offers(name)) node = deployment_.servers + deployment_.clients + 1;
-      const bool there = node != 0 && (node <= deployment_.servers || Services::offers(name));
-      if (!there) throw history::BadHistory(0, fmt::format("unknown node {}", name));
-      ctx.send_unsynced(NodeId{node},
-                        Line{message.get("id") == nullptr ? line : without_number(message)});
+      ctx.send_unsynced(node, Line{message.get("id") == nullptr ? line : without_number(message)});
     });
   } catch (const history::BadHistory& wrong) {
     misbehaves(
@@ -272,21 +265,12 @@ void Server::send_line(Context& ctx, const std::string& line) {
   }
 }
 
-void Server::send_answer(Context& ctx, NodeId client, const Value& body) {
-  const Value* const to = body.get("in_reply_to");
-  if (to == nullptr || !to->is_integer()) return;  // Not a response.
-  if (to->integer() == kInit) return on_ready(ctx);
-  if (to->integer() == kTopology && !client && std::exchange(owes_topology_ok_, false)) {
-    check_response(body, "topology", deployment_.service);
+NodeId Server::receiver(const Context& ctx, std::string_view name) const {
+  if (const auto server = number_of(name, 'n')) return ctx.names().server(*server);
+  if (const auto client = number_of(name, 'c')) {
+    return *client - 1 < deployment_.clients ? NodeId{deployment_.servers + *client} : kNobody;
   }
-  if (to->integer() < kFirstRequest || !client) return;
-  Answer answer = answer_to(client, deployment_.service, session_, body);
-  std::visit(
-      [&]<class Reply>(Reply& reply) {
-        if constexpr (!std::same_as<Reply, std::monostate>)
-          ctx.send_unsynced(client, std::move(reply));
-      },
-      answer);
+  return Services::offers(name) ? NodeId{deployment_.servers + deployment_.clients + 1} : kNobody;
 }
 
 }  // namespace seedbed::maelstrom

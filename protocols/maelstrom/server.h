@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "protocols/maelstrom/living_program.h"
+#include "protocols/maelstrom/storm_limit.h"
 #include "protocols/maelstrom/topology.h"
-#include "protocols/maelstrom/translate.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
@@ -25,6 +25,7 @@ struct Parameters {
   bool shuffle = false;
   std::uint32_t memory = 2'048;
   Neighbours topology = Neighbours::kGrid;
+  std::uint32_t message_limit = 20'000;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -39,6 +40,10 @@ struct Parameters {
     p("memory", memory, "memory limit per node, in MiB", 16U, 1'048'576U);
     p("topology", topology, "neighbours that the `topology` message suggests to each node",
       Neighbours::kGrid, Neighbours::kTree4);
+    p("message_limit", message_limit,
+      "number of messages that a node may send to other nodes in one simulated second; more end "
+      "the run as a message storm",
+      1U, 1'000'000'000U);
   }
 };
 
@@ -53,9 +58,8 @@ struct Diary {
   std::string untraced;           // The reason why programs run in real time.
 };
 
-class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Processed, FilesSynced,
-                              SyncFailed, Said, kv::Request, broadcast::Request, tx::Request,
-                              values::Request> {
+class Server
+    : public Process<Server, Line, InitOverdue, Wake, Processed, FilesSynced, SyncFailed, Said> {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void deploy(const Deployment& deployment);
@@ -63,32 +67,29 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
 
   void start(Context& ctx, const Recovered& durable);
   void on(Context& ctx, const Envelope& from, const Line& line);
-  void on(Context& ctx, const Initialise&);
   void on(Context& ctx, const InitOverdue&);
   void on(Context& ctx, const Wake&) { let_run(ctx); }
   void on(Context& ctx, const Processed&);
   void on(Context& ctx, const FilesSynced& m);
   void on(Context& ctx, const SyncFailed&);
   void on(Context&, const Said&) {}
-  void on(Context& ctx, const kv::Request& m) { ask(ctx, m.id.client, body_of(m)); }
-  void on(Context& ctx, const Envelope& from, const broadcast::Request& m);
-  void on(Context& ctx, const Envelope& from, const tx::Request& m);
-  void on(Context& ctx, const values::Request& m) {
-    ask(ctx, m.id.client, body_of(m, deployment_.service));
-  }
 
   void describe(auto& d) const { d("given", given_)("written", written_); }
 
  private:
-  void ask(Context& ctx, NodeId client, const std::string& body);
+  /// The response that the program owes. The values are the `msg_id` of its request.
+  enum class Awaits : std::uint8_t { kNothing, kInitOk, kTopologyOk };
+
+  void send_init(Context& ctx);
+  void send_setup(Context& ctx, std::string_view fields);
   void give(Context& ctx, std::string_view line);
   void let_run(Context& ctx);
   LivingProgram::OnSync syncing(Context& ctx);
   void attend(Context& ctx);
   void send_output(Context& ctx);
   void send_line(Context& ctx, const std::string& line);
-  void send_answer(Context& ctx, NodeId client, const Value& body);
-  void on_ready(Context& ctx);
+  NodeId receiver(const Context& ctx, std::string_view name) const;
+  void on_setup_response(Context& ctx, const Value& body);
 
   Parameters parameters_;
   Deployment deployment_;
@@ -97,9 +98,9 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   TimerId wake_;
   std::int64_t wakes_ = external::kNever;
   std::set<int> syncs_;  // Syncs in progress.
-  tx::SessionId session_ = tx::kNoSession;
-  bool ready_ = false;  // Whether the program has responded to `init`.
-  bool owes_topology_ok_ = false;
+  Awaits awaits_ = Awaits::kInitOk;
+  std::vector<std::string> held_;  // Requests of clients that wait for the program to be set up.
+  StormLimit storm_limit_;
   std::vector<std::string> arrived_;  // Lines not yet passed to the program.
   std::string stderr_tail_;           // The end of its standard error.
   std::uint64_t given_ = 0;           // Number of lines passed to the program.

@@ -301,10 +301,11 @@ void check_txn_values(const Value& txn, bool lists) {
     const auto parts = operation.items();
     const bool is_read = parts[0].is("r") && (!lists || parts[2].is_list() || parts[2].is_nil());
     if (is_read || parts[0].is(lists ? "append" : "w")) continue;
-    throw AssertionFailed("txn: an operation of another workload",
-                          fmt::format("expected {} in `txn`, got {}",
-                                      lists ? "an append or the read of a list" : "a read or a write",
-                                      json_of(operation)));
+    throw AssertionFailed(
+        "txn: an operation of another workload",
+        fmt::format("expected {} in `txn`, got {}",
+                    lists ? "an append or the read of a list" : "a read or a write",
+                    json_of(operation)));
   }
 }
 
@@ -331,8 +332,9 @@ Value check_response(const Value& body, std::string_view function, std::string_v
   if (result.empty()) return {};
   const Value& value = value_in(body, result);
   if (const auto expected = expected_instead(value, function, service); !expected.empty()) {
-    throw AssertionFailed(fmt::format("`{}_ok` has a result of another type", function),
-                          fmt::format("expected {} as `{}`, got {}", expected, result, json_of(body)));
+    throw AssertionFailed(
+        fmt::format("`{}_ok` has a result of another type", function),
+        fmt::format("expected {} as `{}`, got {}", expected, result, json_of(body)));
   }
   return value;
 }

@@ -27,8 +27,8 @@ std::string body_of(const tx::Request& request);
 /// `service` is needed because `add` has different fields in "set" and "counter".
 std::string body_of(const values::Request& request, std::string_view service);
 
-/// The same requests with a `msg_id` of the caller's choice. `value` is EDN: the echo, the number to
-/// add or broadcast, the transaction, [partition message], the offsets, or the partitions.
+/// The same requests with a `msg_id` of the caller's choice. `value` is EDN: the echo, the number
+/// to add or broadcast, the transaction, [partition message], the offsets, or the partitions.
 std::string request_body(const kv::Command& command, std::int64_t id);
 std::string request_body(std::string_view service, std::string_view function,
                          std::string_view value, std::int64_t id);
@@ -38,7 +38,8 @@ constexpr std::int64_t kFirstRequest = 8;
 
 /// Empty if the outcome is indeterminate, in which case the client times out.
 using Answer = std::variant<std::monostate, kv::Reply, broadcast::Reply, tx::Reply, values::Reply>;
-/// Asserts that `body` is a `FUNCTION_ok` that matches Maelstrom's schema. Returns its result, or nil.
+/// Asserts that `body` is a `FUNCTION_ok` that matches Maelstrom's schema. Returns its result, or
+/// nil.
 Value check_response(const Value& body, std::string_view function, std::string_view service);
 /// Asserts that a checked `txn` has the operations of lists, or else those of registers.
 void check_txn_values(const Value& txn, bool lists);

@@ -22,8 +22,6 @@ std::string brief_text(const Line& line);
 /// Returns the start of the text as valid UTF-8, whatever the program wrote.
 std::string shown(std::string_view text);
 
-/// Sends `init` to the program, after all programs have started.
-struct Initialise {};
 /// The deadline for the program to report that it is ready.
 struct InitOverdue {};
 /// The program's wake-up time has come, or its processing time has elapsed.

@@ -73,8 +73,9 @@ std::vector<std::string> notes_on(const Run& run) {
     if (!graph->note.empty()) notes.push_back(graph->note);
   }
   for (const auto& [function, malformed] : run.world().history().malformed()) {
-    notes.push_back(fmt::format("malformed responses to `{}` count as no response ({} in total): {}",
-                                function, malformed.count, malformed.first));
+    notes.push_back(
+        fmt::format("malformed responses to `{}` count as no response ({} in total): {}", function,
+                    malformed.count, malformed.first));
   }
   if (const auto own = run.scenario().protocol->notes) {
     for (std::string& note : own(run.world())) notes.push_back(std::move(note));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
+#include <vector>
 
 #include "sim/check/domain/domain_checks.h"
 #include "sim/check/domain/findings.h"
@@ -57,6 +59,10 @@ class Extremes {
   std::vector<Entry> kept_;  // each is beyond all later ones
 };
 
+bool is_add(const RecordedOp& op) {
+  return op.is("add") || op.is("increment") || op.is("decrement");
+}
+
 std::int64_t amount_of(const RecordedOp& op) {
   const bool known = op.value.is_integer();
   if (!known && !op.value.is_nil()) detail::refuse_value(op, "expected an integer to add");
@@ -65,6 +71,25 @@ std::int64_t amount_of(const RecordedOp& op) {
   const std::int64_t by = known ? op.value.integer() : 1;
   if (by > kMost || by < -kMost) detail::refuse_value(op, "expected an amount of at most 2^39");
   return op.is("decrement") ? -by : by;
+}
+
+/// Returns the values that the counter can have once nothing changes: `initial`, the acknowledged
+/// adds, and any subset of the unknown ones. Returns none if there are too many to list.
+std::set<std::int64_t> final_sums(const Recorded& recorded, std::int64_t initial) {
+  constexpr std::size_t kMostSums = 1'000;
+  std::vector<std::int64_t> unknown;
+  for (const RecordedOp& op : recorded.operations) {
+    if (op.failed() || !is_add(op)) continue;
+    if (op.ok()) initial += amount_of(op);
+    if (!op.ok()) unknown.push_back(amount_of(op));
+  }
+  std::set<std::int64_t> sums = {initial};
+  for (const std::int64_t by : unknown) {
+    if (by == 0) continue;
+    for (const std::int64_t sum : std::vector(sums.begin(), sums.end())) sums.insert(sum + by);
+    if (sums.size() > kMostSums) return {};
+  }
+  return sums;
 }
 
 }  // namespace
@@ -96,12 +121,14 @@ CheckReport check_counter(const Recorded& recorded, const CheckOptions& options)
   Extremes<std::less<>> lowest;
   Extremes<std::greater<>> highest;
   const std::uint64_t judged_from = options.level == "settled" ? findings.last_change() : 0;
+  const std::set<std::int64_t> sums =
+      options.level == "settled" ? final_sums(recorded, lower) : std::set<std::int64_t>();
   bool was_read = false;
   for (const End& end : ends_of(recorded)) {
     const RecordedOp& op = recorded.operations[end.index];
     lowest.add(end.position, lower);
     highest.add(end.position, upper);
-    if (op.is("add") || op.is("increment") || op.is("decrement")) {
+    if (is_add(op)) {
       // An increment may count from its invocation, and does from its return; a decrement likewise.
       const std::int64_t by = amount_of(op);
       ((by > 0) == end.completion ? lower : upper) += by;
@@ -117,7 +144,15 @@ CheckReport check_counter(const Recorded& recorded, const CheckOptions& options)
     // The read took effect at some instant between its ends.
     const std::int64_t least = lowest.since(op.invoked);
     const std::int64_t most = highest.since(op.invoked);
-    if (seen >= least && seen <= most) continue;
+    if (seen >= least && seen <= most) {
+      if (sums.empty() || sums.contains(seen)) continue;
+      findings.add("impossible-sum",
+                   fmt::format("a read returned {}, which is not the sum of the acknowledged adds "
+                               "and any of those with an unknown outcome",
+                               seen),
+                   {end.index});
+      continue;
+    }
     findings.add(
         seen < least ? "lost-increment" : "unexpected-increment",
         fmt::format("a read returned {}, expected a value from {} to {}", seen, least, most),

@@ -147,7 +147,8 @@ Judgement check_elle_model(const History& history, const ElleModel& model,
   }
   result.anomalies = forbidden_anomalies(history, facts, model);
   if (result.anomalies.empty()) {
-    if (model.axioms) return check_axioms(history, {model.name, *model.axioms, model.added}, budget);
+    if (model.axioms)
+      return check_axioms(history, {model.name, *model.axioms, model.added}, budget);
     result.verdict = Verdict::kPass;
     return result;
   }
