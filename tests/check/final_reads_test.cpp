@@ -86,6 +86,17 @@ TEST(CounterBounds, SpanAllValuesDuringARead) {
             "unexpected-increment: a read returned 8, expected a value from 3 to 7");
 }
 
+TEST(CounterBounds, AFinalReadHasAllOrNothingOfAnUnknownAdd) {
+  const auto verdict_of = [](int seen) {
+    const std::string read = fmt::format("0 read - {}", seen);
+    return testing_domain::judge(
+               "counter", {"0 add - 2", "invoke: 1 add - 4", "info: 1 add - 4", read}, "settled")
+        .verdict;
+  };
+  for (const int seen : {2, 6}) EXPECT_EQ(verdict_of(seen), Verdict::kPass) << seen;
+  for (const int seen : {1, 3, 5, 7}) EXPECT_EQ(verdict_of(seen), Verdict::kFail) << seen;
+}
+
 /// Three processes add to an atomic counter and read it; an operation takes three steps.
 std::vector<std::string> atomic_counter_history(Rng& rng) {
   struct Client {

@@ -176,7 +176,7 @@ TEST_F(Maelstrom, ALogThatNobodyCanReadFails) {
 TEST_F(Maelstrom, ATransactionWithoutItsReadsIsNoAnswer) {
   const std::string silent = std::string(kEcho).insert(
       std::string_view(kEcho).find("    print("), "    if \"txn\" in b: reply[\"txn\"] = []\n");
-  EXPECT_THAT(what_fails(result_of(silent, "txn-list-append")), HasSubstr("an answer without"));
+  EXPECT_THAT(what_fails(result_of(silent, "txn-list-append")), HasSubstr("expected the read of"));
 }
 
 /// As `shrink` writes down the last reads.
