@@ -13,7 +13,7 @@ constexpr FaultField kIsolateFields[] = {
     {"isolate", &Fault::who, true, "nodes to isolate", "random | 3+ minority | majority"}, kFor};
 constexpr FaultField kPartitionFields[] = {
     {"partition", &Fault::partition, true,
-     "halves, ring, majority_ring, bridge, random, or lists of nodes",
+     "halves, ring, majority_ring, minority_third, bridge, random, or lists of nodes",
      "2+ halves | 3+ bridge | 4+ ring | 4+ majority_ring | 2+ random"},
     kFor};
 constexpr FaultField kOneWayFields[] = {

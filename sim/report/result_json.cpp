@@ -180,7 +180,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
         {{"name", check.name}, {"kind", check.kind}, {"reason", check.reason}});
   }
   json["metrics"] = Json::object();
-  for (const auto& [name, value] : r.metrics) json["metrics"][name] = value;
+  for (const auto& [metric, value] : r.metrics) json["metrics"][metric] = value;
   if (!r.services.empty()) json["services"] = services_json(r.services);
   if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;

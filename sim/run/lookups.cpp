@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cstdint>
 #include <set>
 
@@ -71,6 +72,20 @@ RunHistory history_of(const Run& run) {
 
 std::string recorded_history(const Run& run) { return jepsen_history(history_of(run)); }
 
+/// A history numbers the servers from 1, so "server 3" would mislead where that one is named n2.
+static std::string with_server_names(std::string text, const NodeNames& names) {
+  constexpr std::string_view kWord = "server ";
+  if (names.first == 1) return text;
+  for (std::size_t at = text.find(kWord); at != text.npos; at = text.find(kWord, at + 1)) {
+    const char* const digits = text.data() + at + kWord.size();
+    NodeId server;
+    const auto [end, error] = std::from_chars(digits, text.c_str() + text.size(), server.value);
+    if (error != std::errc{}) continue;
+    text.replace(at + kWord.size(), static_cast<std::size_t>(end - digits), names(server));
+  }
+  return text;
+}
+
 CheckResult judge_by(const HistoryCheck& judge, std::string_view name, const CheckOptions& options,
                      const Run& run, const RunHistory& history) {
   CheckReport report =
@@ -85,7 +100,7 @@ CheckResult judge_by(const HistoryCheck& judge, std::string_view name, const Che
   violation.check = check.name;
   violation.at = run.world().now();
   violation.event = run.world().events();
-  violation.message = std::move(report.message);
+  violation.message = with_server_names(std::move(report.message), run.world().names());
   violation.shape = std::move(report.shape);
   const std::vector<const Operation*> shown = shown_by(report, history);
   for (const Operation* op : shown) violation.nodes.push_back(op->client);

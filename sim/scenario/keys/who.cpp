@@ -318,7 +318,7 @@ Shape EndsForm::shape() const { return SelectorForm{who}.shape(); }
 void PartitionForm::read(const Cursor& at, PartitionShape& out) const {
   out = {};
   if (!at.node().is_list()) {
-    if (!at.scalar("halves, ring, majority_ring, bridge, random, or lists of nodes")) return;
+    if (!at.scalar("a shape, such as halves or ring, or lists of nodes")) return;
     ChoiceForm<PartitionShape::Kind>{kShapes, "partition"}.read(at, out.kind);
     if (at.errors().clean(at.path()) && who->nodes < least_nodes(out.kind) && who->certain) {
       at.error(fmt::format("{} requires at least {} nodes, got {}", at.node().text,

@@ -56,12 +56,12 @@ std::string scenario_text(const MaelstromTestOptions& options) {
   return maelstrom_scenario(test);
 }
 
-/// The directory is named after the scenario, so a later test cannot break this one's commands.
+/// Named after the scenario and the seed, so that another test cannot break this one's commands.
 std::filesystem::path make_test_directory(const MaelstromTestOptions& options,
                                           const std::string& scenario) {
   const std::filesystem::path store = options.store;
   const std::filesystem::path test =
-      fmt::format("{}/{:08x}", options.workload, hash_text(scenario) >> 32);
+      fmt::format("{}/{:08x}", options.workload, hash_of(hash_text(scenario), options.seed) >> 32);
   std::error_code failed;
   std::filesystem::create_directories(store / test, failed);
   if (failed) {
@@ -115,18 +115,23 @@ CLI::Option* add_value(CLI::App& command, const std::string& name, T& value,
   return command.add_option(name, value, about)->take_last()->capture_default_str();
 }
 
+/// The limits are too long for the help text, and the error message states them.
+CLI::Validator within(std::uint32_t least, std::uint32_t most) {
+  return CLI::Range(least, most).description("");
+}
+
 void add_cluster_options(CLI::App& test, MaelstromTestOptions& o) {
   add_value(test, "--bin", o.bin, "program that each node runs")->required()->type_name("FILE");
   test.add_option("arguments", o.command, "arguments for the program, after --");
   add_value(test, "--node-count", o.node_count, "number of nodes, named n0, n1, ... (default: 5)")
-      ->check(CLI::Range(1U, 10'000U));
+      ->check(within(1U, 10'000U));
   test.add_option("-n,--node", o.nodes, "name of a node, as for --nodes; repeatable")
       ->allow_extra_args(false);
   add_value(test, "--nodes", o.node_list, "consecutive names from n0 or n1, such as n1,n2,n3");
   add_value(test, "--nodes-file", o.nodes_file, "file with one such name per line")
       ->type_name("FILE");
   add_value(test, "--latency", o.latency, "mean latency between servers, in milliseconds")
-      ->check(CLI::Range(0U, 3'600'000U));
+      ->check(within(0U, 3'600'000U));
   add_value(test, "--latency-dist", o.latency_dist, "constant, uniform or exponential");
   add_value(test, "--topology", o.topology,
             "neighbours that broadcast suggests: grid, line, total, tree, tree2, tree3 or tree4");
@@ -136,7 +141,7 @@ void add_cluster_options(CLI::App& test, MaelstromTestOptions& o) {
 }
 
 void add_workload_options(CLI::App& test, MaelstromTestOptions& o) {
-  const CLI::Range positive(1U, 1'000'000U);
+  const CLI::Validator positive = within(1U, 1'000'000U);
   add_value(test, "-w,--workload", o.workload,
             "broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, txn-list-append, "
             "txn-rw-register or unique-ids");
@@ -147,7 +152,7 @@ void add_workload_options(CLI::App& test, MaelstromTestOptions& o) {
   add_value(test, "--key-count", o.key_count, "number of keys in use at a time (kafka and txn-*)")
       ->check(positive);
   add_value(test, "--max-txn-length", o.max_txn_length, "maximum operations per transaction")
-      ->check(CLI::Range(1U, 100U));
+      ->check(within(1U, 100U));
   add_value(test, "--max-writes-per-key", o.max_writes_per_key,
             "writes after which a key is replaced (kafka and txn-*)")
       ->check(positive);
@@ -162,7 +167,7 @@ void add_output_options(CLI::App& test, MaelstromTestOptions& o) {
       add_value(test, "--seeds", o.seeds, "sweep this seed range, such as 1..100, in parallel");
   add_value(test, "--seed", o.seed, "random seed")->excludes(seeds);
   add_value(test, "--test-count", o.test_count, "number of seeds to run, until one fails")
-      ->check(CLI::Range(1U, 1'000'000U))
+      ->check(within(1U, 1'000'000U))
       ->excludes(seeds);
   const auto pass_flag = [&](const std::string& name, const std::string& about) {
     return test.add_flag_callback(

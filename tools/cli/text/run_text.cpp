@@ -77,7 +77,7 @@ std::string figures(const Run& run, const Result& r, const Impact& impact, const
   text += impact_lines(run, impact);
   if (r.maelstrom) text += maelstrom_lines(*r.maelstrom, r.ok);
   for (const auto& [name, value] : r.metrics) {
-    if (value == 0) continue;  // --json includes these.
+    if (value == 0 || r.maelstrom) continue;  // --json includes these.
     text += fmt::format("  {:<11} {}\n", name, grouped(value));
   }
   for (const FaultPointCount& point : r.fault_points) {
