@@ -246,7 +246,7 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
            "all faults ended at {} and the service had {} to recover, but the {} that {} "
            "started at {} got no response{}",
            to_text(window.calm), to_text(window.bound), text_of(first),
-           node_name(first.client, run.world().servers()), to_text(first.invoked_at),
+           run.world().names()(first.client), to_text(first.invoked_at),
            unanswered == 1 ? "" : fmt::format(" ({} operations in total got none)", unanswered)),
        "the service did not come back"});
   return check;
@@ -281,7 +281,11 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
   };
   const History& history = run.world().history();
   const auto failing = kind_without_success(run, operations);
-  if (scenario.workload && history.count(Completion::kOk) == 0) {
+  if (const auto malformed = kind_only_malformed(history, operations); !malformed.empty()) {
+    fail(run.world().now(), fmt::format("malformed responses to {}", malformed),
+         fmt::format("no `{}` request got a valid response: {}", malformed,
+                     history.malformed().at(malformed).first));
+  } else if (scenario.workload && history.count(Completion::kOk) == 0) {
     fail(run.world().now(), "nothing was acknowledged",
          fmt::format("no operation was acknowledged ({} attempted)", history.invocations()));
   } else if (failing && failing->is_broken) {
@@ -313,7 +317,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
     fail(run.world().now(), "a traitor told no lie",
          fmt::format(
              "the Byzantine node {} never lied, because it sent no field '{}' that it could change",
-             to_text(traitor.node), traitor.how.field));
+             run.world().names()(traitor.node), traitor.how.field));
   }
   if (check.verdict == Verdict::kFail) return check;
   if (failing) {
