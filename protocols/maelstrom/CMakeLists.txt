@@ -1,2 +1,3 @@
-seedbed_protocol(maelstrom SOURCES folder.cpp json.cpp living_program.cpp protocol.cpp server.cpp
-                                   services.cpp topology.cpp translate.cpp)
+seedbed_protocol(maelstrom SOURCES client.cpp folder.cpp generator.cpp json.cpp living_program.cpp
+                                   protocol.cpp server.cpp services.cpp storm_limit.cpp topology.cpp
+                                   translate.cpp)
