@@ -23,6 +23,7 @@
 #include "sim/base/flat_map.h"
 #include "sim/base/server_set.h"
 #include "sim/interfaces/kv_store.h"
+#include "sim/protocol/log_view.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
 
@@ -37,7 +38,8 @@ constexpr std::string_view name_of(Role role) {
 class Replica
     : public Process<Replica, Hello, HelloReply, Prepare, Promise, Accept, Accepted, Nack, Learn,
                      Chosen, Snapshot, Checkpoint, ChangeMembers, kv::Request, ElectionTimeout,
-                     HeartbeatTimeout, HelloTimeout, TakeSnapshot, PromiseSynced, AcceptSynced> {
+                     HeartbeatTimeout, HelloTimeout, TakeSnapshot, PromiseSynced, AcceptSynced>,
+      public ShowsLog {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void start(Context& ctx, const Recovered& durable);
@@ -88,6 +90,11 @@ class Replica
   /// The last request that it took from a client.
   const kv::Request& last_asked() const { return asked_; }
 
+  LogView log_view() const override {
+    return view_of(log_, chosen_, [](const Proposal& p) {
+      return LogView::Entry{p.ballot.round, Digester()("decree", p.decree).hash()};
+    });
+  }
   void describe(auto& d) const {
     d("role", role_)("promised", promised_)("ballot", ballot_)("chosen", chosen_)(
         "last", log_.last_index())("accepted", accepted_.last());

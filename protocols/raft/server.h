@@ -25,6 +25,7 @@
 #include "protocols/raft/progress.h"
 #include "sim/base/flat_map.h"
 #include "sim/interfaces/kv_store.h"
+#include "sim/protocol/log_view.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
 
@@ -41,7 +42,8 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
                               AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, TimeoutNow,
                               kv::Request, kv::OpenSession, ChangeServer, ChangeVoters,
                               TransferLeadership, ElectionTimeout, HeartbeatTimeout, BatchTimeout,
-                              TransferTimeout, TakeSnapshot, VoteSynced, LogSynced> {
+                              TransferTimeout, TakeSnapshot, VoteSynced, LogSynced>,
+               public ShowsLog {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   /// Who the cluster begins with, where that is not all servers of the run.
@@ -115,6 +117,9 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   TimerId batch_timer() const { return batch_timer_; }
   TimerId transfer_timer() const { return transfer_timer_; }
 
+  LogView log_view() const override {
+    return view_of(log_.entries(), commit_index_, [](const Entry& e) { return LogView::Entry{e.term, e.term}; });
+  }
   void describe(auto& d) const {
     d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("last", log_.last())(
         "commit_index", commit_index_)("last_applied", last_applied_)("configuration",

@@ -15,6 +15,7 @@
 #include "protocols/replication/messages.h"
 #include "protocols/replication/parameters.h"
 #include "sim/interfaces/kv_store.h"
+#include "sim/protocol/log_view.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
 #include "sim/world/process.h"
@@ -22,7 +23,8 @@
 namespace seedbed::replication {
 
 class Server : public Process<Server, Beat, Ship, ShipReply, Forward, ReadIndex, ReadIndexReply,
-                              Tick, Written, kv::Request, Excuse> {
+                              Tick, Written, kv::Request, Excuse>,
+               public ShowsLog {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
 
@@ -40,6 +42,9 @@ class Server : public Process<Server, Beat, Ship, ShipReply, Forward, ReadIndex,
 
   std::string_view role() const { return name_of(place()); }
   Epoch epoch() const { return epoch_; }
+  LogView log_view() const override {
+    return view_of(log_, commit_, [](const Entry& e) { return LogView::Entry{e.epoch, e.epoch}; });
+  }
   void describe(auto& d) const {
     d("role", place())("epoch", epoch_)("leader", leader_)("last", last())("commit", commit_);
   }

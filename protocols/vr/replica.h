@@ -23,6 +23,7 @@
 #include "sim/base/flat_map.h"
 #include "sim/base/server_set.h"
 #include "sim/interfaces/kv_store.h"
+#include "sim/protocol/log_view.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
 
@@ -40,7 +41,8 @@ constexpr std::string_view name_of(Status status) {
 class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewChange, DoViewChange,
                                StartView, Recovery, RecoveryResponse, NoEarlierLife, EarlierLife,
                                GetState, NewState, kv::Request, ViewChangeTimeout, FirstLifeSynced,
-                               HeartbeatTimeout, TakeCheckpoint> {
+                               HeartbeatTimeout, TakeCheckpoint>,
+                public ShowsLog {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void start(Context& ctx, const Recovered& durable);
@@ -77,6 +79,9 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   /// It has told the next primary what it knows: an older view is over, for it.
   bool gave_up_older_views() const { return status_ == Status::kViewChange && told_primary_; }
 
+  LogView log_view() const override {
+    return view_of(log_, commit_, [](const Entry& e) { return LogView::Entry{e.view, e.view}; });
+  }
   void describe(auto& d) const {
     d("status", status_)("view", view_)("last_normal", last_normal_)("commit", commit_)(
         "op", log_.last_index())("life", life_.nonce.life);

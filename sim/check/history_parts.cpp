@@ -216,6 +216,7 @@ CheckReport report_of(const std::vector<JudgedObject>& judged) {
   all.shape = first->report.shape;
   all.witness = first->report.witness;
   all.picture = first->report.picture;
+  all.evidence = first->report.evidence;
   for (const auto& note : first->report.notes) all.notes.push_back(note);
   for (const Verdict v : {Verdict::kFail, Verdict::kUnknown}) {
     const std::string keys = keys_in_words(judged, v);

@@ -9,7 +9,9 @@
 
 #include "sim/explore/trials.h"
 #include "sim/metrics/outcome.h"
+#include "sim/run/figures.h"
 #include "sim/run/impact.h"
+#include "sim/run/slo_check.h"
 #include "sim/run/write_audit.h"
 
 namespace seedbed {
@@ -140,15 +142,8 @@ void add_during_faults(const Impact::DuringFaults& during, const std::vector<Tot
   if (successes > 0) out.add("fault_messages", billionths(messages, successes));
 }
 
-/// Ignores requests sent before the first response, so the first election does not inflate the
-/// tail.
 void add_quantiles(const std::vector<Operation>& ok, RunFigures& out) {
-  const Time first = std::ranges::min(ok, {}, &Operation::returned_at).returned_at;
-  std::vector<std::int64_t> latencies;
-  for (const Operation& op : ok) {
-    if (op.invoked_at < first && first <= ok.back().invoked_at) continue;
-    latencies.push_back(metrics::latency_of(op).count());
-  }
+  std::vector<std::int64_t> latencies = latencies_after_startup(ok);
   std::sort(latencies.begin(), latencies.end());
   out.add("p50", percentile(latencies, 500));
   out.add("p99", percentile(latencies, 990));
@@ -162,6 +157,12 @@ void add_latencies(const std::vector<Operation>& ok, RunFigures& out) {
   std::sort(latencies.begin(), latencies.end());
   std::adjacent_difference(latencies.begin(), latencies.end(), latencies.begin());
   for (const Duration step : latencies) out.add("latency_steps", step);
+}
+
+void add_objectives(const Run& run, RunFigures& out) {
+  for (const MeasuredObjective& m : measure_slo(run)) {
+    if (m.value) out.add(key_of(m.objective), *m.value);
+  }
 }
 
 void add_measures(const Run& run, const Result& result, const std::vector<Measurable>& wanted,
@@ -181,6 +182,7 @@ void add_measures(const Run& run, const Result& result, const std::vector<Measur
 }  // namespace
 
 std::string key_of(const Measurable& what) { return fmt::format("measure.{}", what.name); }
+std::string key_of(const Objective& objective) { return fmt::format("slo.{}", objective.name()); }
 
 const std::vector<std::int64_t>& RunFigures::operator[](std::string_view name) const {
   static const std::vector<std::int64_t> kNone;
@@ -240,6 +242,7 @@ MeasuredRun measure_to_end(Run& run, const std::vector<Measurable>& wanted) {
   RunFigures& out = measured.figures;
   add_result(run, measured.result, out);
   add_measures(run, measured.result, wanted, out);
+  if (!run.stopped_early()) add_objectives(run, out);
   for (std::size_t s = 0; s < measured.result.services.size(); ++s) {
     if (measured.result.services[s].overloaded) out.add("overloaded_services", s);
   }

@@ -17,6 +17,7 @@
 
 #include "sim/protocol/protocol.h"
 #include "sim/run/result.h"
+#include "sim/run/slo.h"
 
 namespace seedbed {
 
@@ -30,6 +31,7 @@ struct Measurable {
 
 /// Returns the quantity's key in RunFigures.
 std::string key_of(const Measurable& what);
+std::string key_of(const Objective& objective);
 
 class RunFigures {
  public:

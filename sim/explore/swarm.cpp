@@ -156,6 +156,8 @@ class SwarmBuilder {
       add(choose("rules", "true"));
     }
     turn_progress_off();
+    // Objectives hold for the scenario's own load and faults, not for random ones.
+    if (!scenario_.slo.empty() && !is_pinned("slo")) add({{"slo", "{}"}});
     return std::move(draw_);
   }
 

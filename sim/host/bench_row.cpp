@@ -40,6 +40,35 @@ void drop_if_always_zero(std::vector<BenchRow>& rows, const std::string& key) {
   }
 }
 
+WorstRun worst_run(const BenchRow& row, const std::string& key, bool higher_is_better) {
+  std::optional<WorstRun> worst;
+  for (const RunFigures& run : row.runs) {
+    const auto value = run.value(key);
+    if (!value) continue;
+    if (!worst || (higher_is_better ? *value < worst->value : *value > worst->value)) {
+      worst = {*value, run.seed()};
+    }
+  }
+  return worst.value_or(WorstRun{});
+}
+
+void add_attainments(BenchRow& row) {
+  for (const Objective& objective : row.scenario->slo) {
+    Attainment a{objective};
+    const std::string key = key_of(objective);
+    for (const RunFigures& run : row.runs) {
+      const auto value = run.value(key);
+      if (value) a.values.push_back(*value);
+      if (value && !objective.is_met_by(*value)) ++a.missed;
+    }
+    if (a.values.empty()) continue;
+    std::ranges::sort(a.values);
+    a.median = percentile(a.values, 500);
+    a.worst = worst_run(row, key, objective.is_minimum());
+    row.objectives.push_back(std::move(a));
+  }
+}
+
 void add_estimates(BenchRow& row) {
   for (const Column& column : columns_with(row.wanted)) {
     Estimate e{column};
@@ -49,6 +78,7 @@ void add_estimates(BenchRow& row) {
     if (e.values.empty()) continue;
     std::sort(e.values.begin(), e.values.end());
     e.median = percentile(e.values, 500);
+    e.worst = worst_run(row, column.key, column.higher_is_better());
     e.interval = median_interval(e.values);
     e.at_least = std::ranges::any_of(row.runs, [&](const RunFigures& run) {
       return run.count(column.key + ".at_least") != 0 && run.value(column.key) <= e.median;
@@ -66,6 +96,13 @@ double smallest_p(std::size_t a, std::size_t b) {
 }
 
 }  // namespace
+
+const Attainment* BenchRow::attainment(Objective::Metric metric) const {
+  for (const Attainment& a : objectives) {
+    if (a.objective.metric == metric) return &a;
+  }
+  return nullptr;
+}
 
 const Estimate* BenchRow::estimate(std::string_view key) const {
   for (const Estimate& e : estimates) {
@@ -85,6 +122,7 @@ void find_differences(std::vector<BenchRow>& rows) {
     BenchRow& row = rows[i];
     if (!row.survey) continue;
     add_estimates(row);
+    add_attainments(row);
     const std::size_t first = first_of_case.try_emplace(row.in_case, i).first->second;
     if (first == i) continue;
     row.baseline = first;

@@ -19,11 +19,27 @@ namespace seedbed::host {
 /// The family-wise error rate: the probability that a table marks any difference falsely.
 inline constexpr double kFalseAlarms = 0.01;
 
+/// The worst value of a metric, and the first seed that has it.
+struct WorstRun {
+  std::int64_t value = 0;
+  std::uint64_t seed = 0;
+};
+
+/// How the seeds of a row did against one objective of its SLO.
+struct Attainment {
+  Objective objective;
+  std::vector<std::int64_t> values;  // Sorted and never empty.
+  std::int64_t median = 0;
+  WorstRun worst;
+  std::size_t missed = 0;  // The number of runs that missed the objective.
+};
+
 /// One metric, estimated over the seeds of a row.
 struct Estimate {
   Column column;
   std::vector<std::int64_t> values;  // Sorted and never empty.
   std::int64_t median = 0;
+  WorstRun worst;  // For a protocol's own measure, this is the highest value.
   std::optional<MedianInterval> interval;
   std::optional<RankSumTest> test;  // Compares with the row's baseline.
   bool real = false;
@@ -61,17 +77,23 @@ struct BenchRow {
     std::uint64_t seed = 0;
     std::string check, message;
   };
-  std::optional<Trouble> trouble;       // The first run that did not pass.
+  std::optional<Trouble> trouble;       // The first run that did not pass, SLO misses aside.
   std::optional<std::size_t> baseline;  // The first row of its case; unset in that row.
   std::vector<Estimate> estimates;
   std::optional<Duration> outage_threshold;  // The same in all rows.
+  std::vector<Attainment> objectives;        // Those that at least one run measured.
+  bool is_unsafe = false;  // A run failed a check other than `slo`, `progress` and `recovery`.
 
   std::string title() const { return scenario->name + (setting.empty() ? "" : ", " + setting); }
   bool holds() const {
     return comparison ? comparison->holds
                       : survey->unexpected == 0 && missing == 0 && !runs.empty();
   }
-  /// Returns null if no run has this metric.
+  bool has_slo() const { return !scenario->slo.empty(); }
+  bool always_passes() const { return !runs.empty() && survey->pass == runs.size(); }
+  bool meets_slo() const { return always_passes() && !objectives.empty(); }
+  /// These return null if no run has this metric.
+  const Attainment* attainment(Objective::Metric metric) const;
   const Estimate* estimate(std::string_view key) const;
 };
 

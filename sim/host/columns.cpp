@@ -83,6 +83,15 @@ std::string Column::text(std::int64_t value) const {
          (unit == Unit::kRate ? "/s" : "");
 }
 
+Column column_of(const Objective& objective) {
+  const bool is_share = objective.metric == Objective::Metric::kSuccessRate;
+  return {.key = key_of(objective),
+          .name = std::string(objective.name()),
+          .unit = is_share                 ? Unit::kShare
+                  : objective.is_minimum() ? Unit::kRate
+                                           : Unit::kTime};
+}
+
 std::vector<Column> columns_with(const std::vector<Measurable>& wanted) {
   std::vector<Column> columns;
   for (const CommonColumn& c : kCommonColumns) {

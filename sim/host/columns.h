@@ -20,12 +20,17 @@ struct Column {
   std::string lower, higher;  // Phrases for a difference: "recovers {} sooner".
 
   bool is_measure() const { return key != name; }
+  /// It is meaningless for a protocol's own measure, whose direction is not known.
+  bool higher_is_better() const { return unit == Unit::kRate || unit == Unit::kShare; }
   /// "ms", "per s", "%" or "".
   std::string_view unit_name() const;
   /// Converts a value to the unit of unit_name().
   double plain(std::int64_t value) const;
   std::string text(std::int64_t value) const;
 };
+
+/// Returns a column that converts the values of an objective.
+Column column_of(const Objective& objective);
 
 /// Returns the columns common to all runs, plus one for each entry of `wanted`.
 std::vector<Column> columns_with(const std::vector<Measurable>& wanted);

@@ -168,6 +168,8 @@ class States {
   std::size_t state_of(NodeId node) {
     const ProcessBase* process = run_.world().process(node);
     if (process == nullptr) return Recording::kNoState;
+    if (const auto* shows = dynamic_cast<const ShowsLog*>(process))
+      note_log(node, shows->log_view());
     std::string text;
     process->text(text);
     rename_clients(text, run_.scenario().servers());
@@ -176,11 +178,27 @@ class States {
     return known->second;
   }
 
+  void note_log(NodeId node, LogView now) {
+    const auto [known, is_new] = logs_.try_emplace(node);
+    const LogView& old = known->second;
+    if (!is_new && old == now) return;
+    std::uint64_t from = now.first;
+    while (from >= old.first && from < std::min(old.end(), now.end()) &&
+           old.entries[from - old.first] == now.entries[from - now.first]) {
+      ++from;
+    }
+    const auto changed = now.entries.begin() + static_cast<std::ptrdiff_t>(from - now.first);
+    recording_.logs.push_back({run_.world().events(), run_.world().now(), node, now.first,
+                               LogView{from, now.commit, {changed, now.entries.end()}}});
+    known->second = std::move(now);
+  }
+
   Run& run_;
   const std::vector<NodeId>& nodes_;
   Counter counter_;
   Recording& recording_;
   std::map<std::string, std::size_t> known_;
+  std::map<NodeId, LogView> logs_;
 };
 
 }  // namespace
@@ -194,7 +212,11 @@ Recording record(const std::shared_ptr<const Scenario>& scenario, const Moments&
   {
     Run run(scenario);
     run.observe(&activity);
-    run.to_end();
+    Sampler sampler(moments.nodes, moments.end);
+    sampler.run_to_end(run);
+    recording.interval = sampler.interval();
+    recording.series = sampler.series();
+    recording.output = sampler.output();
     recording.events = activity.count();
     recording.digest = run.world().digest();
   }

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/protocol/log_view.h"
+#include "sim/report/samples.h"
 #include "sim/run/run.h"
 #include "sim/trace/message_log.h"
 
@@ -23,6 +25,7 @@ struct Moments {
   Time from;
   Time until = Time::never();
   std::vector<NodeId> nodes;  // Sorted by id. Only their events are counted.
+  Time end;                   // The time at which the run ended.
 };
 
 struct Recording {
@@ -38,12 +41,25 @@ struct Recording {
     std::vector<std::size_t> after;   // Per handler: the index of its node's resulting state.
   };
 
+  /// A node's replicated log after an event that changed it.
+  struct LogChange {
+    std::uint64_t event = 0;
+    Time at;
+    NodeId node;
+    std::uint64_t first = 1;  // The first index that is known.
+    LogView tail;             // The entries before `tail.first` are unchanged.
+  };
+
   std::uint64_t digest = 0;
   std::uint64_t events = 0;
   Duration slice;
   std::vector<std::vector<std::uint32_t>> activity;  // Events per node and time slice.
   std::vector<Stretch> stretches;
   std::vector<std::string> states;
+  std::vector<LogChange> logs;  // They cover the stretches, in time order.
+  Duration interval;            // The time between the values of a series.
+  std::vector<Series> series;
+  std::vector<OutputLine> output;
 };
 
 /// Records at most `most` events in detail. If the run has more, it records those around the given

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/report/evidence_json.h"
 #include "sim/report/operations.h"
 #include "sim/report/page.h"
 #include "sim/report/recording.h"
@@ -80,6 +81,7 @@ Moments moments_of(const RunPage& about, const std::vector<Operation>& worth_a_l
   Moments moments;
   moments.from = about.from;
   moments.until = about.until;
+  moments.end = about.result.simulated;
   moments.nodes = lanes_of(about, worth_a_look);
   for (const CheckResult& check : about.result.checks) {
     for (const Violation& v : check.violations) moments.violations.push_back(v.at);
@@ -121,6 +123,86 @@ PageJson roles_json(const Run& run, const std::vector<NodeId>& lanes) {
   return {{"at_ns", at}, {"node", node}, {"role", role}, {"term", term}};
 }
 
+/// Returns the place of a node among the lanes, or -1 for nobody.
+std::ptrdiff_t lane_of(const std::vector<NodeId>& lanes, NodeId n) {
+  return n ? std::ranges::lower_bound(lanes, n) - lanes.begin() : -1;
+}
+
+/// Stops at the first node whose series would exceed `most_bytes`.
+PageJson series_json(const Recording& recording, const std::vector<NodeId>& lanes,
+                     std::size_t most_bytes) {
+  constexpr std::string_view kKinds[] = {"field", "counter", "sent"};
+  constexpr std::size_t kBytesPerSeries = 6 * Sampler::kIntervals;
+  PageJson list = PageJson::array();
+  NodeId last;
+  for (const Series& series : recording.series) {
+    if (series.node != std::exchange(last, series.node) &&
+        list.size() * kBytesPerSeries > most_bytes) {
+      break;
+    }
+    PageJson values;
+    for (const auto& value : series.values) values.push_back(value ? PageJson(*value) : PageJson());
+    list.push_back({{"kind", kKinds[static_cast<std::uint8_t>(series.kind)]},
+                    {"name", series.name},
+                    {"lane", lane_of(lanes, series.node)},
+                    {"values", std::move(values)}});
+  }
+  const bool is_complete = list.size() == recording.series.size();
+  return {{"interval_s", static_cast<double>(recording.interval.count()) / 1e9},
+          {"complete", is_complete},
+          {"list", std::move(list)}};
+}
+
+PageJson output_json(const Recording& recording, const Moments& moments, std::size_t most_bytes) {
+  std::vector<Time> times = moments.others;
+  times.insert(times.end(), moments.violations.begin(), moments.violations.end());
+  std::vector<OutputLine> wanted = recording.output;
+  std::erase_if(wanted, [&](const OutputLine& line) {
+    return line.at < moments.from || line.at >= moments.until;
+  });
+  PageJson lines = PageJson::array();
+  for (const OutputLine& line : lines_near(wanted, std::move(times), most_bytes)) {
+    lines.push_back({line.at.count(), lane_of(moments.nodes, line.node), line.text});
+  }
+  return {{"total", recording.output.size()}, {"lines", std::move(lines)}};
+}
+
+/// Each change is [event, at_ns, lane, first, commit, from, terms, identities].
+PageJson logs_json(const Recording& recording, const std::vector<NodeId>& lanes) {
+  PageJson list = PageJson::array();
+  std::map<std::uint64_t, std::size_t> numbers;  // JavaScript numbers have only 53 bits.
+  for (const Recording::LogChange& change : recording.logs) {
+    PageJson terms = PageJson::array(), identities = PageJson::array();
+    for (const LogView::Entry& entry : change.tail.entries) {
+      terms.push_back(entry.term);
+      identities.push_back(numbers.try_emplace(entry.identity, numbers.size()).first->second);
+    }
+    list.push_back({change.event, change.at.count(), lane_of(lanes, change.node), change.first,
+                    change.tail.commit, change.tail.first, std::move(terms),
+                    std::move(identities)});
+  }
+  return list;
+}
+
+/// Returns the violation that the report leads with, its kind, and the evidence for it.
+PageJson lead_json(const RunPage& about) {
+  const std::optional<Violation>& violation = about.result.first_violation;
+  if (!violation) return nullptr;
+  PageJson json{{"check", violation->check}, {"kind", "safety"}};
+  const auto check = std::ranges::find(about.result.checks, violation->check, &CheckResult::name);
+  const auto& invariants = about.scenario->protocol->invariants;
+  const auto invariant = std::ranges::find(invariants, violation->check, &InvariantInfo::name);
+  if (check->kind == "history") {
+    json["kind"] = "history";
+    json["evidence"] = PageJson::parse(evidence_json(about.run, *violation));
+  } else if (check->kind == "run" || violation->message.starts_with(kMessageStorm) ||
+             (check->kind == "temporal" && violation->nodes.empty()) ||
+             (invariant != invariants.end() && invariant->kind == InvariantKind::kLiveness)) {
+    json["kind"] = "liveness";
+  }
+  return json;
+}
+
 /// Stores events by column to save space. A handler shares its message's text, and -1 means none.
 class Stretches {
  public:
@@ -145,9 +227,7 @@ class Stretches {
   static std::int64_t or_none(std::size_t i) {
     return i == MessageLog::kNone ? -1 : static_cast<std::int64_t>(i);
   }
-  std::ptrdiff_t lane(NodeId n) const {
-    return std::lower_bound(lanes_.begin(), lanes_.end(), n) - lanes_.begin();
-  }
+  std::ptrdiff_t lane(NodeId n) const { return lane_of(lanes_, n); }
   PageJson states(const std::vector<std::size_t>& numbers) {
     PageJson list = PageJson::array();
     for (const std::size_t i : numbers) {
@@ -224,6 +304,10 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   data.update(PageJson::parse(operations_json(operations, worth_a_look, scenario)));
   data["scenario"] = text_of(about.file);
   data["why"] = story;
+  data["lead"] = lead_json(about);
+  data["servers"] =
+      std::ranges::count_if(moments.nodes, [&](NodeId n) { return n.value <= scenario.servers(); });
+  data["clients_stop_s"] = static_cast<double>(scenario.clients_stop().count()) / 1e9;
   for (std::uint64_t most = most_events;; most /= 2) {
     const Recording recording = record(about.scenario, moments, most);
     data["slice_s"] = static_cast<double>(recording.slice.count()) / 1e9;
@@ -231,6 +315,9 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
     data["events"] = recording.events;
     // Real programs may behave differently on the second run.
     data["repeats"] = recording.digest == about.result.digest;
+    data["series"] = series_json(recording, moments.nodes, most_bytes / 8);
+    data["output"] = output_json(recording, moments, most_bytes / 4);
+    data["log_changes"] = logs_json(recording, moments.nodes);
     data.update(Stretches(moments.nodes, recording).json());
     std::string json = compact(data);
     if (json.size() <= most_bytes || most <= 1) return json;
@@ -240,7 +327,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
 std::string run_page(const RunPage& about) {
   return page(fmt::format("{}, seed {}: {}", about.scenario->name, about.result.seed,
                           name_of(about.result.verdict)),
-              "run.js", run_data(about, kMostEvents, kMostBytes));
+              "run.js", run_data(about, kMostEvents, kMostBytes), "pictures.css");
 }
 
 }  // namespace seedbed::host

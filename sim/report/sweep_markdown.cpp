@@ -16,22 +16,6 @@ namespace {
 /// GitHub discards a step summary that is larger than this.
 constexpr std::size_t kMostOnAPage = 1 << 20;
 
-/// Escapes text for a table cell. An underscore inside a word needs no escaping.
-std::string markdown_cell(std::string_view text) {
-  constexpr std::string_view kSpecial = "\\`*[]<>|~&$";
-  const auto in_word = [&](std::size_t i) {
-    return i < text.size() && std::isalnum(static_cast<unsigned char>(text[i])) != 0;
-  };
-  std::string escaped;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    const bool marks = c == '_' && !(i > 0 && in_word(i - 1) && in_word(i + 1));
-    if (marks || kSpecial.find(c) != kSpecial.npos) escaped += '\\';
-    escaped += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
-  }
-  return escaped;
-}
-
 /// Returns the first lines that fit in `most` bytes, followed by the number omitted.
 std::string first_lines(const std::vector<std::string>& lines, std::size_t most,
                         std::string_view before_rest) {
@@ -144,6 +128,21 @@ std::string page(const SweepReport& report, std::size_t most) {
 }
 
 }  // namespace
+
+std::string markdown_cell(std::string_view text) {
+  constexpr std::string_view kSpecial = "\\`*[]<>|~&$";
+  const auto in_word = [&](std::size_t i) {
+    return i < text.size() && std::isalnum(static_cast<unsigned char>(text[i])) != 0;
+  };
+  std::string escaped;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    const bool marks = c == '_' && !(i > 0 && in_word(i - 1) && in_word(i + 1));
+    if (marks || kSpecial.find(c) != kSpecial.npos) escaped += '\\';
+    escaped += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
+  }
+  return escaped;
+}
 
 std::string sweep_markdown(const SweepReport& report) { return utf8(page(report, kMostOnAPage)); }
 

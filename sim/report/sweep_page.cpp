@@ -107,7 +107,7 @@ std::string sweep_page(const SweepReport& report, ResultStore& store, Listener& 
          {"run", is_shown ? run_of(report, row, listener) : SweepJson()}});
   }
   return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",
-              data.dump(-1, ' ', false, SweepJson::error_handler_t::replace));
+              data.dump(-1, ' ', false, SweepJson::error_handler_t::replace), "pictures.css");
 }
 
 }  // namespace seedbed::host

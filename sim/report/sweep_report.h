@@ -41,6 +41,8 @@ std::string like_command(const SweepReport& report, const FailureGroup& group);
 /// `text` with U+FFFD for each byte that is no UTF-8, such as a Latin-1 file name's: for files that
 /// must be text.
 std::string utf8(std::string_view text);
+/// Escapes text for a cell of a Markdown table. An underscore inside a word needs no escaping.
+std::string markdown_cell(std::string_view text);
 
 /// Of all, or of one scenario. A sweep that was interrupted before its last seed has not passed.
 Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scenario = {});

@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/liveness.h"
+#include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
 #include "sim/workload/workload.h"
 
@@ -78,6 +79,12 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
   return check_recovery(run, operations);
 }
 
+CheckOutcome slo_outcome(const Run& run) {
+  if (run.measured()) return unchecked(kSloCheck, "run", kMeasured);
+  if (run.stopped_early()) return undecided(kSloCheck, "run", kStopped);
+  return check_slo(run);
+}
+
 /// The checks that are neither listed nor a default are not part of the run.
 void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
@@ -125,6 +132,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     check.note = outcome.note;
     outcomes.emplace_back(std::move(check));
   }
+  if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
   return outcomes;
 }
 

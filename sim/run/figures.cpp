@@ -19,7 +19,8 @@ std::optional<LatencyFigures> latency_figures(const std::vector<Operation>& oper
   return LatencyFigures{at(500), at(900), at(990), at(999), at(1000)};
 }
 
-/// Returns acknowledged operations per second, counting those that started while the workload ran.
+}  // namespace
+
 std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
   const Duration ran = std::min(run.world().now() - Time{}, run.scenario().duration);
   if (ran.count() <= 0) return 0;
@@ -31,7 +32,22 @@ std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operat
          std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
 }
 
-}  // namespace
+std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& operations) {
+  Time first_response = Time::never(), last_request;
+  for (const Operation& op : operations) {
+    if (!metrics::succeeded(op)) continue;
+    first_response = std::min(first_response, op.returned_at);
+    last_request = op.invoked_at;
+  }
+  const Time from = first_response <= last_request ? first_response : Time{};
+  std::vector<std::int64_t> latencies;
+  for (const Operation& op : operations) {
+    if (metrics::succeeded(op) && op.invoked_at >= from) {
+      latencies.push_back(metrics::latency_of(op).count());
+    }
+  }
+  return latencies;
+}
 
 bool is_answered(const Operation& op) {
   if (metrics::is_served(op)) return true;

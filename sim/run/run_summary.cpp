@@ -27,12 +27,7 @@ std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryC
   std::vector<std::string> defaults;
   for (const WorkloadCheck& check : config.kind->checks) {
     if (check.run != nullptr) continue;
-    std::string level(config.kind->judged_as == nullptr ? check.name : check.level);
-    if (check.level_of != nullptr) {
-      level = check.level_of(config, scenario.final_reads_at());
-    } else if (level.empty() && !model.levels.empty()) {
-      level = model.levels.front();
-    }
+    const std::string level = level_checked(scenario, check, model);
     if (level.empty()) continue;
     if (judges_clients_by(scenario, check.name)) selected.push_back(level);
     if (!check.only_if_listed) defaults.push_back(level);
@@ -41,6 +36,14 @@ std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryC
 }
 
 }  // namespace
+
+std::string level_checked(const Scenario& scenario, const WorkloadCheck& check,
+                          const HistoryCheck& model) {
+  const WorkloadConfig& config = *scenario.workload;
+  if (check.level_of != nullptr) return check.level_of(config, scenario.final_reads_at());
+  const std::string_view level = config.kind->judged_as == nullptr ? check.name : check.level;
+  return std::string(level.empty() && !model.levels.empty() ? model.levels.front() : level);
+}
 
 std::optional<RunSummary> summary_of(const Scenario& scenario,
                                      std::span<const Operation> operations) {

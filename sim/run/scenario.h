@@ -22,6 +22,7 @@
 #include "sim/protocol/protocol.h"
 #include "sim/run/comparison_plan.h"
 #include "sim/run/published.h"
+#include "sim/run/slo.h"
 #include "sim/workload/config.h"
 #include "sim/world/config.h"
 
@@ -100,6 +101,7 @@ struct Scenario {
   Duration calm;
   std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
   bool rules = false;            // Invariants of the kind kRule are evaluated, too.
+  std::vector<Objective> slo;    // At most one for each metric.
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }

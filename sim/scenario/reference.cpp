@@ -155,6 +155,7 @@ class ReferenceWriter {
     section("check",
             "Each item is the name of a check, or a temporal property with these keys. `seedbed "
             "explain always` describes conditions.");
+    section("slo");
     section("compare");
     published();
     section("swarm");
@@ -213,7 +214,7 @@ class ReferenceWriter {
   }
 
   void top_level() {
-    constexpr std::string_view kSections[] = {"network", "workload",  "chaos", "check",
+    constexpr std::string_view kSections[] = {"network", "workload",  "chaos", "check",    "slo",
                                               "compare", "published", "swarm", "decisions"};
     constexpr std::string_view kNodeKeys[] = {"clocks", "cpu", "disk", "fault_points"};
     heading("## Top-level keys");

@@ -66,6 +66,17 @@ auto about(double stated, double margin = 0.15) {
   return ::testing::DoubleNear(stated, stated * margin);
 }
 
+void brownout(const Table& t) {
+  for (const std::string policy : {"no-retries", "three-retries", "budget", "breaker", "short-queue"}) {
+    EXPECT_EQ(t.row(policy)["slo"]["met"], policy == "breaker" || policy == "short-queue") << policy;
+  }
+  EXPECT_THAT(t.median("short-queue", "recovery"), about(30'000, 0.03));
+  EXPECT_GT(t.median("breaker", "recovery"), t.median("short-queue", "recovery"));
+  EXPECT_GT(t.median("no-retries", "recovery"), 40'000);
+  EXPECT_GT(t.median("budget", "recovery"), 40'000);
+  EXPECT_EQ(t.row("three-retries")["slo"]["objectives"][2]["median"], nullptr);
+}
+
 void byzantine(const Table& t) {
   for (const int n : {4, 10, 22}) {
     const auto row = [n](const char* protocol, const char* fault) {
@@ -207,7 +218,8 @@ struct Answer {
   int quick_seeds = 0;
 };
 
-const std::map<std::string, Answer> kAnswers = {{"byzantine", {byzantine, 9}},
+const std::map<std::string, Answer> kAnswers = {{"brownout", {brownout, 2}},
+{"byzantine", {byzantine, 9}},
                                                 {"capacity", {capacity, 3}},
                                                 {"consensus", {consensus, 3}},
                                                 {"crdt", {crdt, 10}},

@@ -35,7 +35,7 @@ test("never is above every value", () => {
 
 test("a point leads to the command of its very run", async (t) => {
   const page = await open(t, "consensus", "--seeds", "1..3", "--vary", "fault=leader-crash");
-  assert.deepEqual(await headings(page), ["Around the fault", "Distributions", "Cost vs. cluster size", "Medians"]);
+  assert.deepEqual(await headings(page), ["Medians", "Findings", "Around the fault", "Distributions", "Cost vs. cluster size"]);
   await page.evaluate(
     "const s = document.querySelector('select'); s.value = 'nodes=5'; s.dispatchEvent(new Event('change'))",
   );
@@ -56,6 +56,17 @@ test("a point leads to the command of its very run", async (t) => {
   assert.equal(page.requests.length, 1);
 });
 
+test("an SLO puts the ranking first, and a worst seed leads to its command", async (t) => {
+  const page = await open(t, "brownout", "--seeds", "1..2", "--vary", "policy=budget,short-queue");
+  assert.equal((await headings(page))[0], "Ranking by SLO");
+  const rows = await page.evaluate("[...document.querySelectorAll('.ranking tbody tr')].map((row) => row.innerText)");
+  assert.match(rows[0], /short-queue\s+2 of 2[^✗]*$/);
+  assert.match(rows[1], /budget\s+0 of 2.*✗/s);
+  assert.equal(await page.evaluate("document.querySelector('.advice h3').textContent"), "Recommended: short-queue");
+  await page.clickOn(".ranking .missed .worst");
+  assert.match(await page.evaluate("document.querySelector('.picked code').textContent"), /retry_budget=10%.*--seed [12]$/);
+});
+
 test("a ramp is drawn against its load, and names stay text", async (t) => {
   const name = "</script><img src=x>";
   const page = await open(
@@ -66,7 +77,7 @@ test("a ramp is drawn against its load, and names stay text", async (t) => {
     "--set",
     `compare={ vary: { who: { "${name}": {}, b: {} } } }`,
   );
-  assert.equal((await headings(page))[0], "Latency vs. load");
+  assert.ok((await headings(page)).includes("Latency vs. load"));
   assert.ok((await page.evaluate("document.querySelector('nav').textContent")).includes(name));
   assert.deepEqual(page.console, []);
   assert.equal(page.requests.length, 1);

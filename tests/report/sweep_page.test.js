@@ -40,11 +40,16 @@ test("each way of failing has its commands and the run of its cheapest seed", as
   assert.match(text, /seedbed shrink scenarios\/saga\/mutants\/dual-write\.yaml --seed \d+/);
   assert.match(await page.evaluate("document.querySelector('aside').innerText"), /^\S+ on n\d/);
 
+  await page.resize(400, 800);
+  const edges = await page.evaluate("[...document.querySelectorAll('.share span')].map((s) => s.getBoundingClientRect().right)");
+  assert.ok(edges.length > 1 && edges.every((right) => right <= 400), `a narrow screen shows whole bars: ${edges}`);
+  await page.resize(1400, 900);
+
   await page.clickOn(".drawing canvas");
-  const before = await page.evaluate("document.querySelector('.field:nth-of-type(2) input').value");
+  const before = await page.evaluate("document.querySelector('.field input[size]').value");
   await page.press("0");
   assert.notEqual(
-    await page.evaluate("document.querySelector('.field:nth-of-type(2) input').value"),
+    await page.evaluate("document.querySelector('.field input[size]').value"),
     before,
     "keys work in its diagram",
   );

@@ -2,22 +2,26 @@
 // and lines. Clicking or dragging moves the view.
 
 import { element } from "./dom.js";
-import { lasting } from "./text.js";
+import { compact, lasting } from "./text.js";
 
 const gutter = 52;
+const maxNamedFaults = 12;
 
 const isPowerOfTen = (value) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9;
 
 /** Each of `series` is { label, values, colour, fill, points }. A null in `values` is a gap. */
-export function chart(parent, run, view, { label, times, series, height = 96, log = false, show }) {
+export function chart(parent, run, view, { label, times, series, height, log = false, show }) {
+  const readouts = series.map(() => element("span", { class: "readout" }));
   const figure = element(
     "figure",
     {},
     element(
       "figcaption",
       {},
-      label,
-      series.map((s) => s.label && element("span", { class: "key", style: `--key: var(--${s.colour})` }, s.label)),
+      element("b", {}, label),
+      series.map((s, i) =>
+        element("span", { class: s.label && "key", style: `--key: var(--${s.colour})` }, s.label, readouts[i]),
+      ),
     ),
   );
   parent.append(figure);
@@ -48,7 +52,17 @@ export function chart(parent, run, view, { label, times, series, height = 96, lo
     const scale = devicePixelRatio;
     ctx.save();
     ctx.fillStyle = colour("fail");
-    for (const v of run.violations) ctx.fillRect(x(plot, v.at_s) - scale, bbox.top, 2 * scale, bbox.height);
+    for (const v of run.violations) ctx.fillRect(x(plot, v.at_s) - scale, bbox.top, scale, bbox.height);
+    ctx.fillStyle = colour("fault-ink");
+    ctx.font = `${11 * scale}px ${getComputedStyle(figure).fontFamily}`;
+    ctx.textAlign = "left";
+    ctx.textBaseline = "bottom";
+    let free = 0;
+    for (const fault of run.faults.length <= maxNamedFaults ? run.faults : []) {
+      if (x(plot, fault.from) < free) continue;
+      ctx.fillText(fault.name, x(plot, fault.from), bbox.top - 2 * scale);
+      free = x(plot, fault.from) + ctx.measureText(`${fault.name}  `).width;
+    }
     ctx.restore();
   };
 
@@ -58,15 +72,15 @@ export function chart(parent, run, view, { label, times, series, height = 96, lo
       width: figure.clientWidth,
       height,
       legend: { show: false },
-      padding: [6, 16, 0, 0],
+      padding: [16, 16, 0, 0],
       cursor: { points: { show: false }, y: false, drag: { x: true, y: false, setScale: false } },
       scales: {
         x: { time: false, range: [view.whole.from, view.whole.until] },
-        y: log ? { distr: 3 } : { range: (_, __, most) => [0, most || 1] },
+        y: log ? { distr: 3 } : { range: (_, least, most) => [Math.min(least, 0), most * 1.05 || 1] },
       },
       axes: [
         { ...axis, size: 22, values: (_, splits) => splits.map((t) => `${Number(t.toPrecision(6))} s`) },
-        { ...axis, size: gutter, space: 24, values: (_, splits) => splits.map((v) => (v == null ? "" : show(v))) },
+        { ...axis, size: gutter, space: 32, values: (_, splits) => splits.map((v) => (v == null ? "" : show(v))) },
       ],
       series: [
         {},
@@ -81,6 +95,13 @@ export function chart(parent, run, view, { label, times, series, height = 96, lo
       hooks: {
         drawClear: [behind],
         draw: [before],
+        setCursor: [
+          ({ cursor: { idx } }) => {
+            series.forEach(({ values }, i) => {
+              readouts[i].textContent = idx == null || values[idx] == null ? "" : ` ${show(values[idx])}`;
+            });
+          },
+        ],
         setSelect: [
           ({ select, posToVal, setSelect }) => {
             if (select.width <= 2) return;
@@ -112,6 +133,7 @@ export function chart(parent, run, view, { label, times, series, height = 96, lo
   };
   view.follow(mark);
   new ResizeObserver(() => {
+    if (!figure.isConnected) return;
     plot.setSize({ width: figure.clientWidth, height });
     mark();
   }).observe(figure);
@@ -120,33 +142,39 @@ export function chart(parent, run, view, { label, times, series, height = 96, lo
   }
 }
 
-export function operationCharts(parent, run, view) {
-  const { slice_s, asked, answered, rejected, failed, p50_s, p99_s } = run.over_time;
+export function operationsChart(parent, run, view, height) {
+  const { slice_s, asked, answered, rejected, failed } = run.over_time;
   if (!asked.some((n) => n > 0)) return;
-  const times = asked.map((_, i) => i * slice_s);
-  const aSecond = (counts) => counts.map((n) => n / slice_s);
-  const rate = (n) => `${Number(n.toPrecision(3)).toLocaleString("en-US")}/s`;
+  const lines = [
+    { label: "issued", values: asked, colour: "dim" },
+    { label: "succeeded", values: answered, colour: "good", fill: "good-fill" },
+    { label: "rejected", values: rejected, colour: "series-0" },
+    { label: "failed", values: failed, colour: "fail" },
+  ];
   chart(parent, run, view, {
-    label: "Operations",
-    times,
-    show: rate,
-    series: [
-      { label: "issued", values: aSecond(asked), colour: "dim", steps: true },
-      { label: "succeeded", values: aSecond(answered), colour: "good", fill: "good-fill", steps: true },
-      { label: "rejected", values: aSecond(rejected), colour: "role-0", steps: true },
-      { label: "failed", values: aSecond(failed), colour: "lost", steps: true },
-    ],
+    label: "operations per second",
+    times: asked.map((_, i) => i * slice_s),
+    show: compact,
+    height,
+    series: lines
+      .filter(({ values }) => values.some((n) => n > 0))
+      .map((line) => ({ ...line, values: line.values.map((n) => n / slice_s), steps: true })),
   });
+}
+
+export function latencyChart(parent, run, view, height) {
+  const { slice_s, p50_s, p99_s } = run.over_time;
   if (!p99_s.some((s) => s !== null)) return;
   const above = (s) => (s === null ? null : Math.max(s, 1e-9)); // The scale is logarithmic.
   chart(parent, run, view, {
-    label: "Latency",
-    times,
+    label: "latency of successful operations",
+    times: p50_s.map((_, i) => i * slice_s),
     show: lasting,
+    height,
     log: true,
     series: [
-      { label: "p50", values: p50_s.map(above), colour: "role-0", points: true },
-      { label: "p99", values: p99_s.map(above), colour: "role-2", points: true },
+      { label: "p50", values: p50_s.map(above), colour: "series-0", points: true },
+      { label: "p99", values: p99_s.map(above), colour: "series-3", points: true },
     ],
   });
 }

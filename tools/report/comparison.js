@@ -1,4 +1,4 @@
-// The HTML report for a comparison: a summary of the differences, charts for one case, and a table of all cases.
+// The HTML report for a comparison: a table of all cases, the recommendation, the differences, and charts for one case.
 
 import { againstKey, againstLoad, aroundFault, bySeed, latencyQuantiles } from "./comparison_charts.js";
 import { command, element, section, table } from "./dom.js";
@@ -20,7 +20,7 @@ const picked = element(
   element(
     "span",
     { class: "dim" },
-    "Each dot or thin line is one seed. Click it, or press ← → in a chart, to see its replay command.",
+    "Click a worst seed, a dot or a thin line, or press ← → in a chart, for the command that replays that run.",
   ),
 );
 
@@ -30,20 +30,40 @@ function pick(run) {
   picked.replaceChildren(element("b", {}, run.name), command(run.command));
 }
 
-function findings() {
+function header() {
   const runs = data.rows.reduce((sum, row) => sum + row.seeds, 0);
+  return element(
+    "header",
+    {},
+    element("h1", {}, data.title, element("span", { class: "dim" }, `, ${plural(runs, "run")}`)),
+    element("p", { class: "about dim" }, data.about),
+  );
+}
+
+function recommendations() {
+  const advice = ({ case: name, winner, headline, reasons }) =>
+    element(
+      "div",
+      { class: winner === null ? "advice" : "advice won" },
+      element("h3", {}, name && element("span", { class: "dim" }, `${name}: `), headline),
+      element(
+        "ul",
+        {},
+        reasons.map((reason) => element("li", {}, reason)),
+      ),
+    );
+  return element("div", { class: "findings" }, data.recommendations.map(advice));
+}
+
+function findings() {
   const line = (text) => {
     const [, what, detail] = /^(.*?)(?: \(([^()]*)\))?$/s.exec(text);
     return element("li", {}, what, element("span", { class: "dim" }, detail));
   };
   const finding = ({ heading, lines, warns }) =>
     element("div", { class: warns && "violation" }, element("h3", {}, heading), element("ul", {}, lines.map(line)));
-  return element(
-    "header",
-    {},
-    element("h1", {}, data.title, element("span", { class: "dim" }, `, ${plural(runs, "run")}`)),
-    element("p", { class: "about dim" }, data.about),
-    element("div", { class: "findings" }, data.summary.map(finding)),
+  return (
+    data.summary.length > 0 && section("Findings", element("div", { class: "findings" }, data.summary.map(finding)))
   );
 }
 
@@ -99,20 +119,78 @@ function chooser() {
   );
 }
 
-function medians() {
-  const cell = (estimate) => element(estimate?.real ? "b" : "span", {}, estimate?.text ?? "–");
-  const rows = data.rows.map((row, i) => [
-    row.case !== data.rows[i - 1]?.case && element("span", { class: "case" }, row.case),
-    row.contender,
-    element("span", { class: `verdict ${row.passed ? "pass" : "fail"}` }, row.verdicts),
-    ...data.columns.map(({ key }) => cell(row.estimates[key])),
-  ]);
-  return section(
-    "Medians",
-    table(["", "", "verdicts", ...data.columns.map((column) => column.heading)], rows, { class: "medians" }),
-    element("p", { class: "dim signs" }, data.legend),
+const winners = new Set(data.recommendations.map(({ winner }) => data.rows[winner]));
+
+/** Shows the median, and beside it the worst seed, which leads to its replay command. */
+function resultCell(row, result) {
+  if (!result) return "–";
+  const { text, worst, real, missed } = result;
+  const onclick = () => pick({ name: `${row.label}, seed ${worst.seed}`, command: worst.command });
+  return element(
+    "span",
+    { class: missed > 0 && "missed" },
+    element(real ? "b" : "span", {}, text),
+    worst &&
+      row.seeds > 1 &&
+      element(
+        "button",
+        { type: "button", class: "link worst", title: `Worst: seed ${worst.seed}`, onclick },
+        worst.text,
+      ),
+    missed > 0 && " ✗",
   );
 }
 
-document.querySelector("#page").replaceChildren(findings(), element("div", {}, chooser(), charts, picked), medians());
+function resultTable(rows, verdictHeading, verdictOf, columns, resultsOf) {
+  const line = (row, i) => [
+    element(
+      "span",
+      { class: winners.has(row) && "winner" },
+      cases.length > 1 &&
+        element("span", { class: row.case !== rows[i - 1]?.case ? "case dim" : "dim" }, `${row.case}: `),
+      sample(row.style),
+      ` ${row.contender}`,
+    ),
+    element("span", { class: `verdict ${row.passed ? "pass" : "fail"}` }, verdictOf(row)),
+    ...columns.map(({ key }) => resultCell(row, resultsOf(row)[key])),
+  ];
+  return table(["", verdictHeading, ...columns.map(({ heading }) => heading)], rows.map(line), { class: "medians" });
+}
+
+const cellNote = () => element("p", { class: "dim signs" }, "Each cell has the median and, beside it, the worst seed.");
+
+function ranking() {
+  const rows = data.recommendations.flatMap((recommendation) => recommendation.ranking.map((i) => data.rows[i]));
+  if (rows.length === 0) return undefined;
+  const ranked = resultTable(
+    rows,
+    "runs passed",
+    (row) => row.passes,
+    data.objectives,
+    (row) => row.objectives,
+  );
+  ranked.classList.add("ranking");
+  return section("Ranking by SLO", ranked, cellNote());
+}
+
+function medians() {
+  return section(
+    "Medians",
+    resultTable(
+      data.rows,
+      "verdicts",
+      (row) => row.verdicts,
+      data.columns,
+      (row) => row.estimates,
+    ),
+    cellNote(),
+    element("details", { class: "dim signs" }, element("summary", {}, "Symbols"), data.legend),
+  );
+}
+
+const ranked = ranking();
+const parts = [header(), ranked ?? medians(), recommendations(), ranked && medians(), findings()];
+document
+  .querySelector("#page")
+  .replaceChildren(...parts.filter(Boolean), element("div", {}, chooser(), charts), picked);
 showCase(cases[0]);

@@ -41,7 +41,7 @@ function choice(title, items, changed) {
   return list;
 }
 
-export function controls(run, view, diagram, { search, step }) {
+export function controls(run, view, diagram, { search, step, restrict }) {
   const field = (label, properties) =>
     element("label", { class: "field" }, element("span", {}, label), element("input", properties));
   const button = (text, label, onclick) =>
@@ -54,7 +54,7 @@ export function controls(run, view, diagram, { search, step }) {
   };
   const searchField = field("Search", {
     type: "search",
-    placeholder: "AppendEntries n3 lost",
+    placeholder: `${names(run.timeline)[0]?.[0] ?? ""} ${run.nodes[0]} lost`.trim(),
     oninput: find,
     onkeydown: (event) => event.key === "Enter" && step(event.shiftKey ? -1 : 1),
   });
@@ -72,11 +72,22 @@ export function controls(run, view, diagram, { search, step }) {
     untilField.lastChild.value = time(Number(view.until.toFixed(Math.min(digits, 9))));
   });
 
-  const nodes = run.nodes.map((name, lane) => ({ name, chosen: diagram.lanes.includes(lane) }));
+  const nodes = run.nodes.map((name, lane) => ({ name, chosen: diagram.chosen.includes(lane) }));
   const messages = names(run.timeline).map(([name, n]) => ({ name, chosen: true, note: count(n) }));
   return element(
     "div",
     { class: "controls", role: "toolbar", "aria-label": "Diagram" },
+    restrict &&
+      element(
+        "label",
+        { class: "restrict" },
+        element("input", {
+          type: "checkbox",
+          checked: Boolean(diagram.only),
+          onchange: (e) => restrict(e.target.checked),
+        }),
+        " Only messages that matter",
+      ),
     searchField,
     results,
     choice("Nodes", nodes, (chosen) =>

@@ -1,6 +1,7 @@
 // The details of one event or message: its payload, its node's state before and after, its cause and its effects.
 
 import { element, table } from "./dom.js";
+import { logsAfter } from "./logs.js";
 import { at, compared, count, described, lasting } from "./text.js";
 import { cut, duplicated, lost } from "./timeline.js";
 
@@ -104,6 +105,7 @@ export class Details {
     const m = timeline.message[h];
     const kind = timeline.texts[timeline.kind[h]];
     const cause = timeline.cause[h];
+    const logs = logsAfter(this.run, timeline.event[h], timeline.at[h]);
     const sent = [...timeline.messagesOf(h)];
     const later = [...timeline.effectsOf(h)].filter(
       (e) => timeline.message[e] < 0 || timeline.sender[timeline.message[e]] !== h,
@@ -126,6 +128,7 @@ export class Details {
       cause >= 0 ? element("p", {}, "Caused by ", this.#toHandler(cause)) : this.#without(h),
       fieldsTable(timeline.textOf(h)),
       this.#state(h),
+      logs && [element("h4", {}, "Logs after this event"), logs],
       (sent.length > 0 || later.length > 0) && element("h4", {}, "Effects"),
       element(
         "ul",

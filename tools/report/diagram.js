@@ -19,7 +19,10 @@ export class Diagram {
     this.found = undefined; // Search results; everything else is dimmed.
     this.hidden = new Uint8Array(this.timeline.texts.length); // Indexed by text.
     this.latest = latestArrivals(this.timeline);
-    this.lanes = run.nodes.map((_, i) => i);
+    this.only = undefined; // The handlers and messages that matter; the others are left out.
+    this.chosen = run.nodes.map((_, i) => i);
+    this.lanes = this.chosen; // The chosen lanes that are not empty in the view.
+    this.isHeld = false; // Lanes keep their places during a drag.
     view.follow(() => this.redraw());
     new ResizeObserver(() => this.redraw()).observe(canvas.parentElement);
   }
@@ -39,11 +42,13 @@ export class Diagram {
   }
 
   showLanes(lanes) {
-    this.lanes = lanes;
+    this.chosen = lanes;
     this.redraw();
   }
 
   draw() {
+    this.drawn = this.#messagesInView();
+    if (!this.isHeld) this.lanes = this.#occupiedLanes();
     this.#measure();
     const { context, width, height } = this;
     context.clearRect(0, 0, width, height);
@@ -54,7 +59,6 @@ export class Diagram {
     context.rect(this.gutter, 0, width - this.gutter, height);
     context.clip();
     this.labels = [];
-    this.drawn = this.#messagesInView();
     this.#drawActivity();
     this.#drawRoles();
     this.#drawMessages();
@@ -64,12 +68,65 @@ export class Diagram {
     this.#drawViolations();
     context.restore();
     this.#drawAxis();
+    this.#drawSteps();
+  }
+
+  /** A search looks at all events, even if the diagram is restricted. */
+  get #filter() {
+    return this.found ? undefined : this.only;
+  }
+
+  #occupiedLanes() {
+    const { run, timeline, view, selected } = this;
+    const used = new Uint8Array(run.nodes.length);
+    const overlaps = ({ from, until }) => from <= view.until && until >= view.from;
+    for (const m of this.drawn.list) used[timeline.from[m]] = used[timeline.to[m]] = 1;
+    const end = firstAtLeast(timeline.at, view.until);
+    for (let h = firstAtLeast(timeline.at, view.from); h < end; ++h) {
+      if (!this.#filter || this.#filter.handlers[h]) used[timeline.node[h]] = 1;
+    }
+    for (const h of timeline.causesOf(selected.handler)) {
+      if (timeline.at[h] <= view.until) used[timeline.node[h]] = 1;
+      if (timeline.at[h] < view.from) break;
+    }
+    const slices = [Math.max(Math.floor(view.from / run.slice), 0), Math.ceil(view.until / run.slice)];
+    const lanes = this.chosen.filter(
+      (lane) =>
+        used[lane] ||
+        run.troubledLanes[lane].some(overlaps) ||
+        run.periods[lane].some((period) => period.rank === 0 && overlaps(period)) ||
+        (this.#showsActivity() && run.activity[lane].slice(...slices).some((n) => n > 0)),
+    );
+    return lanes.length > 0 ? lanes : this.chosen;
+  }
+
+  #showsActivity() {
+    return !this.drawn.all || (this.drawn.list.length === 0 && !this.#filter);
+  }
+
+  /** Marks the moments that the panels of logs show. */
+  #drawSteps() {
+    const { context } = this;
+    const steps = this.run.conflict?.steps ?? [];
+    context.textAlign = "center";
+    context.font = `600 12px ${this.font}`;
+    for (const step of steps) {
+      const [x, y] = [this.x(step.at_s), this.place[this.run.nodes.indexOf(step.node)]];
+      if (x < this.gutter) continue;
+      context.beginPath();
+      context.arc(x, y, 9.5, 0, 7);
+      context.fillStyle = this.colour(step === steps.at(-1) ? "fail" : "ink");
+      context.fill();
+      context.fillStyle = this.colour("paper");
+      context.fillText(step.letter, x, y);
+    }
+    context.textAlign = "left";
   }
 
   #measure() {
     const { canvas } = this;
     const lanes = this.lanes.length;
-    this.step = lanes <= 6 ? 52 : lanes <= 10 ? 42 : lanes <= 16 ? 34 : 26;
+    this.step = lanes <= 4 ? 72 : lanes <= 6 ? 56 : lanes <= 10 ? 42 : lanes <= 16 ? 34 : 26;
     this.width = canvas.parentElement.clientWidth;
     this.height = axis + lanes * this.step + 4;
     const scale = devicePixelRatio;
@@ -212,7 +269,7 @@ export class Diagram {
 
   /** Draws each node's activity where messages are too many to draw or were not recorded. */
   #drawActivity() {
-    if (this.drawn.all && this.drawn.list.length > 0) return;
+    if (!this.#showsActivity()) return;
     const { context, view, run } = this;
     const most = run.mostActive;
     context.fillStyle = this.colour("activity");
@@ -227,10 +284,10 @@ export class Diagram {
     }
   }
 
-  #isShown(m) {
-    const { timeline, place, hidden } = this;
-    const lanes = !Number.isNaN(place[timeline.from[m]]) && !Number.isNaN(place[timeline.to[m]]);
-    return lanes && !hidden[timeline.payload[m]];
+  #isShown(m, chosen) {
+    const { timeline, hidden } = this;
+    const matters = !this.#filter || this.#filter.messages[m] || m === this.selected.message;
+    return matters && chosen.has(timeline.from[m]) && chosen.has(timeline.to[m]) && !hidden[timeline.payload[m]];
   }
 
   /** Returns the messages that overlap the view, or only the marked ones if there are too many. */
@@ -239,9 +296,11 @@ export class Diagram {
     const first = firstAtLeast(this.latest, view.from);
     const end = firstAtLeast(timeline.sent, view.until);
     const list = [];
+    const chosen = new Set(this.chosen);
     for (let m = first; m < end; ++m) {
       const arrived = timeline.arrived[m];
-      if (arrived < view.from || (Number.isNaN(arrived) && timeline.sent[m] < view.from) || !this.#isShown(m)) continue;
+      if (arrived < view.from || (Number.isNaN(arrived) && timeline.sent[m] < view.from) || !this.#isShown(m, chosen))
+        continue;
       list.push(m);
     }
     if (list.length <= mostMessages) return { list, all: true };
@@ -267,7 +326,7 @@ export class Diagram {
   #drawMessages() {
     const { context, timeline, found } = this;
     const { list } = this.drawn;
-    const away = this.selected.handler !== undefined && !found ? 0.5 : 1; // Dim, so that the causes stand out.
+    const away = this.selected.handler !== undefined && !found && !this.only ? 0.5 : 1; // Dim, so that the causes stand out.
     const heads = list.length <= mostArrowheads;
     const alpha = Math.min(0.85, Math.max(0.15, 150 / list.length));
     const groups = [
@@ -287,7 +346,7 @@ export class Diagram {
         }
         context.strokeStyle = colour;
         context.globalAlpha = stands ? (found ? 1 : strength * away) : 0.12;
-        context.lineWidth = stands && found ? 1.6 : 1;
+        context.lineWidth = stands && (found || this.only) ? 1.6 : 1;
         context.stroke();
       }
     }
@@ -315,10 +374,11 @@ export class Diagram {
     const { context, timeline, view, found } = this;
     const first = firstAtLeast(timeline.at, view.from);
     const end = firstAtLeast(timeline.at, view.until);
-    if (end - first > this.width / 2.5) return; // The marks would hide the lanes.
+    const only = this.#filter;
+    if (!only && end - first > this.width / 2.5) return; // The marks would hide the lanes.
     for (let h = first; h < end; ++h) {
       const y = this.place[timeline.node[h]];
-      if (Number.isNaN(y) || this.hidden[timeline.text[h]]) continue;
+      if (Number.isNaN(y) || this.hidden[timeline.text[h]] || (only && !only.handlers[h])) continue;
       context.beginPath();
       context.arc(this.x(timeline.at[h]), y, 3, 0, 7);
       context.globalAlpha = found && !found.handlers[h] ? 0.2 : 1;
@@ -387,6 +447,7 @@ export class Diagram {
     let best = { distance: reach };
     const first = firstAtLeast(timeline.at, this.timeAt(x - reach));
     for (let h = first; h < timeline.at.length && this.x(timeline.at[h]) <= x + reach; ++h) {
+      if (this.#filter && !this.#filter.handlers[h]) continue;
       const distance = Math.hypot(this.x(timeline.at[h]) - x, this.place[timeline.node[h]] - y);
       if (distance < best.distance) best = { distance, handler: h };
     }

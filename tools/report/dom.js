@@ -14,6 +14,34 @@ export function element(tag, properties, ...children) {
   return made;
 }
 
+export function svg(tag, attributes, ...children) {
+  const made = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
+  made.append(...children);
+  return made;
+}
+
+/** Returns the width in pixels of a text in the page's font. */
+export function textWidth(text, size, weight = 400) {
+  const context = document.createElement("canvas").getContext("2d");
+  context.font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
+  return context.measureText(text).width;
+}
+
+/** Calls `draw` before the element is first painted, and whenever its width has changed. */
+export function whenResized(target, draw) {
+  let width;
+  const observer = new ResizeObserver(() => {
+    if (target.clientWidth === width) return;
+    width = target.clientWidth;
+    // Drawing changes the height, which the observer would report as a loop.
+    observer.unobserve(target);
+    draw();
+    requestAnimationFrame(() => observer.observe(target));
+  });
+  observer.observe(target);
+}
+
 export function table(headings, rows, properties) {
   return element(
     "div",

@@ -1,13 +1,12 @@
-// The interactive view of a run: charts, the diagram, and the details of the selection.
+// The interactive view of a run: the diagram and the details of the selection.
 
-import { operationCharts } from "./charts.js";
 import { controls } from "./controls.js";
 import { Details, messageInWords } from "./details.js";
 import { Diagram } from "./diagram.js";
 import { command, element } from "./dom.js";
 import { follow } from "./gestures.js";
+import { relevant } from "./relevance.js";
 import { find } from "./search.js";
-import { futures } from "./story.js";
 import { count, plural } from "./text.js";
 import { firstAtLeast } from "./timeline.js";
 import { View } from "./view.js";
@@ -38,27 +37,26 @@ export class Explorer {
     });
     const panel = element("aside", { "aria-live": "polite", "aria-label": "Selected event" });
     const drawing = element("div", { class: "drawing" }, canvas);
-    const curves = element("div", { class: "curves" });
     const tools = element("div");
     this.gap = element("div", { class: "gap", hidden: true });
     root.replaceChildren(
-      curves,
       tools,
       element("div", { class: "diagram" }, element("div", {}, drawing, this.gap, legend(run)), panel),
     );
     this.root = root;
     this.canvas = canvas;
     this.diagram = new Diagram(canvas, run, this.view);
-    this.diagram.lanes = firstLanes(run);
+    this.diagram.chosen = firstLanes(run);
+    this.relevant = relevant(run);
+    this.diagram.only = run.lead?.kind === "liveness" ? undefined : this.relevant;
     this.details = new Details(panel, run, (selected) => this.select(selected, true));
     tools.append(
       controls(run, this.view, this.diagram, {
         search: (query) => this.search(query),
         step: (by) => this.stepResults(by),
+        restrict: this.relevant && ((only) => this.restrict(only)),
       }),
     );
-    operationCharts(curves, run, this.view);
-    futures(curves, run, this.view);
     this.view.follow(() => this.tellGap());
     const tip = element("div", { class: "tip", hidden: true });
     drawing.append(tip);
@@ -73,7 +71,17 @@ export class Explorer {
     }
     this.details.show({});
     this.view.showAll();
-    if (run.violations.length > 0) this.showViolation(0, false);
+    this.showViolation(run.violations.indexOf(run.violation), false);
+    const span = this.diagram.only ? run.violation.at_s - this.relevant.from : 0;
+    if (span > this.view.length / 2) this.view.show(this.relevant.from - span * 0.08, run.violation.at_s + span * 0.04);
+    else if (run.lead?.kind === "liveness") this.view.showAll();
+  }
+
+  /** Restricts the diagram to the messages that matter for the violation, or shows all. */
+  restrict(only) {
+    this.diagram.only = only ? this.relevant : undefined;
+    for (const box of this.root.querySelectorAll(".restrict input")) box.checked = only;
+    this.diagram.redraw();
   }
 
   /** Selects a handler or a message. If `moves` is set, scrolls it into view. */
@@ -87,8 +95,8 @@ export class Explorer {
       view.show(time - view.length / 2, time + view.length / 2);
     }
     const lane = timeline.node[selected.handler];
-    if (lane !== undefined && !this.diagram.lanes.includes(lane)) {
-      this.diagram.showLanes([...this.diagram.lanes, lane].sort((a, b) => a - b));
+    if (lane !== undefined && !this.diagram.chosen.includes(lane)) {
+      this.diagram.showLanes([...this.diagram.chosen, lane].sort((a, b) => a - b));
     }
     this.diagram.redraw();
   }
@@ -146,6 +154,7 @@ export class Explorer {
   /** Shows what a node did at the time of an operation or a fault. */
   showMoment({ at_s, client }) {
     const { timeline } = this;
+    this.restrict(false);
     const lane = timeline.nodes.indexOf(client);
     let h = firstAtLeast(timeline.at, at_s);
     while (h < timeline.at.length && timeline.node[h] !== lane && timeline.at[h] - at_s < 1) ++h;
@@ -263,6 +272,7 @@ function firstLanes(run) {
 
 function legend(run) {
   const key = (kind, text) => element("span", { class: `mark ${kind}` }, text);
+  const held = new Set(run.periods.flat().map(({ name }) => name));
   const known = run.timeline.stretches.reduce((sum, s) => sum + s.last - s.first + 1, 0);
   return element(
     "div",
@@ -270,7 +280,7 @@ function legend(run) {
     element(
       "p",
       {},
-      run.roles.map((role, i) => key(`role-${Math.min(i, 4)}`, role)),
+      run.roles.map((role, i) => held.has(role) && key(`role-${Math.min(i, 4)}`, role)),
       key("fault", "fault"),
       key("message", "message"),
       key("lost", "✕ lost, | blocked"),
@@ -280,9 +290,9 @@ function legend(run) {
     element(
       "p",
       { class: "keys" },
-      keys.map(([key, does]) => [element("kbd", {}, key), ` ${does}  `]),
+      keys.map(([key, does]) => element("span", {}, element("kbd", {}, key), ` ${does}`)),
+      element("span", {}, "Drag to pan; Ctrl+scroll to zoom. Lanes that are empty in this view are hidden."),
     ),
-    element("p", {}, "Drag to pan; Ctrl+scroll to zoom."),
     known < run.events &&
       element(
         "p",

@@ -23,6 +23,7 @@ export function follow(canvas, diagram, view, { select, hover }) {
     canvas.setPointerCapture(event.pointerId);
     pointers.set(event.pointerId, event.clientX);
     if (pointers.size === 1) moved = 0;
+    diagram.isHeld = true;
   });
   canvas.addEventListener("pointermove", (event) => {
     const before = [...pointers.values()];
@@ -44,7 +45,11 @@ export function follow(canvas, diagram, view, { select, hover }) {
       view.zoom(spread(before) / spread(now), place((now[0] + now[1]) / 2));
     }
   });
-  const end = (event) => pointers.delete(event.pointerId);
+  const end = (event) => {
+    pointers.delete(event.pointerId);
+    diagram.isHeld = pointers.size > 0;
+    diagram.redraw();
+  };
   canvas.addEventListener("pointerup", (event) => {
     end(event);
     if (moved >= 4) return;

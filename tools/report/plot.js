@@ -4,21 +4,14 @@
 //   const plot = new Plot("Latency", { values: [3, 7], show: String }, { values: [0, 9], show: String }, pick);
 //   plot.dot(3, 4.5, 0, seed);
 
-import { element } from "./dom.js";
+import { element, svg } from "./dom.js";
 
 const plotWidth = 400;
 const dashes = ["none", "7 3", "2 3", "9 3 2 3", "4 4"];
 const shapes = ["M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0", "M-3-3h6v6h-6z", "M0-4l4 7h-8z", "M0-4l4 4l-4 4l-4-4z"];
 
-function svg(tag, attributes, ...children) {
-  const made = document.createElementNS("http://www.w3.org/2000/svg", tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
-}
-
 /** Each series has a colour, a dash pattern and a shape, any of which distinguishes it from its neighbours. */
-const tint = (style) => `color: var(--series-${style % 6})`;
+const tint = (style) => `color: var(--series-${style % 8})`;
 const strokeOf = (style, points, kind) =>
   svg("polyline", {
     class: kind,

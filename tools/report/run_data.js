@@ -1,5 +1,6 @@
 // Converts a run report's data to the form that its components use.
 
+import { findConflict, Logs } from "./logs.js";
 import { Timeline } from "./timeline.js";
 
 /** Returns the sequence of roles for each lane. */
@@ -64,7 +65,7 @@ export function readRun(data) {
   const violations = result.checks
     .flatMap((check) => check.violations.map((v) => ({ ...v, check: check.name })))
     .sort((a, b) => a.event - b.event);
-  return {
+  const run = {
     ...data,
     timeline,
     end,
@@ -78,5 +79,10 @@ export function readRun(data) {
     slice: data.slice_s,
     mostActive: Math.max(1, ...data.activity.map((counts) => Math.max(...counts))),
     usualDelay: usualDelay(timeline),
+    logs: new Logs(data.log_changes),
   };
+  // The violation that the report explains. An expected one may precede it.
+  run.violation = run.violations.find(({ check }) => check === data.lead?.check) ?? run.violations[0];
+  run.conflict = data.lead?.kind === "safety" ? findConflict(run, run.violation) : undefined;
+  return run;
 }

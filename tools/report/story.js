@@ -10,18 +10,18 @@ const percent = ({ failed, of }) => `${Math.round((100 * failed) / of)}%`;
 const marks = [
   ["needed", /^without this event/],
   ["missed", /^if this message had arrived/],
-  ["milestone", /^first occurrence/],
   ["end", /is violated$/],
 ];
-const markOf = ({ reason }) => marks.find(([, words]) => words.test(reason))?.[0] ?? "led";
+const markOf = ({ mark, reason }) => mark ?? marks.find(([, words]) => words.test(reason))?.[0] ?? "led";
 
-function inWords({ what, changed, content }) {
-  const more = changed || content;
+function inWords({ what, changed, content, notes = [] }) {
+  const more = [content, changed, ...notes].filter(Boolean).join("; ");
   return [what, more && element("span", { class: "dim" }, ` ${more}`)];
 }
 
 function decision({ decided, undecided, missing }, show) {
   if (missing) return element("p", { class: "dim" }, missing);
+  if (!decided && !undecided) return undefined;
   if (!decided) return element("p", {}, `${undecided[0].toUpperCase()}${undecided.slice(1)}.`);
   return element(
     "p",
@@ -37,23 +37,25 @@ function decision({ decided, undecided, missing }, show) {
 
 /** `show` is called with an event: { event, at_s, node }. */
 export function story({ why }, show) {
-  if (why.story.length === 0) return "";
+  const summary = why.summary ?? [];
+  if (why.story.length + summary.length === 0) return undefined;
   const row = (line) =>
     element(
       "li",
       { class: markOf(line) },
       element("button", { type: "button", class: "link", onclick: () => show(line) }, at(line.at_s, 1e-3)),
       element("span", {}, line.node ?? ""),
-      element("span", { class: "what", title: `${line.what} ${line.changed || line.content}` }, inWords(line)),
+      element("span", { class: "what" }, inWords(line)),
     );
   const reasons = new Map(why.story.map((line) => [markOf(line), line.reason]));
   return section(
     "Causal trace",
+    summary.map((sentence) => element("p", { class: "cause" }, sentence)),
     element("ol", { class: "story" }, why.story.map(row)),
     element(
       "p",
       { class: "marks dim" },
-      ["needed", "missed", "milestone"].map(
+      ["needed", "missed", "repeats"].map(
         (mark) => reasons.has(mark) && element("span", { class: mark }, reasons.get(mark)),
       ),
     ),
@@ -62,11 +64,12 @@ export function story({ why }, show) {
 }
 
 /** Charts the fraction of reseeded replays from each time that failed like the original run. */
-export function futures(parent, run, view) {
+export function futures(parent, run, view, height) {
   const curve = run.why.futures ?? [];
   if (curve.length < 2) return;
   chart(parent, run, view, {
     label: "Failure rate of reseeded replays, by branch time",
+    height,
     times: curve.map(({ at_s }) => at_s),
     show: (share) => `${Math.round(share * 100)}%`,
     series: [{ values: curve.map(({ failed, of }) => failed / of), colour: "fail", points: true }],

@@ -1,15 +1,13 @@
 // The HTML report for a sweep.
 
 import { command, element, section, table } from "./dom.js";
-import { Explorer } from "./explorer.js";
 import { readRun } from "./run_data.js";
-import { story } from "./story.js";
+import { showRun } from "./run_view.js";
 import { at, count, plural } from "./text.js";
+import { headline } from "./verdict.js";
 
 const data = JSON.parse(document.querySelector("#data").textContent);
 const { result } = data;
-
-const words = { pass: "Passed", fail: "Failed", unknown: "Undecided" };
 
 function summary() {
   const signatures = result.failures.length;
@@ -18,13 +16,7 @@ function summary() {
   return element(
     "header",
     {},
-    element(
-      "h1",
-      {},
-      element("span", { class: `verdict ${result.verdict}` }, words[result.verdict]),
-      ` ${some}`,
-      element("span", { class: "dim" }, `, ${plural(result.runs, "run")}`),
-    ),
+    headline(result.verdict, some, plural(result.runs, "run")),
     element(
       "p",
       {},
@@ -48,31 +40,35 @@ function share(scenario) {
   return element(
     "div",
     { class: "share" },
-    part("pass", scenario.pass),
     part(scenario.verdict === "pass" ? "expected" : "fail", scenario.fail),
     part("unknown", scenario.unknown),
+    part("pass", scenario.pass),
   );
 }
 
+/** The bar has a line of its own, so that a narrow screen cannot cut it off. */
 function scenarios() {
-  return section(
-    "Scenarios",
-    table(
-      ["", "scenario", "passed", "failed", "undecided", ""],
-      result.scenarios.map((scenario) => [
+  const row = (scenario) =>
+    element(
+      "div",
+      { class: "scenario" },
+      element(
+        "p",
+        {},
         element("span", { class: `verdict ${scenario.verdict}` }, scenario.verdict),
-        [
-          scenario.name,
-          scenario.expect_violates &&
-            element("span", { class: "dim" }, ` expected to violate ${scenario.expect_violates}`),
-        ],
-        count(scenario.pass),
-        count(scenario.fail),
-        count(scenario.unknown),
-        share(scenario),
-      ]),
-    ),
-  );
+        ` ${scenario.name}`,
+        scenario.expect_violates &&
+          element("span", { class: "dim" }, ` expected to violate ${scenario.expect_violates}`),
+      ),
+      element(
+        "p",
+        { class: "dim" },
+        `${count(scenario.fail)} failed, ${count(scenario.pass)} passed`,
+        scenario.unknown > 0 && `, ${count(scenario.unknown)} undecided`,
+      ),
+      share(scenario),
+    );
+  return section("Scenarios", result.scenarios.map(row));
 }
 
 /** Shows how many runs evaluated each check. Checks that every run evaluated share a row. */
@@ -142,19 +138,11 @@ function failure(group, i) {
     command(cheapest.command, "Replay:"),
     command(more.shrink, "Shrink:"),
     cheapest.like_command && command(cheapest.like_command, "More seeds:"),
-    more.drawn && drawn(more.drawn),
     place,
+    more.drawn && drawn(more.drawn),
   );
   if (!more.run) return box;
-  const open = () => {
-    const run = readRun(more.run);
-    const root = element("div");
-    place.replaceChildren(
-      story(run, (event) => explorer.showEvent(event)),
-      root,
-    );
-    const explorer = new Explorer(root, run);
-  };
+  const open = () => showRun(place, readRun(more.run));
   if (i === 0) queueMicrotask(open);
   else place.append(element("button", { type: "button", onclick: open }, "Show the run"));
   return box;

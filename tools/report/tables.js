@@ -2,11 +2,12 @@
 
 import { element, section, table } from "./dom.js";
 import { at, count, lasting, plural } from "./text.js";
+import { notChecked } from "./verdict.js";
 
 const verdictCell = (name) => element("span", { class: `verdict ${name}` }, name);
 const toTime = (time, show) => element("button", { type: "button", class: "link", onclick: show }, at(time));
 
-function checks({ result }) {
+function checks({ result, violation }) {
   return section(
     "Checks",
     table(
@@ -17,6 +18,7 @@ function checks({ result }) {
         check.violations.length > 0 ? plural(check.violations.length, "violation") : (check.note ?? ""),
       ]),
     ),
+    violation && notChecked(result),
   );
 }
 
@@ -182,6 +184,11 @@ export function tables(run, show) {
     incidents(run, show),
     load(run),
     figures(run),
-    run.scenario && section("Scenario", element("pre", { tabindex: "0" }, run.scenario)),
+    (run.about || run.scenario) &&
+      section(
+        "Scenario",
+        element("p", { class: "dim about" }, run.about),
+        run.scenario && element("pre", { tabindex: "0" }, run.scenario),
+      ),
   );
 }

@@ -3,6 +3,9 @@
 export const count = (n) => Math.round(n).toLocaleString("en-US");
 export const plural = (n, thing) => `${count(n)} ${thing}${n === 1 ? "" : "s"}`;
 
+/** Formats a number for an axis, such as "26.8K". */
+export const compact = (n) => n.toLocaleString("en-US", { notation: "compact", maximumSignificantDigits: 3 });
+
 /** Formats a time such as "5.242605 s", with enough digits for the given resolution. */
 export function at(seconds, apart = 1e-6) {
   const digits = Math.min(9, Math.max(0, Math.ceil(-Math.log10(apart))));

@@ -10,24 +10,26 @@ function expectation({ expects, result }) {
   return result.as_expected ? ", as expected" : `, but the scenario expects a violation of ${expects}`;
 }
 
+export function headline(kind, name, detail) {
+  return element(
+    "h1",
+    {},
+    element("span", { class: `verdict ${kind}` }, words[kind]),
+    ` ${name}`,
+    element("span", { class: "dim" }, `, ${detail}`),
+  );
+}
+
 /** `show` is called with the violation to display. */
 export function verdict(run, show) {
   const { result, violations } = run;
-  const title = element(
-    "h1",
-    {},
-    element("span", { class: `verdict ${result.verdict}` }, words[result.verdict]),
-    ` ${result.scenario}`,
-    element("span", { class: "dim" }, `, seed ${result.seed}${expectation(run)}`),
-  );
   const open = result.checks.filter((check) => check.verdict === "unknown");
-  const first = violations.slice(0, 3).map((violation) => violationText(violation, show));
-  const rest = violations.slice(3);
+  const rest = violations.filter((violation) => violation !== run.violation);
   return element(
     "header",
     {},
-    title,
-    first,
+    headline(result.verdict, result.scenario, `seed ${result.seed}${expectation(run)}`),
+    run.violation && violationText(run.violation, show),
     rest.length > 0 &&
       element(
         "details",
@@ -45,14 +47,18 @@ export function verdict(run, show) {
         {},
         result.checks.length === 1 ? "The only check passed." : `All ${result.checks.length} checks passed.`,
       ),
-    [...new Set(result.not_checked.map(({ reason }) => reason))].map((reason) => {
-      const names = result.not_checked.filter((check) => check.reason === reason).map(({ name }) => name);
-      const text = ` ${names.length === 1 ? "was" : "were"} not checked: ${reason}.`;
-      return element("p", { class: "not-checked" }, element("b", {}, names.join(", ")), text);
-    }),
-    element("p", { class: "dim about" }, run.about),
+    !run.violation && notChecked(result),
     command(run.command),
   );
+}
+
+/** A pass says what it leaves out at the top. After a failure, that is less urgent. */
+export function notChecked({ not_checked }) {
+  return [...new Set(not_checked.map(({ reason }) => reason))].map((reason) => {
+    const names = not_checked.filter((check) => check.reason === reason).map(({ name }) => name);
+    const text = ` ${names.length === 1 ? "was" : "were"} not checked: ${reason}.`;
+    return element("p", { class: "not-checked" }, element("b", {}, names.join(", ")), text);
+  });
 }
 
 function violationText(violation, show) {
@@ -66,8 +72,8 @@ function violationText(violation, show) {
       ` was violated at ${at(violation.at_s)}`,
       violation.nodes.length > 0 && ` on ${violation.nodes.join(", ")}`,
       element("span", { class: "dim" }, `, event ${count(violation.event)}`),
+      element("button", { type: "button", class: "link show", onclick: () => show(violation) }, "Show in the diagram"),
     ),
     element("p", { class: "message" }, violation.message),
-    element("button", { type: "button", class: "show", onclick: () => show(violation) }, "Show in the diagram"),
   );
 }

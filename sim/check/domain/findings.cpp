@@ -102,6 +102,10 @@ CheckReport Findings::report() && {
   std::vector<PictureOp> picture;
   for (const std::uint32_t i : drawn) picture.push_back(picture_of(recorded_.operations[i]));
   report.picture = draw_picture(picture);
+  for (const std::uint32_t i : drawn) {
+    report.evidence.bars.push_back(bar_of(recorded_.operations[i], Evidence::Role::kInvolved));
+  }
+  report.evidence.writes = writes_like(recorded_, lost_);
   report.anomalies = std::move(anomalies_);
   return report;
 }

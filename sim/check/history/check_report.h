@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/check/history/evidence.h"
 #include "sim/check/history/operations.h"
 #include "sim/check/history/value.h"
 #include "sim/check/verdict/budget.h"
@@ -69,6 +70,7 @@ struct CheckReport {
   std::string picture;  // of the witness, for people: lines
   /// More that people want to know, by name: "longest linearizable prefix": "17 operations".
   std::vector<std::pair<std::string, std::string>> notes;
+  Evidence evidence{};
 };
 
 /// A row of the table of checks. Throws history::BadHistory for a text that is no such history.

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "sim/check/history/check_rows.h"
 #include "sim/check/history/failed_write.h"
@@ -68,6 +69,30 @@ void add_witness(const PartsVerdict& found, const Recorded& recorded, CheckRepor
   report.picture = draw_picture(picture);
 }
 
+/// Returns the core, the end of the longest valid prefix, and the operations that remain unplaced.
+Evidence linearization_evidence(const PartsVerdict& found, const Recorded& recorded) {
+  constexpr std::size_t kContext = 4;
+  const std::vector<std::uint32_t> core = shown(found, recorded);
+  std::map<std::uint32_t, std::uint64_t> ranks;
+  for (const std::uint32_t i : core) ranks[i] = 0;
+  for (std::size_t i = 0; i < std::min(kContext, found.unplaced.size()); ++i) {
+    ranks[found.unplaced[i]] = 0;
+  }
+  for (std::size_t i = 0; i < found.order.size(); ++i) {
+    const bool is_last = i + kContext >= found.order.size();
+    if (is_last || ranks.contains(found.order[i])) ranks[found.order[i]] = i + 1;
+  }
+  Evidence evidence{.prefix = found.order.size()};
+  for (const auto& [i, rank] : ranks) {
+    const Evidence::Role role = i == found.blocked                      ? Evidence::Role::kBlamed
+                                : std::ranges::binary_search(core, i) ? Evidence::Role::kInvolved
+                                                                        : Evidence::Role::kContext;
+    evidence.bars.push_back(bar_of(recorded.operations[i], role));
+    evidence.bars.back().rank = rank;
+  }
+  return evidence;
+}
+
 }  // namespace
 
 std::string shape_of(const PartsVerdict& found, const Recorded& recorded, std::string_view model) {
@@ -107,6 +132,7 @@ CheckReport report_of(const PartsVerdict& found, const Recorded& recorded, std::
                   to_text(blocked), failed_write_read_by(recorded, found.blocked));
   report.shape = shape_of(found, recorded, model);
   add_witness(found, recorded, report);
+  report.evidence = linearization_evidence(found, recorded);
   report.notes.emplace_back("longest linearizable prefix", prefix_in_words(found, recorded));
   report.notes.emplace_back(
       "smallest part found that still fails",

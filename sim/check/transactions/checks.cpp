@@ -82,6 +82,7 @@ void describe_failure(const History& history, const Judgement& found, CheckRepor
       with_cycle == found.anomalies.end() ? found.anomalies.front() : *with_cycle;
   report.shape = shape_of(shown);
   report.picture = picture_of(history, shown);
+  report.evidence = evidence_of(history, shown);
   for (const Id t : shown.transactions) {
     if (t >= history.size()) continue;
     report.witness.push_back({fmt::format("{}: {}", name_of(history, t), text_of(history, t, {})),

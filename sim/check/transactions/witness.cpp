@@ -34,6 +34,30 @@ std::string why(const History& history, const Step& s) {
   return "";
 }
 
+/// Of a long transaction, only the accesses to `keys` are listed, followed by "...".
+std::vector<std::string> accesses_of(const History& history, Id t, std::span<const Id> keys) {
+  std::vector<std::string> parts;
+  if (t >= history.size()) return parts;
+  const std::span<const Access> all = history.accesses(t);
+  for (const Access& a : all) {
+    const bool matters = std::find(keys.begin(), keys.end(), a.key) != keys.end();
+    const bool keep = keys.empty() || all.size() <= kMostOperations || matters;
+    if (keep && parts.size() < kMostOperations) parts.push_back(text_of(history, a));
+  }
+  if (parts.size() < all.size()) parts.emplace_back("...");
+  return parts;
+}
+
+std::vector<Id> keys_of(const Anomaly& anomaly) {
+  std::vector<Id> keys;
+  for (const auto* cycle : {&anomaly.cycle, &anomaly.otherwise}) {
+    for (const Step& s : *cycle) {
+      if (s.key != kNone) keys.push_back(s.key);
+    }
+  }
+  return keys;
+}
+
 }  // namespace
 
 std::string_view name_of(Edge edge) {
@@ -54,31 +78,41 @@ std::string explain_cycle(const History& history, std::span<const Step> cycle) {
 }
 
 std::string text_of(const History& history, Id t, std::span<const Id> keys) {
-  if (t >= history.size()) return "";
-  const std::span<const Access> all = history.accesses(t);
-  const auto matters = [&](const Access& a) {
-    return std::find(keys.begin(), keys.end(), a.key) != keys.end();
-  };
-  std::vector<std::string> parts;
-  bool left_out = false;
-  for (const Access& a : all) {
-    const bool keep = keys.empty() || all.size() <= kMostOperations || matters(a);
-    if (keep && parts.size() < kMostOperations) {
-      parts.push_back(text_of(history, a));
-    } else {
-      left_out = true;
+  return fmt::format("{}", fmt::join(accesses_of(history, t, keys), ", "));
+}
+
+Evidence evidence_of(const History& history, const Anomaly& anomaly) {
+  constexpr std::size_t kMaxBars = 16;
+  const std::vector<Id> keys = keys_of(anomaly);
+  Evidence evidence;
+  for (const auto* cycle : {&anomaly.cycle, &anomaly.otherwise}) {
+    if (!cycle->empty()) evidence.cycles.emplace_back();
+    for (const Step& s : *cycle) {
+      evidence.cycles.back().push_back(
+          {s.from < history.size() ? history[s.from].offset : ~std::uint64_t{0},
+           name_of(history, s.from), accesses_of(history, s.from, keys),
+           std::string(name_of(s.edge)),
+           s.key == kNone ? "" : std::string(history.key_name(s.key)), why(history, s)});
     }
   }
-  return fmt::format("{}{}", fmt::join(parts, ", "), left_out ? ", ..." : "");
+  if (!evidence.cycles.empty() || !history.options().timed) return evidence;
+  for (const Id t : anomaly.transactions) {
+    if (t >= history.size() || evidence.bars.size() == kMaxBars) continue;
+    constexpr Completion kCompletions[] = {Completion::kOk, Completion::kFail, Completion::kInfo};
+    evidence.bars.push_back(
+        {.offset = history[t].offset,
+         .process = fmt::format("session {}", history[t].session),
+         .label = fmt::format("{}: {}", name_of(history, t), text_of(history, t, {})),
+         .completion = kCompletions[static_cast<std::size_t>(history[t].outcome)],
+         .begin = {history[t].invoked},
+         .end = {history[t].returned},
+         .role = Evidence::Role::kInvolved});
+  }
+  return evidence;
 }
 
 std::string picture_of(const History& history, const Anomaly& anomaly) {
-  std::vector<Id> keys;
-  for (const auto* cycle : {&anomaly.cycle, &anomaly.otherwise}) {
-    for (const Step& s : *cycle) {
-      if (s.key != kNone) keys.push_back(s.key);
-    }
-  }
+  const std::vector<Id> keys = keys_of(anomaly);
   const auto row = [&](Id t) {
     return fmt::format("  {:<6} {}\n", name_of(history, t), text_of(history, t, keys));
   };

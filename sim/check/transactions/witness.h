@@ -13,6 +13,7 @@
 #include <span>
 #include <string>
 
+#include "sim/check/history/evidence.h"
 #include "sim/check/transactions/facts.h"
 #include "sim/check/transactions/history.h"
 
@@ -24,5 +25,7 @@ std::string explain_cycle(const History& history, std::span<const Step> cycle);
 /// A transaction's operations; of a long one, those on the keys in question.
 std::string text_of(const History& history, Id t, std::span<const Id> keys);
 std::string picture_of(const History& history, const Anomaly& anomaly);
+/// Returns the anomaly's cycles or, if it has none, its transactions as bars.
+Evidence evidence_of(const History& history, const Anomaly& anomaly);
 
 }  // namespace seedbed::txn

@@ -10,6 +10,7 @@
 #include "sim/scenario/keys/decisions_form.h"
 #include "sim/scenario/keys/progress_form.h"
 #include "sim/scenario/keys/published_form.h"
+#include "sim/scenario/keys/slo_form.h"
 #include "sim/scenario/keys/swarm_form.h"
 #include "sim/scenario/keys/world_fields.h"
 
@@ -144,6 +145,9 @@ void fields(F& f, Draft& d) {
     "progress requirement: the longest allowed time without a successful operation, or `off` if no "
     "operation can succeed",
     ProgressForm{});
+  f("slo", s.slo,
+    "service level objectives, which each run must meet and by which `bench` ranks settings",
+    SloForm{});
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});
   f("compare", s.compare, "settings, faults and seeds for `bench` to compare", CompareForm{});

@@ -192,6 +192,7 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
   if (built_in) {
     words.push_back({kAssertCheck, "no assertion in the protocol fails"});
     words.push_back({kProgressCheck, "operations are acknowledged and faults take effect"});
+    words.push_back({kSloCheck, "the run meets the objectives under `slo`"});
   }
   return words;
 }

@@ -263,6 +263,19 @@ void check_steadiness(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_objectives(const Cursor& root, const Scenario& s) {
+  if (!root.errors().clean("slo")) return;
+  if (!s.slo.empty() && !s.workload && root.errors().clean("workload")) {
+    root.nearest("slo").error("objectives require a workload, but the scenario has none");
+  }
+  const bool own = std::ranges::count(s.properties, kSloCheck, &temporal::Property::name) > 0;
+  if (own && !s.slo.empty()) {
+    root.nearest("slo").error("a property under `check` is also named 'slo'; rename it");
+  } else if (!own && s.slo.empty() && s.expects_violation_of(kSloCheck)) {
+    root.nearest("expect").error("the scenario has no objectives under `slo` to violate");
+  }
+}
+
 void check_expectation(const Cursor& root, const Scenario& s) {
   if (!s.progress && s.about.find_first_not_of(" \n") == std::string::npos) {
     root.nearest("progress").error("`off` requires a reason in `about`");
@@ -273,7 +286,7 @@ void check_expectation(const Cursor& root, const Scenario& s) {
     if (!s.progress && name == kProgressCheck) {
       at.error("`progress` is off, so it cannot be violated");
     }
-    if (name == kAssertCheck || name == kProgressCheck || !s.checks) continue;
+    if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;
     const bool own = std::any_of(s.properties.begin(), s.properties.end(),
                                  [&](const auto& property) { return property.name == name; });
     if (!own && !s.names(name)) {
@@ -323,6 +336,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_times(root, draft.scenario);
   read_triggers(root, draft.scenario);
   check_steadiness(root, draft.scenario);
+  check_objectives(root, draft.scenario);
   check_expectation(root, draft.scenario);
   check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);

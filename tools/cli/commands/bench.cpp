@@ -16,9 +16,11 @@
 #include "sim/host/named_files.h"
 #include "sim/host/stored_runs.h"
 #include "sim/host/variations.h"
-#include "sim/report/bench_data.h"
-#include "sim/report/comparison_page.h"
+#include "sim/report/comparison/bench_data.h"
+#include "sim/report/comparison/comparison_page.h"
+#include "sim/report/comparison/comparison_tables.h"
 #include "sim/run/plugin.h"
+#include "sim/scenario/keys/protocol_forms.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/text/bench_text.h"
 #include "tools/cli/text/screen.h"
@@ -74,7 +76,13 @@ void take_run(BenchRow& row, const RunRow& ended) {
     run.add("seed", ended.job.seed + row.seed_offset);
     run.add("verdict", static_cast<int>(Verdict::kFail));
   }
-  if (ended.ending != Ending::kPass && (!row.trouble || run.seed() < row.trouble->seed)) {
+  const bool misses_slo =
+      row.has_slo() && ended.ending == Ending::kFail && ended.check == kSloCheck;
+  const bool is_unavailable = ended.check == kProgressCheck || ended.check == kRecoveryCheck;
+  const bool failed = run.count("verdict") == static_cast<int>(Verdict::kFail);
+  row.is_unsafe |= failed && !misses_slo && !is_unavailable;
+  if (ended.ending != Ending::kPass && !misses_slo &&
+      (!row.trouble || run.seed() < row.trouble->seed)) {
     row.trouble = {run.seed(), ended.check, ended.message};
   }
   row.wall_s += static_cast<double>(ended.wall_us) / 1e6;
@@ -123,11 +131,13 @@ void run_surveys(BenchOptions options, const std::vector<BenchRow*>& rows) {
 
 /// Rejects options that do not apply to published results, whose trials run in one process.
 void refuse_for_trials(const BenchOptions& o, const BenchRow& row) {
-  if ((o.report + o.out + o.shard + o.budget).empty() && !o.resume && o.shards == 0) return;
+  if ((o.report + o.summary + o.out + o.shard + o.budget).empty() && !o.resume && o.shards == 0)
+    return;
   throw BadInput(
       row.options.file +
-      ": this scenario reproduces published results, but --report, --out, --resume, --shard and "
-      "--budget apply only to comparisons; add --measure NAME to run it as a comparison");
+      ": this scenario reproduces published results, but --report, --summary, --out, --resume, "
+      "--shard and --budget apply only to comparisons; add --measure NAME to run it as a "
+      "comparison");
 }
 
 /// Drops measures that have no value in any run, such as election time without an election, unless
@@ -152,9 +162,17 @@ void drop_empty_measures(std::vector<BenchRow>& rows) {
 }
 
 int exit_code_of(const std::vector<BenchRow>& rows) {
+  // Comparing settings against an SLO is expected to rule some out, as long as one remains.
+  std::set<const BenchRow*> ruled_out;
+  for (const Recommendation& r : recommend(rows)) {
+    if (!r.by_slo || !r.rows.front()->meets_slo()) continue;
+    for (const BenchRow* row : r.rows) {
+      if (!row->is_unsafe && row->missing == 0) ruled_out.insert(row);
+    }
+  }
   int code = kAsExpected;
   for (const BenchRow& row : rows) {
-    if (row.holds()) continue;
+    if (row.holds() || ruled_out.contains(&row)) continue;
     const bool undecided = row.survey && (row.survey->unexpected == 0 ||
                                           (row.survey->fail == 0 && row.survey->unknown > 0));
     if (!undecided) return kNotAsExpected;
@@ -176,6 +194,7 @@ int run_trials_and_report(const BenchOptions& options, std::vector<BenchRow>& ro
     print_wrapped(stdout, bench_text(rows, screen_width(stdout)));
   }
   if (!options.csv.empty()) write_file(options.csv, bench_csv(rows));
+  if (!options.summary.empty()) write_file(options.summary, comparison_markdown(rows));
   if (!options.report.empty()) write_file(options.report, comparison_page(rows));
   return interrupted() ? kInterrupted : exit_code_of(rows);
 }
@@ -240,6 +259,8 @@ void add_bench_command(CLI::App& app, int& exit_code) {
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{10'000'000}));
   command->add_flag("--json", options.json, kJsonHelp);
   command->add_option("--csv", options.csv, "write the results as CSV")->type_name("FILE");
+  command->add_option("--summary", options.summary, "write the comparison as Markdown")
+      ->type_name("FILE.md");
   command->add_option("--report", options.report, "write the comparison as an HTML report")
       ->type_name("FILE.html");
   add_stored_runs(*command, options, "");

@@ -11,6 +11,7 @@
 #include "sim/check/history/check_report.h"
 #include "sim/check/history/recorded.h"
 #include "sim/host/input/history_file.h"
+#include "sim/report/check_page.h"
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/text/terminal.h"
@@ -30,6 +31,7 @@ struct CheckHistoryOptions {
   std::string budget = "60s";
   std::string memory = "2GiB";
   bool json = false;
+  std::string report;  // An HTML file.
 };
 
 using Json = nlohmann::ordered_json;
@@ -219,6 +221,14 @@ static int check(const CheckHistoryOptions& options) {
   }
   if (report.level.empty()) report.level = o.level;
   const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - begin;
+  if (!options.report.empty()) {
+    // The page shows the labels that the terminal shows.
+    CheckReport labelled = report;
+    for (WitnessOp& op : labelled.witness) op.role = std::string(label_of(op.role));
+    for (auto& note : labelled.notes) note.first = std::string(label_of(note.first));
+    write_file(options.report, check_page({options.file, {file.text(), format}, report,
+                                           json_of(labelled, check, file.text(), wall.count())}));
+  }
   if (options.json) {
     fmt::print("{}\n", json_of(report, check, file.text(), wall.count()));
   } else {
@@ -257,6 +267,8 @@ void add_check_command(CLI::App& app, int& exit_code) {
                    "memory limit for the search; the verdict is unknown if it is exceeded")
       ->capture_default_str();
   command->add_flag("--json", options.json, kJsonHelp);
+  command->add_option("--report", options.report, "write an HTML report with a picture of the failure")
+      ->type_name("FILE.html");
 }
 
 }  // namespace seedbed::cli

@@ -58,7 +58,7 @@ Side open_side(const std::string& text, const ScenarioOptions& changes) {
 
 std::string diff_json(const std::optional<Parting>& parting, const Side& left, const Side& right) {
   nlohmann::ordered_json json{{"equal", !parting}};
-  if (!parting) return json.dump(2, ' ', false, Json::error_handler_t::replace);
+  if (!parting) return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
   const auto side = [&](const std::string& line, const std::vector<std::string>& causes,
                         const Side& of) {
     const auto states = of.run ? states_of(*parting, line, *of.run) : std::vector<std::string>{};

@@ -35,6 +35,11 @@ const std::vector<CheckInfo>& general_checks() {
        "declares no recovery time, no operation starts late enough, or a majority of the servers "
        "have failed permanently or lost their data.",
        "Dwork, Lynch, Stockmeyer 1988, Consensus in the Presence of Partial Synchrony"},
+      {"slo",
+       "The run meets the service level objectives that the scenario states, such as `slo: { "
+       "success_rate: 99%, p99: 300ms, recovery: 40s }`. `bench` ranks settings by them. The "
+       "verdict is unknown if an objective cannot be measured. A swarm omits this check.",
+       "Beyer et al. 2016, Site Reliability Engineering, chapter 4"},
       {"assert", "No assertion in the protocol's code failed. Always enabled.", ""},
       {"always",
        "A temporal property, declared under `check:` with a name: { name: one-leader, always: "

@@ -29,7 +29,8 @@ constexpr ManText kManTexts[] = {
         "run scenarios/raft/chaos.yaml --set nodes=7 --report run.html"}}}},
     {"bench",
      "Runs each combination of settings with the same seeds, and reports the median of each "
-     "metric, its confidence interval, and which differences are statistically significant. For a "
+     "metric, its confidence interval, its worst seed, and which differences are statistically "
+     "significant. It recommends a setting, by the scenario's slo: if it has one. For a "
      "scenario with a published: key, it compares the measurements with the published results "
      "instead.",
      {{{"Compare cluster sizes", "bench scenarios/raft/isolated-leader.yaml --vary nodes=3,5,7"},
@@ -80,7 +81,7 @@ constexpr ManText kManTexts[] = {
     {"check",
      "Checks a history of client operations against a consistency model. The history can come from "
      "run --history or from a real system, such as a Jepsen test, and may be compressed with gzip. "
-     "If the check fails, it prints the operations involved.",
+     "If the check fails, it prints the operations involved, and --report draws them.",
      {{{"Record a history", "run scenarios/raft/chaos.yaml --history history.edn"},
        {"Check it", "check history.edn"},
        {"Check a Jepsen list-append history", "check jepsen.edn --model list-append"}}}},

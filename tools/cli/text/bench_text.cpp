@@ -7,8 +7,9 @@
 #include <cstdint>
 
 #include "sim/base/text.h"
-#include "sim/report/bench_data.h"
-#include "sim/report/comparison_summary.h"
+#include "sim/report/comparison/bench_data.h"
+#include "sim/report/comparison/comparison_summary.h"
+#include "sim/report/comparison/comparison_tables.h"
 #include "tools/cli/text/run_text.h"
 #include "tools/cli/text/table.h"
 #include "tools/cli/text/terminal.h"
@@ -96,16 +97,10 @@ std::string sample_text(const Survey& survey, std::string_view name) {
   return "-";
 }
 
-std::string medians_table(const std::vector<BenchRow>& rows, std::size_t width) {
-  std::vector<Column> columns = columns_in(rows);
-  std::erase_if(columns, [](const Column& column) { return column.is_measure(); });
-  std::vector<std::vector<std::string>> lines = {{"median across runs", "verdicts"}};
-  for (const Column& column : columns) lines.front().push_back(column.heading);
-  for (const BenchRow* row : by_case(rows)) {
-    lines.push_back({shown(row->label), verdicts_of(*row)});
-    for (const Column& column : columns) lines.back().push_back(cell_of(row->estimate(column.key)));
-  }
-  return table(lines, width, 1);
+std::string finding_text(const Finding& finding) {
+  std::string text = "\n" + styled(Style::kBold, shown(finding.heading)) + "\n";
+  for (const std::string& line : finding.lines) text += "  " + shown(line) + "\n";
+  return text;
 }
 
 /// A column for each measure, whatever protocol has it.
@@ -144,14 +139,18 @@ std::string bench_text(const std::vector<BenchRow>& rows, std::size_t width) {
     return text;
   }
   if (!text.empty()) text += "\n";
-  for (const Finding& finding : summary_of(rows)) {
-    text += styled(Style::kBold, shown(finding.heading)) + "\n";
-    for (const std::string& line : finding.lines) text += "  " + shown(line) + "\n";
-    text += "\n";
-  }
   if (width == 0) width = 120;
-  return text + medians_table(rows, width) + measures_table(rows, width) + curves_table(rows) +
-         "\n" + styled(Style::kDim, legend_of(rows));
+  const std::vector<Recommendation> recommendations = recommend(rows);
+  const TableCells slo = slo_table(recommendations);
+  if (!slo.empty()) text += table(slo, width, 1) + "\n";
+  text += table(medians_table(rows), width, 1) + measures_table(rows, width) + curves_table(rows) +
+          "\n" + styled(Style::kDim, legend_of(rows));
+  for (const Finding& finding : summary_of(rows)) {
+    // With an SLO, the ranking replaces the differences from the first row.
+    if (slo.empty() || finding.warns) text += finding_text(finding);
+  }
+  for (const Recommendation& r : recommendations) text += finding_text(finding_of(r));
+  return text;
 }
 
 }  // namespace seedbed::cli

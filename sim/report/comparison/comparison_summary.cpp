@@ -1,4 +1,4 @@
-#include "sim/report/comparison_summary.h"
+#include "sim/report/comparison/comparison_summary.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -133,7 +133,10 @@ std::vector<Finding> summary_of(const std::vector<BenchRow>& rows) {
   for (const BenchRow& row : rows) {
     if (!row.survey) continue;
     missing += row.missing;
-    if ((row.trouble || row.survey->unexpected > 0) && ++troubles <= kMaxFailingRowsShown) {
+    // The table of objectives already shows the rows that only miss their SLO.
+    const bool is_unexpected =
+        row.survey->unexpected > 0 && (!row.has_slo() || row.always_passes());
+    if ((row.trouble || is_unexpected) && ++troubles <= kMaxFailingRowsShown) {
       findings.push_back(trouble_of(row));
     }
     if (!row.baseline) continue;
@@ -164,6 +167,16 @@ std::vector<Finding> summary_of(const std::vector<BenchRow>& rows) {
     findings.push_back(
         {"There are too few runs to distinguish differences from noise; try --seeds 1..30"});
   return findings;
+}
+
+Finding finding_of(const Recommendation& r) {
+  return {r.in_case.empty() ? r.headline : fmt::format("[{}] {}", r.in_case, r.headline),
+          r.reasons};
+}
+
+std::string title_of(const std::vector<BenchRow>& rows) {
+  const Scenario& first = *rows.front().scenario;
+  return first.file == rows.back().scenario->file ? first.name : first.name + " and others";
 }
 
 std::string verdicts_of(const BenchRow& row) {
@@ -203,6 +216,9 @@ std::string legend_of(const std::vector<BenchRow>& rows) {
         "▲▼ significantly higher or lower than the first row of the same case\n"
         "   (Mann-Whitney U test with Holm correction, {:g}% family-wise error rate)\n",
         100 * kFalseAlarms);
+  }
+  if (std::ranges::any_of(rows, &BenchRow::has_slo)) {
+    text += "✗  at least one seed misses the objective\n";
   }
   if (const auto threshold = rows.front().outage_threshold) {
     text += fmt::format(

@@ -1,4 +1,4 @@
-#include "sim/report/bench_data.h"
+#include "sim/report/comparison/bench_data.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
-#include "sim/report/comparison_summary.h"
+#include "sim/report/comparison/comparison_summary.h"
 
 namespace seedbed::host {
 
@@ -24,6 +24,43 @@ Json number_json(const Column& column, std::int64_t value) {
   return value == RunFigures::kNever ? Json(nullptr) : Json(column.plain(value));
 }
 
+Json worst_json(const Column& column, const WorstRun& worst) {
+  return {{"value", number_json(column, worst.value)}, {"seed", worst.seed}};
+}
+
+Json slo_json(const BenchRow& row) {
+  if (!row.has_slo()) return nullptr;
+  Json json{{"met", row.meets_slo()}, {"objectives", Json::array()}};
+  for (const Attainment& a : row.objectives) {
+    const Column c = column_of(a.objective);
+    json["objectives"].push_back({{"name", c.name},
+                                  {"unit", c.unit_name()},
+                                  {"target", c.plain(a.objective.target)},
+                                  {"runs", a.values.size()},
+                                  {"missed", a.missed},
+                                  {"median", number_json(c, a.median)},
+                                  {"worst", worst_json(c, a.worst)}});
+  }
+  return json;
+}
+
+/// Rows are given as indices into "results".
+Json recommendations_json(const std::vector<BenchRow>& rows) {
+  Json list = Json::array();
+  for (const Recommendation& r : recommend(rows)) {
+    Json ranking;
+    for (const BenchRow* row : r.rows) {
+      if (r.by_slo) ranking.push_back(row - rows.data());
+    }
+    list.push_back({{"case", r.in_case},
+                    {"winner", r.winner != nullptr ? Json(r.winner - rows.data()) : Json(nullptr)},
+                    {"ranking", std::move(ranking)},
+                    {"headline", r.headline},
+                    {"reasons", r.reasons}});
+  }
+  return list;
+}
+
 Json medians_json(const BenchRow& row) {
   Json list = Json::array();
   for (const Estimate& e : row.estimates) {
@@ -34,6 +71,7 @@ Json medians_json(const BenchRow& row) {
               {"runs", e.values.size()},
               {"never", std::count(e.values.begin(), e.values.end(), RunFigures::kNever)},
               {"median", number_json(c, e.median)},
+              {"worst", c.is_measure() ? Json(nullptr) : worst_json(c, e.worst)},
               {"at_least", e.at_least},
               {"interval", nullptr},
               {"p", e.test ? Json(e.test->p) : Json(nullptr)},
@@ -163,6 +201,9 @@ class Lines {
     const std::string name = e.column.name + " median";
     const std::string_view unit = e.column.unit_name();
     add(name, unit, "", number(e.median), "", "");
+    if (!e.column.is_measure()) {
+      add(e.column.name + " worst", unit, "", number(e.worst.value), "", "");
+    }
     if (e.at_least) add(name + " is lower bound", "", 1);
     if (e.interval) add(name + " low", unit, "", number(e.interval->low), "", "");
     if (e.interval) add(name + " high", unit, "", number(e.interval->high), "", "");
@@ -244,6 +285,7 @@ std::string bench_json(const std::vector<BenchRow>& rows) {
       json["missing"] = row.missing;
       json["baseline"] = row.baseline ? Json(*row.baseline) : Json(nullptr);
       json["medians"] = medians_json(row);
+      json["slo"] = slo_json(row);
       json["outage_threshold_ms"] =
           row.outage_threshold ? Json(milliseconds(row.outage_threshold->count())) : Json(nullptr);
     }
@@ -253,8 +295,10 @@ std::string bench_json(const std::vector<BenchRow>& rows) {
   for (const Finding& finding : summary_of(rows)) {
     summary.push_back({{"heading", finding.heading}, {"lines", finding.lines}});
   }
-  return Json{{"results", std::move(results)}, {"summary", std::move(summary)}}.dump(
-      2, ' ', false, Json::error_handler_t::replace);
+  return Json{{"results", std::move(results)},
+              {"summary", std::move(summary)},
+              {"recommendations", recommendations_json(rows)}}
+      .dump(2, ' ', false, Json::error_handler_t::replace);
 }
 
 std::string bench_csv(const std::vector<BenchRow>& rows) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/host/bench_row.h"
+#include "sim/host/recommendation.h"
 
 namespace seedbed::host {
 
@@ -16,6 +16,11 @@ struct Finding {
 
 /// Lists missing and failed runs, then compares each contender with its baseline.
 std::vector<Finding> summary_of(const std::vector<BenchRow>& rows);
+
+/// Puts the case, if there is one, before the headline.
+Finding finding_of(const Recommendation& recommendation);
+/// Returns the name of the scenario, followed by "and others" if there are several files.
+std::string title_of(const std::vector<BenchRow>& rows);
 
 /// "28 pass, 2 fail"
 std::string verdicts_of(const BenchRow& row);

@@ -1,8 +1,10 @@
-#include "sim/report/comparison_page.h"
+#include "sim/report/comparison/comparison_page.h"
 
+#include <map>
 #include <nlohmann/json.hpp>
 
-#include "sim/report/comparison_summary.h"
+#include "sim/report/comparison/comparison_summary.h"
+#include "sim/report/comparison/comparison_tables.h"
 #include "sim/report/page.h"
 
 namespace seedbed::host {
@@ -49,10 +51,50 @@ Json run_on_page(const BenchRow& row, const RunFigures& run) {
   return json;
 }
 
+Json worst_on_page(const BenchRow& row, const WorstRun& worst, const std::string& text) {
+  return {{"text", text},
+          {"seed", std::to_string(worst.seed)},
+          {"command", repeat_command(row.options, worst.seed)}};
+}
+
+Json objectives_on_page(const BenchRow& row) {
+  Json json = Json::object();
+  for (const Attainment& a : row.objectives) {
+    json[std::string(a.objective.name())] = {
+        {"text", a.objective.text_of(a.median)},
+        {"worst", worst_on_page(row, a.worst, a.objective.text_of(a.worst.value))},
+        {"missed", a.missed}};
+  }
+  return json;
+}
+
+/// Rows are given by their place in `shown`.
+Json recommendations_on_page(const std::vector<BenchRow>& rows,
+                             const std::vector<const BenchRow*>& shown) {
+  std::map<const BenchRow*, std::size_t> places;
+  for (const BenchRow* row : shown) places.emplace(row, places.size());
+  Json list = Json::array();
+  for (const Recommendation& r : recommend(rows)) {
+    Json ranking = Json::array();
+    for (const BenchRow* row : r.rows) {
+      if (r.by_slo) ranking.push_back(places.at(row));
+    }
+    list.push_back({{"case", r.in_case},
+                    {"winner", r.winner != nullptr ? Json(places.at(r.winner)) : Json()},
+                    {"ranking", std::move(ranking)},
+                    {"headline", r.headline},
+                    {"reasons", r.reasons}});
+  }
+  return list;
+}
+
 Json row_on_page(const BenchRow& row) {
-  Json json{{"contender", row.contender}, {"case", row.in_case},          {"label", row.label},
-            {"levels", row.levels},       {"verdicts", verdicts_of(row)}, {"passed", !row.trouble},
-            {"seeds", row.runs.size()},   {"estimates", Json::object()},  {"runs", Json::array()}};
+  Json json{
+      {"contender", row.contender}, {"case", row.in_case},          {"label", row.label},
+      {"levels", row.levels},       {"verdicts", verdicts_of(row)}, {"passed", row.always_passes()},
+      {"seeds", row.runs.size()},   {"estimates", Json::object()},  {"runs", Json::array()}};
+  json["passes"] = passes_of(row);
+  json["objectives"] = objectives_on_page(row);
   for (const Estimate& e : row.estimates) {
     const MedianInterval interval = e.interval.value_or(MedianInterval{e.median, e.median});
     json["estimates"][e.column.key] = {{"median", plotted(e.column, e.median)},
@@ -60,6 +102,9 @@ Json row_on_page(const BenchRow& row) {
                                        {"high", plotted(e.column, interval.high)},
                                        {"real", e.real},
                                        {"text", cell_of(&e)}};
+    if (e.column.is_measure()) continue;
+    json["estimates"][e.column.key]["worst"] =
+        worst_on_page(row, e.worst, e.column.text(e.worst.value));
   }
   for (std::size_t i = 0; i < std::min(row.runs.size(), kMaxSeedsPlotted); ++i) {
     json["runs"].push_back(run_on_page(row, row.runs[i]));
@@ -72,7 +117,7 @@ Json row_on_page(const BenchRow& row) {
 std::string comparison_page(const std::vector<BenchRow>& rows) {
   const Scenario& first = *rows.front().scenario;
   const bool one_file = first.file == rows.back().scenario->file;
-  const std::string title = one_file ? first.name : first.name + " and others";
+  const std::string title = title_of(rows);
   Json json{{"title", title},
             {"about", one_file ? first.about : ""},
             {"legend", legend_of(rows)},
@@ -86,7 +131,13 @@ std::string comparison_page(const std::vector<BenchRow>& rows) {
     json["columns"].push_back(
         {{"key", c.key}, {"heading", c.heading}, {"about", c.about}, {"unit", c.unit_name()}});
   }
-  for (const BenchRow* row : by_case(rows)) json["rows"].push_back(row_on_page(*row));
+  const std::vector<const BenchRow*> shown = by_case(rows);
+  for (const BenchRow* row : shown) json["rows"].push_back(row_on_page(*row));
+  json["recommendations"] = recommendations_on_page(rows, shown);
+  json["objectives"] = Json::array();
+  for (const Objective& o : objectives_in(shown)) {
+    json["objectives"].push_back({{"key", o.name()}, {"heading", heading_of(o, shown)}});
+  }
   return page(title, "comparison.js", json.dump(-1, ' ', false, Json::error_handler_t::replace),
               "comparison.css");
 }

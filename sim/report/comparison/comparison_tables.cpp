@@ -1,0 +1,116 @@
+#include "sim/report/comparison/comparison_tables.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/host/format.h"
+#include "sim/report/comparison/comparison_summary.h"
+#include "sim/report/sweep_report.h"
+
+namespace seedbed::host {
+
+namespace {
+
+std::string slo_cell(const Attainment* a) {
+  if (a == nullptr) return "-";
+  const std::string median = a->objective.text_of(a->median);
+  const char* const mark = a->missed > 0 ? " ✗" : "";
+  if (a->median == Objective::kNotReached) return median + mark;
+  return fmt::format("{} / {}{}", median, a->objective.text_of(a->worst.value), mark);
+}
+
+std::string markdown_table(const TableCells& lines) {
+  std::string text;
+  for (const std::vector<std::string>& line : lines) {
+    for (const std::string& cell : line) text += "| " + markdown_cell(cell) + " ";
+    text += "|\n";
+    if (&line != &lines.front()) continue;
+    for (std::size_t i = 0; i < line.size(); ++i) text += "|---";
+    text += "|\n";
+  }
+  return text.empty() ? text : text + "\n";
+}
+
+std::string markdown_list(const Finding& finding) {
+  std::string text = fmt::format("**{}**\n\n", markdown_cell(finding.heading));
+  for (const std::string& line : finding.lines) text += "- " + markdown_cell(line) + "\n";
+  return finding.lines.empty() ? text : text + "\n";
+}
+
+}  // namespace
+
+std::vector<Objective> objectives_in(const std::vector<const BenchRow*>& rows) {
+  std::vector<Objective> all;
+  for (const BenchRow* row : rows) {
+    for (const Attainment& a : row->objectives) {
+      if (std::ranges::count(all, a.objective.metric, &Objective::metric) == 0) {
+        all.push_back(a.objective);
+      }
+    }
+  }
+  std::ranges::sort(all, {}, &Objective::metric);
+  return all;
+}
+
+std::string heading_of(const Objective& objective, const std::vector<const BenchRow*>& rows) {
+  const bool is_shared = std::ranges::all_of(rows, [&](const BenchRow* row) {
+    const Attainment* a = row->attainment(objective.metric);
+    return a == nullptr || a->objective.target == objective.target;
+  });
+  if (!is_shared) return std::string(objective.name());
+  return fmt::format("{} {} {}", objective.name(), objective.is_minimum() ? "≥" : "≤",
+                     objective.target_text());
+}
+
+std::string passes_of(const BenchRow& row) {
+  return fmt::format("{} of {}", row.survey->pass, row.runs.size());
+}
+
+TableCells slo_table(const std::vector<Recommendation>& recommendations) {
+  std::vector<const BenchRow*> rows;
+  for (const Recommendation& r : recommendations) {
+    if (r.by_slo) rows.insert(rows.end(), r.rows.begin(), r.rows.end());
+  }
+  if (rows.empty()) return {};
+  const std::vector<Objective> objectives = objectives_in(rows);
+  TableCells lines = {{"median / worst seed", "passed"}};
+  for (const Objective& o : objectives) lines.front().push_back(heading_of(o, rows));
+  for (const BenchRow* row : rows) {
+    lines.push_back({shown(row->label), passes_of(*row)});
+    for (const Objective& o : objectives)
+      lines.back().push_back(slo_cell(row->attainment(o.metric)));
+  }
+  return lines;
+}
+
+TableCells medians_table(const std::vector<BenchRow>& rows) {
+  std::vector<Column> columns = columns_in(rows);
+  std::erase_if(columns, [](const Column& column) { return column.is_measure(); });
+  TableCells lines = {{"median across runs", "verdicts"}};
+  for (const Column& column : columns) lines.front().push_back(column.heading);
+  for (const BenchRow* row : by_case(rows)) {
+    std::vector<std::string> worst = {"  worst seed", ""};
+    lines.push_back({shown(row->label), verdicts_of(*row)});
+    for (const Column& column : columns) {
+      const Estimate* e = row->estimate(column.key);
+      lines.back().push_back(cell_of(e));
+      worst.push_back(e == nullptr ? "-" : column.text(e->worst.value));
+    }
+    if (row->runs.size() > 1 && !columns.empty()) lines.push_back(std::move(worst));
+  }
+  return lines;
+}
+
+std::string comparison_markdown(const std::vector<BenchRow>& rows) {
+  const std::vector<Recommendation> recommendations = recommend(rows);
+  const TableCells slo = slo_table(recommendations);
+  std::string text = fmt::format("## Seedbed comparison: {}\n\n", markdown_cell(title_of(rows)));
+  text += markdown_table(slo.empty() ? medians_table(rows) : slo);
+  for (const Recommendation& r : recommendations) text += markdown_list(finding_of(r));
+  if (!slo.empty()) text += markdown_table(medians_table(rows));
+  for (const Finding& finding : summary_of(rows)) text += markdown_list(finding);
+  return utf8(text + "```text\n" + legend_of(rows) + "```\n");
+}
+
+}  // namespace seedbed::host

@@ -1,0 +1,114 @@
+#include "sim/run/slo_check.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/metrics/percentile.h"
+#include "sim/run/figures.h"
+#include "sim/run/impact.h"
+
+namespace seedbed {
+
+namespace {
+
+/// Takes the worst incident. One that ends without recovery misses the objective only if it was
+/// observed for at least that long.
+MeasuredObjective measure_recovery(const Run& run, const Objective& objective) {
+  const std::vector<Impact::Incident> incidents = impact_of(run).incidents;
+  if (incidents.empty()) return {objective, {}, "no fault was injected", false};
+  std::int64_t worst = 0;
+  std::string why_not;
+  for (std::size_t i = 0; i < incidents.size(); ++i) {
+    const Impact::Incident& incident = incidents[i];
+    const bool is_last = i + 1 == incidents.size();
+    const Time next = is_last ? Time{} + run.scenario().duration : incidents[i + 1].from;
+    if (incident.recovered == true) {
+      worst = std::max(worst, incident.recovery.count());
+    } else if (incident.recovered == false && (next - incident.from).count() >= objective.target) {
+      worst = Objective::kNotReached;
+    } else if (why_not.empty()) {
+      why_not = fmt::format(
+          "the fault at {} has too few operations before it or is too close to {}",
+          to_text(incident.from - Time{}), is_last ? "the end of `duration`" : "the next fault");
+    }
+  }
+  if (!why_not.empty() && objective.is_met_by(worst)) return {objective, {}, why_not};
+  return {objective, worst, ""};
+}
+
+MeasuredObjective measure_objective(const Run& run, const std::vector<Operation>& operations,
+                                    const Objective& objective) {
+  using Metric = Objective::Metric;
+  std::int64_t issued = 0, served = 0;
+  for (const Operation& op : operations) {
+    if (op.invoked_at >= Time{} + run.scenario().duration) continue;
+    ++issued;
+    served += metrics::is_served(op) ? 1 : 0;
+  }
+  if (issued == 0) return {objective, {}, "no operation was issued"};
+  switch (objective.metric) {
+    case Metric::kSuccessRate: return {objective, served * Probability::kOne / issued, ""};
+    case Metric::kThroughput:
+      return {objective, static_cast<std::int64_t>(throughput_of(run, operations)) * 1'000'000, ""};
+    case Metric::kOutage:
+      return {objective, longest_gap(run, operations, {}).value_or(Gap{}).length.count(), ""};
+    case Metric::kRecovery: return measure_recovery(run, objective);
+    case Metric::kP50:
+    case Metric::kP99: break;
+  }
+  std::vector<std::int64_t> latencies = latencies_after_startup(operations);
+  if (latencies.empty()) return {objective, {}, "no operation succeeded"};
+  const Probability rank = metrics::permille(objective.metric == Metric::kP50 ? 500 : 990);
+  return {objective, metrics::percentile(latencies, rank), ""};
+}
+
+}  // namespace
+
+std::vector<MeasuredObjective> measure_slo(const Run& run) {
+  std::vector<MeasuredObjective> measured;
+  if (run.scenario().slo.empty()) return measured;
+  const std::vector<Operation> operations = run.world().history().operations();
+  for (const Objective& objective : run.scenario().slo) {
+    measured.push_back(measure_objective(run, operations, objective));
+  }
+  return measured;
+}
+
+CheckOutcome check_slo(const Run& run) {
+  CheckResult check{std::string(kSloCheck), "run", Verdict::kPass, "", {}};
+  std::vector<std::string> misses, missed, notes;
+  bool any_applies = false;
+  for (const MeasuredObjective& m : measure_slo(run)) {
+    const Objective& objective = m.objective;
+    any_applies |= m.applies;
+    if (!m.value) {
+      notes.push_back(fmt::format("{} was not measured: {}", objective.name(), m.why_not));
+      if (m.applies) check.verdict = Verdict::kUnknown;
+      continue;
+    }
+    notes.push_back(fmt::format("{} {}", objective.name(), objective.text_of(*m.value)));
+    if (objective.is_met_by(*m.value)) continue;
+    missed.emplace_back(objective.name());
+    misses.push_back(fmt::format(
+        "{} was {}, but must be at {} {}", objective.name(), objective.text_of(*m.value),
+        objective.is_minimum() ? "least" : "most", objective.target_text()));
+  }
+  if (!any_applies) return NotChecked{check.name, check.kind, "no fault was injected"};
+  if (misses.empty()) {
+    check.note = fmt::format("{}", fmt::join(notes, ", "));
+    return check;
+  }
+  check.verdict = Verdict::kFail;
+  Violation& violation = check.violations.emplace_back();
+  violation.check = check.name;
+  violation.at = run.world().now();
+  violation.event = run.world().events();
+  violation.message = fmt::format("{}", fmt::join(misses, "; "));
+  violation.shape = fmt::format("missed {}", fmt::join(missed, ", "));
+  return check;
+}
+
+}  // namespace seedbed

@@ -1,0 +1,44 @@
+// The body of a run's report. It leads with the picture that fits the failure.
+
+import { element } from "./dom.js";
+import { evidencePicture } from "./evidence.js";
+import { Explorer } from "./explorer.js";
+import { logPanels } from "./logs.js";
+import { largestLosses } from "./losses.js";
+import { Output } from "./output.js";
+import { timeSeries } from "./series.js";
+import { story } from "./story.js";
+
+/** Returns the time at which the node logs open: the fault that is most likely to matter. */
+function decisiveTime(run) {
+  const writes = run.lead?.evidence?.writes;
+  const fault = writes && largestLosses(writes, run.faults)[0]?.fault;
+  if (!run.violation || fault) return fault?.from ?? 0;
+  if (run.lead.kind === "safety") return run.violation.at_s;
+  return run.faults.findLast(({ from }) => from <= run.violation.at_s)?.from ?? run.violation.at_s;
+}
+
+/** Renders into `root`, which must be in the document, and returns the explorer. It reads keys from `listener`. */
+export function showRun(root, run, listener = root) {
+  const output = run.output.lines.length > 0 ? new Output(run, decisiveTime(run)) : undefined;
+  const showEvent = (event) => explorer.showEvent(event);
+  const showMoment = (moment) => {
+    if (!output) return explorer.showMoment(moment);
+    output.scrollTo(moment.at_s);
+    output.root.scrollIntoView({ block: "nearest" });
+  };
+  const evidence = evidencePicture(run.lead?.evidence, run.faults, showMoment);
+  const chartsLead = !evidence && (run.lead ? run.lead.kind === "liveness" : run.operations.length > 0);
+  const charts = element("section", { class: chartsLead && "picture series" });
+  const diagram = element("section", { class: !evidence && !chartsLead && "picture" });
+  const logs = run.conflict && logPanels(run, showEvent);
+  const trace = story(run, showEvent);
+  const parts =
+    evidence || chartsLead
+      ? [evidence ?? charts, output?.root, trace, diagram, evidence && charts]
+      : [logs, diagram, output?.root, trace, charts];
+  root.replaceChildren(...parts.filter(Boolean));
+  const explorer = new Explorer(diagram, run, listener);
+  timeSeries(charts, run, explorer.view, chartsLead);
+  return explorer;
+}
