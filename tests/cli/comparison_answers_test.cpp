@@ -67,8 +67,10 @@ auto about(double stated, double margin = 0.15) {
 }
 
 void brownout(const Table& t) {
-  for (const std::string policy : {"no-retries", "three-retries", "budget", "breaker", "short-queue"}) {
-    EXPECT_EQ(t.row(policy)["slo"]["met"], policy == "breaker" || policy == "short-queue") << policy;
+  for (const std::string policy :
+       {"no-retries", "three-retries", "budget", "breaker", "short-queue"}) {
+    EXPECT_EQ(t.row(policy)["slo"]["met"], policy == "breaker" || policy == "short-queue")
+        << policy;
   }
   EXPECT_THAT(t.median("short-queue", "recovery"), about(30'000, 0.03));
   EXPECT_GT(t.median("breaker", "recovery"), t.median("short-queue", "recovery"));
@@ -218,18 +220,13 @@ struct Answer {
   int quick_seeds = 0;
 };
 
-const std::map<std::string, Answer> kAnswers = {{"brownout", {brownout, 2}},
-{"byzantine", {byzantine, 9}},
-                                                {"capacity", {capacity, 3}},
-                                                {"consensus", {consensus, 3}},
-                                                {"crdt", {crdt, 10}},
-                                                {"dht", {dht, 5}},
-                                                {"gossip", {gossip, 30}},
-                                                {"reads", {reads, 10}},
-                                                {"regions", {regions, 15}},
-                                                {"replication", {replication, 5}},
-                                                {"traitor", {traitor, 20}},
-                                                {"transactions", {transactions, 3}}};
+const std::map<std::string, Answer> kAnswers = {
+    {"brownout", {brownout, 2}}, {"byzantine", {byzantine, 9}},
+    {"capacity", {capacity, 3}}, {"consensus", {consensus, 3}},
+    {"crdt", {crdt, 10}},        {"dht", {dht, 5}},
+    {"gossip", {gossip, 30}},    {"reads", {reads, 10}},
+    {"regions", {regions, 15}},  {"replication", {replication, 5}},
+    {"traitor", {traitor, 20}},  {"transactions", {transactions, 3}}};
 
 /// A comparison without an entry in `kAnswers` fails.
 std::vector<std::string> comparison_names() {

@@ -133,9 +133,9 @@ TEST_F(Slo, AnUnsafeSettingIsNeverRecommended) {
 
 TEST_F(Slo, WithoutOneAWinnerMustBeWorseInNothing) {
   const auto headline = [&](const std::string& options) {
-    return json_of("bench", "--set 'chaos=[]' --set duration=2s " + options)["recommendations"][0]
-        ["headline"]
-            .get<std::string>();
+    return json_of("bench", "--set 'chaos=[]' --set duration=2s " +
+                                options)["recommendations"][0]["headline"]
+        .get<std::string>();
   };
   const std::string sizes = "--set 'compare.vary={ size: { five: { nodes: 5 }, three: {} } }' ";
   EXPECT_EQ(headline(sizes + "--seeds 1..12"), "Recommended: three");

@@ -35,7 +35,13 @@ test("never is above every value", () => {
 
 test("a point leads to the command of its very run", async (t) => {
   const page = await open(t, "consensus", "--seeds", "1..3", "--vary", "fault=leader-crash");
-  assert.deepEqual(await headings(page), ["Medians", "Findings", "Around the fault", "Distributions", "Cost vs. cluster size"]);
+  assert.deepEqual(await headings(page), [
+    "Medians",
+    "Findings",
+    "Around the fault",
+    "Distributions",
+    "Cost vs. cluster size",
+  ]);
   await page.evaluate(
     "const s = document.querySelector('select'); s.value = 'nodes=5'; s.dispatchEvent(new Event('change'))",
   );
@@ -64,7 +70,10 @@ test("an SLO puts the ranking first, and a worst seed leads to its command", asy
   assert.match(rows[1], /budget\s+0 of 2.*✗/s);
   assert.equal(await page.evaluate("document.querySelector('.advice h3').textContent"), "Recommended: short-queue");
   await page.clickOn(".ranking .missed .worst");
-  assert.match(await page.evaluate("document.querySelector('.picked code').textContent"), /retry_budget=10%.*--seed [12]$/);
+  assert.match(
+    await page.evaluate("document.querySelector('.picked code').textContent"),
+    /retry_budget=10%.*--seed [12]$/,
+  );
 });
 
 test("a ramp is drawn against its load, and names stay text", async (t) => {

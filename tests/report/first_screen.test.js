@@ -36,7 +36,7 @@ async function leadsWith(kind, ...words) {
   const [classes, bottom] = await page.evaluate(
     "((picture) => [picture.className, picture.getBoundingClientRect().bottom])(document.querySelector('.picture'))",
   );
-  assert.equal(classes, `picture ${kind}`);
+  assert.equal(classes.split(" ")[1], kind);
   assert.ok(bottom <= 900, `the picture ends at ${bottom}`);
   assert.match((await textsOf(page, "h1"))[0], /^Failed/);
   assert.doesNotMatch(await page.evaluate("document.body.innerText"), /\[object|undefined|NaN/);
@@ -52,7 +52,12 @@ function written(name, text, mode = 0o644) {
 
 /** Writes a Jepsen history of [process, type, f, value], one per second. */
 const history = (...ops) =>
-  written("history.edn", ops.map(([p, type, f, v], i) => `{:time ${i * 1e9}, :process ${p}, :type :${type}, :f :${f}, :value ${v}}\n`).join(""));
+  written(
+    "history.edn",
+    ops
+      .map(([p, type, f, v], i) => `{:time ${i * 1e9}, :process ${p}, :type :${type}, :f :${f}, :value ${v}}\n`)
+      .join(""),
+  );
 
 test("a stale read has bars, and its history has the same ones", async () => {
   const path = join(folder, "run.edn");
@@ -67,7 +72,12 @@ test("a stale read has bars, and its history has the same ones", async () => {
 test("values and names in a history stay text", async () => {
   const value = '"<img src=x>"';
   const who = JSON.stringify(markup);
-  const path = history([0, "invoke", "write", 1], [0, "ok", "write", 1], [who, "invoke", "read", "nil"], [who, "ok", "read", value]);
+  const path = history(
+    [0, "invoke", "write", 1],
+    [0, "ok", "write", 1],
+    [who, "invoke", "read", "nil"],
+    [who, "ok", "read", value],
+  );
   const page = await leadsWith("bars", "check", path, "--model", "register");
   assert.deepEqual(await textsOf(page, ".operation.blamed text"), [`read ${value}`]);
 });
@@ -75,8 +85,12 @@ test("values and names in a history stay text", async () => {
 test("write skew has a cycle", async () => {
   const [one, other] = ["[[:r 1 nil] [:append 2 1]]", "[[:r 2 nil] [:append 1 1]]"];
   const path = history(
-    [0, "invoke", "txn", one], [1, "invoke", "txn", other], [0, "ok", "txn", one], [1, "ok", "txn", other],
-    [2, "invoke", "txn", "[[:r 1 nil] [:r 2 nil]]"], [2, "ok", "txn", "[[:r 1 [1]] [:r 2 [1]]]"],
+    [0, "invoke", "txn", one],
+    [1, "invoke", "txn", other],
+    [0, "ok", "txn", one],
+    [1, "ok", "txn", other],
+    [2, "invoke", "txn", "[[:r 1 nil] [:r 2 nil]]"],
+    [2, "ok", "txn", "[[:r 1 [1]] [:r 2 [1]]]"],
   );
   const page = await leadsWith("cycle", "check", path, "--model", "list-append");
   assert.deepEqual((await textsOf(page, ".edge b")).sort(), ["rw on key 1", "rw on key 2"]);
@@ -84,20 +98,34 @@ test("write skew has a cycle", async () => {
 });
 
 test("a write that was lost during a partition says so", async () => {
-  const add = (n) => [[0, "invoke", "add", n], [0, "ok", "add", n]];
+  const add = (n) => [
+    [0, "invoke", "add", n],
+    [0, "ok", "add", n],
+  ];
   const nemesis = (f) => [":nemesis", "info", f, "nil"];
   const path = history(
-    ...add(1), nemesis("start-partition"), ...add(2), nemesis("stop-partition"), ...add(3),
-    [0, "invoke", "read", "nil"], [0, "ok", "read", "[1 3]"],
+    ...add(1),
+    nemesis("start-partition"),
+    ...add(2),
+    nemesis("stop-partition"),
+    ...add(3),
+    [0, "invoke", "read", "nil"],
+    [0, "ok", "read", "[1 3]"],
   );
   const page = await leadsWith("losses", "check", path, "--model", "set");
-  assert.deepEqual(await textsOf(page, ".picture h2"), ["1 of 3 acknowledged writes was lost, acknowledged during a fault"]);
+  assert.deepEqual(await textsOf(page, ".picture h2"), [
+    "1 of 3 acknowledged writes was lost, acknowledged during a fault",
+  ]);
 });
 
 test("Figure 8 has the logs, and a diagram that leaves out most messages", async () => {
   const page = await leadsWith("logs", "run", "scenarios/regressions/raft-commits-old-terms.yaml");
-  const [, index, term] = /entry (\d+) of term (\d+)/.exec((await textsOf(page, ".message"))[0]);
-  assert.ok((await textsOf(page, ".panel button")).some((text) => text.endsWith(`commits ${index} of term ${term}`)));
+  const [, index, term] = /entry (\d+) from term (\d+)/.exec((await textsOf(page, ".message"))[0]);
+  assert.match((await textsOf(page, ".logs h2"))[0], new RegExp(`entry ${index} of term ${term} `));
+  assert.match(
+    String(await textsOf(page, ".panel button")),
+    /has the entry.*has a rival.*commits the entry.*contradicts it$/,
+  );
   const ink = () => page.evaluate("document.querySelector('.drawing canvas').toDataURL().length");
   const restricted = await ink();
   await page.clickOn(".restrict input");
@@ -123,12 +151,19 @@ test("a retry storm has the queue and the retries, and no empty lanes", async ()
 test("a program that loses writes has them beside the faults, and its log too", async () => {
   copyFileSync("scenarios/maelstrom/nodes/node.py", join(folder, "node.py"));
   const say = `    print(${JSON.stringify(markup)}, len(known), file=sys.stderr, flush=True)\n`;
-  written("store.py", readFileSync("scenarios/maelstrom/nodes/store.py", "utf8").replace("    save()\n", `$&${say}`), 0o755);
+  written(
+    "store.py",
+    readFileSync("scenarios/maelstrom/nodes/store.py", "utf8").replace("    save()\n", `$&${say}`),
+    0o755,
+  );
   const scenario = readFileSync("scenarios/maelstrom/store-careless.yaml", "utf8").replace("nodes/", "./");
   const page = await leadsWith("losses", "run", written("store.yaml", scenario), "--set", "duration=3s");
   const [lost] = /\d+(?= of)/.exec((await textsOf(page, ".message"))[0]);
   assert.match((await textsOf(page, ".picture h2"))[0], new RegExp(`^${lost} of .* before a fault$`));
   const rows = await textsOf(page, ".rows > div");
   assert.ok(rows.length <= 24, "only the visible lines are in the document");
-  assert.ok(rows.some((row) => row.endsWith("crash n1")) && rows.some((row) => row.includes(`sn1${markup}`)), String(rows));
+  assert.ok(
+    rows.some((row) => row.endsWith("crash n1")) && rows.some((row) => row.includes(`sn1${markup}`)),
+    String(rows),
+  );
 });

@@ -25,10 +25,18 @@ test("bars keep the order of their ends, and each point lies in its bar", () => 
 });
 
 test("a lost write belongs to the fault during which it was acknowledged, or else to the next", () => {
-  const faults = [{ from: 2, until: 3 }, { from: 5, until: 5 }];
+  const faults = [
+    { from: 2, until: 3 },
+    { from: 5, until: 5 },
+  ];
   assert.deepEqual(
     groupByFault([1, 1.5, 2.5, 4, 6], faults).map(({ fault, relation, count }) => [fault?.from, relation, count]),
-    [[2, "before", 2], [2, "during", 1], [5, "before", 1], [undefined, "after", 1]],
+    [
+      [2, "before", 2],
+      [2, "during", 1],
+      [5, "before", 1],
+      [undefined, "after", 1],
+    ],
   );
 });
 
@@ -40,15 +48,26 @@ test("a log conflicts only with what was committed", () => {
     change(3, 0, 2, 3, []),
     change(4, 0, 1, 2, [3]),
   ]);
-  assert.deepEqual(logs.after(3)[0].entries.map(({ term }) => term), [1, 2]);
+  assert.deepEqual(
+    logs.after(3)[0].entries.map(({ term }) => term),
+    [1, 2],
+  );
   assert.equal(logs.conflict(2, [1], 1), undefined);
   assert.equal(logs.conflict(3, [1], undefined), undefined, "a follower may hold an uncommitted entry");
   assert.equal(logs.conflict(3, [1], 1).index, 2);
-  assert.deepEqual(logs.historyOf(2, 4).map(({ what }) => what), ["has", "has", "commits", "overwrites it with"]);
+  assert.deepEqual(
+    logs.historyOf(2, [{ identity: 2 }, { identity: 3 }], 4).map(({ what }) => what),
+    ["has", "has", "commits", "overwrites it with"],
+  );
 });
 
 test("what leaves its level comes before what is merely large or grows steadily", () => {
-  const series = (name, kind, lane, value) => ({ name, kind, lane, values: Array.from({ length: 101 }, (_, i) => value(i)) });
+  const series = (name, kind, lane, value) => ({
+    name,
+    kind,
+    lane,
+    values: Array.from({ length: 101 }, (_, i) => value(i)),
+  });
   const list = [
     series("applied", "field", 0, (i) => 1e6 * i),
     series("size", "field", 0, (i) => 1e9 + (i % 2)),
@@ -59,15 +78,24 @@ test("what leaves its level comes before what is merely large or grows steadily"
   const run = { series: { interval_s: 1, list }, clients_stop_s: 100, troubled: [{ from: 30 }] };
   Object.assign(run, { nodes: ["n0", "n1"], groups: ["db", "db"], servers: 2 });
   const [queue, retries] = measuresOf(run, true);
-  assert.deepEqual(queue.lines.map(({ label, values }) => [label, values.at(-1)]), [["db (mean of 2)", 2000]]);
+  assert.deepEqual(
+    queue.lines.map(({ label, values }) => [label, values.at(-1)]),
+    [["db (mean of 2)", 2000]],
+  );
   assert.deepEqual([retries.title, retries.lines[0].values.at(-1)], ["retries per second", 50]);
-  assert.deepEqual(measuresOf(run, false)[0].lines.map(({ label }) => label), ["n0", "n1"]);
+  assert.deepEqual(
+    measuresOf(run, false)[0].lines.map(({ label }) => label),
+    ["n0", "n1"],
+  );
 });
 
 test("nemesis operations become periods", () => {
   const periods = (...ops) =>
     faultsOf(ops.map(([name, value = ""], at_s) => ({ name, value, at_s }))).map((f) => [f.name, f.from, f.until]);
   assert.deepEqual(periods(["start"], ["start"], ["stop"], ["stop"]), [["nemesis", 0, 2]]);
-  assert.deepEqual(periods(["kill"], ["start-partition"], ["stop-partition"], ["start"]), [["kill", 0, 3], ["partition", 1, 2]]);
+  assert.deepEqual(periods(["kill"], ["start-partition"], ["stop-partition"], ["start"]), [
+    ["kill", 0, 3],
+    ["partition", 1, 2],
+  ]);
   assert.deepEqual(periods(["crash", "n1"], ["boot", "n2"], ["boot", "n1"]), [["crash", 0, 2]]);
 });

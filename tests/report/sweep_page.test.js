@@ -41,7 +41,9 @@ test("each way of failing has its commands and the run of its cheapest seed", as
   assert.match(await page.evaluate("document.querySelector('aside').innerText"), /^\S+ on n\d/);
 
   await page.resize(400, 800);
-  const edges = await page.evaluate("[...document.querySelectorAll('.share span')].map((s) => s.getBoundingClientRect().right)");
+  const edges = await page.evaluate(
+    "[...document.querySelectorAll('.share span')].map((s) => s.getBoundingClientRect().right)",
+  );
   assert.ok(edges.length > 1 && edges.every((right) => right <= 400), `a narrow screen shows whole bars: ${edges}`);
   await page.resize(1400, 900);
 

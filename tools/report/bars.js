@@ -16,7 +16,7 @@ const barLabel = (bar, keyed) =>
  * Gives each start, end and linearization point an x. Their order is kept but their distances are not, because
  * operations that take milliseconds may be seconds apart. `widthOf` returns the room that a label needs.
  */
-export function layOut(bars, faults, widthOf) {
+export function layOut(bars, faults, widthOf, roomForPauses = 120) {
   const stops = [];
   const add = (instant, order = 0, more = {}) => stops[stops.push({ ...instant, order, ...more }) - 1];
   const spans = bars.map((bar) => {
@@ -51,12 +51,13 @@ export function layOut(bars, faults, widthOf) {
 
   stops.forEach((stop, i) => {
     const before = stops[i - 1];
-    const pause = before && until > from ? 120 * Math.sqrt(Math.max(stop.at_s - before.at_s, 0) / (until - from)) : 0;
+    const pause =
+      before && until > from ? roomForPauses * Math.sqrt(Math.max(stop.at_s - before.at_s, 0) / (until - from)) : 0;
     const gap = Math.max(stop.gap ?? 8, before?.gap ? 16 : 0) + (pause || 0);
-    stop.x = Math.max(before ? before.x + gap : 12, stop.begin ? stop.begin.x + stop.room : 0);
+    stop.x = Math.max(before ? before.x + gap : 2, stop.begin ? stop.begin.x + stop.room : 0);
   });
   const open = spans.filter(({ end }) => !end).map(({ bar, begin }) => begin.x + widthOf(bar));
-  return { spans, ordered, bands, stops, width: Math.max(stops.at(-1).x + 24, ...open) };
+  return { spans, ordered, bands, stops, width: Math.max(stops.at(-1).x + 8, ...open) };
 }
 
 /** Puts each item in the first row of its lane that is free, and returns the rows from top to bottom. */
@@ -70,7 +71,7 @@ function packRows(items, laneOf) {
   return rows.sort((a, b) => a.lane.localeCompare(b.lane, "en", { numeric: true }));
 }
 
-function timeTicks(stops, x, width, height) {
+function timeTicks(stops, x, width) {
   const timed = stops.filter((stop) => stop.at_s != null && stop.order === 0);
   const resolution = timed.length > 0 && timed.at(-1).at_s - timed[0].at_s < 0.02 ? 1e-6 : 1e-3;
   let free = 0;
@@ -79,7 +80,7 @@ function timeTicks(stops, x, width, height) {
     if (x(stop) < free || x(stop) + textWidth(text, 12) > width) return [];
     free = x(stop) + textWidth(text, 12) + 28;
     return [
-      svg("path", { class: "grid", d: `M${x(stop)} 4V${height}` }),
+      svg("path", { class: "grid", d: `M${x(stop)} 4V${barAxis}` }),
       svg("text", { class: "tick", x: x(stop) + 4, y: 14 }, text),
     ];
   });
@@ -106,7 +107,7 @@ function barShape({ bar, left, right, row }, label, show) {
   const times = bar.begin.at_s === null ? "" : `, ${at(bar.begin.at_s)} to ${bar.end ? at(bar.end.at_s) : "unknown"}`;
   const shape = svg(
     "g",
-    { class: `operation ${bar.role} ${bar.completion} ${bar.rank > 0 ? "placed" : ""}` },
+    { class: `operation ${bar.role} ${bar.completion} ${bar.isPending ? "pending" : ""}` },
     svg("title", {}, `${bar.client}: ${label}${times}${bar.line > 0 ? `, line ${bar.line}` : ""}`),
     svg("rect", { x: left, y: row.y, width: right - left, height: barHeight, rx: 5 }),
     svg("text", { x: left + 9, y: row.y + 19 }, label),
@@ -157,9 +158,21 @@ function drawBars(layout, labelOf, names, scroller, show) {
     svg("rect", { class: "fault-edge", x: left, y: row.y, width: Math.max(stop - left, 2), height: 3 }),
     svg("text", { class: "fault-name", x: labelAt + 6, y: row.y + 19 }, faultLabel(fault)),
   ]);
+  const rules = rows
+    .filter((row, i) => i > 0 && row.lane !== rows[i - 1].lane)
+    .map((row) => svg("path", { class: "grid", d: `M0 ${row.y - 10}H${width}` }));
   const shapes = spans.map((span) => barShape(span, labelOf(span.bar), show));
   scroller.replaceChildren(
-    svg("svg", { width, height: y }, ...timeTicks(stops, x, width, y), ...faultShapes, ...links, ...shapes, ...points),
+    svg(
+      "svg",
+      { width, height: y },
+      ...timeTicks(stops, x, width),
+      ...faultShapes,
+      ...rules,
+      ...links,
+      ...shapes,
+      ...points,
+    ),
   );
   const blamed = spans.find(({ bar }) => bar.role === "blamed");
   scroller.scrollLeft = blamed ? blamed.right + 24 - scroller.clientWidth : 0;
@@ -167,34 +180,44 @@ function drawBars(layout, labelOf, names, scroller, show) {
 
 /** `show` is called with the time and the client of a bar that is clicked. */
 export function operationBars({ bars, prefix }, faults, show) {
+  for (const bar of bars) bar.isPending = prefix > 0 && bar.rank === 0 && bar.role === "context";
   const keys = new Set(bars.map((bar) => bar.key));
   const labelOf = (bar) => barLabel(bar, keys.size > 1);
-  const layout = layOut(bars, faults, (bar) => textWidth(labelOf(bar), 14, 600) + 18);
+  const widthOf = (bar) => textWidth(labelOf(bar), 14, 600) + 18;
+  const whole = layOut(bars, faults, widthOf);
+  // Where that does not fit, the picture keeps only the operations that show the failure.
+  const needed = bars.filter(({ role }) => role !== "context");
+  const essence = needed.length > 1 ? layOut(needed, faults, widthOf, 0) : whole;
+  const layout = () => (whole.width <= scroller.clientWidth ? whole : essence);
   const names = element("div", { class: "lane-names" });
   const scroller = element("div", { class: "wide", tabindex: "0" });
-  whenResized(scroller, () => drawBars(layout, labelOf, names, scroller, show));
+  whenResized(scroller, () => {
+    scroller.closest("figure").classList.toggle("essence", layout() !== whole);
+    drawBars(layout(), labelOf, names, scroller, show);
+  });
 
   const blamed = bars.find((bar) => bar.role === "blamed");
   const onKey = keys.size === 1 && bars[0].key ? ` on key ${bars[0].key}` : "";
   const title = blamed
-    ? `No valid order${onKey} has a place for ${blamed.label} by ${blamed.client}`
+    ? `${blamed.client}: “${blamed.label}”${onKey} ${prefix > 0 ? "has no place in any valid order" : "cannot be explained"}`
     : `The operations${onKey} that show the failure`;
-  const has = (role) => bars.some((bar) => bar.role === role);
+  const has = (role) => bars.some((bar) => bar.role === role && !bar.isPending);
   const key = (kind, text) => element("span", { class: `swatch ${kind}` }, text);
   return element(
     "figure",
     { class: "picture bars" },
-    element("h2", {}, blamed && prefix === 0 ? `${blamed.label} by ${blamed.client} cannot be explained` : title),
+    element("h2", {}, title),
     element("div", { class: "lanes" }, names, scroller),
     element(
       "figcaption",
       {},
       has("blamed") && key("blamed", "cannot be placed"),
-      has("involved") && key("involved", blamed ? "contradicts it" : "involved"),
-      has("context") && key("context", "other operation"),
+      has("involved") && key("involved", "needed to show it"),
+      has("context") && key("context", "other"),
+      bars.some((bar) => bar.isPending) && key("pending", "still in progress"),
       prefix > 0 &&
-        key("ordered", `order in the longest valid prefix of ${plural(prefix, "operation")} (dotted: some omitted)`),
-      element("span", {}, "Time runs left to right and is not to scale."),
+        key("ordered", `longest valid prefix (${plural(prefix, "operation")}; dotted where some are omitted)`),
+      element("span", {}, "Time is not to scale."),
     ),
   );
 }

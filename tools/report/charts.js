@@ -10,7 +10,7 @@ const maxNamedFaults = 12;
 const isPowerOfTen = (value) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9;
 
 /** Each of `series` is { label, values, colour, fill, points }. A null in `values` is a gap. */
-export function chart(parent, run, view, { label, times, series, height, log = false, show }) {
+export function chart(parent, run, view, { label, note, times, series, height, log = false, show }) {
   const readouts = series.map(() => element("span", { class: "readout" }));
   const figure = element(
     "figure",
@@ -19,6 +19,7 @@ export function chart(parent, run, view, { label, times, series, height, log = f
       "figcaption",
       {},
       element("b", {}, label),
+      note && `, ${note}`,
       series.map((s, i) =>
         element("span", { class: s.label && "key", style: `--key: var(--${s.colour})` }, s.label, readouts[i]),
       ),
@@ -38,6 +39,7 @@ export function chart(parent, run, view, { label, times, series, height, log = f
   };
   const x = (plot, time) => plot.valToPos(time, "x", true);
 
+  const hasSteadyLoad = run.over_time.asked.filter((n) => n > 0).length > run.over_time.asked.length / 4;
   const behind = (plot) => {
     const { ctx, bbox } = plot;
     ctx.save();
@@ -62,6 +64,14 @@ export function chart(parent, run, view, { label, times, series, height, log = f
       if (x(plot, fault.from) < free) continue;
       ctx.fillText(fault.name, x(plot, fault.from), bbox.top - 2 * scale);
       free = x(plot, fault.from) + ctx.measureText(`${fault.name}  `).width;
+    }
+    // Without this mark, the end of the load would look like a recovery.
+    if (hasSteadyLoad && run.clients_stop_s < run.end) {
+      const stop = x(plot, run.clients_stop_s);
+      ctx.fillStyle = colour("dim");
+      for (let y = 0; y < bbox.height; y += 6 * scale) ctx.fillRect(stop, bbox.top + y, scale, 3 * scale);
+      ctx.textAlign = "right";
+      if (stop - ctx.measureText("load ends").width > free) ctx.fillText("load ends", stop, bbox.top - 2 * scale);
     }
     ctx.restore();
   };
@@ -89,7 +99,6 @@ export function chart(parent, run, view, { label, times, series, height, log = f
           fill: s.fill && (() => colour(s.fill)),
           width: 1.5,
           points: { show: s.points ?? false, size: 3 },
-          paths: s.steps ? uPlot.paths.stepped({ align: 1 }) : undefined,
         })),
       ],
       hooks: {
@@ -145,20 +154,22 @@ export function chart(parent, run, view, { label, times, series, height, log = f
 export function operationsChart(parent, run, view, height) {
   const { slice_s, asked, answered, rejected, failed } = run.over_time;
   if (!asked.some((n) => n > 0)) return;
+  // Pairs of slices halve the variance of random arrivals.
+  const aSecond = (counts) => counts.flatMap((n, i) => (i % 2 === 0 ? [(n + counts[i + 1]) / (2 * slice_s)] : []));
   const lines = [
-    { label: "issued", values: asked, colour: "dim" },
+    { label: "issued", values: asked, colour: "role-4" },
     { label: "succeeded", values: answered, colour: "good", fill: "good-fill" },
     { label: "rejected", values: rejected, colour: "series-0" },
-    { label: "failed", values: failed, colour: "fail" },
+    { label: "failed", values: failed, colour: "fail", fill: "fail-fill" },
   ];
   chart(parent, run, view, {
     label: "operations per second",
-    times: asked.map((_, i) => i * slice_s),
+    times: aSecond(asked).map((_, i) => (2 * i + 1) * slice_s),
     show: compact,
     height,
     series: lines
       .filter(({ values }) => values.some((n) => n > 0))
-      .map((line) => ({ ...line, values: line.values.map((n) => n / slice_s), steps: true })),
+      .map((line) => ({ ...line, values: aSecond(line.values) })),
   });
 }
 

@@ -20,13 +20,14 @@ const picked = element(
   element(
     "span",
     { class: "dim" },
-    "Click a worst seed, a dot or a thin line, or press ← → in a chart, for the command that replays that run.",
+    "Each dot or thin line is one seed. Click it, or press ← → in a chart, to see its replay command.",
   ),
 );
 
 function pick(run) {
   for (const mark of charts.querySelectorAll("[data-seed]"))
     mark.classList.toggle("chosen", mark.dataset.seed === run.name);
+  picked.classList.add("sticky");
   picked.replaceChildren(element("b", {}, run.name), command(run.command));
 }
 
@@ -36,7 +37,6 @@ function header() {
     "header",
     {},
     element("h1", {}, data.title, element("span", { class: "dim" }, `, ${plural(runs, "run")}`)),
-    element("p", { class: "about dim" }, data.about),
   );
 }
 
@@ -129,13 +129,13 @@ function resultCell(row, result) {
   return element(
     "span",
     { class: missed > 0 && "missed" },
-    element(real ? "b" : "span", {}, text),
+    element(real ? "b" : "span", { class: "typical" }, text),
     worst &&
       row.seeds > 1 &&
       element(
         "button",
         { type: "button", class: "link worst", title: `Worst: seed ${worst.seed}`, onclick },
-        worst.text,
+        worst.text === "not reached" && text === worst.text ? "same" : worst.text,
       ),
     missed > 0 && " ✗",
   );
@@ -157,7 +157,12 @@ function resultTable(rows, verdictHeading, verdictOf, columns, resultsOf) {
   return table(["", verdictHeading, ...columns.map(({ heading }) => heading)], rows.map(line), { class: "medians" });
 }
 
-const cellNote = () => element("p", { class: "dim signs" }, "Each cell has the median and, beside it, the worst seed.");
+const cellNote = () =>
+  element(
+    "p",
+    { class: "dim signs" },
+    "Each cell has the median, and then the worst seed, which leads to its replay command.",
+  );
 
 function ranking() {
   const rows = data.recommendations.flatMap((recommendation) => recommendation.ranking.map((i) => data.rows[i]));
@@ -189,7 +194,14 @@ function medians() {
 }
 
 const ranked = ranking();
-const parts = [header(), ranked ?? medians(), recommendations(), ranked && medians(), findings()];
+const parts = [
+  header(),
+  ranked ?? medians(),
+  recommendations(),
+  element("p", { class: "about dim" }, data.about),
+  ranked && medians(),
+  findings(),
+];
 document
   .querySelector("#page")
   .replaceChildren(...parts.filter(Boolean), element("div", {}, chooser(), charts), picked);

@@ -17,7 +17,9 @@ function transactionBox(cycle, i) {
   const previous = (i + cycle.length - 1) % cycle.length;
   const row = (access) => {
     const edge = takesPart(access, cycle[i], true) ? i : takesPart(access, cycle[previous], false) ? previous : -1;
-    return element("code", edge < 0 ? { class: "dim" } : { class: "conflict", style: edgeTint(edge) }, access);
+    const look = edge < 0 ? { class: "dim" } : { class: "conflict", style: edgeTint(edge) };
+    // A dependency shows at the end of a list, so its beginning is left out.
+    return element("code", { ...look, title: access }, access.replace(/\[(?:\S+ ){2,}((?:\S+ ){2}\S+\])$/, "[… $1"));
   };
   const origin = client || (line > 0 ? `line ${line}` : "");
   return element(

@@ -163,7 +163,8 @@ export class Diagram {
   #label(text, x, y, colour, align = "left") {
     const { context } = this;
     const width = context.measureText(text).width;
-    const left = align === "center" ? x - width / 2 : x;
+    const left = align === "center" ? Math.min(x - width / 2, this.width - width - 2) : x;
+    if (x > this.width) return;
     const box = [left - 3, y - 6, left + width + 3, y + 6];
     const taken = this.labels.some((b) => box[0] < b[2] && b[0] < box[2] && box[1] < b[3] && b[1] < box[3]);
     if (taken) return;
@@ -251,8 +252,9 @@ export class Diagram {
           context.fillRect(left, y - 2.5, Math.max(right - left, 1), 5);
         }
         const text = role.term > 0 ? `${role.name} ${role.term}` : role.name;
-        if (text && right - left > context.measureText(text).width + 8) {
-          this.#label(text, left + 4, y - 12, this.colour(role.name === "down" ? "dim" : "ink"));
+        const isNamedByFault = role.name === "down" && this.run.faults.some(({ from }) => from === role.from);
+        if (text && !isNamedByFault && right - left > context.measureText(text).width + 8) {
+          this.#label(text, left + 4, y - 16, this.colour(role.name === "down" ? "dim" : "ink"));
         }
       }
     }

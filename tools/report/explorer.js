@@ -73,7 +73,7 @@ export class Explorer {
     this.view.showAll();
     this.showViolation(run.violations.indexOf(run.violation), false);
     const span = this.diagram.only ? run.violation.at_s - this.relevant.from : 0;
-    if (span > this.view.length / 2) this.view.show(this.relevant.from - span * 0.08, run.violation.at_s + span * 0.04);
+    if (span > 3 * run.usualDelay) this.view.show(this.relevant.from - span * 0.08, run.violation.at_s + span * 0.04);
     else if (run.lead?.kind === "liveness") this.view.showAll();
   }
 

@@ -30,10 +30,11 @@ export class Logs {
   }
 
   /**
-   * Returns the lowest index at which a log after `event` contradicts an entry that some node had committed. The
-   * `suspects` are the lanes to examine; if one of them is the `leader`, a missing entry counts too.
+   * Returns an index at which a log after `event` contradicts an entry that some node had committed. The `suspects`
+   * are the lanes to examine. A `leader` must hold the last committed entry, so its highest conflict is the one that
+   * counts; other logs conflict from their first wrong committed entry. The `named` indexes take precedence.
    */
-  conflict(event, suspects, leader) {
+  conflict(event, suspects, leader, named = []) {
     const committed = new Map();
     for (const { event: when, first, commit, entries } of this.changes) {
       if (when > event) break;
@@ -47,12 +48,15 @@ export class Logs {
       if (!entry) return log.lane === leader && index >= log.first;
       return (log.lane === leader || index <= log.commit) && entry.identity !== committed.get(index).identity;
     };
-    const index = [...committed.keys()].sort((a, b) => a - b).find((i) => logs.some((log) => contradicts(log, i)));
-    return index === undefined ? undefined : { index, entry: committed.get(index) };
+    const all = [...committed.keys()].filter((i) => logs.some((log) => contradicts(log, i))).sort((a, b) => a - b);
+    const index = all.find((i) => named.includes(i)) ?? all.at(leader === undefined ? 0 : -1);
+    if (index === undefined) return undefined;
+    const wrong = logs.find((log) => contradicts(log, index));
+    return { index, entry: committed.get(index), lane: wrong.lane, rival: entryAt(wrong, index) };
   }
 
-  /** Returns the changes up to `event` that created, replaced or first committed an entry at this index. */
-  historyOf(index, event) {
+  /** Returns the changes up to `event` that created, replaced, removed or first committed one of the `entries` at an index. */
+  historyOf(index, entries, event) {
     const steps = [];
     const held = [];
     const seen = new Set();
@@ -60,10 +64,13 @@ export class Logs {
     for (const log of this.changes) {
       if (log.event > event) break;
       const entry = entryAt(log, index);
-      if (!entry) continue;
       const old = held[log.lane];
       held[log.lane] = entry;
-      const step = (what) => steps.push({ log, what, term: entry.term });
+      if (!entry && index >= log.first && old?.identity === entries[0].identity) {
+        steps.push({ log, what: "loses", entry: old });
+      }
+      if (!entries.some(({ identity }) => identity === entry?.identity)) continue;
+      const step = (what) => steps.push({ log, what, entry });
       if (log.commit >= index && !committed.has(entry.identity)) step("commits");
       else if (!seen.has(entry.identity)) step("has");
       else if (old && old.identity !== entry.identity && committed.has(old.identity)) step("overwrites it with");
@@ -71,15 +78,14 @@ export class Logs {
       if (log.commit >= index) committed.add(entry.identity);
       seen.add(entry.identity);
     }
-    // Replication is the least telling step, so it is the first to be left out.
-    while (steps.length >= maxPanels)
-      steps.splice(
-        Math.max(
-          steps.findIndex(({ what }) => what === "receives"),
-          0,
-        ),
-        1,
-      );
+    for (const dispensable of ["receives", "overwrites it with", "loses", "has"]) {
+      while (steps.length >= maxPanels && steps.some(({ what }) => what === dispensable)) {
+        steps.splice(
+          steps.findIndex(({ what }) => what === dispensable),
+          1,
+        );
+      }
+    }
     return steps;
   }
 }
@@ -90,7 +96,7 @@ const roleAt = (run, lane, time) => run.periods[lane].findLast(({ from, until })
 
 function columnsAround(logs, focus, most) {
   const last = Math.max(...logs.map((log) => log.first + log.entries.length - 1), focus ?? 0);
-  const end = focus === undefined ? last : Math.min(last, focus + Math.floor(most / 2));
+  const end = focus === undefined ? last : Math.min(last, focus + Math.floor(most / 3));
   const first = Math.max(1, end - most + 1);
   return Array.from({ length: end - first + 1 }, (_, i) => first + i);
 }
@@ -138,15 +144,23 @@ export function logsAfter(run, event, time) {
 export function findConflict(run, violation) {
   const suspects = violation.nodes.map((name) => run.nodes.indexOf(name)).filter((lane) => lane >= 0);
   const leader = suspects.find((lane) => roleAt(run, lane, violation.at_s)?.rank === 0);
-  const found = run.logs.conflict(violation.event, suspects, leader);
+  const named = (run.why.subjects?.values ?? []).map(({ value }) => Number(value));
+  const found = run.logs.conflict(violation.event, suspects, leader, named);
   if (!found) return undefined;
-  const steps = run.logs.historyOf(found.index, violation.event - 1).map(({ log, what, term }) => ({
-    event: log.event,
-    at_s: log.at_s,
-    node: run.nodes[log.lane],
-    text: `${run.nodes[log.lane]} ${what} ${found.index} of term ${term}`,
-  }));
-  steps.push({ event: violation.event, at_s: violation.at_s, node: violation.nodes[0], text: "the violation" });
+  const steps = run.logs
+    .historyOf(found.index, [found.entry, found.rival].filter(Boolean), violation.event - 1)
+    .map(({ log, what, entry }) => ({
+      event: log.event,
+      at_s: log.at_s,
+      node: run.nodes[log.lane],
+      text: `${run.nodes[log.lane]} ${what} ${entry.identity === found.entry.identity ? "the entry" : "a rival"}`,
+    }));
+  steps.push({
+    event: violation.event,
+    at_s: violation.at_s,
+    node: run.nodes[found.lane],
+    text: `${run.nodes[found.lane]} contradicts it`,
+  });
   steps.forEach((step, i) => {
     step.letter = String.fromCharCode(97 + i);
   });
@@ -157,7 +171,11 @@ export function findConflict(run, violation) {
 export function logPanels(run, show) {
   const { index, entry, steps, tints } = run.conflict;
   const all = steps.map(({ event }) => run.logs.after(event).filter(Boolean));
-  const columns = columnsAround(all.flat(), index, Math.min(maxColumns, Math.floor(28 / steps.length)));
+  const columns = columnsAround(
+    all.flat(),
+    index,
+    Math.min(maxColumns, Math.floor((index < 100 ? 30 : 25) / steps.length)),
+  );
   const panel = (step, i) =>
     element(
       "div",
@@ -179,6 +197,7 @@ export function logPanels(run, show) {
       "figcaption",
       {},
       "Each box is a log entry with its term. It is filled if that server knows it to be committed.",
+      all.flat().some((log) => log.first > columns[0]) && " A dot is an entry that was compacted or not recorded.",
     ),
   );
 }

@@ -33,7 +33,7 @@ function lossSummary(groups) {
     return some.length > 0 ? [[some.reduce((sum, group) => sum + group.count, 0), phrases[relation](some)]] : [];
   });
   if (parts.length === 1) return `, ${parts[0][0] > 1 ? "all " : ""}acknowledged ${parts[0][1]}`;
-  return `: ${parts.map(([n, phrase]) => `${count(n)} ${phrase}`).join(", ")}`;
+  return `; ${parts.map(([n, phrase], i) => `${count(n)} ${i === 0 ? "acknowledged " : ""}${phrase}`).join(", ")}`;
 }
 
 function lossRow({ fault, relation, first, last, count: n }, show) {
@@ -57,7 +57,7 @@ function drawLosses({ timed, from, until, width: step, acknowledged, lost }, fau
   const after = faults.find((fault) => fault.from >= until)?.from ?? until;
   const end = from + Math.max(after - from, step) * 1.01;
   const x = (time) => left + ((Math.min(Math.max(time, from), end) - from) / (end - from)) * (width - left);
-  const merged = Math.max(1, Math.ceil(((end - from) / step / (width - left)) * 9));
+  const merged = Math.max(1, Math.ceil(((end - from) / step / (width - left)) * (width < 600 ? 4 : 9)));
   const bins = Array.from({ length: Math.ceil(acknowledged.length / merged) }, () => ({ all: 0, lost: 0 }));
   acknowledged.forEach((n, i) => {
     bins[Math.floor(i / merged)].all += n;
@@ -88,7 +88,7 @@ function drawLosses({ timed, from, until, width: step, acknowledged, lost }, fau
         fits ? svg("text", { class: "fault-name", x: labelAt, y: top - 10 }, faultLabel(fault)) : "",
       ];
     });
-  const axis = ticks(from, end, (width - left) / 90);
+  const axis = ticks(from, end, (width - left) / 60);
   const labels = axis.list
     .filter((time) => x(time) < width - 20)
     .map((time) =>
@@ -97,7 +97,10 @@ function drawLosses({ timed, from, until, width: step, acknowledged, lost }, fau
   const scale = [0, most].map((n) =>
     svg("text", { class: "tick end", x: left - 8, y: bottom - tall(n) + 4 }, count(n)),
   );
-  const shapes = [...bands, ...columns, svg("path", { class: "grid", d: `M${left} ${bottom}H${width}` })];
+  const onsets = faults
+    .filter((fault) => fault.from >= from && fault.from <= end)
+    .map((fault) => svg("path", { class: "onset", d: `M${x(fault.from)} ${top - 4}V${bottom}` }));
+  const shapes = [...bands, ...columns, ...onsets, svg("path", { class: "grid", d: `M${left} ${bottom}H${width}` })];
   const drawing = svg("svg", { width, height: bottom + 22 }, ...shapes, ...labels, ...scale);
   return { drawing, per: timed ? lasting(merged * step) : "interval of the history" };
 }

@@ -10,12 +10,14 @@ const maxJumps = 200;
 
 /** Returns lines, faults and violations in time order. A fault precedes the lines of the same instant. */
 export function mergedOutput(run) {
+  // A loss is dated by its first write, which is not when anything went wrong.
+  const violations = run.lead?.evidence?.writes ? [] : run.violations;
   const marks = [
     ...run.faults.map((fault) => ({ at_s: fault.from, kind: "fault", text: faultLabel(fault), jumps: true })),
     ...run.faults
       .filter((fault) => fault.until > fault.from && fault.until < run.end)
       .map((fault) => ({ at_s: fault.until, kind: "fault", text: `end of ${faultLabel(fault)}` })),
-    ...run.violations.map((v) => ({ at_s: v.at_s, kind: "violated", text: `${v.check} is violated`, jumps: true })),
+    ...violations.map((v) => ({ at_s: v.at_s, kind: "violated", text: `${v.check} is violated`, jumps: true })),
   ];
   const lines = run.output.lines.map(([at_ns, lane, text]) => ({ at_s: at_ns / 1e9, lane, text }));
   return [...marks, ...lines].sort((a, b) => a.at_s - b.at_s);

@@ -21,11 +21,14 @@ export function relevant(run) {
   if (!violation) return undefined;
   const handlers = new Uint8Array(timeline.event.length);
   const messages = new Uint8Array(timeline.from.length);
+  // Clients only supply the entries of conflicting logs.
+  const isBeside = (lane) => run.conflict && lane >= run.servers;
   const add = (handler, depth) => {
-    for (let h = handler, left = depth; h >= 0; h = timeline.cause[h]) {
+    for (let h = handler, left = depth; h >= 0 && !isBeside(timeline.node[h]); h = timeline.cause[h]) {
       handlers[h] = 1;
-      if (left-- === 0) return;
-      if (timeline.message[h] >= 0) messages[timeline.message[h]] = 1;
+      const m = timeline.message[h];
+      if (left-- === 0 || (m >= 0 && isBeside(timeline.from[m]))) return;
+      if (m >= 0) messages[m] = 1;
     }
   };
   const steps = run.conflict?.steps ?? [];

@@ -16,6 +16,12 @@ const ratesOf = (totals, interval) =>
     i === 0 || total === null || totals[i - 1] === null ? null : (total - totals[i - 1]) / interval,
   );
 
+/** Averages a rate over enough intervals to hold about ten events. Otherwise a rare event would look like a comb. */
+function smoothed(rates, interval) {
+  const reach = Math.min(Math.floor(5 / (Math.max(...rates) * interval)), 4);
+  return rates.map((rate, i) => (rate === null ? null : meanOf(rates.slice(Math.max(i - reach, 0), i + reach + 1))));
+}
+
 /**
  * Scores how far values moved from their level up to index `calm`, on a logarithmic scale. A lasting change counts
  * twice. A field that only ever grows, such as a commit index, is scored by its growth.
@@ -61,7 +67,9 @@ export function measuresOf(run, byService) {
       return mean === null || kind === "field" ? mean : mean * parts.length;
     });
     const name = kind === "field" && parts.length > 1 ? `${label} (mean of ${parts.length})` : label;
-    return { owner: label, label: name, values, score: movement(values, calm, end, interval) };
+    // Traffic follows every change of state, so it would crowd out the fields and counters that explain the change.
+    const score = movement(values, calm, end, interval) * (kind === "sent" ? 0.6 : 1);
+    return { owner: label, label: name, values: kind === "field" ? values : smoothed(values, interval), score };
   };
   return [...measures.values()]
     .map(({ title, kind, owners }) => {
@@ -81,17 +89,20 @@ export function timeSeries(root, run, view, leads) {
   const hasServices = run.groups.some((group, lane) => group && run.groups.indexOf(group) !== lane);
   let byService = run.groups.some(Boolean);
   let measures = measuresOf(run, byService);
-  const first = measures.slice(0, leads ? 4 : 1).map(({ title }) => title);
+  const first = measures.slice(0, leads || (run.why.futures ?? []).length < 2 ? 4 : 3).map(({ title }) => title);
   const places = new Map();
 
   const draw = (title) => {
     const { lines, omitted } = measures.find((measure) => measure.title === title);
-    const owners = [...new Set(measures.flatMap((measure) => measure.lines.map(({ owner }) => owner)))].sort();
-    const colourOf = (line, i) => `series-${owners.length <= 8 ? owners.indexOf(line.owner) : i}`;
+    const owners = [...new Set(measures.flatMap((measure) => measure.lines.map(({ owner }) => owner)))]
+      .filter(Boolean)
+      .sort();
+    const colourOf = (line, i) => `series-${line.owner && owners.length <= 8 ? owners.indexOf(line.owner) : i}`;
     if (!places.has(title)) places.set(title, grid.appendChild(element("div")));
     places.get(title).replaceChildren();
     chart(places.get(title), run, view, {
-      label: omitted > 0 ? `${title} (${omitted} calmer nodes omitted)` : title,
+      label: title,
+      note: `peak ${compact(Math.max(...lines.flatMap(({ values }) => values)))}${omitted > 0 ? `, ${omitted} calmer nodes omitted` : ""}`,
       times: lines[0].values.map((_, i) => Math.min(i * run.series.interval_s, run.end)),
       series: lines.map((line, i) => ({ ...line, colour: colourOf(line, i) })),
       show: compact,

@@ -267,7 +267,7 @@ void add_check_command(CLI::App& app, int& exit_code) {
                    "memory limit for the search; the verdict is unknown if it is exceeded")
       ->capture_default_str();
   command->add_flag("--json", options.json, kJsonHelp);
-  command->add_option("--report", options.report, "write an HTML report with a picture of the failure")
+  command->add_option("--report", options.report, "write an HTML report that draws the failure")
       ->type_name("FILE.html");
 }
 
