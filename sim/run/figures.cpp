@@ -25,19 +25,6 @@ Time clients_start(const Scenario& scenario) {
   return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
 }
 
-/// Returns acknowledged operations per second, counting those that started while the workload ran.
-std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
-  const Duration ran =
-      std::min(run.world().now(), Time{} + run.scenario().duration) - clients_start(run.scenario());
-  if (ran.count() <= 0) return 0;
-  const auto acknowledged =
-      std::count_if(operations.begin(), operations.end(), [&](const auto& op) {
-        return metrics::succeeded(op) && op.invoked_at < Time{} + run.scenario().duration;
-      });
-  return static_cast<std::uint64_t>(acknowledged) * 1'000'000 /
-         std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
-}
-
 MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>& operations) {
   MaelstromFigures figures;
   figures.operations = operations.size();
@@ -53,6 +40,35 @@ MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>&
 }
 
 }  // namespace
+
+std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
+  const Duration ran =
+      std::min(run.world().now(), Time{} + run.scenario().duration) - clients_start(run.scenario());
+  if (ran.count() <= 0) return 0;
+  const auto acknowledged =
+      std::count_if(operations.begin(), operations.end(), [&](const auto& op) {
+        return metrics::succeeded(op) && op.invoked_at < Time{} + run.scenario().duration;
+      });
+  return static_cast<std::uint64_t>(acknowledged) * 1'000'000 /
+         std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
+}
+
+std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& operations) {
+  Time first_response = Time::never(), last_request;
+  for (const Operation& op : operations) {
+    if (!metrics::succeeded(op)) continue;
+    first_response = std::min(first_response, op.returned_at);
+    last_request = op.invoked_at;
+  }
+  const Time from = first_response <= last_request ? first_response : Time{};
+  std::vector<std::int64_t> latencies;
+  for (const Operation& op : operations) {
+    if (metrics::succeeded(op) && op.invoked_at >= from) {
+      latencies.push_back(metrics::latency_of(op).count());
+    }
+  }
+  return latencies;
+}
 
 bool is_answered(const Operation& op) {
   if (metrics::is_served(op)) return true;

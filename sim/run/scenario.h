@@ -23,6 +23,7 @@
 #include "sim/protocol/protocol.h"
 #include "sim/run/comparison_plan.h"
 #include "sim/run/published.h"
+#include "sim/run/slo.h"
 #include "sim/workload/config.h"
 #include "sim/world/config.h"
 
@@ -104,6 +105,7 @@ struct Scenario {
   std::uint32_t first_node = 1;  // The number in the first server's name.
   /// The least fraction of the operations that must succeed.
   std::optional<Probability> availability;
+  std::vector<Objective> slo;    // At most one for each metric.
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }

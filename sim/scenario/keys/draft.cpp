@@ -10,6 +10,7 @@
 #include "sim/scenario/keys/decisions_form.h"
 #include "sim/scenario/keys/progress_form.h"
 #include "sim/scenario/keys/published_form.h"
+#include "sim/scenario/keys/slo_form.h"
 #include "sim/scenario/keys/swarm_form.h"
 #include "sim/scenario/keys/world_fields.h"
 
@@ -155,6 +156,9 @@ void fields(F& f, Draft& d) {
     ProgressForm{});
   f("availability", s.availability,
     "fraction of all operations that must succeed, which the check `availability` verifies");
+  f("slo", s.slo,
+    "service level objectives, which each run must meet and by which `bench` ranks settings",
+    SloForm{});
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});
   f("compare", s.compare, "settings, faults and seeds for `bench` to compare", CompareForm{});

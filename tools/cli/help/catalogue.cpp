@@ -40,6 +40,11 @@ const std::vector<CheckInfo>& general_checks() {
        "succeeded. Timeouts, errors, rejected compare-and-sets and aborted transactions count as "
        "failures. Enabled only by that key.",
        ""},
+      {"slo",
+       "The run meets the service level objectives that the scenario states, such as `slo: { "
+       "success_rate: 99%, p99: 300ms, recovery: 40s }`. `bench` ranks settings by them. The "
+       "verdict is unknown if an objective cannot be measured. A swarm omits this check.",
+       "Beyer et al. 2016, Site Reliability Engineering, chapter 4"},
       {"assert", "No assertion in the protocol's code failed. Always enabled.", ""},
       {"always",
        "A temporal property, declared under `check:` with a name: { name: one-leader, always: "
