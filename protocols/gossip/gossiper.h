@@ -73,6 +73,9 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
 
   void describe(auto& d) const {
     d("items", items_.size())("hot", hot_.size())("checksum", checksum_);
+    FlatMap<Value, std::uint32_t> counters;
+    for (const Rumour& rumour : hot_) counters[rumour.value] = rumour.counter;
+    d("rumour_counters", counters);
   }
 
  protected:

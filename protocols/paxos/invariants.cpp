@@ -14,6 +14,7 @@ void Agreement::after(const Servers<Replica>&, NodeId n, const Replica& r, Repor
     if (seen > chosen_.last_index()) {
       chosen_.append(r.log(), seen);
     } else if (const Proposal& first = chosen_[seen]; first.decree != mine.decree) {
+      report.about("chosen", seen);
       report.fail("two decrees were chosen for one slot", {n},
                   fmt::format("{} learned that {} was chosen, but another replica learned {}",
                               to_text(n), brief_text(mine), brief_text(first)));
@@ -50,6 +51,7 @@ void PromisesKept::after(const Servers<Replica>&, NodeId n, const Replica& r, Re
   }
   const Ballot given = given_[n];
   if (restarted && r.has_vote() && r.promised() < given) {
+    report.about("promised", given);
     report.fail(
         "an acceptor forgot its promise", {n},
         fmt::format("{} recovered a promise for ballot {}, but had sent {} a promise for ballot {}",
@@ -59,6 +61,7 @@ void PromisesKept::after(const Servers<Replica>&, NodeId n, const Replica& r, Re
   accepted_.each(n, r, [&](const Proposal& accepted) {
     report.examined();
     if (accepted.ballot >= promised) return;
+    report.about("promised", promised);
     report.fail("an acceptor accepted below its promise", {n},
                 fmt::format("{} accepted {} after it had promised ballot {}", to_text(n),
                             brief_text(accepted), brief_text(promised)));
@@ -72,6 +75,7 @@ void OneDecreeABallot::after(const Servers<Replica>&, NodeId n, const Replica& r
     const auto first = proposed_.try_emplace(hint, {mine.slot, mine.ballot}, mine.decree);
     report.examined();
     if (first->second != mine.decree) {
+      report.about("ballot", mine.ballot);
       report.fail("two decrees in one ballot and slot", {n},
                   fmt::format("{} accepted {}, but another acceptor accepted a different value for "
                               "the same slot and ballot",

@@ -16,6 +16,7 @@ void ElectionSafety::after(const RaftServers&, NodeId n, const Server& s, Report
   seen_[n] = s.current_term();
   const auto [leader, is_new] = leaders_.try_emplace(s.current_term(), n);
   if (is_new || leader->second == n) return;
+  report.about("voted_for");
   report.fail("two leaders in one term", {leader->second, n},
               fmt::format("{} and {} were both elected in term {}", to_text(leader->second),
                           to_text(n), s.current_term()));
@@ -108,6 +109,7 @@ void LeaderCompleteness::after(const RaftServers& servers, NodeId n, const Serve
 /// The last committed entry stands for all before it: that is log matching.
 void LeaderCompleteness::check(NodeId n, const Server& leader, Report& report) const {
   if (leader.current_term() <= committed_in_ || leader.log().contains(committed_)) return;
+  report.about("commit_index", committed_.index);
   report.fail("a leader lacks a committed entry", {n},
               fmt::format("{} is the leader in term {}, but its log lacks entry {} from term {}, "
                           "which was committed in term {}",
@@ -128,6 +130,8 @@ void StateMachineSafety::after(const RaftServers&, NodeId n, const Server& s, Re
     } else if (const Index shared = applied_.shared_up_to(entries, seen); shared >= seen) {
       seen = std::min(shared, s.last_applied());
     } else if (const Entry& mine = entries[seen]; applied_[seen] != mine) {
+      report.about("log");
+      report.about("last_applied", seen);
       report.fail("two servers applied different entries at one index", {n},
                   fmt::format("{} applied an entry from term {} at index {}, but another server "
                               "applied an entry from term {} at that index",

@@ -30,4 +30,14 @@ void Log::compact(LogPosition base) {
   find_last();
 }
 
+std::string brief_text(const Log& log) {
+  constexpr Index kShown = 20;
+  const Index first = log.last_index() + 1 - std::min<Index>(log.entries().size(), kShown);
+  std::string text = first == 1 ? "" : "from " + std::to_string(first) + ":";
+  for (Index i = first; i <= log.last_index(); ++i) {
+    text += (text.empty() ? "" : " ") + std::to_string(log[i].term);
+  }
+  return "[" + text + "]";
+}
+
 }  // namespace seedbed::raft

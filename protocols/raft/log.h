@@ -3,6 +3,7 @@
 // committed, and so the same on all servers.
 #pragma once
 
+#include <string>
 #include <utility>
 
 #include "protocols/raft/messages.h"
@@ -64,5 +65,8 @@ class Log {
   LogPosition last_;
   SharedLog<Entry> entries_;
 };
+
+/// The terms of the last entries, as in the paper's figures: "[1 1 2]", or "[from 661: 3 3 4]".
+std::string brief_text(const Log& log);
 
 }  // namespace seedbed::raft

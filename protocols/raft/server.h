@@ -116,9 +116,9 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   TimerId transfer_timer() const { return transfer_timer_; }
 
   void describe(auto& d) const {
-    d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("last", log_.last())(
-        "commit_index", commit_index_)("last_applied", last_applied_)("configuration",
-                                                                      configuration());
+    d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("log", log_);
+    d("last", log_.last())("commit_index", commit_index_)("last_applied", last_applied_);
+    d("configuration", configuration());
   }
 
  protected:

@@ -28,6 +28,11 @@ class Coordinator : public Host {
     kRecording,      // it has decided, and is not sure yet that a crash cannot take it back
     kTelling,
   };
+  friend constexpr std::string_view name_of(State state) {
+    constexpr std::string_view kNames[] = {"working", "voting", "precommitting", "recording",
+                                           "telling"};
+    return kNames[static_cast<std::uint8_t>(state)];
+  }
   struct Part {
     NodeId node;
     Life life = 0;

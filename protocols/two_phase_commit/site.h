@@ -1,6 +1,7 @@
 // A node of two-phase commit: the first ones coordinate, the others hold the data and take part.
 #pragma once
 
+#include <map>
 #include <string_view>
 
 #include "protocols/two_phase_commit/coordinator.h"
@@ -47,6 +48,11 @@ class Site : public Process<Site, tx::Request, Work, Worked, Prepare, Vote, Deci
   void describe(auto& d) const {
     d("life", life_)("open", globals().size())("in_doubt", in_doubt())("asked", most_asked())(
         "locks", locks().held());
+    std::map<TxnId, State> states;
+    std::map<TxnId, Phase> phases;
+    for (const auto& [txn, global] : globals()) states.emplace(txn, global.state);
+    for (const auto& [txn, local] : locals()) phases.emplace(txn, local.phase);
+    d("state", states)("phase", phases);
   }
 
  private:

@@ -14,6 +14,8 @@ void Agreement::after(const Servers<Replica>&, NodeId n, const Replica& r, Repor
     const Entry& mine = r.log()[seen];
     const Entry& first = committed_.log()[seen];
     if (mine.request == first.request) continue;
+    report.about("commit", seen);
+    report.about("op", seen);
     report.fail("two operations were committed at one place", {n},
                 fmt::format("{} executed {} as operation {}, but another replica executed {}",
                             to_text(n), brief_text(mine), seen, brief_text(first)));
@@ -31,6 +33,8 @@ void ViewChangeSafety::after(const Servers<Replica>&, NodeId n, const Replica& r
       report.examined();
       const bool has = op <= r.log().last_index();
       if (has && r.log()[op].request == committed[op].request) continue;
+      report.about("commit", op);
+      report.about("op", op);
       report.fail("a new primary lacks what was committed", {n},
                   fmt::format("{} started view {} with {} at op-number {}, where {} was committed",
                               to_text(n), r.view(), has ? brief_text(r.log()[op]) : "nothing", op,
@@ -47,6 +51,7 @@ void OneOperationAPlace::after(const Servers<Replica>&, NodeId n, const Replica&
     report.examined();
     const auto [first, is_new] = prepared_.try_emplace({op, mine.view}, mine.request);
     if (!is_new && first->second != mine.request) {
+      report.about("op", op);
       report.fail("two operations at one place of one view", {n},
                   fmt::format("{} stores {} at op-number {}, but another replica stores a "
                               "different operation from the same view at that op-number",
@@ -74,6 +79,7 @@ void AcknowledgedKept::after(const Servers<Replica>&, NodeId n, const Replica& r
   const Held now{r.life(), r.last_normal(), r.log().last_index()};
   if (held.end > 0) report.examined();
   if (held.life == now.life && held.view == now.view && now.end < held.end) {
+    report.about("op", held.end);
     report.fail(
         "a replica dropped what it had acknowledged", {n},
         fmt::format("{} acknowledged operation {} in view {}, but its log now ends at op-number {}",
@@ -96,6 +102,7 @@ void CommittedByAMajority::after(const Servers<Replica>& servers, NodeId n, cons
     }
     report.examined();
     if (most >= r.quorums().majority) continue;
+    report.about("op", checked_);
     report.fail(
         "committed without a majority", {n},
         fmt::format("{} considers operation {} committed, but only {} of {} replicas prepared it",

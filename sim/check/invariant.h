@@ -50,6 +50,8 @@
 #include <vector>
 
 #include "sim/base/parameters.h"
+#include "sim/base/text.h"
+#include "sim/check/verdict/subjects.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -78,6 +80,15 @@ class Report {
   void fail(std::string shape, std::vector<NodeId> nodes, std::string message) {
     findings_.push_back({asked_, std::move(message), std::move(shape), std::move(nodes)});
   }
+  /// Names a field that `why` should follow; call it next to `fail`. The message's own "slot 5",
+  /// "term=3" and identifiers such as "c1#7" are followed without this call.
+  void about(std::string_view field) { subjects_.push_back({asked_, {std::string(field), ""}}); }
+  /// The same, but only where the field has this value.
+  template <class T>
+  void about(std::string_view field, const T& value) {
+    about(field);
+    TextWriter(subjects_.back().second.value).write(value);
+  }
   /// The invariant has compared something, so a run without a violation is evidence for it.
   void examined() {
     if (coverage_ != nullptr) coverage_->examined = true;
@@ -93,11 +104,21 @@ class Report {
   }
   bool empty() const { return findings_.empty(); }
   std::vector<Finding> take() { return std::exchange(findings_, {}); }
+  /// Removes and returns what this invariant has passed to `about`.
+  std::vector<Subject> take_subjects(std::string_view invariant) {
+    std::vector<Subject> taken;
+    for (const auto& [asked, subject] : subjects_) {
+      if (asked == invariant) taken.push_back(subject);
+    }
+    std::erase_if(subjects_, [&](const auto& named) { return named.first == invariant; });
+    return taken;
+  }
 
  private:
   std::vector<Finding> findings_;
   std::string_view asked_;
   Coverage* coverage_ = nullptr;  // Valid only while the invariant runs.
+  std::vector<std::pair<std::string_view, Subject>> subjects_;  // With their invariants.
 };
 
 /// The processes of type P that are up, and no traitors.

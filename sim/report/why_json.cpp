@@ -15,21 +15,19 @@ using WhyJson = nlohmann::ordered_json;
 
 double at_seconds(Time t) { return static_cast<double>(t.count()) / 1e9; }
 
-}  // namespace
-
 std::string reason_text(StoryLine::Reason reason, const std::string& check) {
   using Reason = StoryLine::Reason;
   switch (reason) {
     case Reason::kEnd: return check.empty() ? "the requested event" : check + " is violated";
     case Reason::kNeeded: return "without this event, " + check + " holds";
     case Reason::kMissed: return "if this message had arrived, " + check + " would hold";
-    case Reason::kLed: return "caused the later events";
-    case Reason::kIdle: return "no state change";
-    case Reason::kMilestone: return "first occurrence of a number in the violation message";
+    case Reason::kLed: return "concerns the violation, or caused the later events";
+    case Reason::kRepeats: return "keeps repeating";
   }
   return "";
 }
 
+/// Describes a search that found no critical event, claiming only what the replays showed.
 std::string undecided_text(const NoReturn& n) {
   if (n.curve.empty()) return "the search for a critical event was skipped";
   const bool always = std::ranges::all_of(n.curve, [](auto& f) { return f.failed == f.count; });
@@ -44,17 +42,55 @@ std::string undecided_text(const NoReturn& n) {
   return "no single event makes the failure more likely";
 }
 
+WhyJson story_line_json(const StoryLine& line, std::uint32_t servers) {
+  WhyJson changes = WhyJson::array(), message;
+  std::string changed;
+  for (const Change& c : line.changes) {
+    changed += (changed.empty() ? "" : ", ") + text_of(c);
+    changes.push_back({{"field", c.field}, {"before", c.before}, {"after", c.after}});
+  }
+  if (const auto& m = line.message) {
+    message = {{"from", node_name(m->from, servers)},
+               {"to", node_name(m->to, servers)},
+               {"sent_event", m->sent_in},
+               {"sent_at_s", at_seconds(m->sent)},
+               {"lost", m->lost}};
+  }
+  return {{"event", line.event},
+          {"at_s", at_seconds(line.at)},
+          {"node", line.node ? WhyJson(node_name(line.node, servers)) : WhyJson(nullptr)},
+          {"what", line.what},
+          {"content", line.content},
+          {"changed", changed},
+          {"changes", changes},
+          {"notes", line.notes},
+          {"message", message}};
+}
+
+WhyJson subjects_json(const WhyStory& story, const Violation& violation) {
+  WhyJson nodes = WhyJson::array(), values = WhyJson::array();
+  for (const NodeId n : violation.nodes)
+    nodes.push_back(node_name(n, story.run.scenario().servers()));
+  for (const Subject& s : story.found.subjects)
+    values.push_back({{"field", s.field}, {"value", s.value}});
+  return {{"nodes", nodes}, {"operations", violation.subjects.operations}, {"values", values}};
+}
+
+WhyJson why_states_json(const States& states, std::uint32_t servers) {
+  WhyJson json = WhyJson::array();
+  for (const auto& [node, fields] : states) {
+    json.push_back({{"node", node_name(node, servers)}, {"fields", WhyJson::object()}});
+    for (const auto& [name, value] : fields) json.back()["fields"][name] = value;
+  }
+  return json;
+}
+
+}  // namespace
+
 std::string why_json(const WhyStory& story) {
+  constexpr std::string_view kMarks[] = {"end", "needed", "missed", "led", "repeats"};
   const std::uint32_t servers = story.run.scenario().servers();
   const std::string check = story.violation ? story.violation->check : "";
-  const auto line_json = [&](const StoryLine& line) -> WhyJson {
-    return {{"event", line.event},
-            {"at_s", at_seconds(line.at)},
-            {"node", line.node ? WhyJson(node_name(line.node, servers)) : WhyJson(nullptr)},
-            {"what", line.what},
-            {"content", line.content},
-            {"changed", line.changed}};
-  };
   const auto futures_json = [](const Futures& f) -> WhyJson {
     return {{"event", f.event}, {"at_s", at_seconds(f.at)}, {"failed", f.failed}, {"of", f.count}};
   };
@@ -62,16 +98,21 @@ std::string why_json(const WhyStory& story) {
   json["violation"] = nullptr;
   if (const auto& v = story.violation) {
     json["violation"] = {{"check", check}, {"at_s", at_seconds(v->at)}, {"message", v->message}};
+    json["subjects"] = subjects_json(story, *v);
   }
+  if (!story.shrunk.empty()) json["shrunk"] = story.shrunk;
+  json["summary"] = story.found.summary;
   json["first_event"] = story.found.first_event;
   json["story"] = WhyJson::array();
   for (const StoryLine& line : story.found.story) {
-    json["story"].push_back(line_json(line));
+    json["story"].push_back(story_line_json(line, servers));
     json["story"].back()["reason"] = reason_text(line.reason, check);
+    json["story"].back()["mark"] = kMarks[static_cast<std::size_t>(line.reason)];
   }
+  json["states"] = why_states_json(story.found.states, servers);
   json["decided"] = nullptr;
   if (const auto& decided = story.found.no_return.decided) {
-    json["decided"] = line_json(*story.found.turn);
+    json["decided"] = story_line_json(*story.found.turn, servers);
     json["decided"]["before"] = futures_json(decided->before);
     json["decided"]["after"] = futures_json(decided->after);
   } else if (story.violation && story.found.missing.empty()) {

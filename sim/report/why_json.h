@@ -11,16 +11,12 @@ namespace seedbed::host {
 
 struct WhyStory {
   const Run& run;
-  std::string command;                 // Replays the run.
+  std::string command;                 // Replays the run, or saves it if it was shrunk.
   std::optional<Violation> violation;  // Unset when explaining an arbitrary event.
   Why found;
+  std::string shrunk = {};  // Says how `run` was shrunk from the requested run, or is empty.
 };
 
 std::string why_json(const WhyStory& story);
-
-/// Explains why a line is part of the trace.
-std::string reason_text(StoryLine::Reason reason, const std::string& check);
-/// Describes a search that found no critical event, claiming only what the replays showed.
-std::string undecided_text(const NoReturn& n);
 
 }  // namespace seedbed::host

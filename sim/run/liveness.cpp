@@ -249,7 +249,8 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
            to_text(window.calm), to_text(window.bound), text_of(first),
            node_name(first.client, run.world().servers()), to_text(first.invoked_at),
            unanswered == 1 ? "" : fmt::format(" ({} operations in total got none)", unanswered)),
-       "the service did not come back"});
+       "the service did not come back",
+       {{first.id}, {}}});
   return check;
 }
 
@@ -304,6 +305,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
            fmt::format("{} of {} operations did not succeed, although no fault was active",
                        failed.size(), operations.size()));
       check.violations.back().nodes = {failed[0]->client};
+      check.violations.back().subjects.operations = {failed[0]->id};
     }
   }
   if (const std::string idle = entries_without_effect(run); !idle.empty()) {

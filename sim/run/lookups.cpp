@@ -88,7 +88,10 @@ CheckResult judge_by(const HistoryCheck& judge, std::string_view name, const Che
   violation.message = std::move(report.message);
   violation.shape = std::move(report.shape);
   const std::vector<const Operation*> shown = shown_by(report, history);
-  for (const Operation* op : shown) violation.nodes.push_back(op->client);
+  for (const Operation* op : shown) {
+    violation.nodes.push_back(op->client);
+    violation.subjects.operations.push_back(op->id);
+  }
   std::ranges::sort(violation.nodes);
   violation.nodes.erase(std::unique(violation.nodes.begin(), violation.nodes.end()),
                         violation.nodes.end());

@@ -464,7 +464,7 @@ void Run::found(Report::Finding finding) {
     rename_clients(finding.message, world_.servers());
     violations_.push_back({std::string(finding.invariant), world_.now(), world_.events(),
                            std::move(finding.nodes), std::move(finding.message),
-                           std::move(finding.shape)});
+                           std::move(finding.shape), {{}, report_.take_subjects(finding.invariant)}});
   }
   if (scenario_->on_violation != OnViolation::kStop) return;
   // A scenario that expects several violations runs on until it has seen them all.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,30 @@
 #include "sim/workload/typed_history.h"
 
 namespace seedbed {
+
+/// Returns the operation of `core` that returned at `at`, the writer of the value that it saw, and
+/// the rest of `core`, latest first. The writer may have failed, and is then not part of `core`.
+static Subjects kv_subjects(std::vector<Operation> core, Time at,
+                            const std::vector<Operation>& operations) {
+  if (core.empty()) return {};
+  std::ranges::sort(core, std::greater{},
+                    [&](const Operation& op) { return std::pair(op.returned_at == at, op.id); });
+  const Operation offender = core.front();
+  const bool is_read = offender.command.function == kv::Function::kRead;
+  const kv::Value seen = is_read ? offender.result : offender.command.expected;
+  const auto writer = std::ranges::find_if(operations, [&](const Operation& op) {
+    return seen != kv::kNil && op.command.key == offender.command.key && op.command.value == seen;
+  });
+  if (writer != operations.end()) core.insert(core.begin() + 1, *writer);
+  Subjects subjects;
+  for (const Operation& op : core) {
+    if (std::ranges::count(subjects.operations, op.id) > 0) continue;
+    subjects.operations.push_back(op.id);
+    if (op.command.value == kv::kNil) continue;
+    subjects.values.push_back({"value", std::to_string(op.command.value)});
+  }
+  return subjects;
+}
 
 WorkloadChecks::WorkloadChecks(const Run& run) : run_(run), history_(history_of(run)) {}
 
@@ -70,7 +95,8 @@ CheckResult WorkloadChecks::by_own_code(const WorkloadCheck& check) const {
                                  ended ? op.returned_in : run_.world().events(),
                                  {op.client},
                                  first.message,
-                                 first.signature});
+                                 first.signature,
+                                 {{op.id}, {}}});
     rename_clients(result.violations.back().message, run_.scenario().servers());
   } else if (!report.why_undecided.empty()) {
     result.verdict = Verdict::kUnknown;
@@ -99,8 +125,9 @@ CheckResult WorkloadChecks::by_kv_order(std::string_view name, std::string_view 
     CheckResult check{std::string(name), "history", found.verdict, "", {}};
     if (found.verdict == Verdict::kUnknown) check.note = found.message;
     if (found.verdict == Verdict::kFail) {
-      check.violations.push_back(
-          {check.name, found.at, run_.world().events(), found.nodes, found.message, found.shape});
+      check.violations.push_back({check.name, found.at, run_.world().events(), found.nodes,
+                                  found.message, found.shape,
+                                  kv_subjects(found.core, found.at, history_.operations)});
     }
     return check;
   };

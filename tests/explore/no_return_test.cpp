@@ -58,7 +58,7 @@ TEST(Past, HasOtherFutures) {
 TEST(ButFor, KnowsWhatMattered) {
   const Failure f = failure_of("raft-forgets-vote.yaml");
   const Past past(f.scenario, f.violation.event);
-  const Record record(past.before(1), f.violation.event);
+  const Record record(past.before(1), 1, f.violation.event);
   Recurrence recurs(f.scenario, f.violation);
   EXPECT_TRUE(recurs.in(past.before(1)));
   ButFor but_for(past, record, recurs);
@@ -113,18 +113,25 @@ TEST(Recurrence, ChargesForACopyThatHasOneEventLeft) {
   EXPECT_GT(recurs.spent(), 500U) << "view changes are under way, with all their proofs";
 }
 
-/// After each of their crashes servers count up to 676 again, and pass 209, 235 and 239.
-TEST(Milestones, AreWhereANumberIsFirstReached) {
+/// Entry 676 was committed long before the violation, and outside its causal past.
+TEST(Subjects, LeadToTheCommitOfTheLostEntry) {
   const Failure f = failure_of("commits-old-terms.yaml", "raft/mutants");
-  const Why found = why(f.scenario, f.violation, {.story = 0, .no_return = 0});
-  std::vector<std::string> changes;
-  for (const StoryLine& line : found.story) {
-    if (line.reason == StoryLine::Reason::kMilestone) changes.push_back(line.changed);
+  EXPECT_THAT(f.violation.subjects.values, ::testing::Contains(Subject{"commit_index", "676"}));
+  std::vector<Change> changes;
+  for (const StoryLine& line : why(f.scenario, f.violation, {.story = 0, .no_return = 0}).story) {
+    changes.insert(changes.end(), line.changes.begin(), line.changes.end());
   }
-  using ::testing::HasSubstr;
-  EXPECT_THAT(changes, ::testing::ElementsAre(
-                           HasSubstr("term 208 -> 209"), HasSubstr("term 234 -> 235"),
-                           HasSubstr("commit_index 675 -> 676"), HasSubstr("term 238 -> 239")));
+  EXPECT_THAT(changes, ::testing::Contains(Change{"commit_index", "675", "676"}));
+}
+
+TEST(Subjects, MatchAValueOnlyInItsOwnField) {
+  const Failure f = failure_of("raft-forgets-vote.yaml");
+  const Record record(seedbed::Run(f.scenario), 1, f.violation.event);
+  const Focus focus(record, f.violation, {});
+  EXPECT_TRUE(focus.is_subject("current_term", "1"));
+  EXPECT_FALSE(focus.is_subject("commit_index", "1"));
+  EXPECT_TRUE(focus.mentions("RequestVote term=1 candidate=n2"));
+  EXPECT_FALSE(focus.mentions("AppendEntries term=12 round=1"));
 }
 
 TEST(PointOfNoReturn, KeepsToItsBudget) {

@@ -8,6 +8,7 @@
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/check/verdict/subjects.h"
 
 namespace seedbed {
 
@@ -29,6 +30,7 @@ struct Violation {
   std::vector<NodeId> nodes;  // who is involved
   std::string message;        // what was expected, what was seen
   std::string shape;          // the way of failing, without ids, numbers or times
+  Subjects subjects = {};
 
   /// The same way of failing has the same fingerprint, whatever the seed.
   std::uint64_t fingerprint() const;

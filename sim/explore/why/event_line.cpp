@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/run/result.h"
+#include "sim/base/text.h"
 
 namespace seedbed {
 
@@ -13,49 +13,34 @@ namespace {
 constexpr std::size_t kMostMessages = 3;
 
 /// Rounds to three significant digits.
-Duration rounded(Duration d) {
+std::string rounded(Duration d) {
   std::int64_t unit = 1;
   while (d.count() / unit >= 1000) unit *= 10;
-  return Duration((d.count() + unit / 2) / unit * unit);
+  return to_text(Duration((d.count() + unit / 2) / unit * unit));
 }
 
-std::string sent_in(const Record& record, std::uint64_t event) {
-  const std::uint32_t servers = record.run().scenario().servers();
+/// Returns a message's text without its name.
+std::string content_of(const std::string& text) {
+  const std::size_t blank = text.find(' ');
+  return blank == std::string::npos ? "" : text.substr(blank + 1);
+}
+
+/// Names the receivers of the handler's messages with the same text as `message`.
+std::string receivers_of(const Record& record, const Record::Message& message, bool only_lost) {
+  constexpr std::size_t kMostReceivers = 6;
   std::string text;
   std::size_t count = 0;
-  for (std::size_t m = 0; m < record.messages().size(); ++m) {
-    const Record::Message& message = record.messages()[m];
-    if (record.sent(m).event != event || ++count > kMostMessages) continue;
-    text += fmt::format("{}{} to {}", text.empty() ? "sends " : ", ", message.name,
-                        node_name(message.to, servers));
-    if (message.lost || message.cut) text += " (lost)";
-    if (message.arrived)
-      text += fmt::format(" ({} later)", to_text(rounded(*message.arrived - message.sent)));
-    if (message.duplicated) text += " (duplicated)";
+  for (const Record::Message& m : record.messages()) {
+    if (m.handler != message.handler || m.sent != message.sent || m.text != message.text) continue;
+    if ((!only_lost || is_lost(m)) && ++count <= kMostReceivers) text += " " + record.name(m.to);
   }
-  return count > kMostMessages ? fmt::format("{} and {} more", text, count - kMostMessages) : text;
+  if (count > kMostReceivers) text += fmt::format(" and {} more", count - kMostReceivers);
+  return fmt::format("{} to{}", message.name, text);
 }
 
-/// Describes the first timer to fire among those that the handler set.
-std::string set_in(const Record& record, std::size_t handler) {
-  for (const Record::Handler& later : record.handlers()) {
-    if (later.cause != handler || later.kind != "timer") continue;
-    const Duration after = later.at - record.handlers()[handler].at;
-    return fmt::format("sets timer {} (fires {} later)", short_name(later),
-                       to_text(rounded(after)));
-  }
-  return "";
-}
-
-/// Describes an event without a handler: a disk completion, which releases what waited for it, or
-/// the end of a fault.
-std::string what_else(const Record& record, std::uint64_t event, Time at) {
-  const auto& faults = record.faults();
-  const auto ended = std::ranges::find(
-      faults, at, [](const FaultRecord& f) { return f.until.value_or(Time::never()); });
-  if (sent_in(record, event).empty() && ended != faults.end())
-    return fmt::format("end of {}", ended->name);
-  return "disk operation completes";
+StoryLine::Message message_of(const Record& record, std::size_t message) {
+  const Record::Message& m = record.messages()[message];
+  return {m.from, m.to, record.sent(message).event, m.sent, is_lost(m)};
 }
 
 }  // namespace
@@ -65,44 +50,95 @@ std::string short_name(const Record::Handler& handler) {
   return handler.text.substr(0, handler.text.find(' '));
 }
 
-std::string content_of(const std::string& text) {
-  const std::size_t blank = text.find(' ');
-  return blank == std::string::npos ? "" : text.substr(blank + 1);
+std::string scripted(const Record& record, std::size_t message) {
+  const Decisions& decisions = record.scenario().world.network.decisions;
+  if (decisions == nullptr || message == Record::kNone) return "";
+  for (const Decision& d :
+       std::ranges::equal_range(*decisions, record.sent(message).key, {}, &Decision::key)) {
+    if (d.message != record.messages()[message].name) continue;
+    if (d.kind == Decision::Kind::kLose) return "scripted";
+    if (d.kind == Decision::Kind::kDelay) return "scripted delay of " + rounded(d.by);
+    if (d.kind == Decision::Kind::kDuplicate) return "scripted duplicate";
+  }
+  return "";
+}
+
+std::vector<std::string> sent_by(const Record& record, std::size_t handler) {
+  std::vector<std::string_view> seen;
+  std::vector<std::string> texts;
+  for (const Record::Message& m : record.messages()) {
+    if (m.handler != handler || std::ranges::count(seen, m.text) > 0) continue;
+    seen.emplace_back(m.text);
+    if (seen.size() > kMostMessages) continue;
+    const std::string content = content_of(m.text);
+    texts.push_back("sends " + receivers_of(record, m, false) + (content.empty() ? "" : ": ") +
+                    content);
+  }
+  if (seen.size() > kMostMessages)
+    texts.push_back(fmt::format("and {} more", seen.size() - kMostMessages));
+  return texts;
+}
+
+StoryLine line_of_handler(const Record& record, std::size_t h) {
+  const Record::Handler& handler = record.handlers()[h];
+  StoryLine line{.event = handler.event, .at = handler.at, .node = handler.node};
+  line.what = short_name(handler);
+  line.content = content_of(handler.text);
+  line.changes = record.effects(h).changes;
+  for (const std::string_view point : record.effects(h).fault_points) {
+    line.notes.push_back(fmt::format("fault point {} fires", point));
+  }
+  if (handler.message == Record::kNone) return line;
+  const Record::Message& m = record.messages()[handler.message];
+  line.message = message_of(record, handler.message);
+  line.what += " from " + record.name(m.from);
+  if (const std::string how = scripted(record, handler.message); !how.empty()) {
+    line.what += " (" + how + ")";
+  } else if (m.duplicated && m.arrived != handler.at) {
+    line.what += " (duplicate)";
+  }
+  return line;
+}
+
+StoryLine line_of_loss(const Record& record, std::size_t message) {
+  const Record::Message& m = record.messages()[message];
+  StoryLine line{.event = record.sent(message).event, .at = m.sent, .node = m.from};
+  line.what = receivers_of(record, m, true) + " is lost";
+  if (scripted(record, message) == "scripted") line.what += " (scripted)";
+  line.content = content_of(m.text);
+  line.message = message_of(record, message);
+  return line;
 }
 
 StoryLine line_of_fault(const Record& record, std::size_t f) {
   const FaultRecord& fault = record.faults()[f];
-  const std::uint32_t servers = record.run().scenario().servers();
   StoryLine line{.event = record.event_of(f), .at = fault.at, .what = std::string(fault.name)};
   if (fault.on.size() == 1) {
     line.node = fault.on[0];
   } else if (fault.info != &faults::kPartition) {
-    for (const NodeId n : fault.on) line.what += " " + node_name(n, servers);
+    for (const NodeId n : fault.on) line.what += " " + record.name(n);
   }
   if (!fault.detail.empty()) line.what += " " + fault.detail;
-  if (fault.until) line.what += " for " + to_text(rounded(*fault.until - fault.at));
+  if (fault.until) line.what += " for " + rounded(*fault.until - fault.at);
   return line;
 }
 
-StoryLine line_of_event(const Record& record, std::uint64_t event, Time at) {
+StoryLine line_of_last(const Record& record, std::uint64_t event) {
+  StoryLine line{.event = event, .at = record.end(), .what = "disk operation completes"};
   for (std::size_t f = 0; f < record.faults().size(); ++f) {
     if (record.event_of(f) == event) return line_of_fault(record, f);
+    if (record.faults()[f].until == line.at)
+      line.what = fmt::format("end of {}", record.faults()[f].name);
   }
-  StoryLine line{.event = event, .at = at, .what = what_else(record, event, at)};
-  line.content = sent_in(record, event);
-  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
-    const Record::Handler& handler = record.handlers()[h];
-    if (handler.event != event) continue;
-    line.node = handler.node;
-    line.what = short_name(handler);
-    if (line.content.empty()) line.content = set_in(record, h);
-    if (handler.message != MessageLog::kNone) {
-      const NodeId from = record.messages()[handler.message].from;
-      line.what += " from " + node_name(from, record.run().scenario().servers());
-    }
-  }
-  for (std::size_t m = 0; m < record.messages().size() && !line.node; ++m) {
-    if (record.sent(m).event == event) line.node = record.messages()[m].from;
+  if (const std::size_t h = record.handler_of(event); h != Record::kNone)
+    line = line_of_handler(record, h);
+  line.content.clear();
+  for (std::size_t m = 0, count = 0; m < record.messages().size() && count < kMostMessages; ++m) {
+    const Record::Message& message = record.messages()[m];
+    if (record.sent(m).event != event) continue;
+    line.node = message.from;
+    line.content += fmt::format("{}{} to {}{}", count++ == 0 ? "sends " : ", ", message.name,
+                                record.name(message.to), is_lost(message) ? " (lost)" : "");
   }
   return line;
 }

@@ -1,24 +1,57 @@
-// Formats one event as a line of a causal trace.
+// One line of a causal trace: a handler, a lost message or a fault.
 //
-//   const StoryLine line = line_of_event(record, 515, at);  // "crash for 26.7ms"
+//   const StoryLine line = line_of_fault(record, 0);  // "crash for 26.7ms"
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/explore/why/record.h"
-#include "sim/explore/why/story.h"
 
 namespace seedbed {
 
+struct StoryLine {
+  enum class Reason : std::uint8_t {
+    kEnd,      // The event being explained.
+    kNeeded,   // The check passes without it.
+    kMissed,   // The check would pass if it had arrived.
+    kLed,      // It concerns the violation's subjects, or led to a later line.
+    kRepeats,  // It keeps happening while the system makes no progress.
+  };
+  struct Message {
+    NodeId from, to;
+    std::uint64_t sent_in = 0;
+    Time sent;
+    bool lost = false;
+  };
+  std::uint64_t event = 0;  // The event's number, as in a trace.
+  Time at;
+  NodeId node;  // kNobody for a fault on several nodes.
+  Reason reason = Reason::kLed;
+  std::string what;                // "RequestVoteReply from n1"
+  std::string content;             // The message's or timer's fields: "term=10 vote_granted=true"
+  std::vector<Change> changes;     // The most relevant first.
+  std::vector<std::string> notes;  // "fault point skip_heartbeat fires"
+  std::optional<Message> message;  // The one that was handled or lost.
+};
+
 /// Returns the name of the message or the timer's tag, or "boot".
 std::string short_name(const Record::Handler& handler);
-/// Returns a message's text without its name.
-std::string content_of(const std::string& text);
+/// Whether the message never reached a handler.
+inline bool is_lost(const Record::Message& m) { return m.lost || m.cut; }
+/// Returns what the scenario's `decisions` say about the message, or "".
+std::string scripted(const Record& record, std::size_t message);
+/// Describes the messages that a handler sent, with one text for all receivers of a broadcast.
+std::vector<std::string> sent_by(const Record& record, std::size_t handler);
 
+StoryLine line_of_handler(const Record& record, std::size_t handler);
+/// Also names the other receivers that lost their copy of a broadcast.
+StoryLine line_of_loss(const Record& record, std::size_t message);
 StoryLine line_of_fault(const Record& record, std::size_t fault);
-/// Includes the messages that the event sent, and their delivery outcomes.
-StoryLine line_of_event(const Record& record, std::uint64_t event, Time at);
+/// Describes the last event of the record. Its content says what it sent and what became of that.
+StoryLine line_of_last(const Record& record, std::uint64_t event);
 
 }  // namespace seedbed

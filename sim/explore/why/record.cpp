@@ -3,63 +3,19 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/run/result.h"
 
 namespace seedbed {
 
-namespace {
-
-/// The described state, with its role first.
-std::string state_of(const World& world, NodeId node) {
-  const ProcessBase* const process = world.process(node);
-  if (process == nullptr) return "";
+std::string state_of(const Run& run, NodeId server) {
+  const ProcessBase* const process = run.world().process(server);
+  if (process == nullptr || run.scenario().protocol->real_programs) return "";
   std::string text;
   process->text(text);
-  rename_clients(text, world.servers());
+  rename_clients(text, run.world().servers());
   const std::string_view role = process->role();
   if (role.empty() || text.starts_with("role=")) return text;
   return "role=" + std::string(role) + " " + text;
-}
-
-/// Splits text into "key=value" pairs. A value ends at a space outside brackets that precedes a
-/// key.
-std::vector<std::pair<std::string, std::string>> pairs_of(std::string_view text) {
-  std::vector<std::pair<std::string, std::string>> pairs;
-  int depth = 0;
-  std::size_t begin = 0;
-  const auto take = [&](std::size_t end) {
-    const std::string_view word = text.substr(begin, end - begin);
-    const std::size_t equals = word.find('=');
-    if (equals != word.npos && word.find_first_of("[{(\" ") > equals) {
-      pairs.emplace_back(word.substr(0, equals), word.substr(equals + 1));
-    } else if (!pairs.empty()) {
-      pairs.back().second += " " + std::string(word);
-    } else {
-      pairs.emplace_back("", word);
-    }
-    begin = end + 1;
-  };
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    depth += c == '[' || c == '{' || c == '(';
-    depth -= c == ']' || c == '}' || c == ')';
-    if (c == ' ' && depth <= 0) take(i);
-  }
-  if (begin < text.size()) take(text.size());
-  return pairs;
-}
-
-}  // namespace
-
-std::vector<Change> changes_between(const std::string& before, const std::string& after) {
-  std::vector<Change> changes;
-  if (before == after) return changes;
-  std::map<std::string, std::string> old;
-  for (auto& [field, value] : pairs_of(before)) old[field] = value;
-  for (auto& [field, value] : pairs_of(after)) {
-    const std::string& was = old[field];
-    if (was != value) changes.push_back({field, was, value});
-  }
-  return changes;
 }
 
 void Record::Log::on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
@@ -68,33 +24,83 @@ void Record::Log::on_send(const MessageKey& key, const PayloadHeader& message, c
   if (messages().size() > sent.size()) sent.push_back({key, event()});
 }
 
-Record::Record(Run run, std::uint64_t last)
+Record::Record(Run run, std::uint64_t first, std::uint64_t last)
     : run_(std::move(run)), log_(run_.world(), MessageLog::Window{}) {
   const World& world = run_.world();
-  for (NodeId n{1}; n.value <= world.nodes(); ++n.value) states_[n] = state_of(world, n);
   fault_events_.assign(faults().size(), 0);
-  run_.observe(&log_);
-  while (world.events() < last) {
-    const bool goes_on = run_.step();
-    fault_events_.resize(faults().size(), world.events());
-    const std::size_t handlers = log_.handlers().size();
-    if (changes_.size() < handlers) note_changes(handlers - 1);
-    if (!goes_on) break;
+  while (world.events() + 1 < first && step()) {
   }
+  for (NodeId n{1}; is_server(n); ++n.value) states_[n] = state_of(run_, n);
+  run_.observe(&log_);
+  while (world.events() < last && step()) {
+  }
+  end_ = world.now();
+  for (NodeId n{1}; is_server(n); ++n.value) {
+    if (!world.is_up(n)) down_.push_back(n);
+  }
+  await_disk();
   run_.observe(nullptr);
 }
 
-void Record::note_changes(std::size_t handler) {
-  const NodeId node = log_.handlers()[handler].node;
-  std::string state = state_of(run_.world(), node);
-  std::vector<Change>& changes = changes_.emplace_back();
-  if (!state.empty()) {  // A restarted node is compared with its state before the crash.
-    changes = changes_between(states_[node], state);
+bool Record::step() {
+  const World& world = run_.world();
+  const std::vector<FaultPointCount> points = world.fault_points();
+  const OperationId next_operation = world.history().invocations();
+  const bool goes_on = run_.step();
+  fault_events_.resize(faults().size(), world.events());
+  if (effects_.size() == log_.handlers().size()) return goes_on;
+
+  const NodeId node = log_.handlers().back().node;
+  Effects effects{.clock = world.clock(node).wall(world.now())};
+  if (std::string state = is_server(node) ? state_of(run_, node) : ""; !state.empty()) {
+    if (!states_[node].empty()) effects.changes = changes_between(states_[node], state);
     states_[node] = std::move(state);
   }
-  const auto earlier = last_.find(node);
-  before_.push_back(earlier == last_.end() ? MessageLog::kNone : earlier->second);
-  last_[node] = handler;
+  for (std::size_t i = 0; i < world.fault_points().size(); ++i) {
+    const FaultPointCount& point = world.fault_points()[i];
+    if (point.taken > (i < points.size() ? points[i].taken : 0)) {
+      effects.fault_points.push_back(point.name);
+    }
+  }
+  if (world.history().invocations() > next_operation) effects.invoked = next_operation;
+  const auto latest = last_.try_emplace(node, kNone).first;
+  effects.previous = std::exchange(latest->second, effects_.size());
+  effects_.push_back(std::move(effects));
+  return goes_on;
 }
+
+/// A run stops at a violation, when the messages of the offending handler may still wait for an
+/// fsync. The world alone goes on until they depart, unless a process is in no state to go on.
+void Record::await_disk() {
+  constexpr int kMostEvents = 2'000;
+  const bool threw = std::ranges::count(run_.violations(), "assert", &Violation::check) > 0;
+  if (effects_.empty() || threw || scenario().breakdown || scenario().protocol->real_programs)
+    return;
+  const NodeId node = handlers().back().node;
+  World& world = run_.world();
+  try {
+    for (int i = 0; i < kMostEvents && !world.is_synced(node) && world.step(); ++i) {
+    }
+  } catch (const std::exception&) {
+    return;  // The protocol is already broken, and this later failure explains nothing.
+  }
+}
+
+std::size_t Record::handler_of(std::uint64_t event) const {
+  const auto all = handlers();
+  const auto found = std::ranges::lower_bound(all, event, {}, &Handler::event);
+  if (found == all.end() || found->event != event) return kNone;
+  return static_cast<std::size_t>(found - all.begin());
+}
+
+Fields Record::state(NodeId server) const {
+  Fields fields = fields_of(states_.at(server));
+  if (fields.empty() || std::ranges::count(down_, server) == 0) return fields;
+  if (fields[0].first != "role") fields.emplace(fields.begin(), "role", "");
+  fields[0].second = "down";
+  return fields;
+}
+
+std::string Record::name(NodeId n) const { return node_name(n, scenario().servers()); }
 
 }  // namespace seedbed

@@ -1,51 +1,62 @@
-// The last part of a failed run: a MessageLog, plus each handler's changes to the described state
-// of its node.
+// A part of a run: its handlers and messages, and what each handler did to its node.
 //
-//   const Record record(past.before(first), last);
-//   record.changes(h);  // "role follower -> leader, current_term 3 -> 4"
+//   const Record record(Run(scenario), first, last);
+//   record.effects(h).changes;  // role follower -> leader, current_term 3 -> 4
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "sim/explore/why/leaves.h"
 #include "sim/run/run.h"
 #include "sim/trace/message_log.h"
 
 namespace seedbed {
 
-/// A change to one field of a described state. `before` is empty for a new field.
-struct Change {
-  std::string field, before, after;
-};
-
-/// Compares two states in the format of ProcessBase::text, such as "role=leader log=[1 2]".
-std::vector<Change> changes_between(const std::string& before, const std::string& after);
-
 class Record {
  public:
   using Handler = MessageLog::Handler;
   using Message = MessageLog::Message;
+  static constexpr std::size_t kNone = MessageLog::kNone;
 
-  /// Continues `run` until event `last` or its end.
-  Record(Run run, std::uint64_t last);
-
-  const std::vector<Handler>& handlers() const { return log_.handlers(); }
-  const std::vector<Message>& messages() const { return log_.messages(); }
-  const std::vector<Change>& changes(std::size_t handler) const { return changes_.at(handler); }
+  struct Effects {
+    std::vector<Change> changes;  // A restarted node is compared with its state before the crash.
+    std::vector<std::string_view> fault_points;  // Those that fired.
+    std::optional<OperationId> invoked;
+    Time clock;                    // The node's wall clock.
+    std::size_t previous = kNone;  // The previous handler on the same node.
+  };
   /// A message's key, as used in decisions, and the event in which it was sent.
   struct Sent {
     MessageKey key;
     std::uint64_t event = 0;
   };
+
+  /// Continues `run`, and records the events from `first` to `last`.
+  Record(Run run, std::uint64_t first, std::uint64_t last);
+
+  std::span<const Handler> handlers() const { return {log_.handlers().data(), effects_.size()}; }
+  const Effects& effects(std::size_t handler) const { return effects_.at(handler); }
+  /// Returns the handler that ran in this event, or kNone.
+  std::size_t handler_of(std::uint64_t event) const;
+  /// Includes the messages of the last handler that waited for the disk beyond the last event.
+  const std::vector<Message>& messages() const { return log_.messages(); }
   const Sent& sent(std::size_t message) const { return log_.sent.at(message); }
+  /// All faults since the start of the run.
   const std::vector<FaultRecord>& faults() const { return run_.chaos().records(); }
-  /// Returns the event in which a fault began, or 0 if it began before the record.
+  /// Returns the event in which a fault began, or 0 if `run` was already past it.
   std::uint64_t event_of(std::size_t fault) const { return fault_events_.at(fault); }
-  /// Returns the previous handler on the same node, or kNone.
-  std::size_t before(std::size_t handler) const { return before_.at(handler); }
-  const Run& run() const { return run_; }
+  /// Returns a server's last described state. Its role is "down" if it has crashed since.
+  Fields state(NodeId server) const;
+
+  const Scenario& scenario() const { return run_.scenario(); }
+  Time end() const { return end_; }
+  bool is_server(NodeId n) const { return n.value <= scenario().servers(); }
+  std::string name(NodeId n) const;
 
  private:
   struct Log : MessageLog {
@@ -54,15 +65,21 @@ class Record {
                  bool cut) override;
     std::vector<Sent> sent;
   };
-  void note_changes(std::size_t handler);
+  bool step();
+  void await_disk();
 
   Run run_;
   Log log_;
-  std::vector<std::vector<Change>> changes_;  // Indexed by handler.
-  std::vector<std::size_t> before_;           // Indexed by handler.
+  std::vector<Effects> effects_;  // Indexed by handler.
   std::vector<std::uint64_t> fault_events_;
   std::map<NodeId, std::string> states_;
   std::map<NodeId, std::size_t> last_;  // Each node's latest handler.
+  std::vector<NodeId> down_;
+  Time end_;
 };
+
+/// Returns a server's described state with its role first, or "" if it is down. That of a real
+/// program is always empty, because it would describe only the simulator's adapter.
+std::string state_of(const Run& run, NodeId server);
 
 }  // namespace seedbed

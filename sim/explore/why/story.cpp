@@ -4,115 +4,250 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
-#include "sim/explore/why/story_item.h"
-#include "sim/run/result.h"
+#include "sim/base/text.h"
 
 namespace seedbed {
 
 namespace {
 
-constexpr std::size_t kMostItems = 100;  // In all lines together.
-constexpr std::size_t kMostChanges = 3;  // Per line.
-constexpr std::size_t kMostOfAValue = 24;
+using Reason = StoryLine::Reason;
+constexpr std::size_t kNowhere = Record::kNone;
 
-std::string shortened(const std::string& value) {
-  return value.size() <= kMostOfAValue ? value : value.substr(0, kMostOfAValue - 3) + "...";
-}
+// How much an event explains. It has the greatest of the weights that apply to it.
+constexpr int kTheEnd = 10'000;
+constexpr int kRequestOrReply = 140;  // The two ends of an operation among the subjects.
+constexpr int kNeededFault = 130;
+constexpr int kSetsSubject = 100;  // The first to give a field a subject's value.
+constexpr int kDisturbed = 90;     // A restart, a fault point, or a lost or scripted message.
+constexpr int kLastWrite = 80;     // The last change to a field that the violation is about.
+constexpr int kBeforeTheEnd = 80;  // The direct cause of the end. Earlier causes weigh less.
+constexpr int kDetour = 70;        // A timer between a request and its reply, and what set it.
+constexpr int kNewRole = 60;
+constexpr int kConcerned = 50;  // A needed message, or one about a subject, that changes state.
+constexpr int kPassing = 34;    // The same without a change.
+constexpr int kIrrelevant = 24;
 
-std::string text_of(const std::vector<Change>& changes) {
-  std::string text;
-  for (std::size_t i = 0; i < changes.size() && i < kMostChanges; ++i) {
-    const Change& c = changes[i];
-    if (!text.empty()) text += ", ";
-    text += fmt::format("{} {} -> {}", c.field, shortened(c.before), shortened(c.after));
+// The size of a trace in terminal rows. Each fault needs rows for its consequences.
+constexpr std::size_t kRows = 12, kRowsPerFault = 6, kMostRows = 32;
+
+struct Candidate {
+  enum class Kind : std::uint8_t { kHandler, kLoss, kFault };
+  Kind kind = Kind::kHandler;
+  std::size_t index = 0;
+  std::string name;  // The nth candidate with a name counts for less.
+  int weight = 0;
+};
+
+class Teller {
+ public:
+  Teller(const Record& record, const Focus& focus, const Mattered& mattered)
+      : record_(record),
+        focus_(focus),
+        mattered_(mattered),
+        weights_(record.handlers().size(), 0) {}
+
+  /// Takes the heaviest candidates until the rows are used up.
+  std::vector<StoryLine> tell(std::size_t most) {
+    std::vector<Candidate> left = candidates();
+    const auto faults = static_cast<std::size_t>(std::ranges::count(mattered_.faults, true));
+    const std::size_t most_rows = std::min(kRows + kRowsPerFault * faults, kMostRows);
+    std::map<std::string, int> told;
+    const auto worth = [&](const Candidate& c) { return c.weight * 2 / (2 + told[c.name]); };
+    std::vector<StoryLine> story;
+    for (std::size_t rows = 0; !left.empty() && story.size() < most && rows < most_rows;) {
+      const auto best = std::ranges::max_element(left, {}, worth);
+      if (worth(*best) <= kIrrelevant) break;
+      StoryLine line = line_of(*best);
+      const auto repeats = [&](const StoryLine& l) { return is_repetition(l, line); };
+      if (std::ranges::none_of(story, repeats)) {
+        told[best->name] += best->kind != Candidate::Kind::kFault;
+        rows += line.content.empty() || line.changes.empty() ? 1U : 2U;
+        story.push_back(std::move(line));
+      }
+      left.erase(best);
+    }
+    std::ranges::stable_sort(story, {}, [](const StoryLine& line) {
+      return std::pair(line.event, line.message && line.message->lost);
+    });
+    if (mattered_.clocks) add_clocks(story);
+    return story;
   }
-  if (changes.size() > kMostChanges) text += ", ...";
-  return text;
-}
 
-/// Whether the same node repeats the same step, as for the responses to a broadcast.
-bool is_more_of(const StoryItem& last, const StoryItem& next) {
-  return !next.from.empty() && last.name == next.name && last.line.node == next.line.node &&
-         last.line.reason == next.line.reason && !changes_role(last.changes) &&
-         !changes_role(next.changes);
-}
+ private:
+  const Record::Handler& handler(std::size_t h) const { return record_.handlers()[h]; }
+  const std::vector<Change>& changes(std::size_t h) const { return record_.effects(h).changes; }
+  bool is_needed(std::size_t h) const {
+    return handler(h).message != kNowhere && mattered_.messages[handler(h).message];
+  }
+  void raise(std::size_t h, int weight) {
+    if (h != kNowhere) weights_[h] = std::max(weights_[h], weight);
+  }
 
-void join(StoryItem& last, const StoryItem& next) {
-  last.times += next.times;
-  last.from.insert(next.from.begin(), next.from.end());
-  last.line.content.clear();
-  for (const Change& change : next.changes) {
-    const auto known = std::ranges::find(last.changes, change.field, &Change::field);
-    if (known == last.changes.end()) {
-      last.changes.push_back(change);
-    } else {
-      known->after = change.after;
+  /// Whether two lines say the same, such as a retry, or a broadcast at its second receiver.
+  static bool is_repetition(const StoryLine& a, const StoryLine& b) {
+    const bool is_same_step = a.what == b.what && a.content == b.content && a.changes == b.changes;
+    return is_same_step && a.notes == b.notes && !a.content.empty();
+  }
+
+  std::vector<Candidate> candidates() {
+    weigh_the_end();
+    std::set<std::pair<std::string, std::string>> reached;
+    for (std::size_t h = 0; h < weights_.size(); ++h) {
+      weigh_operation(h);
+      weigh_handler(h);
+      for (const Change& c : changes(h)) {
+        if (!focus_.is_subject(c.field, c.after)) continue;
+        raise(h, reached.emplace(c.field, c.after).second ? kSetsSubject : kConcerned);
+      }
+    }
+    std::vector<Candidate> all;
+    add_faults(all);
+    add_losses(all);
+    for (std::size_t h = weights_.size(); h-- > 0;) {  // Of equal weights, the latest wins.
+      if (weights_[h] > kIrrelevant)
+        all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)), weights_[h]});
+    }
+    return all;
+  }
+
+  /// Follows the messages and timers that led to the end, and the state that it found.
+  void weigh_the_end() {
+    raise(focus_.end(), kTheEnd);
+    if (!focus_.operations().empty()) return;
+    std::set<std::string> idle;
+    int step = 0;
+    for (std::size_t h = focus_.end(); h != kNowhere; h = handler(h).cause) {
+      const bool is_news = !changes(h).empty() || idle.insert(short_name(handler(h))).second;
+      if (is_news && !is_background(h)) raise(h, kBeforeTheEnd * 3 / (2 + step++));
+    }
+    std::set<std::pair<NodeId, std::string>> written;
+    for (std::size_t h = weights_.size(); h-- > 0;) {
+      if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
+      for (const Change& c : changes(h)) {
+        const bool counts = focus_.is_about(c.field) || c.field == "role";
+        const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
+        if (is_last) raise(h, counts ? kLastWrite : kNewRole);
+      }
     }
   }
-}
 
-std::vector<StoryItem> joined(std::vector<const StoryItem*> taken) {
-  std::ranges::stable_sort(taken, {}, [](const StoryItem* item) { return item->line.event; });
-  std::vector<StoryItem> items;
-  for (const StoryItem* item : taken) {
-    if (!items.empty() && is_more_of(items.back(), *item)) {
-      join(items.back(), *item);
-    } else {
-      items.push_back(*item);
+  void weigh_operation(std::size_t h) {
+    const Operation* op = focus_.operation_of(h);
+    if (op == nullptr || record_.effects(h).invoked == op->id) return;
+    const std::size_t cause = handler(h).cause;
+    const bool is_timer = handler(h).message == kNowhere;
+    if (handler(h).event == op->returned_in) return raise(h, kRequestOrReply);
+    if (!record_.is_server(handler(h).node)) return;
+    if (cause != kNowhere && !record_.is_server(handler(cause).node))
+      return raise(h, kRequestOrReply);
+    if (!focus_.leads_to_reply(h)) return raise(h, kPassing);
+    raise(h, is_timer ? kDetour : changes(h).empty() ? kIrrelevant : kConcerned);
+    if (is_timer && cause != kNowhere && focus_.leads_to_reply(cause)) raise(cause, kDetour);
+  }
+
+  void weigh_handler(std::size_t h) {
+    if (is_background(h)) return;
+    if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
+    if (!scripted(record_, handler(h).message).empty()) raise(h, kDisturbed);
+    if (handler(h).kind == "boot" && follows_a_fault(h)) raise(h, kDisturbed);
+    if (!is_needed(h) && !focus_.mentions(handler(h).text)) return;
+    if (changes(h).empty()) return raise(h, kPassing);
+    raise(h, changes(h)[0].field == "role" ? kNewRole : kConcerned);
+  }
+
+  /// A client's own timers and a server's first boot say nothing.
+  bool is_background(std::size_t h) const {
+    if (!record_.is_server(handler(h).node))
+      return handler(h).message == kNowhere || focus_.operation_of(h) == nullptr;
+    return handler(h).kind == "boot" && handler(h).at == Time{};
+  }
+  bool is_near(std::size_t h) const {
+    return weights_[h] > 0 || is_needed(h) || focus_.involves(handler(h).node);
+  }
+  bool follows_a_fault(std::size_t h) const {
+    for (std::size_t f = 0; f < mattered_.faults.size(); ++f) {
+      const FaultRecord& fault = record_.faults()[f];
+      const bool is_then = handler(h).at == fault.at || handler(h).at == fault.until;
+      if (mattered_.faults[f] && is_then && std::ranges::count(fault.on, handler(h).node) > 0)
+        return true;
+    }
+    return false;
+  }
+
+  /// Removing any early fault changes a long run completely, so earlier faults weigh less.
+  void add_faults(std::vector<Candidate>& all) const {
+    int later = 0;
+    for (std::size_t f = mattered_.faults.size(); f-- > 0;) {
+      if (mattered_.faults[f])
+        all.push_back({Candidate::Kind::kFault, f, "", kNeededFault * 8 / (8 + later++)});
     }
   }
-  return items;
-}
 
-/// Picks items by descending weight. The nth item with the same name has 1/n of its weight.
-std::vector<StoryItem> choose(const std::vector<StoryItem>& items, std::size_t most) {
-  std::vector<const StoryItem*> left, taken;
-  for (const StoryItem& item : items) left.push_back(&item);
-  std::map<std::string_view, int> told;
-  std::vector<StoryItem> chosen;
-  while (!left.empty() && taken.size() < kMostItems) {
-    const auto best = std::ranges::max_element(
-        left, {}, [&](const StoryItem* i) { return i->weight / (1 + told[i->name]); });
-    ++told[(*best)->name];
-    taken.push_back(*best);
-    left.erase(best);
-    std::vector<StoryItem> with = joined(taken);
-    if (with.size() > most) break;
-    chosen = std::move(with);
+  void add_losses(std::vector<Candidate>& all) const {
+    for (std::size_t m = mattered_.messages.size(); m-- > 0;) {
+      const Record::Message& message = record_.messages()[m];
+      if (!is_lost(message) || message.sent > record_.end()) continue;
+      const bool is_cause = mattered_.messages[m] || !scripted(record_, m).empty();
+      const bool is_about = focus_.operation_of(message.handler) != nullptr;
+      const int weight = is_cause                        ? kDisturbed
+                         : is_about                      ? kDetour
+                         : focus_.mentions(message.text) ? kPassing
+                                                         : 0;
+      if (weight > 0)
+        all.push_back({Candidate::Kind::kLoss, m, "lost " + std::string(message.name), weight});
+    }
   }
-  return chosen;
-}
+
+  StoryLine line_of(const Candidate& c) const {
+    if (c.kind != Candidate::Kind::kHandler) {
+      const bool is_fault = c.kind == Candidate::Kind::kFault;
+      StoryLine line = is_fault ? line_of_fault(record_, c.index) : line_of_loss(record_, c.index);
+      if (is_fault && mattered_.tested) line.reason = Reason::kNeeded;
+      if (!is_fault && mattered_.messages[c.index]) line.reason = Reason::kMissed;
+      return line;
+    }
+    StoryLine line = line_of_handler(record_, c.index);
+    std::ranges::stable_sort(line.changes, {}, [this](const Change& change) {
+      const bool is_subject = focus_.is_subject(change.field, change.after);
+      return std::tuple(change.field != "role", !is_subject && !focus_.is_about(change.field));
+    });
+    if (is_needed(c.index)) line.reason = Reason::kNeeded;
+    if (c.index != focus_.end()) return line;
+    line.reason = Reason::kEnd;
+    if (!record_.is_server(line.node)) return line;
+    const std::vector<std::string> sent = sent_by(record_, c.index);
+    line.notes.insert(line.notes.end(), sent.begin(), sent.end());
+    if (sent.empty() && focus_.violation().check != "assert")
+      line.notes.emplace_back("sends nothing");
+    return line;
+  }
+
+  /// Shows a node's clock whenever its error has changed since the node's previous line.
+  void add_clocks(std::vector<StoryLine>& story) const {
+    std::map<NodeId, Duration> errors;
+    for (StoryLine& line : story) {
+      const std::size_t h = record_.handler_of(line.event);
+      if (h == kNowhere || handler(h).node != line.node) continue;
+      const Duration error = record_.effects(h).clock - line.at;
+      if (std::max(error - errors[line.node], errors[line.node] - error) < 1_ms) continue;
+      errors[line.node] = error;
+      line.notes.push_back("its clock reads " + to_text(record_.effects(h).clock));
+    }
+  }
+
+  const Record& record_;
+  const Focus& focus_;
+  const Mattered& mattered_;
+  std::vector<int> weights_;  // Indexed by handler.
+};
 
 }  // namespace
 
-std::vector<bool> causal_past(const Record& record, const std::vector<std::size_t>& ends) {
-  std::vector<bool> past(record.handlers().size(), false);
-  for (const std::size_t end : ends) past[end] = true;
-  for (std::size_t h = past.size(); h-- > 0;) {
-    if (!past[h]) continue;
-    for (const std::size_t earlier : {record.handlers()[h].cause, record.before(h)}) {
-      if (earlier != MessageLog::kNone) past[earlier] = true;
-    }
-  }
-  return past;
-}
-
-std::vector<StoryLine> tell(const Record& record, const std::vector<std::size_t>& ends,
-                            bool happened, const Mattered& mattered, std::size_t most) {
-  const std::uint32_t servers = record.run().scenario().servers();
-  std::vector<StoryLine> story;
-  for (const StoryItem& item : choose(items_of(record, ends, happened, mattered), most)) {
-    StoryLine& line = story.emplace_back(item.line);
-    for (const NodeId n : item.from) {
-      line.what += (n == *item.from.begin() ? " from " : " ") + node_name(n, servers);
-    }
-    if (item.times > item.from.size() && item.times > 1) {
-      line.what += fmt::format(", {} times", item.times);
-    }
-    line.changed = text_of(item.changes);
-  }
-  return story;
+std::vector<StoryLine> tell(const Record& record, const Focus& focus, const Mattered& mattered,
+                            std::size_t most) {
+  return Teller(record, focus, mattered).tell(most);
 }
 
 }  // namespace seedbed

@@ -3,50 +3,24 @@
 #include <algorithm>
 
 #include "sim/explore/why/but_for.h"
-#include "sim/explore/why/event_line.h"
-#include "sim/explore/why/milestones.h"
 
 namespace seedbed {
 
 namespace {
 
-constexpr std::uint64_t kWindow = 30'000;  // The number of final events to examine.
+constexpr std::uint64_t kWindow = 30'000;          // The number of final events to examine,
+constexpr std::uint64_t kLongestWindow = 200'000;  // unless the subjects began earlier.
+constexpr std::size_t kMostOperations = 4;
 constexpr std::string_view kNoCopies =
     "the critical event is unknown, because runs of real programs do not support reseeded replays";
 
 std::uint64_t window_before(std::uint64_t last) { return last > kWindow ? last - kWindow : 1; }
 
-/// Returns the number of events up to this time.
-std::uint64_t events_until(const std::shared_ptr<const Scenario>& scenario, Time at) {
+/// Returns the number of events before this time.
+std::uint64_t events_before(const std::shared_ptr<const Scenario>& scenario, Time at) {
   Run run(scenario);
-  while (!run.over() && run.world().next_event_at() <= at) run.step();
+  run.to(at - 1_ns);
   return run.world().events();
-}
-
-/// Returns the handlers in which the violation arose: the handler of its event, or else the last
-/// handlers of the nodes that it names, or else those of all servers.
-std::vector<std::size_t> ends_of(const Record& record, const Violation& violation) {
-  const auto& handlers = record.handlers();
-  if (!handlers.empty() && handlers.back().event == violation.event) return {handlers.size() - 1};
-  std::vector<std::size_t> ends;
-  std::vector<NodeId> nodes = violation.nodes;
-  const std::uint32_t servers = record.run().scenario().servers();
-  for (NodeId n{1}; violation.nodes.empty() && n.value <= servers; ++n.value) nodes.push_back(n);
-  for (const NodeId n : nodes) {
-    const auto last = std::find_if(handlers.rbegin(), handlers.rend(),
-                                   [&](const auto& h) { return h.node == n; });
-    if (last != handlers.rend()) {
-      ends.push_back(static_cast<std::size_t>(handlers.rend() - last) - 1);
-    }
-  }
-  // Also include the handlers at the violation's time, whose guarantees may have been broken later.
-  for (std::size_t h = 0; h < handlers.size(); ++h) {
-    const bool involved = std::ranges::find(nodes, handlers[h].node) != nodes.end();
-    if (handlers[h].at == violation.at && involved && std::ranges::find(ends, h) == ends.end()) {
-      ends.push_back(h);
-    }
-  }
-  return ends;
 }
 
 Mattered nothing(const Record& record) {
@@ -54,80 +28,120 @@ Mattered nothing(const Record& record) {
           std::vector<bool>(record.faults().size(), false)};
 }
 
-/// Tests faults first, because there are few, and then messages, latest first, within the budget.
-Mattered find_out(const Past& past, const Record& record, Recurrence& recurs,
-                  std::uint64_t budget) {
+/// Without replays, the suspects are the faults during the subjects' operations and those that hit
+/// one node between them, or else the last faults.
+Mattered suspects(const Record& record, const Focus& focus) {
+  constexpr std::size_t kLastFaults = 3;
   Mattered mattered = nothing(record);
-  ButFor but_for(past, record, recurs);
-  const std::uint64_t began = recurs.spent();
-  const auto is_left = [&](std::uint64_t share) { return recurs.spent() - began < share; };
-  for (std::size_t f = record.faults().size(); f-- > 0 && is_left(budget / 3);) {
-    if (record.event_of(f) == 0 || record.faults()[f].on.empty()) continue;
-    mattered.faults[f] = but_for.fault_mattered(f);
-  }
-  const std::uint32_t servers = record.run().scenario().servers();
-  for (std::size_t m = record.messages().size(); m-- > 0 && is_left(budget);) {
-    const Record::Message& message = record.messages()[m];
-    if (message.from == message.to || message.cut) continue;
-    // Changing a response shifts the client's later requests, which changes the whole run.
-    if (message.to.value > servers && (!recurs.judged() || message.lost)) continue;
-    mattered.messages[m] = but_for.message_mattered(m);
+  const std::vector<Operation>& operations = focus.operations();
+  for (std::size_t f = 0; f < record.faults().size(); ++f) {
+    const FaultRecord& fault = record.faults()[f];
+    const auto disturbs = [&](const Operation& op) {
+      if (fault.until.value_or(fault.at) < op.invoked_at) return false;
+      return fault.at <= op.returned_at || fault.on.size() == 1;
+    };
+    const bool is_late = operations.empty() && f + kLastFaults >= record.faults().size();
+    mattered.faults[f] =
+        !fault.on.empty() && (is_late || std::ranges::any_of(operations, disturbs));
   }
   return mattered;
 }
 
-std::vector<StoryLine> tell_of(const Record& record, const Violation& violation, Mattered mattered,
-                               std::size_t lines) {
-  mattered.milestones = milestones(record, violation.message);
-  const std::vector<std::size_t> ends = ends_of(record, violation);
-  const bool happened = ends.size() == 1 && record.handlers()[ends[0]].event == violation.event;
-  return tell(record, ends, happened, mattered, lines);
+bool needs_clocks(const Record& record, const Mattered& mattered, Recurrence& recurs) {
+  for (std::size_t f = 0; f < record.faults().size(); ++f) {
+    if (mattered.faults[f] && record.faults()[f].name.find("clock") != std::string::npos)
+      return true;
+  }
+  const ClockConfig& clocks = record.scenario().world.clocks;
+  if (clocks.skew == Duration{} && clocks.drift_ppb == 0) return false;
+  const auto exact = std::make_shared<Scenario>(record.scenario());
+  exact->world.clocks = {};
+  return !recurs.in(Run(exact));
 }
 
-/// A history check blames a client's response, but the cause may be elsewhere and later. Its causal
-/// trace therefore starts from the end of the run, where the check ran.
-Violation as_found(const std::shared_ptr<const Scenario>& scenario, Violation violation) {
-  const auto is_client = [&](NodeId n) { return n.value > scenario->servers(); };
-  if (std::ranges::none_of(violation.nodes, is_client)) return violation;
-  Run run(scenario);
-  run.to_end();
-  if (std::ranges::count(run.violations(), violation.check, &Violation::check) == 0) {
-    violation.event = run.world().events();
+/// Tests faults first, because there are few, then the messages of the subjects' operations, and
+/// then the other messages, latest first, within the budget.
+Mattered find_out(const Past& past, const Record& record, const Focus& focus, Recurrence& recurs,
+                  std::uint64_t budget) {
+  Mattered mattered = nothing(record);
+  mattered.tested = true;
+  ButFor but_for(past, record, recurs);
+  const auto is_left = [&](std::uint64_t share) { return recurs.spent() < share; };
+  for (std::size_t f = record.faults().size(); f-- > 0 && is_left(budget / 2);) {
+    if (!record.faults()[f].on.empty()) mattered.faults[f] = but_for.fault_mattered(f);
   }
-  return violation;
+  mattered.clocks = needs_clocks(record, mattered, recurs);
+  for (const bool of_subjects : {true, false}) {
+    for (std::size_t m = record.messages().size(); m-- > 0 && is_left(budget);) {
+      const Record::Message& message = record.messages()[m];
+      if ((focus.operation_of(message.handler) != nullptr) != of_subjects) continue;
+      if (message.from == message.to || message.cut || message.sent > record.end()) continue;
+      // Changing a response shifts the client's later requests, which changes the whole run.
+      if (!record.is_server(message.to) || record.sent(m).event > focus.violation().event) continue;
+      mattered.messages[m] = but_for.message_mattered(m);
+    }
+  }
+  return mattered;
+}
+
+void explain(const Record& record, const Focus& focus, const Mattered& mattered,
+             const std::vector<Operation>& history, std::size_t lines, Why& found) {
+  std::vector<StoryLine> repeats;
+  if (is_liveness(record.scenario(), focus.violation())) {
+    found.summary = stall_of(record, focus, history);
+    repeats = repeats_of(record, focus);
+  }
+  const std::vector<std::string> causes = causes_of(record, focus, mattered);
+  found.summary.insert(found.summary.begin(), causes.begin(), causes.end());
+  found.subjects = focus.subjects();
+  found.story = tell(record, focus, mattered, lines - std::min(lines, repeats.size()));
+  for (StoryLine& repeat : repeats) {
+    const auto at = std::ranges::lower_bound(found.story, repeat.event, {}, &StoryLine::event);
+    if (at == found.story.end() || at->event != repeat.event)
+      found.story.insert(at, std::move(repeat));
+  }
+  found.states = states_of(record, focus);
 }
 
 }  // namespace
 
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget) {
-  const Violation told = as_found(scenario, violation);
+  Run whole(scenario);  // It owns the texts of the operations.
+  if (!violation.subjects.operations.empty() || is_liveness(*scenario, violation)) whole.to_end();
+  const std::vector<Operation> history = whole.world().history().operations();
+  std::vector<Operation> operations;
+  std::uint64_t last = violation.event;
+  for (const OperationId id : violation.subjects.operations) {
+    if (operations.size() == kMostOperations ||
+        std::ranges::count(operations, id, &Operation::id) > 0)
+      continue;
+    operations.push_back(history.at(id));
+    last = std::max(last, history[id].returned_in);
+  }
   Why found;
-  if (scenario->protocol->real_programs) {
-    const Record record(Run(scenario), told.event);
-    Mattered faults = nothing(record);
-    faults.faults.flip();  // Any of them may be a cause.
-    found.story = tell_of(record, told, faults, budget.lines);
-    for (StoryLine& line : found.story) {
-      if (line.reason == StoryLine::Reason::kNeeded) line.reason = StoryLine::Reason::kLed;
-    }
-    found.missing = kNoCopies;
+  const bool can_replay = !scenario->protocol->real_programs;
+  found.first_event = can_replay ? window_before(last) : 1;
+  if (found.first_event > 1 && !operations.empty()) {
+    const Time begin = std::ranges::min(operations, {}, &Operation::id).invoked_at;
+    found.first_event = std::min(found.first_event, events_before(scenario, begin) + 1);
+    last = std::min(last, found.first_event + kLongestWindow);
+  }
+  const Record record(Run(scenario), found.first_event, last);
+  const Focus focus(record, violation, std::move(operations));
+  if (!can_replay || budget.story + budget.no_return == 0) {
+    explain(record, focus, suspects(record, focus), history, budget.lines, found);
+    if (!can_replay) found.missing = kNoCopies;
     return found;
   }
-  Recurrence recurs(scenario, told);
-  const std::uint64_t last = recurs.judged_early() ? events_until(scenario, told.at) : told.event;
-  found.first_event = window_before(last);
+  Recurrence recurs(scenario, violation);
   const Past past(scenario, last);
-  const Record record(past.before(found.first_event), last);
-  const Mattered mattered = find_out(past, record, recurs, budget.story);
-  found.story = tell_of(record, told, mattered, budget.lines);
+  explain(record, focus, find_out(past, record, focus, recurs, budget.story), history, budget.lines,
+          found);
   found.no_return = no_return(past, recurs, last, budget.no_return);
   if (const auto& decided = found.no_return.decided) {
     const std::uint64_t event = decided->event();
-    const Time at = decided->after.at;
-    found.turn = event >= found.first_event
-                     ? line_of_event(record, event, at)
-                     : line_of_event(Record(past.before(event), event), event, at);
+    found.turn = line_of_last(Record(past.before(event), event, event), event);
   }
   return found;
 }
@@ -136,15 +150,14 @@ Why why(const std::shared_ptr<const Scenario>& scenario, std::uint64_t event,
         const WhyBudget& budget) {
   Why found;
   found.first_event = window_before(event);
-  Run run(scenario);
-  while (run.world().events() + 1 < found.first_event) run.step();
-  const Record record(std::move(run), event);
-  const auto& handlers = record.handlers();
-  if (!handlers.empty() && handlers.back().event == event) {
-    found.story = tell(record, {handlers.size() - 1}, true, nothing(record), budget.lines);
-  } else {  // A fault, a disk event, or an undelivered message.
-    found.story = {line_of_event(record, event, record.run().world().now())};
+  const Record record(Run(scenario), found.first_event, event);
+  const std::size_t handler = record.handler_of(event);
+  if (handler == Record::kNone) {  // A fault, a disk event, or an undelivered message.
+    found.story = {line_of_last(record, event)};
+    return found;
   }
+  const Focus focus(record, {.event = event, .nodes = {record.handlers()[handler].node}}, {});
+  found.story = tell(record, focus, nothing(record), budget.lines);
   return found;
 }
 

@@ -1,4 +1,4 @@
-// Explains a failed run with a short causal trace and the point of no return. Both are computed by
+// Explains a failed run, starting from what its violation is about. Everything is computed by
 // running the seed again, so nothing needs to be recorded in advance.
 //
 //   const Why found = why(scenario, *judge(run).first_violation);
@@ -14,7 +14,7 @@
 
 #include "sim/check/verdict/verdict.h"
 #include "sim/explore/why/no_return.h"
-#include "sim/explore/why/story.h"
+#include "sim/explore/why/summary.h"
 #include "sim/run/scenario.h"
 
 namespace seedbed {
@@ -28,7 +28,10 @@ struct WhyBudget {
 };
 
 struct Why {
-  std::vector<StoryLine> story;  // In time order.
+  std::vector<std::string> summary;  // Sentences, with the cause first where it is known.
+  std::vector<Subject> subjects;     // The values that the story follows.
+  std::vector<StoryLine> story;      // In time order.
+  States states;                     // At the violation.
   NoReturn no_return;
   std::optional<StoryLine> turn;  // The critical event.
   std::uint64_t first_event = 1;  // The start of the examined part of the run.

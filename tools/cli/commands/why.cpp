@@ -1,9 +1,11 @@
-// seedbed why SCENARIO --seed N: prints the causal trace of a failure.
+// seedbed why SCENARIO --seed N: shrinks a failing run and prints its causal trace.
 #include <fmt/format.h>
 
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
+#include "sim/host/shrink_driver.h"
 #include "sim/run/result.h"
+#include "sim/workload/workload.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
@@ -16,6 +18,9 @@ struct WhyOptions {
   ScenarioOptions scenario;
   std::string check;                   // "": what was violated first
   std::optional<std::uint64_t> event;  // instead of a violation
+  std::optional<bool> shrink;          // By default, only a long run is shrunk.
+  std::string budget = "20s";
+  unsigned jobs = 0;
   bool json = false;
 };
 
@@ -34,11 +39,55 @@ Violation wanted_violation(const Result& result, const std::string& check) {
                                : fmt::format("--check {}: {}", shown(check), found));
 }
 
-int print_why(const WhyOptions& options, Run& simulation) {
+/// Whether shrinking is likely to pay. It cannot help if the scenario already lists its operations
+/// or the failure is an overload, and each run of a real program takes seconds.
+bool is_worth_shrinking(const Scenario& scenario, const RunRow& failure) {
+  constexpr std::uint64_t kFewEvents = 300;
+  if (scenario.protocol->real_programs || failure.events <= kFewEvents) return false;
+  if (!scenario.workload) return true;
+  return scenario.workload->listed.empty() &&
+         !(scenario.workload->kind->asks_once && failure.check == "recovery");
+}
+
+/// The run to explain, and how it was shrunk if it was.
+struct RunToExplain {
+  std::shared_ptr<const Scenario> scenario;
+  std::string shrunk;
+};
+
+RunToExplain shrink_first(const WhyOptions& options,
+                          const std::shared_ptr<const Scenario>& scenario) {
+  const auto budget = duration_of(options.budget, "--budget");
+  // Scripts rely on the event numbers in the JSON being those of the run that they asked for.
+  const bool by_default = !options.json && !options.event && options.check.empty() &&
+                          !scenario->protocol->real_programs;
+  if (!options.shrink.value_or(by_default)) return {scenario, ""};
+  const Pool pool{jobs_of(options.jobs), limits_of(options.scenario, jobs_of(options.jobs))};
+  const RunRow failure = outcome_of(scenario, pool);
+  if (!can_be_written_down(failure)) return {scenario, ""};
+  if (!options.shrink && !is_worth_shrinking(*scenario, failure)) return {scenario, ""};
+  const ScenarioSource source(options.scenario);
+  const std::uint64_t seed = scenario->world.seed;
+  std::vector<Setting> drawn;
+  if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
+  const Shrunk shrunk =
+      shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr}, failure, pool,
+                     budget.value_or(std::chrono::hours(24 * 365)));
+  if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.digest == failure.digest)
+    return {scenario, ""};
+  const ReproductionSize size = size_of(shrunk.found);
+  return {scenario_of(shrunk.found),
+          fmt::format("Shrunk from {} to {}, with {} and {}{}.", grouped(failure.events),
+                      count_of(shrunk.failure.events, "event"),
+                      count_of(size.operations, "operation"), count_of(size.faults, "fault"),
+                      shrunk.cut_short ? "; a larger --budget may shrink it further" : "")};
+}
+
+int print_why(const WhyOptions& options, Run& simulation, const std::string& command,
+              const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
-  const std::string again = repeat_command(options.scenario, scenario->world.seed);
-  WhyStory story{.run = simulation, .command = again};
+  WhyStory story{.run = simulation, .command = command, .shrunk = shrunk};
   if (options.event) {
     if (*options.event == 0 || *options.event > simulation.world().events()) {
       throw BadInput(fmt::format("--event: expected an event number from 1 to {}",
@@ -60,18 +109,39 @@ int print_why(const WhyOptions& options, Run& simulation) {
 
 static int why(const WhyOptions& options) {
   const auto scenario = load(options.scenario);
+  const RunToExplain run = shrink_first(options, scenario);
+  const std::uint64_t seed = scenario->world.seed;
+  const std::string command =
+      run.shrunk.empty() ? repeat_command(options.scenario, seed)
+                         : repeat_command(options.scenario, seed, "shrink") + " -o small.yaml";
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
-    return print_why(options, place.begin(scenario));
+    return print_why(options, place.begin(run.scenario), command, run.shrunk);
   }));
 }
 
 void add_why_command(CLI::App& app, int& exit_code) {
   auto [command, options] = add_command(
-      app, "why", "Show the causal trace of a failure and its critical event", why, exit_code);
+      app, "why", "Shrink a failing run and explain what led to the violation", why, exit_code);
   add_scenario(*command, options.scenario, true);
   CLI::Option* check = command->add_option("--check", options.check,
                                            "check to explain (default: the first one violated)");
-  command->add_option("--event", options.event, "event number to explain instead")->excludes(check);
+  CLI::Option* event =
+      command->add_option("--event", options.event, "event number to explain instead")
+          ->excludes(check);
+  command
+      ->add_flag_callback(
+          "--shrink", [shrink = &options.shrink] { *shrink = true; },
+          "shrink first, even with --json, a short run or real programs")
+      ->excludes(check)
+      ->excludes(event);
+  command
+      ->add_flag_callback(
+          "--no-shrink", [shrink = &options.shrink] { *shrink = false; },
+          "explain the run as it is")
+      ->excludes("--shrink");
+  command->add_option("--budget", options.budget, "time limit for shrinking")
+      ->capture_default_str();
+  command->add_option("--jobs,-j", options.jobs, kJobsHelp)->check(CLI::Range(1U, 4096U));
   command->add_flag("--json", options.json, kJsonHelp);
 }
 

@@ -64,11 +64,11 @@ constexpr ManText kManTexts[] = {
        {"Export a run for Perfetto",
         "trace scenarios/raft/chaos.yaml --export perfetto -o trace.json"}}}},
     {"why",
-     "Replays a failing run and prints the events that led to the violation, with the state that "
-     "each one changed. An event marked ! is necessary for the failure, + marks a lost message "
-     "that would have prevented it, = marks the first occurrence of a number in the violation "
-     "message, and > marks the violation.\n"
-     "It then replays the run from earlier events with different random choices, to find the "
+     "Shrinks a long failing run, replays it, and explains the violation: its cause where that is "
+     "known, the events that concern its operations and fields, and the state that each one "
+     "changed. An event marked ! is necessary for the failure, + marks a lost message that would "
+     "have prevented it, * marks a step that keeps repeating, and > marks the violation.\n"
+     "It also replays the run from earlier events with different random choices, to find the "
      "critical event: the one after which the failure became much more likely.",
      {{{"Explain a failure", "why scenarios/regressions/raft-forgets-vote.yaml"},
        {"Explain any event", "why scenarios/raft/chaos.yaml --event 500"}}}},

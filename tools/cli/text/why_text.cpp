@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 #include "sim/run/result.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
-#include "tools/cli/text/timeline.h"
 
 namespace seedbed::cli {
 
@@ -15,93 +15,167 @@ namespace {
 
 using Reason = StoryLine::Reason;
 
-constexpr std::size_t kDefaultTraceWidth = 100;  // Used if stdout is not a terminal.
-
-std::size_t width() {
+std::size_t trace_width() {
+  constexpr std::size_t kDefault = 80, kLeast = 60;
   const std::size_t terminal = screen_width(stdout);
-  return terminal == 0 ? kDefaultTraceWidth : terminal;
+  return terminal == 0 ? kDefault : std::max(terminal, kLeast);
 }
 
-std::string_view mark_of(Reason reason) {
-  constexpr std::string_view kMarks[] = {">", "!", "+", " ", " ", "="};
-  return kMarks[static_cast<std::size_t>(reason)];
+std::string paragraph(std::string_view text) { return wrapped(text, trace_width()) + '\n'; }
+
+std::string time_text(Time t) {
+  return fmt::format("{:.3f}s", static_cast<double>(t.count()) / 1e9);
 }
 
-double seconds_of(Time t) { return static_cast<double>(t.count()) / 1e9; }
+std::string one_line(std::string_view text) {
+  std::string line = shown(text);
+  std::ranges::replace(line, '\n', ' ');
+  return line;
+}
 
-std::string line_of(const StoryLine& line, std::uint32_t servers, std::size_t width) {
-  std::string text = fmt::format("{:>9.3f}s {:>7} {} {:<3} {}", seconds_of(line.at),
-                                 fmt::format("#{}", line.event), mark_of(line.reason),
-                                 line.node ? node_name(line.node, servers) : "", line.what);
-  const std::string& more = line.changed.empty() ? line.content : line.changed;
-  if (!more.empty()) text += ": " + more;
-  text = shown(text);
-  std::replace(text.begin(), text.end(), '\n', ' ');
-  if (text.size() > width) {
-    std::size_t end = width - 3;
-    while (end > 0 && (static_cast<unsigned char>(text[end]) >> 6) == 2) --end;  // UTF-8 tail.
-    text = text.substr(0, end) + "...";
+/// Shortens a message's content to `room` columns. Fields that are not set go first.
+std::string fitted(const std::string& content, std::size_t room) {
+  std::string text = content;
+  for (const auto& [name, value] : fields_of(content)) {
+    const bool is_unset =
+        value == "0" || value == "[]" || value == "nobody" || value == "none" || value == "0s";
+    const std::size_t at = (" " + text + " ").find(fmt::format(" {}={} ", name, value));
+    if (text.size() > room && is_unset && at != text.npos)
+      text.erase(at, name.size() + value.size() + 2);
   }
-  return line.reason == Reason::kEnd ? styled(Style::kRed, text) : text;
+  if (text.size() <= room) return text.substr(0, text.find_last_not_of(' ') + 1);
+  std::size_t end = std::max<std::size_t>(room, 3) - 3;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) >> 6) == 2) --end;  // UTF-8 tail.
+  return text.substr(0, end) + "...";
 }
 
-std::string legend(const Why& found, const std::string& check) {
+/// Lists whole changes while they fit, and always the first one.
+std::string changes_text(const std::vector<Change>& changes, std::size_t room) {
+  constexpr std::string_view kMore = ", ...";
   std::string text;
-  for (const Reason reason : {Reason::kNeeded, Reason::kMissed, Reason::kMilestone}) {
-    const bool used = std::ranges::any_of(found.story, [&](auto& l) { return l.reason == reason; });
-    const std::string line = fmt::format("  {} {}", mark_of(reason), reason_text(reason, check));
-    if (used) text += styled(Style::kDim, line) + '\n';
+  for (const Change& change : changes) {
+    const std::string next = (text.empty() ? "" : ", ") + one_line(text_of(change));
+    const std::size_t reserve = &change == &changes.back() ? 0 : kMore.size();
+    if (!text.empty() && text.size() + next.size() + reserve > room) return text += kMore;
+    text += next;
   }
   return text;
 }
 
-int percent_of(const Futures& f) { return (f.permille() + 5) / 10; }
+std::string lines_text(std::span<const StoryLine> lines, std::uint32_t servers) {
+  constexpr std::string_view kMarks = ">!+ *";
+  if (lines.empty()) return "";
+  const std::size_t times = time_text(lines.back().at).size();
+  const std::size_t events = std::to_string(lines.back().event).size() + 1;
+  std::string all;
+  for (const StoryLine& line : lines) {
+    const bool is_end = line.reason == Reason::kEnd;
+    const std::string prefix = fmt::format("{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), times,
+                                           fmt::format("#{}", line.event), events,
+                                           kMarks[static_cast<std::size_t>(line.reason)],
+                                           line.node ? node_name(line.node, servers) : "");
+    const std::size_t room = trace_width() - prefix.size() - 2;
+    const std::string indent(prefix.size() + 2, ' ');
+    // The violation's own event and a restart are worth more rows than the others.
+    const std::size_t rows = is_end || line.what == "boot" ? 3 : 1;
+    std::string head = one_line(line.what);
+    const std::size_t rest = rows * room - std::min(rows * room, head.size());
+    std::vector<std::string> below = {
+        changes_text(line.changes, line.content.empty() ? rest : rows * room)};
+    const std::string more =
+        line.content.empty() ? std::exchange(below[0], "") : fitted(one_line(line.content), rest);
+    if (!more.empty()) head += ": " + more;
+    for (const std::string& note : line.notes) below.push_back(fitted(one_line(note), 2 * room));
+    std::string text = prefix;
+    const auto add = [&](const std::string& row, std::size_t columns) {
+      for (const char c : wrapped(row, columns))
+        text += c == '\n' ? '\n' + indent : std::string(1, c);
+    };
+    add(head, head.size() > room + 2 ? room : room + 2);
+    for (const std::string& row : below) {
+      if (row.empty()) continue;
+      text += '\n' + indent;
+      add(row, room);
+    }
+    all += (is_end ? styled(Style::kRed, text) : text) + '\n';
+  }
+  return all;
+}
 
-std::string no_return_text(const Why& found, std::uint32_t servers) {
-  const NoReturn& n = found.no_return;
-  if (!found.missing.empty()) return found.missing;
-  if (!found.turn) return undecided_text(n);
-  std::string event = found.turn->node ? node_name(found.turn->node, servers) + " " : "";
-  if (found.turn->what.find(" from ") != std::string::npos) event += "receives ";
-  event += found.turn->what;
-  const std::string& content = found.turn->content;
-  if (!content.empty()) event += (content.starts_with("sends ") ? " and " : ", ") + content;
-  return fmt::format(
-      "critical event at {:.3f}s, #{}: {}\n"
-      "  replays fail {}% of the time if they diverge before it, and {}% if after it",
-      seconds_of(found.turn->at), n.decided->event(), shown(event), percent_of(n.decided->before),
-      percent_of(n.decided->after));
+/// One row per server, in columns. A field that all of several servers agree on is omitted if the
+/// rows would not fit otherwise.
+std::string states_text(const States& states, std::uint32_t servers) {
+  if (states.empty()) return "";
+  std::vector<std::string> rows;
+  for (const auto& state : states) rows.push_back("  " + node_name(state.first, servers));
+  const auto longest = [&] { return std::ranges::max(rows, {}, &std::string::size).size(); };
+  for (std::size_t i = 0, more = 1; more > 0; ++i) {
+    const std::size_t column = longest() + (i == 0 ? 2 : 1);
+    more = 0;
+    for (std::size_t s = 0; s < states.size(); ++s) {
+      if (i >= states[s].second.size()) continue;
+      const auto& [name, value] = states[s].second[i];
+      rows[s].resize(std::max(rows[s].size() + 1, column < trace_width() ? column : 0), ' ');
+      rows[s] += fitted(one_line(name == "role" ? value : name + "=" + value), trace_width() - 8);
+      ++more;
+    }
+  }
+  std::string text = "\nState at the violation:\n";
+  for (const std::string& row : rows) text += paragraph(row);
+  return text;
+}
+
+std::string legend(const std::vector<StoryLine>& story) {
+  constexpr std::pair<Reason, std::string_view> kMeanings[] = {
+      {Reason::kNeeded, "! needed for the failure"},
+      {Reason::kMissed, "+ would have prevented it"},
+      {Reason::kRepeats, "* keeps repeating"}};
+  std::string text;
+  for (const auto& [reason, meaning] : kMeanings) {
+    if (std::ranges::count(story, reason, &StoryLine::reason) > 0)
+      (text += text.empty() ? "" : "   ") += meaning;
+  }
+  return text.empty() ? "" : styled(Style::kDim, text) + '\n';
+}
+
+/// A critical event outside the trace merely chose a timeout or a latency, so it is not shown.
+std::string critical_text(const Why& found) {
+  if (!found.turn || found.turn->what == "boot") return "";
+  if (std::ranges::count(found.story, found.turn->event, &StoryLine::event) == 0) return "";
+  const auto percent = [](const Futures& f) { return (f.permille() + 5) / 10; };
+  return paragraph(fmt::format("The probability of this failure rises from {}% to {}% at #{}.",
+                               percent(found.no_return.decided->before),
+                               percent(found.no_return.decided->after), found.turn->event));
+}
+
+std::string summary_text(const Why& found) {
+  std::string text;
+  for (const std::string& sentence : found.summary) text += paragraph(one_line(sentence));
+  return text;
 }
 
 }  // namespace
 
 std::string why_text(const WhyStory& story) {
   const std::uint32_t servers = story.run.scenario().servers();
-  std::string text, check;
-  if (story.violation) {
-    check = shown(story.violation->check);
-    text = fmt::format("{} at {}: {}\n\n", styled(Style::kBold, check),
-                       to_text(story.violation->at), shown(story.violation->message));
+  const Why& found = story.found;
+  std::string text;
+  if (const auto& v = story.violation) {
+    text = paragraph(fmt::format("{} at {}: {}", styled(Style::kBold, shown(v->check)),
+                                 time_text(v->at), shown(v->message)));
+    text += summary_text(found) + critical_text(found) + '\n';
   }
-  if (story.found.first_event > 1) {
-    text += fmt::format("  (the trace starts at event {})\n", grouped(story.found.first_event));
-  }
-  for (const StoryLine& line : story.found.story) text += line_of(line, servers, width()) + '\n';
-  text += '\n';
-  if (story.violation) {
-    text += legend(story.found, check);
-    text += no_return_text(story.found, servers) + '\n';
-  }
-  return text + styled(Style::kDim, "replay: " + story.command) + '\n';
+  text +=
+      lines_text(found.story, servers) + legend(found.story) + states_text(found.states, servers);
+  if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
+  return text +
+         styled(Style::kDim, (story.shrunk.empty() ? "replay: " : "keep: ") + story.command) + '\n';
 }
 
 std::string why_end(const WhyStory& story, std::size_t lines) {
-  const std::uint32_t servers = story.run.scenario().servers();
-  const std::vector<StoryLine>& all = story.found.story;
-  const std::size_t first = all.size() - std::min(lines, all.size());
-  std::string text;
-  for (std::size_t i = first; i < all.size(); ++i) text += line_of(all[i], servers, width()) + '\n';
-  return text + no_return_text(story.found, servers) + '\n';
+  const std::span<const StoryLine> all = story.found.story;
+  return summary_text(story.found) +
+         lines_text(all.last(std::min(lines, all.size())), story.run.scenario().servers());
 }
 
 }  // namespace seedbed::cli

@@ -10,9 +10,9 @@
 
 namespace seedbed::cli {
 
-/// At most 25 lines.
+/// Fits the terminal, or 80 columns. Only the command in the last line may be longer.
 std::string why_text(const WhyStory& story);
-/// Returns the last lines of the causal trace, and the critical event.
+/// Returns the summary and the last lines of the causal trace.
 std::string why_end(const WhyStory& story, std::size_t lines);
 
 }  // namespace seedbed::cli

@@ -1,0 +1,272 @@
+#include "sim/explore/why/summary.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <memory>
+#include <set>
+
+#include "sim/base/text.h"
+
+namespace seedbed {
+
+namespace {
+
+std::string seconds(Time t) {
+  return fmt::format("{}.{:03}s", (t.count() + 500'000) / 1'000'000'000,
+                     (t.count() + 500'000) / 1'000'000 % 1'000);
+}
+
+/// "c1's write k0=1".
+std::string operation_text(const Record& record, const Operation& op) {
+  constexpr std::size_t kLongValue = 30;
+  const bool is_kv = op.asked.empty();
+  const std::string what = is_kv ? brief_text(op.command)
+                           : op.asked.size() > kLongValue
+                               ? std::string(op.function)
+                               : fmt::format("{} {}", op.function, op.asked);
+  return fmt::format("{}'s {}", record.name(op.client), what);
+}
+
+/// "the crash of n1 at 1.500s".
+std::string fault_text(const Record& record, const FaultRecord& fault) {
+  std::string text = fmt::format("the fault `{}", fault.name);
+  if (fault.info == &faults::kPartition) text += " " + fault.detail;
+  for (const NodeId n : fault.on) {
+    if (fault.info != &faults::kPartition) text += " " + record.name(n);
+  }
+  return fmt::format("{}` at {}", text, seconds(fault.at));
+}
+
+/// Explains a read of a value from a failed write, or of a value that had been overwritten.
+std::string bad_read(const Record& record, const std::vector<Operation>& operations) {
+  if (operations.empty() || !operations[0].asked.empty()) return "";
+  const Operation& read = operations[0];
+  const kv::Value seen =
+      read.command.function == kv::Function::kRead ? read.result : read.command.expected;
+  if (read.command.function == kv::Function::kWrite) return "";
+  const auto writer = std::ranges::find_if(operations, [&](const Operation& op) {
+    return seen != kv::kNil && op.command.value == seen;
+  });
+  if (writer != operations.end() && writer->completion == Completion::kFail) {
+    return fmt::format("{} took effect, but was reported as failed.",
+                       operation_text(record, *writer));
+  }
+  for (const Operation& op : operations) {
+    const bool is_newer =
+        writer != operations.end() ? writer->returned < op.invoked : seen == kv::kNil;
+    if (op.command.value == kv::kNil || op.command.key != read.command.key || !is_newer) continue;
+    if (op.completion != Completion::kOk || op.returned > read.invoked) continue;
+    return fmt::format("{} missed {}, which had been acknowledged at {}.",
+                       operation_text(record, read), operation_text(record, op),
+                       seconds(op.returned_at));
+  }
+  return "";
+}
+
+/// Names the servers that lost messages kept an acknowledged operation from.
+std::string not_reached(const Record& record, const Focus& focus, const Operation& op) {
+  std::set<NodeId> missed;
+  for (const Record::Message& m : record.messages()) {
+    if (focus.operation_of(m.handler) == &op && is_lost(m) && record.is_server(m.to))
+      missed.insert(m.to);
+  }
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    if (focus.operation_of(h) == &op) missed.erase(record.handlers()[h].node);
+  }
+  if (missed.empty() || op.completion != Completion::kOk || op.function == "read") return "";
+  std::string names;
+  for (const NodeId n : missed) names += " " + record.name(n);
+  return fmt::format("{} was acknowledged at {}, but its messages to{} were lost.",
+                     operation_text(record, op), seconds(op.returned_at), names);
+}
+
+/// Returns a subject that a server of the violation had before the fault and not after its restart.
+std::string forgotten(const Record& record, const Focus& focus, const FaultRecord& fault) {
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    const Record::Handler& boot = record.handlers()[h];
+    if (boot.kind != "boot" || boot.at != fault.until || !focus.involves(boot.node)) continue;
+    for (const Change& change : record.effects(h).changes) {
+      if (focus.is_subject(change.field, change.before)) return ", which reset " + text_of(change);
+    }
+  }
+  return "";
+}
+
+std::int64_t number_in(const std::string& text) {
+  std::int64_t number = 0;
+  const char* const end = text.data() + text.size();
+  return std::from_chars(text.data(), end, number).ptr == end ? number : 0;
+}
+
+Time end_of_last_fault(const Record& record) {
+  Time last;
+  for (const FaultRecord& fault : record.faults()) {
+    if (!fault.on.empty())
+      last = std::max(last, std::min(fault.until.value_or(fault.at), record.end()));
+  }
+  return last;
+}
+
+/// Finds a level, such as a queue's length, that stays far above anything seen before the first
+/// fault. Unlike a counter, a level also goes down.
+std::string backlog_of(const Record& record) {
+  constexpr std::int64_t kSamples = 64, kFarAbove = 10;
+  struct Level {
+    std::int64_t before = 0, least = std::numeric_limits<std::int64_t>::max(), last = 0;
+  };
+  std::map<std::pair<NodeId, std::string>, Level> levels;
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    for (const Change& c : record.effects(h).changes) {
+      if (number_in(c.after) > 0 && number_in(c.after) == number_in(c.before) - 1)
+        levels[{record.handlers()[h].node, c.field}];
+    }
+  }
+  if (levels.empty() || record.faults().empty()) return "";
+  const Time calm = end_of_last_fault(record);
+  Run run(std::make_shared<const Scenario>(record.scenario()));
+  for (std::int64_t i = 1; i <= kSamples; ++i) {
+    const Time now = Time{} + (record.end() - Time{}) * i / kSamples;
+    run.to(now);
+    for (auto& [where, level] : levels) {
+      const Fields leaves = leaves_of(state_of(run, where.first));
+      const auto leaf = std::ranges::find(leaves, where.second, &Fields::value_type::first);
+      level.last = leaf == leaves.end() ? 0 : number_in(leaf->second);
+      if (now < record.faults()[0].at) level.before = std::max(level.before, level.last);
+      if (now >= calm) level.least = std::min(level.least, level.last);
+    }
+  }
+  const auto worst = std::ranges::max_element(
+      levels, {}, [](const auto& l) { return l.second.least / (l.second.before + 1); });
+  const Level& level = worst->second;
+  if (level.last == 0 || level.least / (level.before + 1) < kFarAbove) return "";
+  return fmt::format(
+      "{}'s `{}` never drains: it was about {} before the first fault, stays above {} after the "
+      "last one, and is {} at {}.",
+      record.name(worst->first.first), worst->first.second, level.before, level.least - 1,
+      level.last, seconds(record.end()));
+}
+
+}  // namespace
+
+std::vector<std::string> causes_of(const Record& record, const Focus& focus,
+                                   const Mattered& mattered) {
+  constexpr std::size_t kMostFaults = 2;  // More are easier to read in the trace.
+  std::vector<std::string> causes = {bad_read(record, focus.operations())};
+  for (const Operation& op : focus.operations()) {
+    if (causes.back().empty()) causes.push_back(not_reached(record, focus, op));
+  }
+  std::vector<std::string> needed;
+  for (std::size_t f = 0; f < mattered.faults.size(); ++f) {
+    const FaultRecord& fault = record.faults()[f];
+    if (mattered.faults[f])
+      needed.push_back(fault_text(record, fault) + forgotten(record, focus, fault));
+  }
+  if (mattered.tested && !needed.empty() && needed.size() <= kMostFaults) {
+    causes.push_back(fmt::format("The failure needs {}.", fmt::join(needed, " and ")));
+  }
+  if (mattered.clocks && needed.empty()) causes.emplace_back("The failure needs inexact clocks.");
+  std::erase(causes, "");
+  return causes;
+}
+
+bool is_liveness(const Scenario& scenario, const Violation& violation) {
+  if (violation.check == "progress" || violation.check == "recovery") return true;
+  return std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
+    return info.name == violation.check && info.kind == InvariantKind::kLiveness;
+  });
+}
+
+std::vector<std::string> stall_of(const Record& record, const Focus& focus,
+                                  const std::vector<Operation>& operations) {
+  std::vector<std::string> sentences = {"", backlog_of(record)};
+  const Operation* last = nullptr;
+  for (const Operation& op : operations) {
+    const bool counts = op.completion == Completion::kOk && op.returned_at <= focus.violation().at;
+    if (counts && (last == nullptr || op.returned > last->returned)) last = &op;
+  }
+  const auto is_stuck = [&](const Operation& op) { return op.invoked > last->returned; };
+  if (last != nullptr && std::ranges::any_of(operations, is_stuck)) {
+    sentences[0] =
+        fmt::format("The last operation that succeeded returned at {}", seconds(last->returned_at));
+    // Operations that are under way when a fault begins may still succeed.
+    const auto next = std::ranges::find_if(record.faults(), [&](const FaultRecord& fault) {
+      return !fault.on.empty() && fault.until.value_or(fault.at) >= last->invoked_at;
+    });
+    if (next != record.faults().end()) {
+      sentences[0] +=
+          (next->at < last->returned_at ? ", during " : ", before ") + fault_text(record, *next);
+    }
+    sentences[0] += '.';
+  }
+  std::erase(sentences, "");
+  return sentences;
+}
+
+std::vector<StoryLine> repeats_of(const Record& record, const Focus& focus) {
+  constexpr std::size_t kMostRepeats = 3, kOften = 3;
+  struct Repeat {
+    std::size_t times = 0, last = 0;
+    Time since;
+  };
+  std::map<std::pair<NodeId, std::string>, Repeat> steps;
+  const Time calm = end_of_last_fault(record);
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    const Record::Handler& it = record.handlers()[h];
+    const NodeId from = it.message == Record::kNone ? it.node : record.messages()[it.message].from;
+    if (it.at < calm || !record.is_server(it.node) ||
+        !(focus.involves(it.node) || focus.involves(from)))
+      continue;
+    Repeat& repeat =
+        steps.try_emplace({it.node, short_name(it)}, Repeat{.since = it.at}).first->second;
+    repeat = {repeat.times + 1, h, repeat.since};
+  }
+  std::vector<StoryLine> lines;
+  while (lines.size() < kMostRepeats && !steps.empty()) {
+    const auto most =
+        std::ranges::max_element(steps, {}, [](const auto& s) { return s.second.times; });
+    const Repeat repeat = most->second;
+    if (repeat.times < kOften) break;
+    StoryLine& line = lines.emplace_back(line_of_handler(record, repeat.last));
+    line.reason = StoryLine::Reason::kRepeats;
+    line.what += fmt::format(" ({} times since {})", repeat.times, seconds(repeat.since));
+    line.changes.clear();
+    std::erase_if(steps,
+                  [name = most->first.second](const auto& s) { return s.first.second == name; });
+  }
+  return lines;
+}
+
+States states_of(const Record& record, const Focus& focus) {
+  constexpr std::uint32_t kMostServers = 7;
+  const Scenario& scenario = record.scenario();
+  const Violation& violation = focus.violation();
+  const bool is_stall = is_liveness(scenario, violation);
+  const bool is_rule =
+      std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
+        return info.name == violation.check && info.kind == InvariantKind::kRule;
+      });
+  // A rule or an assertion concerns one handler, which may have read any field of its node.
+  const bool is_local = focus.end() != Record::kNone && (is_rule || violation.check == "assert");
+  if (violation.message.find("(its state:") != std::string::npos) return {};
+  States states;
+  for (NodeId n{1}; record.is_server(n) && states.size() < kMostServers; ++n.value) {
+    if (!focus.involves(n) && (is_local || scenario.servers() > kMostServers)) continue;
+    Fields fields = record.state(n);
+    if (!is_local && (!is_stall || std::ranges::any_of(fields, [&](const auto& f) {
+          return focus.is_about(f.first);
+        }))) {
+      std::erase_if(fields,
+                    [&](const auto& f) { return f.first != "role" && !focus.is_about(f.first); });
+    }
+    if (std::ranges::any_of(fields, [](const auto& f) { return f.first != "role"; }))
+      states.emplace_back(n, std::move(fields));
+  }
+  // The trace already shows what one server did to these fields.
+  return is_local || is_stall || states.size() > 1 ? states : States{};
+}
+
+}  // namespace seedbed
