@@ -11,6 +11,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -132,8 +133,9 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
     d("open", open_)("sagas", sagas_.size())("outbox", outbox_.size())(
         "journal", journal_.last_index())("lost_updates", anomalies_.lost_updates)(
         "dirty_reads", anomalies_.dirty_reads)("fuzzy_reads", anomalies_.fuzzy_reads);
-    d("logged", journal_.empty() ? "" : brief_text(journal_.back().key) + " " +
-                                            std::string(name_of(journal_.back().kind)));
+    std::optional<std::pair<StepKey, Kind>> logged;
+    if (!journal_.empty()) logged.emplace(journal_.back().key, journal_.back().kind);
+    d("logged", logged);
   }
 
  protected:

@@ -128,7 +128,8 @@ chaos:
 }
 
 TEST_F(WhyCommand, ShrinksALongRunUnlessTheUserDeclines) {
-  const std::string run = "scenarios/tutorial/faults.yaml --mutant acknowledges-early --seed 1 -j 1";
+  const std::string run =
+      "scenarios/tutorial/faults.yaml --mutant acknowledges-early --seed 1 -j 1";
   const std::string text = explain(run, 40);
   EXPECT_THAT(text, StartsWith("Shrunk from"));
   EXPECT_THAT(text, HasSubstr("lacks entry 2 "));

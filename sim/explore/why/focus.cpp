@@ -63,6 +63,10 @@ bool refers_to(std::string_view word, std::string_view field) {
 
 }  // namespace
 
+bool has_identifier(std::string_view text) {
+  return std::ranges::any_of(tokens_of(text, kPunctuation), is_identifier);
+}
+
 Focus::Focus(const Record& record, const Violation& violation, std::vector<Operation> operations)
     : record_(record),
       violation_(violation),
@@ -72,11 +76,16 @@ Focus::Focus(const Record& record, const Violation& violation, std::vector<Opera
       operation_(record.handlers().size(), Record::kNone),
       to_reply_(record.handlers().size(), false) {
   follow_operations();
-  // A history check speaks of what clients saw, not of the servers' fields.
-  if (!operations_.empty()) return;
+
   const std::string_view message = violation.message;
   const std::string_view sentence = message.substr(0, message.find("(its state:"));
-  add_named_in(sentence);
+  if (operations_.empty() || !operations_[0].asked.empty()) add_named_in(sentence);
+  // A history check speaks of what clients saw, not of the servers' fields.
+  if (!operations_.empty()) {
+    const Operation& last = *std::ranges::max_element(operations_, {}, &Operation::returned_in);
+    if (!last.asked.empty()) end_ = record.handler_of(last.returned_in);
+    return;
+  }
   add_fields_in(sentence);
   if (end_ == Record::kNone || std::ranges::count(subjects_, "", &Subject::field) > 0) return;
   const auto tokens = tokens_of(record.handlers()[end_].text, kPunctuation);
@@ -132,7 +141,10 @@ void Focus::add_named_in(std::string_view message) {
 }
 
 void Focus::add_fields_in(std::string_view message) {
-  const auto words = tokens_of(message, kPunctuation);
+  auto words = tokens_of(message, kPunctuation);
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (is_identifier(words[i])) words[i - 1] = "";  // "saga c1#7" does not mean the field `sagas`.
+  }
   for (NodeId n{1}; record_.is_server(n); ++n.value) {
     if (!involves(n)) continue;
     for (const auto& field : record_.state(n)) {

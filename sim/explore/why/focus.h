@@ -13,6 +13,9 @@
 
 namespace seedbed {
 
+/// Whether the text names a request or a transaction, as in "c1#7" or "n1@36ms".
+bool has_identifier(std::string_view text);
+
 class Focus {
  public:
   /// `operations` are those of `violation.subjects`. The record must outlive the focus.

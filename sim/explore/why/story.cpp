@@ -19,11 +19,11 @@ constexpr std::size_t kNowhere = Record::kNone;
 constexpr int kTheEnd = 10'000;
 constexpr int kRequestOrReply = 140;  // The two ends of an operation among the subjects.
 constexpr int kNeededFault = 130;
-constexpr int kSetsSubject = 100;  // The first to give a field a subject's value.
-constexpr int kDisturbed = 90;     // A restart, a fault point, or a lost or scripted message.
-constexpr int kLastWrite = 80;     // The last change to a field that the violation is about.
-constexpr int kBeforeTheEnd = 80;  // The direct cause of the end. Earlier causes weigh less.
-constexpr int kDetour = 70;        // A timer between a request and its reply, and what set it.
+constexpr int kBeforeTheEnd = 110;  // The direct cause of the end. Earlier causes weigh less.
+constexpr int kSetsSubject = 100;   // The first to give a field a subject's value.
+constexpr int kDisturbed = 90;      // A restart, a fault point, or a scripted message.
+constexpr int kLastWrite = 80;      // The last change to a field that the violation is about.
+constexpr int kDetour = 70;         // A lost message, or a timer between a request and its reply.
 constexpr int kNewRole = 60;
 constexpr int kConcerned = 50;  // A needed message, or one about a subject, that changes state.
 constexpr int kPassing = 34;    // The same without a change.
@@ -99,7 +99,9 @@ class Teller {
       weigh_handler(h);
       for (const Change& c : changes(h)) {
         if (!focus_.is_subject(c.field, c.after)) continue;
-        raise(h, reached.emplace(c.field, c.after).second ? kSetsSubject : kConcerned);
+        const bool is_first =
+            !has_identifier(c.field + c.after) && reached.emplace(c.field, c.after).second;
+        raise(h, is_first ? kSetsSubject : kNewRole);
       }
     }
     std::vector<Candidate> all;
@@ -120,13 +122,13 @@ class Teller {
     int step = 0;
     for (std::size_t h = focus_.end(); h != kNowhere; h = handler(h).cause) {
       const bool is_news = !changes(h).empty() || idle.insert(short_name(handler(h))).second;
-      if (is_news && !is_background(h)) raise(h, kBeforeTheEnd * 3 / (2 + step++));
+      if (is_news && !is_background(h)) raise(h, kBeforeTheEnd / std::max(step++, 1));
     }
     std::set<std::pair<NodeId, std::string>> written;
     for (std::size_t h = weights_.size(); h-- > 0;) {
       if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
       for (const Change& c : changes(h)) {
-        const bool counts = focus_.is_about(c.field) || c.field == "role";
+        const bool counts = focus_.is_about(c.field) || (c.field == "role" && !is_early(h));
         const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
         if (is_last) raise(h, counts ? kLastWrite : kNewRole);
       }
@@ -142,7 +144,7 @@ class Teller {
     if (!record_.is_server(handler(h).node)) return;
     if (cause != kNowhere && !record_.is_server(handler(cause).node))
       return raise(h, kRequestOrReply);
-    if (!focus_.leads_to_reply(h)) return raise(h, kPassing);
+    if (!focus_.leads_to_reply(h)) return raise(h, is_timer && changes(h).empty() ? 0 : kPassing);
     raise(h, is_timer ? kDetour : changes(h).empty() ? kIrrelevant : kConcerned);
     if (is_timer && cause != kNowhere && focus_.leads_to_reply(cause)) raise(cause, kDetour);
   }
@@ -152,8 +154,10 @@ class Teller {
     if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
     if (!scripted(record_, handler(h).message).empty()) raise(h, kDisturbed);
     if (handler(h).kind == "boot" && follows_a_fault(h)) raise(h, kDisturbed);
-    if (!is_needed(h) && !focus_.mentions(handler(h).text)) return;
-    if (changes(h).empty()) return raise(h, kPassing);
+    const bool is_cause = is_needed(h) && !is_early(h);
+    if (!is_cause && !focus_.mentions(handler(h).text)) return;
+    if (changes(h).empty())
+      return raise(h, is_cause || has_identifier(handler(h).text) ? kPassing : 0);
     raise(h, changes(h)[0].field == "role" ? kNewRole : kConcerned);
   }
 
@@ -162,6 +166,15 @@ class Teller {
     if (!record_.is_server(handler(h).node))
       return handler(h).message == kNowhere || focus_.operation_of(h) == nullptr;
     return handler(h).kind == "boot" && handler(h).at == Time{};
+  }
+  /// Before the first fault or operation that matters, a message is needed only in that its loss
+  /// would shift everything after it.
+  bool is_early(std::size_t h) const {
+    const auto fault = std::ranges::find(mattered_.faults, true) - mattered_.faults.begin();
+    const bool has_fault = fault < std::ssize(mattered_.faults);
+    Time first = has_fault ? record_.faults().begin()[fault].at : Time::never();
+    for (const Operation& op : focus_.operations()) first = std::min(first, op.invoked_at);
+    return first != Time::never() && handler(h).at < first;
   }
   bool is_near(std::size_t h) const {
     return weights_[h] > 0 || is_needed(h) || focus_.involves(handler(h).node);
@@ -189,14 +202,11 @@ class Teller {
     for (std::size_t m = mattered_.messages.size(); m-- > 0;) {
       const Record::Message& message = record_.messages()[m];
       if (!is_lost(message) || message.sent > record_.end()) continue;
-      const bool is_cause = mattered_.messages[m] || !scripted(record_, m).empty();
-      const bool is_about = focus_.operation_of(message.handler) != nullptr;
-      const int weight = is_cause                        ? kDisturbed
-                         : is_about                      ? kDetour
-                         : focus_.mentions(message.text) ? kPassing
-                                                         : 0;
-      if (weight > 0)
-        all.push_back({Candidate::Kind::kLoss, m, "lost " + std::string(message.name), weight});
+      const bool is_cause =
+          mattered_.messages[m] || focus_.operation_of(message.handler) != nullptr;
+      const int weight = !scripted(record_, m).empty() ? kDisturbed : kDetour;
+      if (is_cause || weight == kDisturbed)
+        all.push_back({Candidate::Kind::kLoss, m, "loss", weight});
     }
   }
 
@@ -210,8 +220,8 @@ class Teller {
     }
     StoryLine line = line_of_handler(record_, c.index);
     std::ranges::stable_sort(line.changes, {}, [this](const Change& change) {
-      const bool is_subject = focus_.is_subject(change.field, change.after);
-      return std::tuple(change.field != "role", !is_subject && !focus_.is_about(change.field));
+      return std::tuple(change.field != "role", !focus_.is_about(change.field),
+                        !focus_.is_subject(change.field, change.after));
     });
     if (is_needed(c.index)) line.reason = Reason::kNeeded;
     if (c.index != focus_.end()) return line;

@@ -31,14 +31,13 @@ std::string operation_text(const Record& record, const Operation& op) {
   return fmt::format("{}'s {}", record.name(op.client), what);
 }
 
-/// "the crash of n1 at 1.500s".
+/// "`crash n1` at 1.500s".
 std::string fault_text(const Record& record, const FaultRecord& fault) {
-  std::string text = fmt::format("the fault `{}", fault.name);
-  if (fault.info == &faults::kPartition) text += " " + fault.detail;
-  for (const NodeId n : fault.on) {
-    if (fault.info != &faults::kPartition) text += " " + record.name(n);
-  }
-  return fmt::format("{}` at {}", text, seconds(fault.at));
+  std::string text(fault.name);
+  for (const NodeId n : fault.on)
+    text += fault.info == &faults::kPartition ? "" : " " + record.name(n);
+  return fmt::format("`{}{}{}` at {}", text, fault.detail.empty() ? "" : " ", fault.detail,
+                     seconds(fault.at));
 }
 
 /// Explains a read of a value from a failed write, or of a value that had been overwritten.
@@ -166,7 +165,8 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
       needed.push_back(fault_text(record, fault) + forgotten(record, focus, fault));
   }
   if (mattered.tested && !needed.empty() && needed.size() <= kMostFaults) {
-    causes.push_back(fmt::format("The failure needs {}.", fmt::join(needed, " and ")));
+    causes.push_back(fmt::format("The failure needs the fault{} {}.", needed.size() == 1 ? "" : "s",
+                                 fmt::join(needed, " and ")));
   }
   if (mattered.clocks && needed.empty()) causes.emplace_back("The failure needs inexact clocks.");
   std::erase(causes, "");

@@ -33,77 +33,76 @@ std::string one_line(std::string_view text) {
   return line;
 }
 
-/// Shortens a message's content to `room` columns. Fields that are not set go first.
-std::string fitted(const std::string& content, std::size_t room) {
-  std::string text = content;
-  for (const auto& [name, value] : fields_of(content)) {
-    const bool is_unset =
-        value == "0" || value == "[]" || value == "nobody" || value == "none" || value == "0s";
+/// Shortens a message's content to `room` columns. Fields that are not set or repeat the sender go
+/// first.
+std::string fitted(std::string text, std::size_t room, std::string_view sender = "") {
+  for (const auto& [name, value] : fields_of(text)) {
+    const bool is_dull = value == "0" || value == "[]" || value == "nobody" || value == sender;
     const std::size_t at = (" " + text + " ").find(fmt::format(" {}={} ", name, value));
-    if (text.size() > room && is_unset && at != text.npos)
+    if (text.size() > room && is_dull && at != text.npos)
       text.erase(at, name.size() + value.size() + 2);
   }
   if (text.size() <= room) return text.substr(0, text.find_last_not_of(' ') + 1);
-  std::size_t end = std::max<std::size_t>(room, 3) - 3;
+  std::size_t end = std::max<std::size_t>(room, 4) - 4;
+  if (const std::size_t blank = text.rfind(' ', end); blank != text.npos) end = blank;
   while (end > 0 && (static_cast<unsigned char>(text[end]) >> 6) == 2) --end;  // UTF-8 tail.
-  return text.substr(0, end) + "...";
+  return text.substr(0, end) + " ...";
 }
 
-/// Lists whole changes while they fit, and always the first one.
-std::string changes_text(const std::vector<Change>& changes, std::size_t room) {
-  constexpr std::string_view kMore = ", ...";
-  std::string text;
+/// Fills at most `most` rows with whole changes.
+std::vector<std::string> change_rows(const std::vector<Change>& changes, std::size_t room,
+                                     std::size_t most) {
+  std::vector<std::string> rows;
   for (const Change& change : changes) {
-    const std::string next = (text.empty() ? "" : ", ") + one_line(text_of(change));
-    const std::size_t reserve = &change == &changes.back() ? 0 : kMore.size();
-    if (!text.empty() && text.size() + next.size() + reserve > room) return text += kMore;
-    text += next;
+    const std::string text = one_line(text_of(change));
+    const std::size_t tail = &change == &changes.back() ? 0 : std::string_view(", ...").size();
+    if (!rows.empty() && rows.back().size() + 2 + text.size() + tail <= room) {
+      rows.back() += ", " + text;
+    } else if (rows.size() < most) {
+      rows.push_back(text);
+    } else {
+      rows.back() += ", ...";
+      break;
+    }
   }
-  return text;
+  return rows;
+}
+
+/// Returns the rows of one event, each of at most `room` columns unless it is a single word.
+std::string event_rows(const StoryLine& line, std::size_t room) {
+  // The violation's own event and a restart are worth more rows than the others.
+  const std::size_t most = line.reason == Reason::kEnd || line.what == "boot" ? 4 : 1;
+  std::string head = one_line(line.what);
+  const std::size_t rest = most * room - std::min(most * room, head.size() + 2);
+  std::vector<std::string> rows = change_rows(line.changes, room - 2, most);
+  if (!line.content.empty()) {
+    head += ": " + fitted(one_line(line.content), rest, head.substr(head.rfind(' ') + 1));
+  } else if (rows.size() == 1 && head.size() + 2 + rows[0].size() <= room) {
+    head += ": " + std::exchange(rows, {})[0];
+  }
+  for (const std::string& note : line.notes) rows.push_back(fitted(one_line(note), 3 * room));
+  for (const std::string& row : rows) head += "\n  " + row;
+  return wrapped(head, room);
 }
 
 std::string lines_text(std::span<const StoryLine> lines, std::uint32_t servers) {
   constexpr std::string_view kMarks = ">!+ *";
-  if (lines.empty()) return "";
-  const std::size_t times = time_text(lines.back().at).size();
-  const std::size_t events = std::to_string(lines.back().event).size() + 1;
   std::string all;
   for (const StoryLine& line : lines) {
-    const bool is_end = line.reason == Reason::kEnd;
-    const std::string prefix = fmt::format("{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), times,
-                                           fmt::format("#{}", line.event), events,
-                                           kMarks[static_cast<std::size_t>(line.reason)],
-                                           line.node ? node_name(line.node, servers) : "");
-    const std::size_t room = trace_width() - prefix.size() - 2;
-    const std::string indent(prefix.size() + 2, ' ');
-    // The violation's own event and a restart are worth more rows than the others.
-    const std::size_t rows = is_end || line.what == "boot" ? 3 : 1;
-    std::string head = one_line(line.what);
-    const std::size_t rest = rows * room - std::min(rows * room, head.size());
-    std::vector<std::string> below = {
-        changes_text(line.changes, line.content.empty() ? rest : rows * room)};
-    const std::string more =
-        line.content.empty() ? std::exchange(below[0], "") : fitted(one_line(line.content), rest);
-    if (!more.empty()) head += ": " + more;
-    for (const std::string& note : line.notes) below.push_back(fitted(one_line(note), 2 * room));
-    std::string text = prefix;
-    const auto add = [&](const std::string& row, std::size_t columns) {
-      for (const char c : wrapped(row, columns))
-        text += c == '\n' ? '\n' + indent : std::string(1, c);
-    };
-    add(head, head.size() > room + 2 ? room : room + 2);
-    for (const std::string& row : below) {
-      if (row.empty()) continue;
-      text += '\n' + indent;
-      add(row, room);
-    }
-    all += (is_end ? styled(Style::kRed, text) : text) + '\n';
+    std::string text = fmt::format(
+        "{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), time_text(lines.back().at).size(),
+        fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
+        kMarks[static_cast<std::size_t>(line.reason)],
+        line.node ? node_name(line.node, servers) : "");
+    const std::size_t indent = text.size();
+    for (const char c : event_rows(line, trace_width() - indent))
+      (text += c).append(c == '\n' ? indent : 0, ' ');
+    all += (line.reason == Reason::kEnd ? styled(Style::kRed, text) : text) + '\n';
   }
   return all;
 }
 
-/// One row per server, in columns. A field that all of several servers agree on is omitted if the
-/// rows would not fit otherwise.
+/// Returns one row per server, with the fields in columns.
 std::string states_text(const States& states, std::uint32_t servers) {
   if (states.empty()) return "";
   std::vector<std::string> rows;
