@@ -122,9 +122,9 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
                    [](const Entry& e) { return LogView::Entry{e.term, e.term}; });
   }
   void describe(auto& d) const {
-    d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("last", log_.last())(
-        "commit_index", commit_index_)("last_applied", last_applied_)("configuration",
-                                                                      configuration());
+    d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("log", log_);
+    d("last", log_.last())("commit_index", commit_index_)("last_applied", last_applied_);
+    d("configuration", configuration());
   }
 
  protected:
