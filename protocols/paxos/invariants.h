@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocols/paxos/replica.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -27,6 +28,7 @@ class NewlyAccepted {
 
  private:
   PerNode<std::uint64_t> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// "Only a single value is chosen" (section 2.1), of each slot.
@@ -40,6 +42,7 @@ class Agreement {
  private:
   SharedLog<Proposal> chosen_;  // as whoever knew first knew it
   PerNode<Slot> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "Only a value that has been proposed may be chosen" (section 2.1): a client's request as the
@@ -57,6 +60,7 @@ class Validity {
   std::map<kv::RequestId, kv::Command> asked_;
   PerNode<kv::RequestId> seen_;
   Slot checked_ = 0;  // first known to be chosen up to here
+  SEEDBED_IDENTITY(3);
 };
 
 /// "An acceptor can accept a proposal numbered n iff it has not responded to a prepare request
@@ -84,6 +88,7 @@ class PromisesKept {
   PerNode<Seen> seen_;
   PerNode<Ballot> given_;  // the highest ballot whose proposer has this acceptor's promise
   NewlyAccepted accepted_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// A ballot is one proposer's, and it proposes one decree for a slot (section 2.2: "different
@@ -99,6 +104,7 @@ class OneDecreeABallot {
   static constexpr Slot kRemembered = 1000;  // slots before the last that are still looked at
   std::map<std::pair<Slot, Ballot>, Decree> proposed_;
   NewlyAccepted accepted_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// What somebody takes for chosen was accepted, in one ballot, by so many that every phase 1 quorum
@@ -119,6 +125,7 @@ class ChosenByAQuorum {
   std::map<std::pair<Slot, Ballot>, ServerSet> accepted_by_;  // of slots beyond checked_
   Slot checked_ = 0;
   NewlyAccepted accepted_;
+  SEEDBED_IDENTITY(4);
 };
 
 }  // namespace seedbed::paxos

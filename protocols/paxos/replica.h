@@ -21,6 +21,7 @@
 #include "protocols/paxos/parameters.h"
 #include "protocols/paxos/slot_window.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/server_set.h"
 #include "sim/interfaces/kv_store.h"
 #include "sim/world/context.h"
@@ -250,6 +251,7 @@ class Replica
 
   TimerId election_timer_;
   TimerId heartbeat_timer_;
+  SEEDBED_IDENTITY(32);
 };
 
 /// To all that are or will be members; to the first ones as long as nothing has changed.

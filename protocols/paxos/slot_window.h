@@ -11,6 +11,7 @@
 
 #include "protocols/paxos/messages.h"
 #include "sim/base/assert.h"
+#include "sim/base/identity.h"
 
 namespace seedbed::paxos {
 
@@ -52,6 +53,7 @@ class SlotWindow {
   std::vector<T> items_;
   std::size_t head_ = 0;  // dropped, and still there
   Slot base_ = 0;
+  SEEDBED_IDENTITY(3);
 };
 
 }  // namespace seedbed::paxos

@@ -44,6 +44,7 @@ class AppData {
 
   /// Values are compared by their digests.
   bool operator==(const AppData& other) const { return digest() == other.digest(); }
+  void identity(auto& h) const { h(digest()); }
   /// Only digests see the value. Faults cannot corrupt it, because it is shared.
   void describe(auto& d) const {
     if constexpr (requires { d.word(0, 0); }) d.word(digest(), empty() ? 0 : box_->bytes);

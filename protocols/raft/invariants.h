@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocols/raft/server.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -50,6 +51,7 @@ class ElectionSafety {
  private:
   std::map<Term, NodeId> leaders_;
   PerNode<Term> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "A leader never overwrites or deletes entries in its log; it only appends" (section 5.3).
@@ -71,6 +73,7 @@ class LeaderAppendOnly {
     bool operator==(const Reign&) const = default;
   };
   PerNode<Reign> reigns_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// The terms of a log's entries: few, and each stands for a run of entries.
@@ -87,6 +90,7 @@ class TermRuns {
  private:
   std::vector<LogPosition> runs_{{0, 0}};  // where each begins
   Index last_ = 0;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all
@@ -120,6 +124,7 @@ class LogMatching {
   SharedLog<Entry> first_;                           // the first entry seen at each index, ...
   SharedLog<Term> before_first_;                     // ... and the term of the one before it
   std::map<std::pair<Index, Term>, Placed> others_;  // entries of a second term at an index
+  SEEDBED_IDENTITY(5);
 };
 
 /// "If a log entry is committed in a given term, then that entry will be present in the logs of the
@@ -140,6 +145,7 @@ class LeaderCompleteness {
   LogPosition committed_;  // the last entry that any server has committed, ...
   Term committed_in_ = 0;  // ... and the term in which it was
   PerNode<Term> seen_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// "If a server has applied a log entry at a given index to its state machine, no other server will
@@ -154,6 +160,7 @@ class StateMachineSafety {
  private:
   SharedLog<Entry> applied_;  // as the first server that applied it had it
   PerNode<Index> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 }  // namespace seedbed::raft

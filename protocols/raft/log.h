@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "protocols/raft/messages.h"
+#include "sim/base/identity.h"
 #include "sim/base/shared_log.h"
 
 namespace seedbed::raft {
@@ -63,6 +64,7 @@ class Log {
   LogPosition base_;
   LogPosition last_;
   SharedLog<Entry> entries_;
+  SEEDBED_IDENTITY(3);
 };
 
 }  // namespace seedbed::raft

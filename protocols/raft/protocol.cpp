@@ -240,6 +240,7 @@ constinit const Protocol kProtocol = {
     .members = members,
     .topics = kTopics,
     .cannot_recover = cannot_recover,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::raft

@@ -24,6 +24,7 @@
 #include "protocols/raft/parameters.h"
 #include "protocols/raft/progress.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/interfaces/kv_store.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
@@ -313,7 +314,7 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   ServerSet refusals_;
 
   // Volatile state on leaders.
-  std::vector<Progress> progress_;  // by node id
+  NodeVector<Progress> progress_;
   Index synced_index_ = 0;
   std::optional<Time> unsynced_since_;  // the disk has finished nothing since
   TimerId heartbeat_timer_;
@@ -350,6 +351,7 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   TimerId transfer_timer_;
 
   std::optional<Newcomers> newcomers_;
+  SEEDBED_IDENTITY(42);
 };
 
 }  // namespace seedbed::raft

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "protocols/saga/server.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -72,6 +73,7 @@ class Ledger {
   PerNode<std::uint32_t> incarnations_;
   std::map<SagaId, Seen> sagas_;
   std::vector<SagaId> lost_;
+  SEEDBED_IDENTITY(4);
 };
 
 /// A step takes effect at most once, and so does its compensation.
@@ -86,6 +88,7 @@ class ExactlyOnce {
 
  private:
   Ledger ledger_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// "Either all the transactions in a saga are successfully completed or compensating transactions
@@ -105,6 +108,7 @@ class CompletedOrCompensated {
 
  private:
   Ledger ledger_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// T1, T2, ..., Tj, Cj, ..., C2, C1 (section 1): of a step that is compensated nothing stands that
@@ -120,6 +124,7 @@ class ReverseOrder {
 
  private:
   Ledger ledger_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// At the end every saga has ended, or somebody is still at work on it (a slow network may hold a
@@ -135,6 +140,7 @@ class NoOrphan {
  private:
   Ledger ledger_;
   PerNode<std::uint32_t> incarnations_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// A countermeasure keeps what it promises: under a semantic lock no anomaly, and commutative
@@ -162,6 +168,7 @@ class Isolation {
   }
   bool began_ = false;
   PerNode<std::uint64_t> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 }  // namespace seedbed::saga

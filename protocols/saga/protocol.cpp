@@ -189,6 +189,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .needs_every_server = true,
     .count_writes = count_writes,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::saga

@@ -19,6 +19,7 @@
 #include "protocols/saga/messages.h"
 #include "protocols/saga/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/shared_log.h"
 #include "sim/world/context.h"
 
@@ -223,6 +224,7 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   FlatMap<std::uint64_t, Outgoing> outbox_;
   std::uint64_t published_ = 0;  // events ever
   std::uint64_t sent_ = 0;       // those that were sent, since the last start
+  SEEDBED_IDENTITY(13);
 };
 
 }  // namespace seedbed::saga

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/simple_paxos/server.h"
+#include "sim/base/identity.h"
 #include "sim/base/text.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
@@ -28,6 +29,7 @@ class News {
 
  private:
   PerNode<Proposal> last_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// "Only a value that has been proposed may be chosen."
@@ -48,6 +50,7 @@ class Validity {
  private:
   News news_;
   ServerSet proposers_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "Only a single value is chosen."
@@ -68,6 +71,7 @@ class Agreement {
  private:
   News news_;
   Proposal first_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "A process never learns that a value has been chosen unless it actually has been": a majority
@@ -90,6 +94,7 @@ class LearnedIsChosen {
  private:
   News news_;
   std::map<Number, ServerSet> accepted_by_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// An acceptor keeps its promises (P1a), even after a crash (2.5).
@@ -114,6 +119,7 @@ class PromisesKept {
  private:
   PerNode<ServerSet> counted_;  // The promises that each proposer has counted.
   PerNode<Number> promised_;    // The highest promise that each acceptor has given.
+  SEEDBED_IDENTITY(2);
 };
 
 /// "If a value has been chosen, then a process can eventually learn the value": if a majority is up
@@ -143,6 +149,7 @@ class AllLearn {
 
  private:
   std::uint32_t processes_ = 0;
+  SEEDBED_IDENTITY(1);
 };
 
 }  // namespace seedbed::simple_paxos

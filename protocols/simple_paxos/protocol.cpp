@@ -85,6 +85,7 @@ constinit const Protocol kProtocol = {
     .metrics = kMetrics,
     .make = kMake<Server>,
     .topics = kTopics,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::simple_paxos

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "protocols/simple_paxos/server.h"
+#include "sim/base/identity.h"
 #include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
@@ -82,6 +83,7 @@ class ProposalsAreSafe {
     bool is_issued = false;
   };
   PerNode<Attempt> attempts_;
+  SEEDBED_IDENTITY(1);
 };
 
 }  // namespace seedbed::simple_paxos

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocols/synod/replica.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -34,6 +35,7 @@ class NewVotes {
 
  private:
   PerNode<std::uint64_t> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// "Only a single value is chosen" (section 2.1), of each instance.
@@ -47,6 +49,7 @@ class Agreement {
  private:
   SharedLog<Decree> chosen_;  // as whoever knew first knew it
   PerNode<Slot> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "Only a value that has been proposed may be chosen" (section 2.1).
@@ -63,6 +66,7 @@ class Validity {
   std::map<kv::RequestId, kv::Command> asked_;
   PerNode<kv::RequestId> seen_;
   Slot checked_ = 0;
+  SEEDBED_IDENTITY(3);
 };
 
 /// "An acceptor can accept a proposal numbered n iff it has not responded to a
@@ -82,6 +86,7 @@ class PromisesKept {
   PerNode<Replica::Given> seen_;
   std::map<std::pair<Slot, NodeId>, Round> given_;  // the highest round that has its promise
   NewVotes votes_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// A round proposes one value for an instance; but the fast one (section 2.2;
@@ -97,6 +102,7 @@ class OneValueARound {
   static constexpr Slot kRemembered = 1000;
   std::map<std::pair<Slot, Round>, Decree> proposed_;
   NewVotes votes_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// What is taken for chosen was accepted in one round by a quorum of that round
@@ -120,6 +126,7 @@ class ChosenByAQuorum {
   std::vector<Configuration> configurations_;       // as the decrees say, and alpha
   Slot checked_ = 0;
   NewVotes votes_;
+  SEEDBED_IDENTITY(4);
 };
 
 }  // namespace seedbed::synod

@@ -21,6 +21,7 @@
 #include "protocols/synod/messages.h"
 #include "protocols/synod/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/server_set.h"
 #include "sim/interfaces/kv_store.h"
 #include "sim/world/context.h"
@@ -235,6 +236,7 @@ class Replica : public Process<Replica, Prepare, Promise, Accept, Accepted, Nack
   kv::Request asked_;
   Given given_;
   TimerId election_timer_;
+  SEEDBED_IDENTITY(14);
 };
 
 }  // namespace seedbed::synod

@@ -167,6 +167,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Site>,
     .topics = kTopics,
     .needs_every_server = true,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::three_phase_commit

@@ -43,6 +43,9 @@ class Site
     d("life", life_)("open", globals().size())("in_doubt", in_doubt())("asked", most_asked())(
         "locks", locks().held());
   }
+  void identity(auto& h) const {
+    Participant::identity(h), Coordinator::identity(h), h(life_, polls_);
+  }
 
  protected:
   // The coordinator.

@@ -15,6 +15,7 @@
 #include "protocols/two_phase_commit/messages.h"
 #include "protocols/two_phase_commit/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/world/context.h"
 
 namespace seedbed::two_phase_commit {
@@ -133,6 +134,7 @@ class Coordinator : public Host {
   std::map<NodeId, Client> clients_;
   std::uint64_t decisions_ = 0;
   Decided decided_;
+  SEEDBED_IDENTITY(9);
 };
 
 }  // namespace seedbed::two_phase_commit

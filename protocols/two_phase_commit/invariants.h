@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "protocols/two_phase_commit/participant.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -46,6 +47,7 @@ class Changes {
   static Seen now(const S& s) { return {s.life(), s.changes(), s.decisions()}; }
   PerNode<Seen> seen_;
   std::uint64_t first_new_ = 0;
+  SEEDBED_IDENTITY(2);
 };
 
 /// The transactions that are working or in doubt on each node, without a scan of all others.
@@ -71,6 +73,7 @@ class OpenTransactions {
  private:
   Changes<S> changes_;
   PerNode<std::set<TxnId>> open_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// More transactions than this are not remembered: the oldest are forgotten first.
@@ -115,6 +118,7 @@ class Agreement {
   }
   Changes<S> changes_;
   std::map<TxnId, End> ends_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "Commit only if all processes voted yes" (AC3): a commit after a no, or without a vote. A vote
@@ -181,6 +185,7 @@ class Unanimity {
   PerNode<Life> lives_;
   std::set<TxnId> judged_;
   bool has_lost_basis_ = false;  // A crash took back a vote for a commit, so all are judged again.
+  SEEDBED_IDENTITY(6);
 };
 
 /// What a commit rests on outlives crashes (AC2): who voted yes for what is committed knows of it
@@ -225,6 +230,7 @@ class VotesSurvive {
   Changes<S> changes_;
   std::map<TxnId, bool> seen_;
   PerNode<std::set<TxnId>> owed_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// Strict two-phase locking: what a transaction in doubt has written is locked.
@@ -250,6 +256,7 @@ class LocksHeld {
 
  private:
   OpenTransactions<S> open_;
+  SEEDBED_IDENTITY(1);
 };
 
 }  // namespace seedbed::two_phase_commit

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "protocols/two_phase_commit/messages.h"
+#include "sim/base/identity.h"
 
 namespace seedbed::two_phase_commit {
 
@@ -49,6 +50,7 @@ class LockTable {
 
   std::map<tx::Key, Lock> locks_;
   std::size_t held_ = 0;
+  SEEDBED_IDENTITY(2);
 };
 
 }  // namespace seedbed::two_phase_commit

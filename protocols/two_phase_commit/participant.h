@@ -16,6 +16,7 @@
 #include "protocols/two_phase_commit/messages.h"
 #include "protocols/two_phase_commit/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/world/context.h"
 
 namespace seedbed::two_phase_commit {
@@ -127,6 +128,7 @@ class Participant : public Host {
   LockTable locks_;
   std::map<NodeId, Place> lowest_open_;  // of each coordinator
   std::vector<TxnId> changes_;
+  SEEDBED_IDENTITY(7);
 };
 
 }  // namespace seedbed::two_phase_commit

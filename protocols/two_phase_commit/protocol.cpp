@@ -157,6 +157,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Site>,
     .topics = kTopics,
     .needs_every_server = true,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::two_phase_commit

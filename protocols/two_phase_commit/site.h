@@ -48,6 +48,7 @@ class Site : public Process<Site, tx::Request, Work, Worked, Prepare, Vote, Deci
     d("life", life_)("open", globals().size())("in_doubt", in_doubt())("asked", most_asked())(
         "locks", locks().held());
   }
+  void identity(auto& h) const { Participant::identity(h), Coordinator::identity(h), h(life_); }
 
  private:
   Life life_ = 0;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "protocols/vr/replica.h"
+#include "sim/base/identity.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
 
@@ -42,6 +43,7 @@ class NewlyHeld {
     return {r.life(), r.last_normal(), r.log().last_index()};
   }
   PerNode<Seen> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// What was committed, as whoever committed it first has it.
@@ -65,6 +67,7 @@ class Committed {
  private:
   SharedLog<Entry> log_;
   std::map<View, Op> last_of_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// All replicas execute the same operations in the same order (section 4).
@@ -78,6 +81,7 @@ class Agreement {
  private:
   Committed committed_;
   PerNode<Op> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// "Every committed operation survives into all subsequent views, at the same position" (section
@@ -95,6 +99,7 @@ class ViewChangeSafety {
  private:
   Committed committed_;
   PerNode<std::pair<Nonce, View>> seen_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// A view has one primary, which gives an op-number to one operation (section 4.1).
@@ -109,6 +114,7 @@ class OneOperationAPlace {
   static constexpr Op kRemembered = 1000;  // op-numbers before the last that are still looked at
   std::map<std::pair<Op, View>, kv::Request> prepared_;
   NewlyHeld held_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// Who has told a new primary what it knows takes no part in older views, whatever happens to it
@@ -124,6 +130,7 @@ class ViewsKept {
 
  private:
   PerNode<View> promised_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// What a replica has acknowledged in a view it has in its log until another view's log replaces it
@@ -145,6 +152,7 @@ class AcknowledgedKept {
     bool operator==(const Held&) const = default;
   };
   PerNode<Held> held_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// What somebody takes for committed a majority has had in its logs (section 4.1).
@@ -159,6 +167,7 @@ class CommittedByAMajority {
   std::map<std::pair<Op, View>, ServerSet> held_by_;  // of op-numbers beyond checked_
   Op checked_ = 0;
   NewlyHeld held_;
+  SEEDBED_IDENTITY(3);
 };
 
 }  // namespace seedbed::vr

@@ -215,6 +215,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Replica>,
     .topics = kTopics,
     .cannot_recover = cannot_recover,
+    .draws_may_repeat = true,
 };
 
 }  // namespace seedbed::vr

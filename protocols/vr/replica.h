@@ -21,6 +21,7 @@
 #include "protocols/vr/messages.h"
 #include "protocols/vr/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/server_set.h"
 #include "sim/interfaces/kv_store.h"
 #include "sim/world/context.h"
@@ -226,6 +227,7 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   /// slow link must not fill up with what it is slow to carry.
   std::vector<std::uint32_t> beats_;
   TimerId view_timer_;
+  SEEDBED_IDENTITY(28);
 };
 
 }  // namespace seedbed::vr

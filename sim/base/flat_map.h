@@ -34,6 +34,7 @@ class FlatMap {
   Iterator end() { return items_.end(); }
   ConstIterator begin() const { return items_.begin(); }
   ConstIterator end() const { return items_.end(); }
+  void identity(auto& h) const { h.sequence(items_); }
 
   ConstIterator find(Key key) const {
     const std::size_t at = place_of(key);

@@ -38,6 +38,7 @@ constexpr std::size_t field_count() {
 }
 
 inline constexpr std::size_t kMaxFields = 16;
+inline constexpr std::size_t kMaxBindings = 24;  // Of `Fields`. Identities need more than names do.
 
 /// `Fields<N>::apply(value, function)` calls `function` with the N fields of `value`.
 template <std::size_t N>
@@ -68,6 +69,14 @@ SEEDBED_FIELDS(13, a, b, c, d, e, f, g, h, i, j, k, l, m);
 SEEDBED_FIELDS(14, a, b, c, d, e, f, g, h, i, j, k, l, m, n);
 SEEDBED_FIELDS(15, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
 SEEDBED_FIELDS(16, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p);
+SEEDBED_FIELDS(17, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q);
+SEEDBED_FIELDS(18, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r);
+SEEDBED_FIELDS(19, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s);
+SEEDBED_FIELDS(20, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t);
+SEEDBED_FIELDS(21, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u);
+SEEDBED_FIELDS(22, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v);
+SEEDBED_FIELDS(23, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w);
+SEEDBED_FIELDS(24, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x);
 #undef SEEDBED_FIELDS
 
 /// clang++ 14 accepts the address of a field as a template argument only inside a struct.

@@ -45,6 +45,7 @@ class Rng {
   constexpr std::uint64_t below(std::uint64_t n) { return scale(next(), n); }
   constexpr bool chance(Probability p) { return decide(next(), p); }
   constexpr Duration between(Range<Duration> range) { return pick(next(), range); }
+  void identity(auto& h) const { h(state_); }
 
  private:
   std::uint64_t state_ = 0;

@@ -76,6 +76,7 @@ class SharedLog {
     };
     Iterator begin() const { return {*this, 0}; }
     Iterator end() const { return {*this, size()}; }
+    void identity(auto& h) const { h.sequence(*this); }
 
    private:
     friend class SharedLog;
@@ -108,6 +109,10 @@ class SharedLog {
     return std::min({chunk_ends, last_index(), other.last_index()});
   }
   const T& back() const { return (*this)[last_index()]; }
+  void identity(auto& h) const {
+    h(first_, size_);
+    for (Index i = first_; i <= last_index(); ++i) h((*this)[i]);
+  }
 
   void append(T entry) {
     own_end();

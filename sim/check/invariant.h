@@ -108,12 +108,19 @@ class Servers {
   std::uint32_t count() const { return world_.servers(); }
   /// Null while `n` is down, or if it is none of them.
   const P* operator[](NodeId n) const {
+    world_.note_inspected(n);
     return static_cast<const P*>(world_.process(n, service_, P::kType));
   }
   /// Counts the boots of a node.
-  std::uint32_t incarnation(NodeId n) const { return world_.incarnation(n); }
+  std::uint32_t incarnation(NodeId n) const {
+    world_.note_inspected(n);
+    return world_.incarnation(n);
+  }
   /// Gives access to the time, the disks and the history.
-  const World& world() const { return world_; }
+  const World& world() const {
+    world_.note_all_inspected();
+    return world_;
+  }
 
   /// The message or timer that the last event handled; null if it is not an M, or at a boot.
   template <class M>
@@ -184,6 +191,8 @@ class WatchBase {
   virtual void settled(const World& /*world*/, Report& /*report*/) {}
   /// Whether an invariant that is evaluated has `kSeesMessages`.
   virtual bool sees_messages() const { return false; }
+  /// Hashes what the invariants that are evaluated remember (sim/base/identity.h).
+  virtual void identify(StateHasher& h) const { h.reject(typeid(*this)); }
 
  protected:
   explicit WatchBase(const ProcessType& type) : type_(&type) {}
@@ -259,6 +268,18 @@ class Watch final : public WatchBase {
   bool sees_messages() const override {
     std::size_t i = 0;
     return ((asked_[i++] && kAsksForMessages<Invariants>) || ...);
+  }
+  void identify(StateHasher& h) const override {
+    if constexpr (HasIdentity<P>) {
+      std::size_t i = 0;
+      const auto add = [&](const auto& invariant) {
+        h(asked_[i], coverage_[i].skipped);
+        if (asked_[i++]) h(invariant);
+      };
+      std::apply([&](const auto&... each) { (add(each), ...); }, invariants_);
+    } else {
+      h.reject(typeid(P));
+    }
   }
   void settled(const World& world, Report& report) override {
     for_each([&]<class I>(I& invariant, std::size_t i) {

@@ -20,6 +20,7 @@ class PerNode {
       grow(n);
     return items_[n.value];
   }
+  void identity(auto& h) const { h.by_node(items_); }
 
  private:
   /// Apart, so that a look that finds nothing is short.

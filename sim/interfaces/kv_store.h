@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/time.h"
 #include "sim/interfaces/kv.h"
 
@@ -86,6 +87,7 @@ class Store {
 
   FlatMap<Key, Value> values_;
   FlatMap<std::uint32_t, FlatMap<SessionId, Session, 1>> sessions_;  // by client, who has one
+  SEEDBED_IDENTITY(2);
 };
 
 }  // namespace seedbed::kv

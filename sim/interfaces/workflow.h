@@ -108,6 +108,8 @@ class Workflow {
   bool has_pivot() const { return has_pivot_; }
   /// The steps whose predecessors are all in `done`, and which are not.
   StepSet ready(StepSet done) const;
+  /// It is the same throughout a run, so it distinguishes no states.
+  void identity(auto&) const {}
 
  private:
   std::vector<Step> steps_;

@@ -71,6 +71,16 @@ class EventQueue {
     if (buckets_.size(lowest) <= kGoodWindow) buckets_.for_each(lowest, visit);
   }
 
+  /// Calls `visit` for every entry, in the order in which `sweep` asks.
+  template <class Visit>
+  void for_each(Visit visit) const {
+    for (const Entry& e : window()) visit(e);
+    for (std::size_t bucket = 0, left = size_ - window_.size(); left > 0; ++bucket) {
+      left -= buckets_.size(bucket);
+      buckets_.for_each(bucket, visit);
+    }
+  }
+
   /// Drops every entry for which `drop(entry)` holds. It is asked once for each; of equal times and
   /// ties the older ones first. O(size): call it rarely.
   template <class Drop>

@@ -33,6 +33,9 @@ struct EventId {
   std::uint32_t generation = 0;  // odd; 0: no event
   constexpr explicit operator bool() const { return generation != 0; }
   constexpr bool operator==(const EventId&) const = default;
+  /// One number for both, which is 0 for no event.
+  constexpr std::uint64_t key() const { return std::uint64_t{generation} << 32 | record; }
+  void identity(auto& h) const { h.timer(key()); }
 };
 
 template <class Event>
@@ -98,6 +101,16 @@ class Scheduler {
     if (records_[id.record].generation != id.generation || time < wait.stands_at) return false;
     wait.due = time;
     return true;
+  }
+
+  /// Calls `visit(event, time, id)` for each pending event, in the order in which `lift` asks.
+  template <class Visit>
+  void for_each(Visit visit) const {
+    queue_.for_each([&](const Entry& e) {
+      if (!e.item.can_be_cancelled()) return visit(e.item, e.time, EventId{});
+      const EventId id{e.item.record(), records_[e.item.record()].generation};
+      if (!is_dead(e.item)) visit(e.item, due_of(e), id);
+    });
   }
 
   /// Takes those pending events out of the queue for which `which(event, time)` holds, by rising

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/identity.h"
 #include "sim/base/server_set.h"
 #include "sim/world/context.h"
 
@@ -77,6 +78,7 @@ class Quorum {
   std::size_t needed_ = 0;
   ServerSet waiting_for_;
   std::vector<Reply> replies_;
+  SEEDBED_IDENTITY(5);
 };
 
 /// Resends a request until it has a response. The receiver must tolerate duplicates. The process
@@ -123,6 +125,7 @@ class Retrier {
   Range<Duration> timeout_;
   std::uint32_t attempts_left_ = 0;  // Includes the current attempt; 0 if there is no limit.
   TimerId timer_;                    // Pending exactly while the call is in progress.
+  SEEDBED_IDENTITY(6);
 };
 
 }  // namespace seedbed

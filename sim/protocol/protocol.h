@@ -248,6 +248,9 @@ struct Protocol {
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
+  /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
+  /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
+  bool draws_may_repeat = false;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {

@@ -39,4 +39,19 @@ inline ::testing::AssertionResult catches(const std::string& file, std::string_v
          << tried.text;
 }
 
+/// Succeeds if no order of events within the scenario's `exhaust:` bounds violates a check.
+inline ::testing::AssertionResult holds_in_every_order(const std::string& file,
+                                                       const Exploration& exploration = {}) {
+  const Tried tried = try_every_order(file, exploration);
+  return ::testing::AssertionResult(tried.as_wanted) << tried.text;
+}
+
+/// Succeeds if some order of events within those bounds makes the mutant violate a check.
+inline ::testing::AssertionResult catches_in_some_order(const std::string& file,
+                                                        std::string_view mutant,
+                                                        const Exploration& exploration = {}) {
+  const Tried tried = try_every_order(file, exploration, mutant);
+  return ::testing::AssertionResult(tried.as_wanted) << tried.text;
+}
+
 }  // namespace seedbed

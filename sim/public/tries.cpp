@@ -17,6 +17,7 @@
 #include "sim/external/platform.h"
 #include "sim/host/errors.h"
 #include "sim/host/shrink_driver.h"
+#include "sim/report/exhaust_report.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
 #include "sim/run/lookups.h"
@@ -270,6 +271,20 @@ Tried try_mutant(const std::string& file, std::string_view mutant, const Tries& 
   const std::string text = killed ? fmt::format("seed {} violates {}", seed, wanted)
                                   : fmt::format("seed {}: {}", seed, crash_text(*found.row));
   return {killed, text + write_report(source, seed, tries), seed};
+}
+
+Tried try_every_order(const std::string& file, const Exploration& exploration,
+                      std::string_view mutant) {
+  const Source source = read(file, exploration.settings, mutant);
+  const Clock::time_point deadline = Clock::now() + exploration.budget;
+  const auto has_time = [&](const ExhaustProgress&) { return Clock::now() < deadline; };
+  const ExhaustResult result =
+      exhaust(source.scenario, {.memory = exploration.memory, .goes_on = has_time});
+  std::string text = fmt::format("{}: {}\n{}", source.scenario.name, host::exhaust_headline(result),
+                                 host::exhaust_details(result));
+  if (result.violation) text += "\n" + counterexample_document(file, source.root.value(), result);
+  return {mutant.empty() ? result.as_expected : result.violation.has_value(), text,
+          source.scenario.world.seed};
 }
 
 std::string test_command(std::uint64_t seed, const std::string& test) {

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/explore/exhaust/exhaust.h"
 #include "sim/explore/sweep_plan.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
@@ -33,6 +34,14 @@ struct Tries {
   std::string report = {};
 };
 
+/// How a test explores a small world. The bounds are the scenario's.
+struct Exploration {
+  std::vector<Setting> settings = {};  // Overrides for the file, such as {"exhaust.crashes", "1"}.
+  /// A search that is incomplete after this time, or at this size in bytes, fails the test.
+  std::chrono::milliseconds budget{600'000};
+  std::uint64_t memory = std::uint64_t{2} << 30;
+};
+
 struct Tried {
   bool as_wanted = true;
   std::string text;  // The number of seeds run, or a report on the one that failed.
@@ -45,6 +54,10 @@ Tried try_seeds(const std::string& file, const Tries& tries);
 Tried try_seeds(const Scenario& scenario, const Tries& tries);
 /// Runs seeds until one violates the check that should kill the mutant.
 Tried try_mutant(const std::string& file, std::string_view mutant, const Tries& tries);
+/// Explores every order of events. It is as wanted if it ends as the scenario expects, or with a
+/// mutant, if it finds a violation.
+Tried try_every_order(const std::string& file, const Exploration& exploration,
+                      std::string_view mutant = "");
 
 /// Returns a command such as "SEEDBED_SEED=17 ./relay_test --gtest_filter=Relay.LosesNoWrite".
 std::string test_command(std::uint64_t seed, const std::string& test);

@@ -53,6 +53,9 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (!coverage.skipped.empty()) return because(coverage.skipped);
   if (info.at_end && run.stopped_early()) return undecided(info.name, "always", kStopped);
   if (info.at_end && run.measured()) return because(kMeasured);
+  if (info.at_end && run.scenario().schedule && !is_at_rest(run.world())) {
+    return because("the schedule ends while a timer or a sync is pending");
+  }
   if (!coverage.examined) return because(run.stopped_early() ? kStopped : coverage.vacuous_if);
   if (coverage.assumed) check.note = "it ran, but does not report what it examined";
   return check;
@@ -113,6 +116,13 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.push_back(invariant_outcome(run, info));
   }
   outcomes.emplace_back(as_found(run, "assert"));
+  if (scenario.schedule && !run.stopped_early() && run.steps_taken() < scenario.schedule->size()) {
+    const ScheduleStep& step = (*scenario.schedule)[run.steps_taken()];
+    outcomes.emplace_back(
+        undecided("schedule", "run",
+                  fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
+                              text_of(step, scenario.servers()))));
+  }
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
   if (scenario.workload || scenario.protocol->recovery != nullptr) {

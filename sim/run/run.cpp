@@ -61,7 +61,8 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
 
 Run::Run(std::shared_ptr<const Scenario> scenario)
     : scenario_(std::move(scenario)),
-      world_(scenario_->world, scenario_->nodes, scenario_->spares),
+      world_(scenario_->schedule ? Stepper::config_for(scenario_->world) : scenario_->world,
+             scenario_->nodes, scenario_->spares),
       chaos_(std::shared_ptr<const ChaosPlan>(scenario_, &scenario_->chaos),
              scenario_->world.seed) {
   add_servers();
@@ -84,6 +85,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
   world_.schedule_action(Time{} + scenario_->duration, kHeal);
   world_.schedule_action(scenario_->end(), kEnd);
   chaos_.start(world_);
+  if (scenario_->schedule) begin_schedule();
 }
 
 /// Tells a server's process all that it must know before it boots.
@@ -389,6 +391,7 @@ void Run::act(std::uint32_t action) {
   if (action == kHeal) chaos_.heal(world_);
   if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
   if (action == kEnd) end();
+  if (action > kEnd) act_on_schedule(action);
 }
 
 void Run::tell_faults() {
@@ -404,7 +407,9 @@ void Run::end() {
   for (Cloned<MeasureBase>& measure : measures_) {
     if (!measure->value()) measure->end(world_);
   }
-  for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
+  if (!scenario_->schedule || is_at_rest(world_)) {
+    for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
+  }
   if (scenario_->calm > Duration{} && why_not_settled(*this).empty()) {
     for (Cloned<WatchBase>& watch : watches_) watch->settled(world_, report_);
   }

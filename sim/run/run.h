@@ -23,6 +23,7 @@
 #include "sim/run/storm.h"
 #include "sim/run/temporal.h"
 #include "sim/workload/service_meter.h"
+#include "sim/world/stepper.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -78,8 +79,19 @@ class Run {
   /// It is over at `at`, and judged by what happened until then.
   void end_at(Time at) { world_.schedule_action(at, kEnd); }
 
+  // --- runs with a schedule (run_schedule.cpp)
+
+  /// Lets the choice happen without advancing the time, with everything that follows at once.
+  void take(const Stepper::Choice& choice);
+  /// Runs all events of the present instant.
+  void finish_instant();
+  /// How many steps of the scenario's schedule have been taken.
+  std::size_t steps_taken() const { return steps_taken_; }
+  /// Hashes what the invariants remember.
+  void identify_invariants(StateHasher& h) const;
+
  private:
-  enum Action : std::uint32_t { kHeal, kEnd };
+  enum Action : std::uint32_t { kHeal, kEnd, kNextStep, kHoldClients, kInstantEnds };
   static constexpr std::size_t kMostViolations = 100;
 
   void add_servers();
@@ -94,6 +106,9 @@ class Run {
   void check_time(bool goes_on, Time at) const;
   void check_storm();
   void act(std::uint32_t action);
+  void begin_schedule();
+  void act_on_schedule(std::uint32_t action);
+  void prepare(const Stepper::Choice& choice);
   void check_invariants(const Step& step);
   void take_measures(NodeId touched);
   void tell_changes(const Step& step);
@@ -119,6 +134,8 @@ class Run {
   bool over_ = false;
   bool finished_ = false;
   Cloned<calls::Meter> meter_;
+  std::size_t steps_taken_ = 0;
+  bool instant_ended_ = false;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -22,6 +22,7 @@
 #include "sim/protocol/protocol.h"
 #include "sim/run/comparison_plan.h"
 #include "sim/run/published.h"
+#include "sim/run/schedule.h"
 #include "sim/workload/config.h"
 #include "sim/world/config.h"
 
@@ -100,6 +101,9 @@ struct Scenario {
   Duration calm;
   std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
   bool rules = false;            // Invariants of the kind kRule are evaluated, too.
+  ExhaustBounds exhaust;         // For `exhaust`; no run depends on it.
+  /// If set, these steps are all that happens, and nothing is left to timing.
+  std::optional<std::vector<ScheduleStep>> schedule;
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }

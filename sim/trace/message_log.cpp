@@ -177,6 +177,14 @@ void MessageLog::on_drop(const Event& message) {
   if (sent->second.empty()) under_way_.erase(sent);
 }
 
+void MessageLog::on_duplicate(const Event& message) {
+  const auto sent = under_way_.find({message.from, message.node, message.payload.value});
+  if (sent == under_way_.end()) return;
+  const std::size_t original = sent->second.front().second;
+  messages_[original].duplicated = true;
+  sent->second.emplace_back(Time::never(), original);
+}
+
 void MessageLog::handle(const Event& event, const PayloadHeader* payload, std::size_t message) {
   if (!is_wanted(event.node)) return;
   running_ = handlers_.size();

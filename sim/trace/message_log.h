@@ -76,6 +76,7 @@ class MessageLog : public Observer {
   void on_idle() override;
   void on_miss() override;
   void on_drop(const Event& message) override;
+  void on_duplicate(const Event& message) override;
 
  protected:
   /// Returns the number of the latest event.

@@ -56,6 +56,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Messages...>
   std::uint64_t next_arrival() const { return next_sequence_; }
   /// Whether the final reads end the other operations even if the client's clock made them early.
   static constexpr bool kStopsAtReadBack = false;
+  /// A client with fields of its own hides this, and calls it (sim/base/identity.h).
+  void identity(auto& h) const { h(number_, next_sequence_, reading_back_, open_); }
 
  protected:
   struct Open : Attempt {  // NOLINT(bugprone-exception-escape): moving an attempt may allocate
@@ -63,6 +65,9 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Messages...>
     OperationId operation = 0;
     TimerId ask_again;
     TimerId give_up;
+    void identity(auto& h) const {
+      h(static_cast<const Attempt&>(*this), sequence, operation, ask_again, give_up);
+    }
   };
 
   bool may_start(Context& ctx) const {

@@ -52,6 +52,11 @@ class KvClient
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const ProbeKey& m);
   void on(Context& ctx, const Envelope& from, const versioned::Siblings& m);
+  void identity(auto& h) const {
+    ClientDriver::identity(h);
+    h(server_, session_, session_used_, session_timeout_, wants_session_, write_server_, siblings_,
+      last_seen_);
+  }
 
  private:
   kv::Command draw_command();

@@ -55,6 +55,7 @@ class OpenOperations {
       if (items_[i]) visit(first_ + i, *items_[i]);
     }
   }
+  void identity(auto& h) const { h(items_, items_.empty() ? 0 : first_); }
 
  private:
   static constexpr std::size_t kSlack = 64;

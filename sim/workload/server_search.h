@@ -11,6 +11,7 @@
 #include <cstdint>
 
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/ids.h"
 #include "sim/base/rng.h"
 #include "sim/world/context.h"
@@ -56,6 +57,7 @@ class ServerSearch {  // NOLINT(bugprone-exception-escape): a move may allocate
   Rng draws_;
   NodeId asked_;
   FlatMap<std::uint32_t, bool, 4> tried_;  // Per server, whether a hint to it was followed.
+  SEEDBED_IDENTITY(3);
 };
 
 }  // namespace seedbed

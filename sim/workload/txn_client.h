@@ -58,6 +58,7 @@ class TxnClient : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain
   void on(Context& ctx, const AskAgain& m);
   void on(Context& ctx, const GiveUp& m);
   void on(Context& ctx, const ReadBack&);
+  void identity(auto& h) const { ClientDriver::identity(h), h(server_, sessions_); }
 
  private:
   TxnAsked next_operation() const;

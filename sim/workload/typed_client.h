@@ -109,6 +109,9 @@ class Client : public ClientDriver<Derived, Attempt, DelayedCall, Response<Ops>.
 
   Client() : Driver(nullptr, 0) {}
 
+  /// For `exhaust`. A client with fields of its own hides this, and calls it.
+  void identity(auto& h) const { Driver::identity(h), h(server_, waiting_, idle_arrivals_); }
+
   // The driver calls the remaining public members.
   using Driver::on;
   void prepare(Context& ctx) { server_ = {1 + this->number_ % ctx.initial_servers()}; }

@@ -28,6 +28,7 @@ class WorkflowClient
   void on(Context& ctx, const workflow::Ended& m);
   void on(Context& ctx, const workflow::Redirected& m);
   void on(Context& ctx, const AskAgain& m);
+  void identity(auto& h) const { ClientDriver::identity(h), h(home_); }
 
  private:
   workflow::Order draw_order() const;

@@ -201,4 +201,9 @@ void FileStore::overwrite(std::uint64_t place, std::string_view bytes) {
   durable.replace(begin, size, bytes.substr(0, size));
 }
 
+void FileStore::identify(StateHasher& h) const {
+  h(names_, durable_names_, later_names_, synced_names_, files_, last_inode_, sync_marks_,
+    directory_marks_);
+}
+
 }  // namespace seedbed

@@ -57,6 +57,7 @@ class FileStore : public DurableBase {
   std::uint64_t places() const override;
   void rot(std::uint64_t place, std::uint64_t bits) override;
   void overwrite(std::uint64_t place, std::string_view bytes) override;
+  void identify(StateHasher& h) const override;
 
   std::uint32_t sector = 512;  // what the disk writes whole
 

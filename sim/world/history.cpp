@@ -1,5 +1,7 @@
 #include "sim/world/history.h"
 
+#include "sim/base/identity.h"
+
 namespace seedbed {
 
 std::uint64_t History::start(NodeId client) {
@@ -49,6 +51,20 @@ History::Completed History::completed(std::size_t i) const {
   const Return& end = returns_[i + 1];
   const Invoked of = invoked(end.id);
   return {of.client, of.function, end.completion};
+}
+
+void History::identify(StateHasher& h) const {
+  h(asked_, answered_, refusals_, clients_, side_requests_, invocations_.size(), returns_.size());
+  for (std::uint64_t i = 1; i <= invocations_.last_index(); ++i) {
+    const Invocation& begun = invocations_[i];
+    h(begun.position, begun.client, begun.life, begun.command);
+  }
+  for (std::uint64_t i = 1; i <= returns_.last_index(); ++i) {
+    h(returns_[i].id, returns_[i].result, returns_[i].completion);
+  }
+  for (std::uint64_t i = 1; i <= changes_.last_index(); ++i) {
+    h(changes_[i].function, changes_[i].node);
+  }
 }
 
 std::vector<Operation> History::operations() const {

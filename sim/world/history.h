@@ -26,6 +26,8 @@
 
 namespace seedbed {
 
+class StateHasher;
+
 /// Jepsen's words: it happened; it did not; nobody knows (it may still happen at any later time).
 enum class Completion : std::uint8_t { kOk, kFail, kInfo };
 constexpr std::string_view name_of(Completion c) {
@@ -127,6 +129,8 @@ class History {
 
   /// All operations by id; one without a completion counts as kInfo.
   std::vector<Operation> operations() const;
+  /// Hashes the operations, their order and their results, but not their times.
+  void identify(StateHasher& h) const;
 
  private:
   struct Invocation {

@@ -28,6 +28,8 @@ class Observer {
   virtual void on_miss() {}
   /// A message that was under way in a stream is lost with its connection.
   virtual void on_drop(const Event&) {}
+  /// A schedule duplicates a message that is in flight.
+  virtual void on_duplicate(const Event&) {}
 };
 
 /// The observers of a world. The list does not own them, and a copy of it is empty.

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -49,6 +50,7 @@ class Pending {
     items_.clear();
     head_ = 0;
   }
+  void identity(auto& h) const { h.sequence(std::span(items_).subspan(head_)); }
 
  private:
   static constexpr std::size_t kSlack = 64;

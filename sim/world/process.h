@@ -18,6 +18,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/fields.h"
+#include "sim/base/identity.h"
 #include "sim/base/ids.h"
 #include "sim/base/parameters.h"
 #include "sim/base/text.h"
@@ -68,6 +69,12 @@ class ProcessBase {
   virtual std::string_view handled(std::size_t /*i*/) const { return {}; }
   /// Whether the handler of `handled(i)` takes an envelope, which makes it a message for certain.
   virtual bool has_sender(std::size_t /*i*/) const { return false; }
+  /// Hashes all of its fields (sim/base/identity.h).
+  virtual void identify(StateHasher& h) const { h.reject(typeid(*this)); }
+  /// Hashes a message or a tag that is meant for it.
+  virtual void identify_payload(StateHasher& h, const PayloadHeader& payload) const {
+    h(payload.digest);
+  }
 
  protected:
   ProcessBase() = default;
@@ -107,6 +114,15 @@ consteval unsigned places_shift(std::size_t n) {
   unsigned bits = 2;
   while ((std::size_t{1} << bits) < 2 * n) ++bits;
   return 64 - bits;
+}
+
+/// The check of the dynamic type rejects subclasses that may have further fields.
+template <class P>
+void identify_process(const P& process, StateHasher& h) {
+  if constexpr (HasIdentity<P>) {
+    if (typeid(process) == typeid(P)) return process.identity(h);
+  }
+  h.reject(typeid(process));
 }
 
 }  // namespace detail
@@ -164,6 +180,20 @@ class Process : public ProcessBase {
                                                                 false};
     return kHas[i];
   }
+  void identify(StateHasher& h) const override {
+    detail::identify_process(static_cast<const Derived&>(*this), h);
+  }
+  void identify_payload(StateHasher& h, const PayloadHeader& payload) const final {
+    h(payload.type->id);
+    if constexpr (HasIdentity<Derived>) {
+      if (((payload.type == &kPayloadType<Messages> &&
+            (h(*static_cast<const Messages*>(payload.object())), true)) ||
+           ...)) {
+        return;
+      }
+    }
+    h(payload.digest);
+  }
 
  private:
   template <class M>
@@ -208,6 +238,9 @@ struct Mutant : Base {
     else return ::new (memory) Self(static_cast<const Self&>(*this));
   }
   std::size_t size() const override { return sizeof(Self); }
+  void identify(StateHasher& h) const override {
+    detail::identify_process(static_cast<const Self&>(*this), h);
+  }
 };
 
 namespace detail {

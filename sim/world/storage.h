@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "sim/base/cloned.h"
+#include "sim/base/identity.h"
 #include "sim/base/ids.h"
 #include "sim/base/shared_log.h"
 #include "sim/kernel/payload.h"
@@ -58,6 +59,7 @@ class DurableBase {
   virtual std::string apply_astray(Step step, std::uint64_t index, std::uint64_t bits) = 0;
   /// Something in it cannot be read, and it is known.
   virtual bool damaged() const { return false; }
+  virtual void identify(StateHasher& h) const { h.reject(typeid(*this)); }
   const PayloadType* type() const { return type_; }
 
  protected:
@@ -91,6 +93,7 @@ class DurableSlot : public DurableBase {
     return kAstrayRecord;
   }
   bool damaged() const override { return damaged_; }
+  void identify(StateHasher& h) const override { h(durable, pending, damaged_); }
 
   std::optional<S> durable;
   Pending<S> pending;
@@ -147,6 +150,7 @@ class DurableLog : public DurableBase {
     return kAstrayRecord;
   }
   bool damaged() const override { return !damaged_.empty(); }
+  void identify(StateHasher& h) const override { h(durable, written_, before_cuts_, damaged_); }
   /// What can be read: all before the first damaged entry.
   SharedLog<E> intact() const {
     SharedLog<E> log = durable;
@@ -329,6 +333,7 @@ class Storage {
   bool damaged() const;
 
  private:
+  friend class Stepper;
   template <Described T>
   void count_bytes(const T& written) {
     if (!counts_bytes_) return;

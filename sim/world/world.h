@@ -224,6 +224,9 @@ class World {
     arm(site(n, node(n), service), {}, pool_.make(std::move(tag)));
   }
   const DiskConfig& disk_config() const { return config_.disk; }
+  /// Invariants say what they read, so that `exhaust` knows what their verdict depends on.
+  void note_inspected(NodeId n) const { inspected_ |= std::uint64_t{1} << n.value % 64; }
+  void note_all_inspected() const { inspected_ = ~std::uint64_t{0}; }
 
  private:
   friend class Context;
@@ -232,6 +235,7 @@ class World {
   friend class CpuScheduler;
   friend class DiskController;
   friend class LinkLayer;
+  friend class Stepper;
   friend class Streams;
 
   Node& node(NodeId n) {
@@ -330,6 +334,7 @@ class World {
   std::optional<Time> calm_since_;
   bool records_exchanges_ = false;
   ExchangeRecorder exchanges_;
+  mutable std::uint64_t inspected_ = 0;
 };
 
 }  // namespace seedbed

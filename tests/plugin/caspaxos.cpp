@@ -100,6 +100,7 @@ struct Server : Process<Server, kv::Request, Propose, Vote, Prepare, Accept> {
   Parameters config;
   Durable durable;
   std::map<kv::Key, Round> rounds;
+  SEEDBED_IDENTITY(3);  // For `seedbed exhaust`: the number of fields.
 };
 
 struct OneValuePerBallot {

@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/identity.h"
 #include "sim/lib/causality/version_vector.h"
 
 namespace seedbed::causality {
@@ -69,6 +70,7 @@ class Dots {
 
   VersionVector vector_;
   std::vector<Dot> beyond_;  // Sorted.
+  SEEDBED_IDENTITY(2);
 };
 
 template <class T>
@@ -127,6 +129,7 @@ class Dotted {
 
   std::vector<Version> versions_;
   Dots context_;
+  SEEDBED_IDENTITY(2);
 };
 
 }  // namespace seedbed::causality

@@ -6,24 +6,21 @@
 
 namespace seedbed {
 
-namespace {
+void SingleNodeForm::read(const Cursor& at, NodeId& out) const {
+  Selector selector;
+  SelectorForm{who}.read(at, selector);
+  if (!at.errors().clean(at.path())) return;
+  if (selector.kind != Selector::Kind::kNodes || selector.nodes.size() != 1) {
+    return at.error("expected a single node, such as n1 or c1");
+  }
+  out = selector.nodes.front();
+}
 
-/// One node by its name.
-struct NodeForm {
-  const Who* who;
-  void read(const Cursor& at, NodeId& out) const {
-    Selector selector;
-    SelectorForm{who}.read(at, selector);
-    if (!at.errors().clean(at.path())) return;
-    if (selector.kind != Selector::Kind::kNodes || selector.nodes.size() != 1) {
-      return at.error("expected a single node, such as n1 or c1");
-    }
-    out = selector.nodes.front();
-  }
-  Shape shape() const {
-    return shape_of(UnitForm{"a node", "n1, n2, ..., c1, ...", "^[nc][1-9][0-9]*$", "n1"});
-  }
-};
+Shape SingleNodeForm::shape() const {
+  return shape_of(UnitForm{"a node", "n1, n2, ..., c1, ...", "^[nc][1-9][0-9]*$", "n1"});
+}
+
+namespace {
 
 struct DecisionDraft {
   std::optional<std::string> lose, keep, delay, duplicate;
@@ -42,8 +39,8 @@ struct DecisionForm {
     f("keep", d.keep, "name of the message to deliver regardless of network conditions", name);
     f("delay", d.delay, "name of the message to delay", name);
     f("duplicate", d.duplicate, "name of the message to duplicate", name);
-    f("from", d.decision.key.from, "sender of the message", NodeForm{who}, Need::kRequired);
-    f("to", d.decision.key.to, "receiver of the message", NodeForm{who}, Need::kRequired);
+    f("from", d.decision.key.from, "sender of the message", SingleNodeForm{who}, Need::kRequired);
+    f("to", d.decision.key.to, "receiver of the message", SingleNodeForm{who}, Need::kRequired);
     f("sent", d.sent, "exact time at which the message is sent", Need::kRequired);
     f("nth", d.decision.key.nth,
       "zero-based index among the messages that the sender sends at that time",

@@ -10,6 +10,13 @@
 
 namespace seedbed {
 
+/// One node by its name.
+struct SingleNodeForm {
+  const Who* who;
+  void read(const Cursor& at, NodeId& out) const;
+  Shape shape() const;
+};
+
 struct DecisionsForm {
   Who who;
   void read(const Cursor& at, Decisions& out) const;

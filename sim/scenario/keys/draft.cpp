@@ -8,6 +8,7 @@
 #include "sim/scenario/keys/chaos_form.h"
 #include "sim/scenario/keys/compare_form.h"
 #include "sim/scenario/keys/decisions_form.h"
+#include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/progress_form.h"
 #include "sim/scenario/keys/published_form.h"
 #include "sim/scenario/keys/swarm_form.h"
@@ -153,6 +154,9 @@ void fields(F& f, Draft& d) {
     ChoiceForm<OnViolation>{kOnViolation});
   f("decisions", s.world.network.decisions, "scripted delivery outcomes for individual messages",
     DecisionsForm{who_of(d)});
+  f("exhaust", s.exhaust, "bounds within which `exhaust` explores every order", ExhaustForm{});
+  f("schedule", s.schedule, "exact order of all events, as in a counterexample of `exhaust`",
+    ScheduleForm{who_of(d)});
 }
 
 void read_keys(const Cursor& root, Draft& draft) {

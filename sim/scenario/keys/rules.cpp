@@ -10,6 +10,7 @@
 #include "sim/run/liveness.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/keys/who.h"
@@ -326,6 +327,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_expectation(root, draft.scenario);
   check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
+  settle_schedule(root, draft.scenario);
 }
 
 }  // namespace seedbed

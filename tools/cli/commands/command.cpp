@@ -31,7 +31,7 @@ void add_plugins(CLI::App& command, std::vector<std::string>& plugins) {
       ->take_all();
 }
 
-void add_changes(CLI::App& command, ScenarioOptions& options) {
+void add_overrides(CLI::App& command, ScenarioOptions& options) {
   command
       .add_option("--set", options.settings,
                   "override a scenario key, such as network.loss=2%; repeatable")
@@ -40,6 +40,10 @@ void add_changes(CLI::App& command, ScenarioOptions& options) {
       ->take_all();
   command.add_option("--mutant", options.mutant, "mutant to run: a deliberate bug in the protocol");
   add_plugins(command, options.plugins);
+}
+
+void add_changes(CLI::App& command, ScenarioOptions& options) {
+  add_overrides(command, options);
   command.add_option("--timeout", options.timeout,
                      "CPU time limit per run (default: 5min); 0s disables all time limits");
   command.add_option("--memory", options.memory,

@@ -25,6 +25,7 @@ void add_shrink_command(CLI::App& app, int& exit_code);
 void add_merge_command(CLI::App& app, int& exit_code);
 void add_trace_command(CLI::App& app, int& exit_code);
 void add_why_command(CLI::App& app, int& exit_code);
+void add_exhaust_command(CLI::App& app, int& exit_code);
 void add_diff_command(CLI::App& app, int& exit_code);
 void add_check_command(CLI::App& app, int& exit_code);
 void add_new_command(CLI::App& app, int& exit_code);
@@ -59,6 +60,7 @@ struct ResultOptions {
 
 // Groups of options that several subcommands take.
 void add_plugins(CLI::App& command, std::vector<std::string>& plugins);
+void add_overrides(CLI::App& command, ScenarioOptions& options);
 /// Adds the overrides of a scenario and the limits of its runs.
 void add_changes(CLI::App& command, ScenarioOptions& options);
 void add_like(CLI::App& command, std::optional<std::uint64_t>& like, bool& swarm);

@@ -43,6 +43,16 @@ constexpr ManText kManTexts[] = {
      {{{"Run 1,000 seeds", "sweep scenarios/raft/chaos.yaml --seeds 1..1000"},
        {"Search for ten minutes and store the results",
         "sweep scenarios/raft/chaos.yaml --swarm --budget 10min --out runs.db"}}}},
+    {"exhaust",
+     "Explores every order of deliveries, losses, duplicates, timers, disk syncs and crashes "
+     "within "
+     "the bounds under the scenario's key exhaust, which the options override. The search is "
+     "breadth first, so a counterexample is as short as possible; --out saves it as a scenario.\n"
+     "The result lists what was and was not covered. If a limit stops the search first, the "
+     "verdict is unknown.",
+     {{{"Check a small world", "exhaust scenarios/raft/small-world.yaml"},
+       {"Find the shortest schedule for a bug",
+        "exhaust scenarios/raft/small-world.yaml --mutant forgets-vote -o bug.yaml"}}}},
     {"shrink",
      "Removes faults, operations, clients and nodes from a failing run, and shortens it, for as "
      "long as the failure signature stays the same. The result is an ordinary scenario that can "

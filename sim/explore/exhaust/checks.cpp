@@ -1,0 +1,138 @@
+#include "sim/explore/exhaust/checks.h"
+
+#include <optional>
+#include <variant>
+
+#include "sim/run/workload_checks.h"
+
+namespace seedbed::exhaustive {
+
+namespace {
+
+constexpr const char* kNotSelected = "not listed under `check:`";
+constexpr const char* kRestsOnTime = "it depends on time";
+
+}  // namespace
+
+Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
+  add_invariants();
+  entries_.push_back({"assert", "always", ""});
+  if (scenario.workload) add_history_checks();
+  for (const char* name : {"progress", "recovery"}) entries_.push_back({name, "run", kRestsOnTime});
+  for (const temporal::Property& property : scenario.properties) {
+    entries_.push_back({property.name, "temporal", kRestsOnTime, nullptr, nullptr, true, true});
+  }
+}
+
+void Checks::add_invariants() {
+  for (const InvariantInfo& info : scenario_.protocol->invariants) {
+    Entry& entry = entries_.emplace_back(Entry{std::string(info.name), "always", ""});
+    if (!is_selected(scenario_, info.name)) {
+      entry.reason = kNotSelected;
+    } else if (info.kind == InvariantKind::kLiveness) {
+      entry.reason = kRestsOnTime;
+    } else if (info.kind == InvariantKind::kRule && !scenario_.rules &&
+               !scenario_.names(info.name)) {
+      entry.reason = "`rules: true` is not set";
+    } else {
+      entry.invariant = &info;
+      entry.reason = "no schedule comes to rest within the bounds";
+    }
+  }
+}
+
+void Checks::add_history_checks() {
+  const Workload& workload = *scenario_.workload->kind;
+  for (const WorkloadCheck& check : workload.checks) {
+    const bool is_wanted = judges_clients_by(scenario_, check.name);
+    if (!is_wanted && check.only_if_listed) continue;
+    Entry& entry = entries_.emplace_back(Entry{std::string(check.name), "history", ""});
+    // The other checks compare with final reads, so they cannot judge the beginning of a history.
+    const bool judges_prefixes = check.run != nullptr || workload.service == "txn" ||
+                                 (workload.service == "kv" && check.level_of == nullptr);
+    if (!is_wanted) {
+      entry.reason = scenario_.checks ? kNotSelected
+                                      : "the protocol does not guarantee it with these settings";
+    } else if (!judges_prefixes) {
+      entry.reason = kRestsOnTime;
+    } else {
+      entry.of_history = &check;
+      entry.reason = "no operation completes within the bounds";
+    }
+  }
+}
+
+std::vector<std::string> Checks::evaluated() const {
+  std::vector<std::string> names;
+  for (const Entry& entry : entries_) {
+    if (entry.invariant != nullptr || entry.of_history != nullptr) names.push_back(entry.name);
+  }
+  return names;
+}
+
+void Checks::note_coverage(const Run& run, Entry& entry) {
+  if (entry.is_final) return;
+  const Coverage coverage = run.coverage(entry.name);
+  if (!coverage.skipped.empty()) {
+    entry.reason = coverage.skipped;
+    entry.is_final = true;
+  } else if (coverage.examined) {
+    entry.reason.clear();
+  } else if (!entry.reason.empty()) {
+    entry.reason = coverage.vacuous_if;
+  }
+}
+
+void Checks::note_coverage(const Run& run) {
+  for (Entry& entry : entries_) {
+    if (entry.invariant != nullptr && !entry.invariant->at_end) note_coverage(run, entry);
+  }
+}
+
+bool Checks::fails_at_rest(Run& run) {
+  run.end_at(run.world().now());
+  run.to_end();
+  for (Entry& entry : entries_) {
+    if (entry.invariant != nullptr) note_coverage(run, entry);
+  }
+  return !run.violations().empty();
+}
+
+bool Checks::history_fails(const Run& run) {
+  if (run.world().history().completions() == 0) return false;
+  std::optional<WorkloadChecks> checks;
+  for (Entry& entry : entries_) {
+    if (entry.of_history == nullptr) continue;
+    if (!checks) checks.emplace(run);
+    const CheckOutcome outcome = checks->evaluate(*entry.of_history);
+    const auto* result = std::get_if<CheckResult>(&outcome);
+    if (result != nullptr && result->verdict == Verdict::kFail) return true;
+    if (entry.is_final) continue;
+    if (result == nullptr) {
+      if (!entry.reason.empty()) entry.reason = std::get<NotChecked>(outcome).reason;
+    } else if (result->verdict == Verdict::kUnknown) {
+      entry.reason = "it is undecided for a history: " + result->note;
+      entry.is_final = entry.is_undecided = true;
+    } else {
+      entry.reason.clear();
+    }
+  }
+  return false;
+}
+
+void Checks::report(ExhaustResult& result) const {
+  for (const Entry& entry : entries_) {
+    if (result.violation && result.violation->check == entry.name) continue;
+    if (entry.reason.empty()) {
+      result.checked.push_back(entry.name);
+      continue;
+    }
+    result.not_checked.push_back({entry.name, entry.kind, entry.reason});
+    if (entry.is_undecided || scenario_.names(entry.name)) {
+      result.undecided.push_back(entry.name);
+      result.verdict = worse(result.verdict, Verdict::kUnknown);
+    }
+  }
+}
+
+}  // namespace seedbed::exhaustive

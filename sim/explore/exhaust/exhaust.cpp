@@ -1,0 +1,197 @@
+#include "sim/explore/exhaust/exhaust.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "sim/explore/exhaust/search.h"
+#include "sim/explore/exhaust/symmetry.h"
+
+namespace seedbed {
+
+namespace exhaustive {
+
+namespace {
+
+void require_explorable(const Scenario& scenario) {
+  const Protocol& protocol = *scenario.protocol;
+  const auto require = [](bool holds, const std::string& otherwise) {
+    if (!holds) throw CannotRun("exhaust " + otherwise);
+  };
+  require(!protocol.real_programs && protocol.helper == nullptr,
+          fmt::format("cannot explore {}, whose state lies outside its servers; use `sweep`",
+                      protocol.name));
+  require(!scenario.schedule, "cannot explore a scenario with a `schedule`; use `run`");
+  require(!scenario.world.network.streams,
+          "delivers messages in any order; remove `order` and `transport` from `network`");
+  const auto& workload = scenario.workload;
+  require(!workload || workload->operations || !workload->listed.empty(),
+          "needs a bounded workload; set `workload.operations` or pass --operations");
+  const std::uint32_t nodes = scenario.servers() + (workload ? workload->clients : 0);
+  require(nodes <= kMostNodes,
+          fmt::format("expects at most {} servers and clients, got {}", kMostNodes, nodes));
+}
+
+ExhaustBounds resolved_bounds(const Scenario& scenario) {
+  ExhaustBounds bounds = scenario.exhaust;
+  const bool is_reliable =
+      std::ranges::count(scenario.protocol->weather_beyond_its_model, "network.loss") > 0;
+  if (!bounds.losses) bounds.losses = bounds.synchronous || is_reliable ? 0 : ExhaustBounds::kAny;
+  if (bounds.synchronous && bounds.losses == ExhaustBounds::kAny) {
+    throw CannotRun("exhaust.losses: expected a number with `synchronous: true`, got `any`");
+  }
+  if (bounds.duplicates == ExhaustBounds::kAny && bounds.losses != ExhaustBounds::kAny) {
+    throw CannotRun("exhaust.duplicates: `any` requires `losses: any`; give a number instead");
+  }
+  return bounds;
+}
+
+/// The scenario with an empty schedule, and without anything that depends on time.
+Scenario without_timing(Scenario scenario, const Checks& checks) {
+  scenario.exhaust = resolved_bounds(scenario);
+  scenario.world = {.seed = scenario.world.seed};
+  scenario.calm = {};
+  scenario.progress = false;
+  scenario.steady.reset();
+  scenario.properties.clear();
+  scenario.published.reset();
+  scenario.expect_violates.clear();
+  scenario.expect_also.clear();
+  scenario.on_violation = OnViolation::kStop;
+  if (scenario.checks) scenario.checks = checks.evaluated();
+  set_schedule(scenario, {});
+  return scenario;
+}
+
+std::vector<std::string> ignored_keys(const Scenario& scenario) {
+  std::vector<std::string> keys;
+  if (!scenario.chaos.empty()) keys.emplace_back("chaos");
+  if (scenario.world.network.decisions) keys.emplace_back("decisions");
+  if (scenario.world.fault_points.chance) keys.emplace_back("fault_points");
+  return keys;
+}
+
+/// A misspelled name would silently keep a timer from firing.
+void require_known_timers(const Run& booted) {
+  std::set<std::string_view> known;
+  for (NodeId n{1}; n.value <= booted.world().nodes(); ++n.value) {
+    const ProcessBase* process = booted.world().process(n);
+    for (std::size_t i = 0; process != nullptr && !process->handled(i).empty(); ++i) {
+      if (!process->has_sender(i)) known.insert(process->handled(i));
+    }
+  }
+  for (const std::string& name : booted.scenario().exhaust.timers) {
+    if (known.contains(name)) continue;
+    throw CannotRun(
+        fmt::format("exhaust.timers: expected one of {}, got '{}'", fmt::join(known, ", "), name));
+  }
+}
+
+/// Describes the moves in the words of a scenario.
+std::vector<std::vector<ScheduleStep>> steps_of(const Model& model,
+                                                const std::vector<Move>& moves) {
+  std::vector<std::vector<ScheduleStep>> steps(1);
+  Run run = model.booted();
+  for (const Move move : moves) {
+    const Stepper::Choice choice = model.choice_for(run, move);
+    if (!move.joined) steps.emplace_back();
+    steps.back().push_back(step_for(run.world(), choice));
+    run.take(choice);
+  }
+  return steps;
+}
+
+/// Searches under one symmetry. Throws Asymmetry.
+void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
+                 const ExhaustLimits& limits, ExhaustResult& result) {
+  const ExhaustBounds& bounds = booted.scenario().exhaust;
+  Model model(booted, symmetry.renamings(), checks);
+  Search search(model, bounds, limits);
+  try {
+    result.end = search.run();
+  } catch (const ViolatingPath& path) {
+    result.end = ExhaustEnd::kViolation;
+    result.steps = steps_of(model, path.moves);
+  }
+  result.progress = search.progress();
+  result.executed = model.executed();
+  result.fingerprints = result.progress.states + model.fingerprints();
+  result.interchangeable = symmetry.groups();
+  result.renamings = symmetry.renamings().size();
+  if (result.end != ExhaustEnd::kComplete) return;
+  try {
+    audit(model, bounds, search, limits.audits);
+  } catch (const ViolatingPath&) {
+    Model::refuse_identity("only one of them leads to a violation");
+  }
+  result.audits = limits.audits;
+}
+
+void search_all(const Run& booted, Checks& checks, const ExhaustLimits& limits,
+                ExhaustResult& result) {
+  Symmetry symmetry =
+      booted.scenario().exhaust.symmetry ? Symmetry::of(booted) : Symmetry(booted.world().nodes());
+  for (;;) {
+    try {
+      return search_with(symmetry, booted, checks, limits, result);
+    } catch (const Asymmetry& asymmetry) {
+      symmetry.exclude(asymmetry.server);
+    }
+  }
+}
+
+/// A counterexample counts only if an ordinary run of its schedule fails.
+void confirm(ExhaustResult& result) {
+  std::vector<ScheduleStep> schedule;
+  for (const auto& step : result.steps) schedule.insert(schedule.end(), step.begin(), step.end());
+  const auto scenario = std::make_shared<Scenario>(*result.scenario);
+  set_schedule(*scenario, std::move(schedule));
+  Run run(std::make_shared<const Scenario>(*scenario));
+  run.to_end();
+  const Result judged = judge(run);
+  result.violation = judged.first_violation;
+  result.scenario = scenario;
+  if (!result.violation) return void(result.end = ExhaustEnd::kNotReproduced);
+  scenario->expect_violates = result.violation->check;
+  for (const CheckResult& check : judged.checks) {
+    if (check.verdict != Verdict::kFail || check.name == scenario->expect_violates) continue;
+    scenario->expect_also.push_back(check.name);
+  }
+}
+
+}  // namespace
+
+}  // namespace exhaustive
+
+ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits) {
+  using namespace exhaustive;
+  require_explorable(scenario);
+  Checks checks(scenario);
+  ExhaustResult result;
+  result.scenario = std::make_shared<const Scenario>(without_timing(scenario, checks));
+  result.ignored = ignored_keys(scenario);
+  Run booted(result.scenario);
+  booted.finish_instant();
+  if (booted.violations().empty()) {
+    require_known_timers(booted);
+    checks.note_coverage(booted);
+    search_all(booted, checks, limits, result);
+  } else {
+    result.end = ExhaustEnd::kViolation;
+    result.steps.emplace_back();
+  }
+  if (result.end == ExhaustEnd::kViolation) confirm(result);
+  if (result.end != ExhaustEnd::kComplete) {
+    result.verdict = result.violation ? Verdict::kFail : Verdict::kUnknown;
+  }
+  checks.report(result);
+  result.as_expected = result.violation
+                           ? scenario.expects_violation_of(result.violation->check)
+                           : result.verdict == Verdict::kPass && scenario.expect_violates.empty();
+  return result;
+}
+
+}  // namespace seedbed

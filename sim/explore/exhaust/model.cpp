@@ -1,0 +1,317 @@
+#include "sim/explore/exhaust/model.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/explore/exhaust/symmetry.h"
+#include "sim/run/result.h"
+
+namespace seedbed::exhaustive {
+
+namespace {
+
+Stepper::Action action_for(Event::Kind kind) {
+  if (kind == Event::Kind::kMessage) return Stepper::Action::kDeliver;
+  if (kind == Event::Kind::kTimer) return Stepper::Action::kFire;
+  return kind == Event::Kind::kSync ? Stepper::Action::kSync : Stepper::Action::kCrash;
+}
+
+bool may_fire(const Run& run, const Event& timer) {
+  const std::vector<std::string>& names = run.scenario().exhaust.timers;
+  return names.empty() || is_next_operation(run.world(), timer) ||
+         std::ranges::count(names, run.world().payloads().header(timer.payload).type->name) > 0;
+}
+
+}  // namespace
+
+Model::Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks)
+    : booted_(booted),
+      renamings_(std::move(renamings)),
+      checks_(checks),
+      checkpoints_(renamings_.size()) {}
+
+// --- parts
+
+/// Returns the part's number, and whether it is new. `hash` takes the index of a renaming.
+template <class Hash>
+std::pair<Id, bool> Model::intern(Parts& parts, Hash hash) {
+  const std::uint64_t original = hash(std::size_t{0});
+  if (const Id* known = parts.ids.find(original)) return {*known, false};
+  const auto id = static_cast<Id>(parts.ids.size());
+  parts.ids.insert(original, id);
+  parts.hashes.push_back(original);
+  for (std::size_t r = 1; r < renamings_.size(); ++r) parts.hashes.push_back(hash(r));
+  return {id, true};
+}
+
+Id Model::intern_event(const std::vector<EventKey>& keys, bool is_operation) {
+  const auto [id, is_new] = intern(event_parts_, [&](std::size_t r) { return keys[r].hash(); });
+  if (is_new) {
+    events_.push_back({keys[0].node, keys[0].from, is_operation});
+    event_keys_.insert(event_keys_.end(), keys.begin(), keys.end());
+  }
+  return id;
+}
+
+Id Model::intern_message(const Run& run, const Event& message) {
+  if (const Id* known = event_parts_.ids.find(Probe(run, renamings_[0]).key_of(message).hash())) {
+    return *known;
+  }
+  std::vector<EventKey> keys;
+  for (const Renaming& names : renamings_) keys.push_back(Probe(run, names).key_of(message));
+  return intern_event(keys, false);
+}
+
+Id Model::intern_node(const Run& run, NodeId n) {
+  std::vector<Probe::NodeIdentity> views;
+  const auto [id, is_new] = intern(node_parts_, [&](std::size_t r) {
+    return views.emplace_back(Probe(run, renamings_[r]).node(n)).hash;
+  });
+  if (!is_new) return id;
+  NodeInfo info;
+  std::vector<EventKey> keys(renamings_.size());
+  for (std::size_t i = 0; i < views[0].pending.size(); ++i) {
+    const Event& event = views[0].pending[i].waiting.event;
+    if (is_final_read(run.world(), event)) continue;
+    info.is_at_rest = false;
+    for (std::size_t r = 0; r < keys.size(); ++r) keys[r] = views[r].pending[i].key;
+    const Id pending = intern_event(keys, is_next_operation(run.world(), event));
+    if (event.kind() == Event::Kind::kSync) {
+      info.sync = pending;
+    } else if (may_fire(run, event) && std::ranges::count(info.timers, pending) == 0) {
+      info.timers.push_back(pending);
+    }
+  }
+  if (is_server(n) && run.world().is_up(n)) {
+    for (std::size_t r = 0; r < keys.size(); ++r) {
+      keys[r] = {Event::Kind::kBoot, {renamings_[r][n.value]}};
+    }
+    info.crash = intern_event(keys, false);
+  }
+  nodes_.push_back(std::move(info));
+  return id;
+}
+
+Id Model::intern_invariants(const Run& run) {
+  const auto hash = [&](std::size_t r) { return Probe(run, renamings_[r]).invariants(); };
+  return intern(invariant_parts_, hash).first;
+}
+
+std::pair<Id, bool> Model::intern_history(const Run& run) {
+  return intern(history_parts_, [&](std::size_t r) { return Probe(run, renamings_[r]).history(); });
+}
+
+State Model::observe(const Run& run) {
+  State state;
+  for (NodeId n{1}; n.value <= nodes(); ++n.value) state.nodes[n.value - 1] = intern_node(run, n);
+  state.invariants = intern_invariants(run);
+  state.history = intern_history(run).first;
+  for (const Event& m : messages_of(run.world())) state.messages.push_back(intern_message(run, m));
+  std::ranges::sort(state.messages);
+  if (run.scenario().exhaust.duplicates == ExhaustBounds::kAny) {
+    state.messages.erase(std::unique(state.messages.begin(), state.messages.end()),
+                         state.messages.end());
+  }
+  return state;
+}
+
+// --- fingerprints
+
+std::uint64_t Model::hash_without_messages(const State& state, std::size_t r) const {
+  std::uint64_t sum =
+      hash(invariant_parts_, state.invariants, r) + hash(history_parts_, state.history, r);
+  for (std::size_t i = 0, count = nodes(); i < count; ++i) {
+    sum += hash(node_parts_, state.nodes[i], r);
+  }
+  return sum;
+}
+
+std::uint64_t Model::fingerprint(const State& state) const {
+  std::uint64_t least = ~std::uint64_t{0};
+  for (std::size_t r = 0; r < renamings_.size(); ++r) {
+    std::uint64_t sum = hash_without_messages(state, r);
+    for (const Id message : state.messages) sum += hash(event_parts_, message, r);
+    least = std::min(least, sum);
+  }
+  std::uint64_t allowance = 0;
+  const Allowance& a = state.left;
+  for (const std::uint8_t left : {a.timeouts, a.crashes, a.duplicates, a.losses, a.slow_syncs}) {
+    allowance = allowance << 8 | left;
+  }
+  return least + scramble(allowance);
+}
+
+/// Identifies everything that the effect of an event depends on.
+std::uint64_t Model::key_of(const State& state, Id event, bool with_others, std::size_t r) const {
+  const std::uint64_t what = hash(event_parts_, event, r);
+  if (with_others) return scramble(what) + hash_without_messages(state, r);
+  const NodeId n = events_[event].node;
+  return what + hash(node_parts_, state.nodes[n.value - 1], r) +
+         (is_server(n) ? hash(invariant_parts_, state.invariants, r)
+                       : hash(history_parts_, state.history, r));
+}
+
+// --- effects
+
+Effect Model::effect(const State& state, Id event, const PathSource& path) {
+  const std::uint64_t own = key_of(state, event, false, 0);
+  const Effect* known = effects_.find(own);
+  if (known != nullptr && known->reads_others) known = effects_.find(key_of(state, event, true, 0));
+  if (known != nullptr) return *known;
+  const std::vector<Move> moves = path();
+  const Effect effect = learn(state, event, moves);
+  if (effect.violates) return effect;
+  verify_renamings(state, event, effect, moves);
+  if (!effects_.insert(own, effect) && !effect.reads_others) {
+    refuse_identity("the invariants inspect other nodes in only one of them");
+  }
+  if (effect.reads_others) effects_.insert(key_of(state, event, true, 0), effect);
+  return effect;
+}
+
+Effect Model::learn(const State& state, Id event, const std::vector<Move>& path) {
+  const NodeId n = events_[event].node;
+  Run run = replay(path, 0);
+  const Probe probe(run, renamings_[0]);
+  if (probe.node(n).hash != hash(node_parts_, state.nodes[n.value - 1], 0)) {
+    refuse_identity(fmt::format("{} ends up different", node_name(n, run.world().servers())));
+  }
+  const History& history = std::as_const(run).world().history();
+  const std::size_t recorded = history.invocations() + history.completions();
+  const Outcome outcome = perform(run, event, 0);
+  if (!run.violations().empty()) return {.violates = true};
+  checks_.note_coverage(run);
+  Effect effect{.node = intern_node(run, n), .reads_others = outcome.reads_others};
+  if (is_server(n)) {
+    if (history.invocations() + history.completions() != recorded) {
+      throw CannotRun("exhaust expects that only clients write to the history, but a server does");
+    }
+    effect.shared = intern_invariants(run);
+  } else {
+    const auto [id, is_new] = intern_history(run);
+    effect.shared = id;
+    effect.violates = is_new && checks_.history_fails(run);
+  }
+  effect.first_sent = static_cast<std::uint32_t>(sent_.size());
+  effect.sent = static_cast<std::uint32_t>(outcome.sent.size());
+  for (const Event& message : outcome.sent) sent_.push_back(intern_message(run, message));
+  return effect;
+}
+
+void Model::verify_renamings(const State& state, Id event, const Effect& effect,
+                             const std::vector<Move>& path) {
+  if (renamings_.size() == 1) return;
+  std::uint64_t least = ~std::uint64_t{0};
+  for (std::size_t r = 0; r < renamings_.size(); ++r) {
+    least = std::min(least, key_of(state, event, effect.reads_others, r));
+  }
+  if (!verified_.insert(least)) return;
+  const NodeId n = events_[event].node;
+  for (std::size_t r = 1; r < renamings_.size(); ++r) {
+    Run run = replay(path, r);
+    const Outcome outcome = perform(run, event, r);
+    if (!run.violations().empty()) refuse_renaming(r, n);
+    const Probe probe(run, renamings_[0]);
+    std::uint64_t expected =
+        hash(node_parts_, effect.node, r) +
+        hash(is_server(n) ? invariant_parts_ : history_parts_, effect.shared, r);
+    for (const Id message : sent_by(effect)) expected += hash(event_parts_, message, r);
+    std::uint64_t found = probe.node({renamings_[r][n.value]}).hash +
+                          (is_server(n) ? probe.invariants() : probe.history());
+    for (const Event& message : outcome.sent) found += probe.key_of(message).hash();
+    if (found != expected || outcome.reads_others != effect.reads_others) refuse_renaming(r, n);
+  }
+}
+
+bool Model::fails_at_rest(const State& state, const PathSource& path) {
+  std::uint64_t least = ~std::uint64_t{0};
+  for (std::size_t r = 0; r < renamings_.size(); ++r) {
+    least = std::min(least, hash_without_messages(state, r));
+  }
+  if (!verified_.insert(least)) return false;
+  const std::vector<Move> moves = path();
+  for (std::size_t r = 0; r < renamings_.size(); ++r) {
+    Run run = replay(moves, r);
+    if (!checks_.fails_at_rest(run)) continue;
+    if (r != 0) refuse_renaming(r, kNobody);
+    return true;
+  }
+  return false;
+}
+
+// --- real runs
+
+Stepper::Choice Model::choice_for(const Run& run, Move move, std::size_t renaming) const {
+  const EventKey& key = event_keys_[move.event * renamings_.size() + renaming];
+  if (move.action == Stepper::Action::kCrash) return {move.action, key.node};
+  const auto place = run.over() ? std::nullopt : Probe(run, renamings_[0]).find(key);
+  if (place) return {move.action, key.node, *place};
+  if (renaming != 0) refuse_renaming(renaming, events_[move.event].node);
+  refuse_identity(fmt::format("a {} for {} is pending after only one of them", name_of(key.kind),
+                              node_name(key.node, run.world().servers())));
+}
+
+Run Model::replay(const std::vector<Move>& path, std::size_t renaming) {
+  constexpr std::size_t kInterval = 6;
+  Checkpoints& saved = checkpoints_[renaming];
+  const auto differs = std::ranges::mismatch(
+      path, saved.path, [](Move a, Move b) { return a.event == b.event && a.action == b.action; });
+  const auto shared = static_cast<std::size_t>(differs.in1 - path.begin());
+  while (saved.runs.size() * kInterval > shared) saved.runs.pop_back();
+  saved.path = path;
+  Run run = saved.runs.empty() ? booted_ : saved.runs.back();
+  for (std::size_t i = saved.runs.size() * kInterval; i < path.size();) {
+    run.take(choice_for(run, path[i], renaming));
+    if (++i % kInterval == 0) saved.runs.push_back(run);
+  }
+  return run;
+}
+
+Model::Outcome Model::perform(Run& run, Id event, std::size_t renaming) {
+  const Event::Kind kind = event_keys_[event * renamings_.size()].kind;
+  const Stepper::Choice choice = choice_for(run, {event, action_for(kind)}, renaming);
+  const auto earlier = std::ssize(messages_of(run.world(), choice.node));
+  Stepper::inspected_beyond(run.world(), choice.node);
+  run.take(choice);
+  ++executed_;
+  Outcome outcome{messages_of(run.world(), choice.node),
+                  Stepper::inspected_beyond(run.world(), choice.node)};
+  outcome.sent.erase(outcome.sent.begin(), outcome.sent.begin() + earlier);
+  return outcome;
+}
+
+void Model::refuse_renaming(std::size_t renaming, NodeId suspect) const {
+  const Renaming& names = renamings_[renaming];
+  if (names[suspect.value] != suspect.value) throw Asymmetry{suspect};
+  NodeId moved{1};
+  while (names[moved.value] == moved.value) ++moved.value;
+  throw Asymmetry{moved};
+}
+
+void Model::refuse_identity(std::string_view difference) {
+  throw CannotRun(fmt::format(
+      "exhaust has no verdict, because two states with the same identity behave differently: {}.\n"
+      "Check that each `identity` member lists every field, that the protocol has no static "
+      "variables, and that invariants read only processes, disks and the history.",
+      difference));
+}
+
+std::uint64_t Model::fingerprints() const {
+  return event_parts_.ids.size() + node_parts_.ids.size() + invariant_parts_.ids.size() +
+         history_parts_.ids.size() + effects_.size() + verified_.size();
+}
+
+std::uint64_t Model::bytes() const {
+  const auto of = [](const auto& items) { return items.capacity() * sizeof(items[0]); };
+  constexpr std::uint64_t kAllocation = 32;  // For the timers of a node.
+  std::uint64_t bytes = effects_.bytes() + verified_.bytes() + of(events_) + of(event_keys_) +
+                        of(nodes_) + nodes_.size() * kAllocation + of(sent_);
+  for (const Parts* parts : {&event_parts_, &node_parts_, &invariant_parts_, &history_parts_}) {
+    bytes += parts->ids.bytes() + of(parts->hashes);
+  }
+  return bytes;
+}
+
+}  // namespace seedbed::exhaustive

@@ -1,0 +1,153 @@
+// The states of a small world as tuples of numbers, and the steps between them.
+//
+// A state has far fewer distinct parts than there are states, so each distinct node, message,
+// history and state of the invariants gets a number. What an event does depends only on its node
+// and on the invariants or the history. The first time that such a combination occurs, the model
+// replays the path to it in a real run, and lets the event happen. After that it is a look-up.
+//
+//   Model model(booted, renamings, checks);
+//   State state = model.observe(booted);
+//   const Effect effect = model.effect(state, event, [&] { return path; });
+#pragma once
+
+#include <array>
+#include <boost/container/small_vector.hpp>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <vector>
+
+#include "sim/explore/exhaust/checks.h"
+#include "sim/explore/exhaust/fingerprint_table.h"
+#include "sim/explore/exhaust/probe.h"
+
+namespace seedbed::exhaustive {
+
+using Id = std::uint32_t;
+inline constexpr Id kNoId = ~Id{0};
+inline constexpr std::uint32_t kMostNodes = 16;
+
+/// What remains of the bounds.
+struct Allowance {
+  std::uint8_t timeouts = 0, crashes = 0, duplicates = 0, losses = 0, slow_syncs = 0;
+};
+
+struct State {
+  Id invariants = 0;
+  Id history = 0;
+  std::array<Id, kMostNodes> nodes{};
+  boost::container::small_vector<Id, 32> messages;  // In flight; sorted.
+  Allowance left;
+};
+
+struct Move {
+  Id event = 0;
+  Stepper::Action action = Stepper::Action::kDeliver;
+  bool joined = false;  // It belongs to the step before it, as an immediate sync does.
+};
+/// Returns the moves that lead from the booted run to the present state.
+using PathSource = std::function<std::vector<Move>()>;
+
+struct Effect {
+  Id node = 0;
+  Id shared = 0;  // The invariants after a server's event, or the history after a client's.
+  std::uint32_t first_sent = 0;
+  std::uint32_t sent = 0;
+  bool reads_others = false;  // An invariant inspected more than the event's node.
+  bool violates = false;      // If so, the other fields are meaningless.
+};
+
+class Model {
+ public:
+  struct EventInfo {
+    NodeId node;
+    NodeId from;
+    bool is_operation = false;  // It starts a client's operation, which is not a timeout.
+  };
+  struct NodeInfo {
+    std::vector<Id> timers;  // Those that may fire.
+    Id sync = kNoId;
+    Id crash = kNoId;  // Only for a server that is up.
+    bool is_at_rest = true;
+  };
+
+  Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks);
+
+  std::uint32_t nodes() const { return booted_.world().nodes(); }
+  bool is_server(NodeId n) const { return n.value <= booted_.world().servers(); }
+  const Run& booted() const { return booted_; }
+  const EventInfo& event(Id id) const { return events_[id]; }
+  /// The reference is valid until the next effect.
+  const NodeInfo& node(Id id) const { return nodes_[id]; }
+  std::span<const Id> sent_by(const Effect& effect) const {
+    return std::span(sent_).subspan(effect.first_sent, effect.sent);
+  }
+
+  /// The state of a run, without an allowance.
+  State observe(const Run& run);
+  /// Equal for states that differ only by a renaming.
+  std::uint64_t fingerprint(const State& state) const;
+  /// These two throw Asymmetry if a renamed run has another result.
+  Effect effect(const State& state, Id event, const PathSource& path);
+  bool fails_at_rest(const State& state, const PathSource& path);
+
+  /// The choice that stands for a move in this run, which is the image under a renaming.
+  Stepper::Choice choice_for(const Run& run, Move move, std::size_t renaming = 0) const;
+  /// Reports that two states with one identity behaved differently.
+  [[noreturn]] static void refuse_identity(std::string_view difference);
+
+  std::uint64_t executed() const { return executed_; }
+  std::uint64_t fingerprints() const;
+  std::uint64_t bytes() const;
+
+ private:
+  /// Numbers the distinct parts of one kind, and keeps their hashes under each renaming.
+  struct Parts {
+    FingerprintTable<Id> ids;
+    std::vector<std::uint64_t> hashes;
+  };
+  /// Runs at intervals along the latest path. The next path usually begins in the same way.
+  struct Checkpoints {
+    std::vector<Move> path;
+    std::vector<Run> runs;
+  };
+  struct Outcome {
+    std::vector<Event> sent;
+    bool reads_others = false;
+  };
+
+  template <class Hash>
+  std::pair<Id, bool> intern(Parts& parts, Hash hash);
+  Id intern_event(const std::vector<EventKey>& keys, bool is_operation);
+  Id intern_message(const Run& run, const Event& message);
+  Id intern_node(const Run& run, NodeId n);
+  Id intern_invariants(const Run& run);
+  std::pair<Id, bool> intern_history(const Run& run);
+  std::uint64_t hash(const Parts& parts, Id id, std::size_t renaming) const {
+    return parts.hashes[id * renamings_.size() + renaming];
+  }
+  std::uint64_t hash_without_messages(const State& state, std::size_t renaming) const;
+  std::uint64_t key_of(const State& state, Id event, bool with_others, std::size_t renaming) const;
+
+  Run replay(const std::vector<Move>& path, std::size_t renaming);
+  Outcome perform(Run& run, Id event, std::size_t renaming);
+  Effect learn(const State& state, Id event, const std::vector<Move>& path);
+  void verify_renamings(const State& state, Id event, const Effect& effect,
+                        const std::vector<Move>& path);
+  [[noreturn]] void refuse_renaming(std::size_t renaming, NodeId suspect) const;
+
+  const Run& booted_;
+  std::vector<Renaming> renamings_;
+  Checks& checks_;
+  Parts event_parts_, node_parts_, invariant_parts_, history_parts_;
+  std::vector<EventInfo> events_;
+  std::vector<EventKey> event_keys_;  // For each event, under each renaming.
+  std::vector<NodeInfo> nodes_;
+  std::vector<Id> sent_;
+  FingerprintTable<Effect> effects_;
+  FingerprintTable<> verified_;  // The steps whose renamings agree, and the states at rest.
+  std::vector<Checkpoints> checkpoints_;
+  std::uint64_t executed_ = 0;
+};
+
+}  // namespace seedbed::exhaustive

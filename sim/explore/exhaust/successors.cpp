@@ -1,0 +1,148 @@
+#include "sim/explore/exhaust/successors.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace seedbed::exhaustive {
+
+namespace {
+
+using Action = Stepper::Action;
+
+/// A node that writes again after every sync would otherwise never finish its step.
+constexpr std::size_t kMostMovesInStep = 2 * kMostNodes;
+
+bool spend_one(std::uint8_t& left) {
+  if (left == 0) return false;
+  if (left != ExhaustBounds::kAny) --left;
+  return true;
+}
+
+}  // namespace
+
+// If any message may be lost, a state with a message can do all that the state without it can.
+// Delivering a message that changes nothing then leads to nothing new.
+Successors::Successors(Model& model, const ExhaustBounds& bounds, PathSource path)
+    : model_(model),
+      bounds_(bounds),
+      path_([this, to_state = std::move(path)] {
+        std::vector<Move> moves = to_state();
+        moves.insert(moves.end(), moves_.begin(), moves_.end());
+        return moves;
+      }),
+      skips_idle_deliveries_(bounds.partial_order && bounds.losses == ExhaustBounds::kAny) {}
+
+void Successors::each_initial(const Visit& visit) {
+  visit_ = &visit;
+  State state = model_.observe(model_.booted());
+  state.left = {bounds_.timeouts, bounds_.crashes, bounds_.duplicates, bounds_.losses.value(),
+                bounds_.slow_syncs};
+  finish_step(state, 0, false);
+}
+
+void Successors::each(const State& state, const Visit& visit) {
+  visit_ = &visit;
+  NodeMask slow = 0;
+  for (std::uint32_t i = 0; i < model_.nodes(); ++i) {
+    if (model_.node(state.nodes[i]).sync != kNoId) slow |= NodeMask{1} << i;
+  }
+  const bool may_time_out = !bounds_.synchronous || (slow == 0 && state.messages.empty());
+  for (std::uint32_t i = 0; i < model_.nodes(); ++i) {
+    const auto node = [&]() -> const Model::NodeInfo& { return model_.node(state.nodes[i]); };
+    const NodeMask others = slow & ~(NodeMask{1} << i);
+    deliveries(state, NodeId{i + 1}, slow);
+    for (std::size_t k = 0; k < node().timers.size(); ++k) {
+      const Id timer = node().timers[k];
+      if (may_time_out || model_.event(timer).is_operation) {
+        take(state, {timer, Action::kFire}, slow, true);
+      }
+    }
+    if (node().sync != kNoId) take(state, {node().sync, Action::kSync}, others, true);
+    if (node().crash != kNoId) take(state, {node().crash, Action::kCrash}, others, true);
+  }
+}
+
+void Successors::deliveries(const State& state, NodeId n, NodeMask slow) {
+  Id previous = kNoId;
+  for (const Id message : state.messages) {
+    if (std::exchange(previous, message) == message || model_.event(message).node != n) continue;
+    if (bounds_.duplicates != ExhaustBounds::kAny) {
+      take(state, {message, Action::kDeliver}, slow, true);
+    }
+    take(state, {message, Action::kDuplicate}, slow, true);
+    // Without a bound on losses, a lost message is one that is never delivered.
+    if (bounds_.losses != ExhaustBounds::kAny) take(state, {message, Action::kLose}, slow, true);
+  }
+}
+
+bool Successors::spend(Allowance& left, Move move, bool is_operation) {
+  switch (move.action) {
+    case Action::kDuplicate: return spend_one(left.duplicates);
+    case Action::kLose: return spend_one(left.losses);
+    case Action::kFire: return is_operation || spend_one(left.timeouts);
+    case Action::kCrash: return spend_one(left.crashes);
+    default: return true;
+  }
+}
+
+void Successors::take(const State& from, Move move, NodeMask slow, bool is_silent) {
+  const Model::EventInfo event = model_.event(move.event);
+  Allowance left = from.left;
+  if (!spend(left, move, event.is_operation)) return;
+  const Id node = from.nodes[event.node.value - 1];
+  Id State::*const shared = model_.is_server(event.node) ? &State::invariants : &State::history;
+  const Effect effect = move.action == Action::kLose ? Effect{node, from.*shared}
+                                                     : model_.effect(from, move.event, path_);
+  if (effect.violates) {
+    moves_.push_back(move);
+    throw ViolatingPath{path_()};
+  }
+  const bool is_idle = effect.node == node && effect.shared == from.*shared && effect.sent == 0;
+  if (is_idle && event.from && skips_idle_deliveries_) return;
+
+  State next = from;
+  next.left = left;
+  next.nodes[event.node.value - 1] = effect.node;
+  next.*shared = effect.shared;
+  if (move.action == Action::kDeliver || move.action == Action::kLose) {
+    next.messages.erase(std::find(next.messages.begin(), next.messages.end(), move.event));
+  }
+  for (const Id message : model_.sent_by(effect)) add_message(next, message);
+  moves_.push_back(move);
+  finish_step(next, slow, is_silent && effect.shared == from.*shared && !effect.reads_others);
+  moves_.pop_back();
+}
+
+void Successors::add_message(State& state, Id message) const {
+  const auto place = std::lower_bound(state.messages.begin(), state.messages.end(), message);
+  const bool is_present = place != state.messages.end() && *place == message;
+  if (!is_present || bounds_.duplicates != ExhaustBounds::kAny) {
+    state.messages.insert(place, message);
+  }
+}
+
+/// Decides the fate of each sync that is pending, but not known to be slow.
+void Successors::finish_step(const State& state, NodeMask slow, bool is_silent) {
+  for (std::uint32_t i = 0; i < model_.nodes() && moves_.size() < kMostMovesInStep; ++i) {
+    const Id sync = model_.node(state.nodes[i]).sync;
+    const Id crash = model_.node(state.nodes[i]).crash;
+    if (sync == kNoId || (slow >> i & 1) != 0) continue;
+    take(state, {sync, Action::kSync, true}, slow, is_silent);
+    if (crash != kNoId) take(state, {crash, Action::kCrash, true}, slow, is_silent);
+    if (state.left.slow_syncs == 0) return;
+    State waits = state;
+    spend_one(waits.left.slow_syncs);
+    return finish_step(waits, slow | NodeMask{1} << i, is_silent);
+  }
+  (*visit_)({state, moves_, is_silent});
+}
+
+void Successors::check_rest(const State& state) {
+  if (bounds_.losses != ExhaustBounds::kAny && !state.messages.empty()) return;
+  for (std::uint32_t i = 0; i < model_.nodes(); ++i) {
+    if (!model_.node(state.nodes[i]).is_at_rest) return;
+  }
+  if (model_.fails_at_rest(state, path_)) throw ViolatingPath{path_()};
+}
+
+}  // namespace seedbed::exhaustive

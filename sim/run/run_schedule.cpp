@@ -1,0 +1,54 @@
+// The members of Run that follow a schedule. A search and a scenario take their steps through the
+// same code, so what the first finds, the second repeats.
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+void Run::begin_schedule() {
+  Stepper::freeze_clocks(world_);
+  // This comes after the boots, and before the timers that they set.
+  if (world_.nodes() > world_.servers()) world_.schedule_action(world_.now(), kHoldClients);
+  world_.schedule_action(world_.now() + kStepInterval, kNextStep);
+}
+
+void Run::act_on_schedule(std::uint32_t action) {
+  if (action == kHoldClients) return Stepper::hold_client_timers(world_);
+  if (action == kInstantEnds) return void(instant_ended_ = true);
+  const std::vector<ScheduleStep>& steps = *scenario_->schedule;
+  const auto choice =
+      steps_taken_ < steps.size() ? choice_for(world_, steps[steps_taken_]) : std::nullopt;
+  if (!choice) return end();
+  ++steps_taken_;
+  prepare(*choice);
+  world_.schedule_action(world_.now() + kStepInterval, kNextStep);
+}
+
+/// A crash is an entry of `chaos`, so that invariants and reports see it as they see any fault.
+void Run::prepare(const Stepper::Choice& choice) {
+  const bool is_crash = choice.action == Stepper::Action::kCrash;
+  if (!is_crash) Stepper::begin(world_, choice);
+  if (choice.node.value > world_.servers()) {
+    world_.schedule_action(world_.now(), kHoldClients);
+  } else if (scenario_->protocol->draws_may_repeat) {
+    Stepper::repeat_draws(world_, choice.node, is_crash);
+  }
+}
+
+void Run::take(const Stepper::Choice& choice) {
+  if (choice.action == Stepper::Action::kCrash) inject(crash_of(choice.node, world_.now()));
+  prepare(choice);
+  finish_instant();
+}
+
+void Run::finish_instant() {
+  instant_ended_ = false;
+  Stepper::schedule_last(world_, kInstantEnds);
+  while (!instant_ended_ && step()) {
+  }
+}
+
+void Run::identify_invariants(StateHasher& h) const {
+  for (const Cloned<WatchBase>& watch : watches_) watch->identify(h);
+}
+
+}  // namespace seedbed

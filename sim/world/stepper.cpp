@@ -1,0 +1,142 @@
+#include "sim/world/stepper.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace seedbed {
+
+namespace {
+
+/// The delay of an event that waits to be chosen. No run with a schedule lasts this long.
+constexpr Duration kUntilChosen = 3'600_s * (24 * 365);
+
+}  // namespace
+
+WorldConfig Stepper::config_for(const WorldConfig& config) {
+  WorldConfig stepped;
+  stepped.seed = config.seed;
+  stepped.network.latency = Latency::constant(kUntilChosen);
+  stepped.disk.sync = {kUntilChosen, kUntilChosen};
+  stepped.disk.sector = config.disk.sector;
+  return stepped;
+}
+
+void Stepper::freeze_clocks(World& world) {
+  for (NodeClock& clock : world.clocks_) clock.set_rate(world.now(), -NodeClock::kBillion);
+}
+
+std::vector<Stepper::Waiting> Stepper::waiting(const World& world) {
+  std::vector<std::pair<Time, Waiting>> timed;
+  timed.reserve(world.pending_events());
+  std::size_t place = 0;
+  world.scheduler_.for_each([&](const Event& event, Time due, TimerId timer) {
+    const Event::Kind kind = event.kind();
+    const bool is_own = kind == Event::Kind::kTimer || kind == Event::Kind::kSync;
+    if (kind == Event::Kind::kMessage ||
+        (is_own && world.is_up(event.node) && event.incarnation == world.incarnation(event.node))) {
+      timed.push_back({due, {event, timer, place}});
+    }
+    ++place;
+  });
+  std::ranges::sort(timed, {},
+                    [](const auto& entry) { return std::pair(entry.first, entry.second.place); });
+  std::vector<Waiting> waiting;
+  waiting.reserve(timed.size());
+  for (const auto& entry : timed) waiting.push_back(entry.second);
+  return waiting;
+}
+
+void Stepper::begin(World& world, const Choice& choice) {
+  std::size_t place = 0;
+  auto entry =
+      world.scheduler_.lift([&](const Event&, Time) { return place++ == choice.place; }).at(0);
+  if (choice.action == Action::kLose) {
+    ++world.messages_.lost;
+    world.observers_.notify(&Observer::on_drop, entry.item);
+    return world.pool_.release(entry.item.payload);
+  }
+  if (choice.action == Action::kDuplicate) {
+    ++world.messages_.duplicated;
+    world.observers_.notify(&Observer::on_duplicate, entry.item);
+    world.pool_.retain(entry.item.payload);
+    world.scheduler_.put_back(entry);
+  }
+  entry.time = world.now();
+  world.scheduler_.put_back(entry);
+}
+
+void Stepper::hold_client_timers(World& world) {
+  const auto is_due = [&](const Event& event, Time due) {
+    return event.kind() == Event::Kind::kTimer && event.node.value > world.servers() &&
+           due == world.now();
+  };
+  for (auto& entry : world.scheduler_.lift(is_due)) {
+    entry.time = NodeClock::kNotBeforeTheThaw;
+    world.scheduler_.put_back(entry);
+  }
+}
+
+void Stepper::schedule_last(World& world, std::uint32_t action) {
+  world.scheduler_.at(world.now(), ~0U, {.head = Event::Kind::kAction, .incarnation = action});
+}
+
+void Stepper::repeat_draws(World& world, NodeId n, bool for_boot) {
+  // A boot must not repeat the draws of the incarnation before it.
+  const std::uint64_t phase = 2 * std::uint64_t{world.incarnation(n)} + (for_boot ? 1 : 0);
+  world.service(world.node(n), {}).rng =
+      Rng(hash_of(world.config_.seed, hash_text("repeated draws"), n.value, phase));
+}
+
+bool Stepper::inspected_beyond(World& world, NodeId n) {
+  return (std::exchange(world.inspected_, 0) & ~(std::uint64_t{1} << n.value % 64)) != 0;
+}
+
+const Rng& Stepper::rng(const World& world, NodeId n) {
+  return world.service(world.node(n), {}).rng;
+}
+
+void Stepper::identify_payload(const World& world, NodeId receiver, Payload payload,
+                               StateHasher& h) {
+  const Service& service = world.service(world.node(receiver), {});
+  world.prototypes_[service.prototype]->identify_payload(h, world.pool_.header(payload));
+}
+
+/// The name of a slot's or a log's type. Its index depends on the order of the first writes.
+static std::uint64_t name_of_store(const DurableBase& store) {
+  return store.type() != nullptr ? store.type()->id : 0;
+}
+
+void Stepper::identify_disk(const World& world, NodeId n, StateHasher& h) {
+  const Storage* const storage = world.service(world.node(n), {}).storage.get();
+  h(storage != nullptr);
+  if (storage == nullptr) return;
+  std::uint64_t stores = 0;
+  for (const Cloned<DurableBase>& store : storage->stores_) {
+    stores += h.apart([&] { h(name_of_store(*store)), store->identify(h); });
+  }
+  h(stores, storage->in_flight_);
+  identify_batch(world, n, storage->syncing(), h);
+  identify_batch(world, n, storage->gathering(), h);
+}
+
+void Stepper::identify_batch(const World& world, NodeId n, const WriteBatch& batch,
+                             StateHasher& h) {
+  const Storage& storage = *world.service(world.node(n), {}).storage;
+  h(batch.writes.size(), batch.tags.size());
+  for (const WriteBatch::Write& write : batch.writes) {
+    h(name_of_store(*storage.stores_[write.store]), write.step, write.index);
+  }
+  for (const Payload tag : batch.tags) identify_payload(world, n, tag, h);
+  // Only the messages that a node sends to itself keep their order.
+  std::uint64_t sends = 0;
+  std::uint64_t to_itself = 0;
+  for (const HeldSend& send : batch.sends) {
+    sends += h.apart([&] {
+      h(send.to, send.to.node == n ? ++to_itself : 0);
+      identify_payload(world, send.to.node, send.payload, h);
+    });
+  }
+  h(sends);
+}
+
+}  // namespace seedbed
