@@ -54,6 +54,7 @@ class Site : public Process<Site, tx::Request, Work, Worked, Prepare, Vote, Deci
     for (const auto& [txn, local] : locals()) phases.emplace(txn, local.phase);
     d("state", states)("phase", phases);
   }
+  void identity(auto& h) const { Participant::identity(h), Coordinator::identity(h), h(life_); }
 
  private:
   Life life_ = 0;

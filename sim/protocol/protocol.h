@@ -267,6 +267,9 @@ struct Protocol {
   /// Creates the client with this zero-based number, in place of the workload's own.
   std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
                                                std::uint32_t number) = nullptr;
+  /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
+  /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
+  bool draws_may_repeat = false;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {

@@ -23,6 +23,7 @@
 #include "sim/protocol/protocol.h"
 #include "sim/run/comparison_plan.h"
 #include "sim/run/published.h"
+#include "sim/run/schedule.h"
 #include "sim/run/slo.h"
 #include "sim/workload/config.h"
 #include "sim/world/config.h"
@@ -106,6 +107,9 @@ struct Scenario {
   /// The least fraction of the operations that must succeed.
   std::optional<Probability> availability;
   std::vector<Objective> slo;    // At most one for each metric.
+  ExhaustBounds exhaust;         // For `exhaust`; no run depends on it.
+  /// If set, these steps are all that happens, and nothing is left to timing.
+  std::optional<std::vector<ScheduleStep>> schedule;
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }
