@@ -106,7 +106,7 @@ std::string steps_text(const ExhaustResult& result) {
       // The text leaves out the syncs that complete at once, which are the normal case.
       const bool is_joined = i == 0 || &step != &result.steps[i].front();
       if (is_joined && step.action == Stepper::Action::kSync) continue;
-      parts.push_back(text_of(step, result.scenario->servers()) +
+      parts.push_back(text_of(step, result.scenario->node_names()) +
                       (is_joined ? " before its disk syncs" : ""));
     }
     if (parts.empty()) continue;
@@ -146,7 +146,7 @@ ExhaustJson counterexample_json(const ExhaustResult& result, const ExhaustExtras
   if (!result.violation) return nullptr;
   ExhaustJson schedule = ExhaustJson::array();
   for (const ScheduleStep& step : result.scenario->schedule.value()) {
-    schedule.push_back(text_of(step, result.scenario->servers()));
+    schedule.push_back(text_of(step, result.scenario->node_names()));
   }
   return {{"check", result.violation->check},
           {"message", result.violation->message},

@@ -103,7 +103,7 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
 
 CheckOutcome slo_outcome(const Run& run) {
   if (run.measured()) return unchecked(kSloCheck, "run", kMeasured);
-  if (run.stopped_early()) return undecided(kSloCheck, "run", kStopped);
+  if (run.stopped_early()) return undecided(kSloCheck, "run", why_stopped(run));
   return check_slo(run);
 }
 
@@ -155,7 +155,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(
         undecided("schedule", "run",
                   fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
-                              text_of(step, scenario.servers()))));
+                              text_of(step, scenario.node_names()))));
   }
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
@@ -163,7 +163,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.push_back(recovery_outcome(run, operations));
   }
   if (scenario.availability && run.stopped_early()) {
-    outcomes.emplace_back(undecided("availability", "run", kStopped));
+    outcomes.emplace_back(undecided("availability", "run", why_stopped(run)));
   } else if (scenario.availability) {
     outcomes.push_back(check_availability(run, operations));
   }

@@ -42,6 +42,8 @@ void add_readings(calls::Readings readings, Result& result) {
 
 }  // namespace
 
+std::string node_name(NodeId n, std::uint32_t servers) { return NodeNames{servers}(n); }
+
 Result judge(const Run& run) {
   const Scenario& scenario = run.scenario();
   const World& world = run.world();

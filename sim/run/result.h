@@ -108,4 +108,7 @@ class Run;
 /// A run that stopped early leaves the latter undecided.
 Result judge(const Run& run);
 
+/// The name of a node if the servers are n1, n2, ... `World::names` also knows other numberings.
+std::string node_name(NodeId n, std::uint32_t servers);
+
 }  // namespace seedbed

@@ -23,7 +23,7 @@ std::string payload_text(const World& world, const Event& event) {
   const PayloadHeader& payload = world.payloads().header(event.payload);
   std::string text;
   payload.type->text(payload.object(), text);
-  rename_clients(text, world.servers());
+  text = world.names().rewritten_content(std::move(text));
   return text;
 }
 
@@ -106,9 +106,9 @@ bool is_at_rest(const World& world) {
   });
 }
 
-std::string text_of(const ScheduleStep& step, std::uint32_t servers) {
-  const std::string node = node_name(step.node, servers);
-  const std::string from = node_name(step.from, servers);
+std::string text_of(const ScheduleStep& step, const NodeNames& names) {
+  const std::string node = names(step.node);
+  const std::string from = names(step.from);
   switch (step.action) {
     case Stepper::Action::kDeliver:
       return fmt::format("{} receives from {}: {}", node, from, step.what);

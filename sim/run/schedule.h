@@ -63,6 +63,6 @@ bool is_next_operation(const World& world, const Event& event);
 bool is_at_rest(const World& world);
 
 /// "n2 receives Ping round=1 from n1".
-std::string text_of(const ScheduleStep& step, std::uint32_t servers);
+std::string text_of(const ScheduleStep& step, const NodeNames& names);
 
 }  // namespace seedbed

@@ -64,7 +64,7 @@ ExhaustResult explore(ExhaustBounds bounds, const ExhaustLimits& limits = {}) {
 std::vector<std::string> schedule_of(const ExhaustResult& result) {
   std::vector<std::string> lines;
   for (const ScheduleStep& step : result.scenario->schedule.value()) {
-    lines.push_back(text_of(step, result.scenario->servers()));
+    lines.push_back(text_of(step, result.scenario->node_names()));
   }
   return lines;
 }

@@ -14,9 +14,9 @@
 
 namespace seedbed {
 
-std::string line_of(const ScheduleStep& step, std::uint32_t servers) {
+std::string line_of(const ScheduleStep& step, const NodeNames& names) {
   using Action = Stepper::Action;
-  const std::string node = node_name(step.node, servers);
+  const std::string node = names(step.node);
   if (step.action == Action::kSync) return fmt::format("{{ sync: {} }}", node);
   if (step.action == Action::kCrash) return fmt::format("{{ crash: {} }}", node);
   const std::string what = text_to_line(step.what);
@@ -27,7 +27,7 @@ std::string line_of(const ScheduleStep& step, std::uint32_t servers) {
   const char* const key = step.action == Action::kDeliver ? "deliver"
                           : step.action == Action::kLose  ? "lose"
                                                           : "duplicate";
-  return fmt::format("{{ from: {}, to: {}, {}: {}{} }}", node_name(step.from, servers), node, key,
+  return fmt::format("{{ from: {}, to: {}, {}: {}{} }}", names(step.from), node, key,
                      what, nth);
 }
 
@@ -53,7 +53,7 @@ std::string counterexample_document(const std::string& file, YamlNode root,
   if (scenario.checks && !scenario.checks->empty()) set("check", list(*scenario.checks));
   std::vector<std::string> lines;
   for (const ScheduleStep& step : scenario.schedule.value()) {
-    lines.push_back(line_of(step, scenario.servers()));
+    lines.push_back(line_of(step, scenario.node_names()));
   }
   set("schedule", list(lines));
   set("expect",

@@ -79,6 +79,6 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits = {}
 std::string counterexample_document(const std::string& file, YamlNode root,
                                     const ExhaustResult& result);
 /// "{ deliver: Ping round=1, from: n1, to: n2 }".
-std::string line_of(const ScheduleStep& step, std::uint32_t servers);
+std::string line_of(const ScheduleStep& step, const NodeNames& names);
 
 }  // namespace seedbed

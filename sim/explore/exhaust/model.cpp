@@ -176,7 +176,7 @@ Effect Model::learn(const State& state, Id event, const std::vector<Move>& path)
   Run run = replay(path, 0);
   const Probe probe(run, renamings_[0]);
   if (probe.node(n).hash != hash(node_parts_, state.nodes[n.value - 1], 0)) {
-    refuse_identity(fmt::format("{} ends up different", node_name(n, run.world().servers())));
+    refuse_identity(fmt::format("{} ends up different", run.world().names()(n)));
   }
   const History& history = std::as_const(run).world().history();
   const std::size_t recorded = history.invocations() + history.completions();
@@ -250,7 +250,7 @@ Stepper::Choice Model::choice_for(const Run& run, Move move, std::size_t renamin
   if (place) return {move.action, key.node, *place};
   if (renaming != 0) refuse_renaming(renaming, events_[move.event].node);
   refuse_identity(fmt::format("a {} for {} is pending after only one of them", name_of(key.kind),
-                              node_name(key.node, run.world().servers())));
+                              run.world().names()(key.node)));
 }
 
 Run Model::replay(const std::vector<Move>& path, std::size_t renaming) {

@@ -41,7 +41,7 @@ std::uint64_t hash_or_refusal(const StateHasher& h, std::string_view owner,
   throw CannotRun(fmt::format(
       "exhaust does not model CPU time, but {} calls Context::work or Context::compute; set the "
       "parameters for these costs to 0",
-      node_name(n, world.servers())));
+      world.names()(n)));
 }
 
 }  // namespace
