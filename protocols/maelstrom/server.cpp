@@ -28,7 +28,6 @@ std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
   return number;
 }
 
-
 /// `shape` is the message without names and numbers.
 [[noreturn]] void misbehaves(const std::string& shape, const std::string& message) {
   throw AssertionFailed("program: " + shape, message);

@@ -119,8 +119,9 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   TimerId transfer_timer() const { return transfer_timer_; }
 
   LogView log_view() const override {
-    return view_of(log_.entries(), commit_index_,
-                   [](const Entry& e) { return LogView::Entry{e.term, e.term}; });
+    return view_of(log_.entries(), commit_index_, [](const Entry& e) {
+      return LogView::Entry{e.term, e.term};
+    });
   }
   void describe(auto& d) const {
     d("role", role_)("current_term", current_term_)("voted_for", voted_for_)("log", log_);

@@ -11,8 +11,8 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>

@@ -32,11 +32,10 @@ std::string list_of(const std::vector<std::string>& lines) {
 /// In the order in which a person reads: what, who, how long, what goes wrong, what comes of it.
 void put_in_order(YamlNode& root) {
   constexpr std::string_view kOrder[] = {
-      "name",      "about",     "plugin",   "protocol", "variant", "mutant",       "with",
-      "first_node",
-      "nodes",     "groups",    "spares",   "duration", "calm",    "settle",       "seed",
-      "tie_break", "network",   "clocks",   "cpu",      "disk",    "fault_points", "workload",
-      "chaos",     "decisions", "progress", "slo", "check",    "rules",   "on_violation", "expect"};
+      "name",     "about",  "plugin", "protocol", "variant",      "mutant",   "with",  "first_node",
+      "nodes",    "groups", "spares", "duration", "calm",         "settle",   "seed",  "tie_break",
+      "network",  "clocks", "cpu",    "disk",     "fault_points", "workload", "chaos", "decisions",
+      "progress", "slo",    "check",  "rules",    "on_violation", "expect"};
   const auto place = [&](const YamlNode& node) {
     return std::find(std::begin(kOrder), std::end(kOrder), node.key) - std::begin(kOrder);
   };

@@ -58,8 +58,9 @@ Reproduction minimize(Reproduction listed, const Failing& failing, std::size_t e
 /// no single item can go, and elsewhere it may stop lower.
 Reproduction smallest(const Reproduction& drawn, const Failing& failing);
 
-/// Replaces all three steps for real programs. `runs` is about how many candidates `failing` allows.
-/// `can_list`: whether its run ends normally, so that its faults and operations can be listed.
+/// Replaces all three steps for real programs. `runs` is about how many candidates `failing`
+/// allows. `can_list`: whether its run ends normally, so that its faults and operations can be
+/// listed.
 Reproduction shrink_programs(Reproduction start, const Failing& failing, std::size_t runs,
                              bool can_list);
 /// A cheaper `minimize`, which starts with the operations and tries no other seeds.

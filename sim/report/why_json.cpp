@@ -69,8 +69,7 @@ WhyJson story_line_json(const StoryLine& line, const NodeNames& names) {
 
 WhyJson subjects_json(const WhyStory& story, const Violation& violation) {
   WhyJson nodes = WhyJson::array(), values = WhyJson::array();
-  for (const NodeId n : violation.nodes)
-    nodes.push_back(story.run.world().names()(n));
+  for (const NodeId n : violation.nodes) nodes.push_back(story.run.world().names()(n));
   for (const Subject& s : story.found.subjects)
     values.push_back({{"field", s.field}, {"value", s.value}});
   return {{"nodes", nodes}, {"operations", violation.subjects.operations}, {"values", values}};

@@ -262,7 +262,8 @@ void Run::thrown() {
       finding.message = failed.what();  // It already has the names.
     }
   } catch (const external::NotSimulated& gap) {
-    not_simulated_ = fmt::format("the program on {} {}", world_.names()(world_.acting()), gap.what());
+    not_simulated_ =
+        fmt::format("the program on {} {}", world_.names()(world_.acting()), gap.what());
     over_ = true;
     return;
   } catch (const std::bad_alloc&) {
@@ -488,9 +489,13 @@ void Run::found(Report::Finding finding) {
   };
   // Many violations of one check must not crowd out the first of another.
   if (violations_.size() < kMostViolations || !has_failed(finding.invariant)) {
-    violations_.push_back({std::string(finding.invariant), world_.now(), world_.events(),
-                           std::move(finding.nodes), std::move(finding.message),
-                           std::move(finding.shape), {{}, report_.take_subjects(finding.invariant)}});
+    violations_.push_back({std::string(finding.invariant),
+                           world_.now(),
+                           world_.events(),
+                           std::move(finding.nodes),
+                           std::move(finding.message),
+                           std::move(finding.shape),
+                           {{}, report_.take_subjects(finding.invariant)}});
   }
   if (scenario_->on_violation != OnViolation::kStop) return;
   // A scenario that expects several violations runs on until it has seen them all.

@@ -106,8 +106,8 @@ struct Scenario {
   std::uint32_t first_node = 1;  // The number in the first server's name.
   /// The least fraction of the operations that must succeed.
   std::optional<Probability> availability;
-  std::vector<Objective> slo;    // At most one for each metric.
-  ExhaustBounds exhaust;         // For `exhaust`; no run depends on it.
+  std::vector<Objective> slo;  // At most one for each metric.
+  ExhaustBounds exhaust;       // For `exhaust`; no run depends on it.
   /// If set, these steps are all that happens, and nothing is left to timing.
   std::optional<std::vector<ScheduleStep>> schedule;
 

@@ -101,10 +101,9 @@ void Temporal::on_event(std::uint64_t number, Time, const Event& event,
 }
 
 void Temporal::break_down(const Event& event, const PayloadHeader* payload) const {
-  throw EndOfProcess(
-      *state_.breakdown,
-      fmt::format("{}, while {} was handling {}", state_.breakdown->message,
-                  state_.names(event.node), text_of(event, payload, state_.names)));
+  throw EndOfProcess(*state_.breakdown,
+                     fmt::format("{}, while {} was handling {}", state_.breakdown->message,
+                                 state_.names(event.node), text_of(event, payload, state_.names)));
 }
 
 void Temporal::on_turn(const Event& event, const PayloadHeader* payload) {

@@ -84,9 +84,9 @@ Evidence linearization_evidence(const PartsVerdict& found, const Recorded& recor
   }
   Evidence evidence{.prefix = found.order.size()};
   for (const auto& [i, rank] : ranks) {
-    const Evidence::Role role = i == found.blocked                      ? Evidence::Role::kBlamed
+    const Evidence::Role role = i == found.blocked                    ? Evidence::Role::kBlamed
                                 : std::ranges::binary_search(core, i) ? Evidence::Role::kInvolved
-                                                                        : Evidence::Role::kContext;
+                                                                      : Evidence::Role::kContext;
     evidence.bars.push_back(bar_of(recorded.operations[i], role));
     evidence.bars.back().rank = rank;
   }

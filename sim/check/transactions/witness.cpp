@@ -91,8 +91,8 @@ Evidence evidence_of(const History& history, const Anomaly& anomaly) {
       evidence.cycles.back().push_back(
           {s.from < history.size() ? history[s.from].offset : ~std::uint64_t{0},
            name_of(history, s.from), accesses_of(history, s.from, keys),
-           std::string(name_of(s.edge)),
-           s.key == kNone ? "" : std::string(history.key_name(s.key)), why(history, s)});
+           std::string(name_of(s.edge)), s.key == kNone ? "" : std::string(history.key_name(s.key)),
+           why(history, s)});
     }
   }
   if (!evidence.cycles.empty() || !history.options().timed) return evidence;

@@ -27,8 +27,7 @@ std::string line_of(const ScheduleStep& step, const NodeNames& names) {
   const char* const key = step.action == Action::kDeliver ? "deliver"
                           : step.action == Action::kLose  ? "lose"
                                                           : "duplicate";
-  return fmt::format("{{ from: {}, to: {}, {}: {}{} }}", names(step.from), node, key,
-                     what, nth);
+  return fmt::format("{{ from: {}, to: {}, {}: {}{} }}", names(step.from), node, key, what, nth);
 }
 
 std::string counterexample_document(const std::string& file, YamlNode root,

@@ -73,8 +73,8 @@ Who who_of(const Draft& draft) {
   who.certain = draft.errors != nullptr && who.protocol != nullptr &&
                 !(draft.nodes && draft.groups) && draft.errors->clean("nodes") &&
                 draft.errors->clean("groups") && draft.errors->clean("spares") &&
-                draft.errors->clean("first_node") &&
-                draft.errors->clean("workload") && draft.errors->clean("network.topology");
+                draft.errors->clean("first_node") && draft.errors->clean("workload") &&
+                draft.errors->clean("network.topology");
   return who;
 }
 

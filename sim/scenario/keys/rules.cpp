@@ -269,8 +269,10 @@ void choose_for_servers(const Cursor& root, Scenario& s) {
     if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
     for (const Fault& fault : s.chaos[i].one_of) {
       if (const std::string role = unknown_role(fault, s); !role.empty()) {
-        at.error(fmt::format("no server can be recognised as {0}; name a line of its log in "
-                             "`with: {{ roles: {{ {0}: TEXT }} }}`", role));
+        at.error(
+            fmt::format("no server can be recognised as {0}; name a line of its log in "
+                        "`with: {{ roles: {{ {0}: TEXT }} }}`",
+                        role));
       }
     }
   }

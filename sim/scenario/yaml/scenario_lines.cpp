@@ -126,10 +126,9 @@ std::string line_of(const ListedOperation& operation) {
 std::string line_of(const Decision& decision, const NodeNames& names) {
   constexpr std::string_view kVerbs[] = {"lose", "keep", "delay", "duplicate"};
   const MessageKey& key = decision.key;
-  std::string line = fmt::format("{{ {}: {}, from: {}, to: {}, sent: {}",
-                                 kVerbs[static_cast<std::size_t>(decision.kind)],
-                                 text_to_line(decision.message), names(key.from), names(key.to),
-                                 to_text(key.sent - Time{}));
+  std::string line = fmt::format(
+      "{{ {}: {}, from: {}, to: {}, sent: {}", kVerbs[static_cast<std::size_t>(decision.kind)],
+      text_to_line(decision.message), names(key.from), names(key.to), to_text(key.sent - Time{}));
   if (key.nth != 0) line += fmt::format(", nth: {}", key.nth);
   const bool late = decision.kind >= Decision::Kind::kDelay;
   if (late) line += ", by: " + to_text(decision.by);

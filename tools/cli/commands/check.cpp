@@ -226,7 +226,9 @@ static int check(const CheckHistoryOptions& options) {
     CheckReport labelled = report;
     for (WitnessOp& op : labelled.witness) op.role = std::string(label_of(op.role));
     for (auto& note : labelled.notes) note.first = std::string(label_of(note.first));
-    write_file(options.report, check_page({options.file, {file.text(), format}, report,
+    write_file(options.report, check_page({options.file,
+                                           {file.text(), format},
+                                           report,
                                            json_of(labelled, check, file.text(), wall.count())}));
   }
   if (options.json) {

@@ -92,8 +92,7 @@ std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names)
     std::string text = fmt::format(
         "{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), time_text(lines.back().at).size(),
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
-        kMarks[static_cast<std::size_t>(line.reason)],
-        line.node ? names(line.node) : "");
+        kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "");
     const std::size_t indent = text.size();
     for (const char c : event_rows(line, trace_width() - indent))
       (text += c).append(c == '\n' ? indent : 0, ' ');
@@ -164,8 +163,7 @@ std::string why_text(const WhyStory& story) {
                                  time_text(v->at), shown(v->message)));
     text += summary_text(found) + critical_text(found) + '\n';
   }
-  text +=
-      lines_text(found.story, names) + legend(found.story) + states_text(found.states, names);
+  text += lines_text(found.story, names) + legend(found.story) + states_text(found.states, names);
   if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
   return text +
          styled(Style::kDim, (story.shrunk.empty() ? "replay: " : "keep: ") + story.command) + '\n';
