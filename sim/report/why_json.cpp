@@ -75,7 +75,7 @@ WhyJson subjects_json(const WhyStory& story, const Violation& violation) {
   return {{"nodes", nodes}, {"operations", violation.subjects.operations}, {"values", values}};
 }
 
-WhyJson why_states_json(const States& states, const NodeNames& names) {
+WhyJson why_states_json(const seedbed::States& states, const NodeNames& names) {
   WhyJson json = WhyJson::array();
   for (const auto& [node, fields] : states) {
     json.push_back({{"node", names(node)}, {"fields", WhyJson::object()}});

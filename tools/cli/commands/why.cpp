@@ -74,7 +74,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
   const Shrunk shrunk =
       shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr}, failure, pool,
-                     budget.value_or(std::chrono::hours(24 * 365)));
+                     {.time = budget});
   if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.digest == failure.digest)
     return {scenario, ""};
   const ReproductionSize size = size_of(shrunk.found);

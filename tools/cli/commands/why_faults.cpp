@@ -32,7 +32,7 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
     const FaultRecord& fault = run.chaos().records()[i];
     if (fault.on.empty()) continue;
     std::string what =
-        fmt::format("{} {}", fault.name, join_names(fault.on, run.world().servers()));
+        fmt::format("{} {}", fault.name, join_names(fault.on, run.world().names()));
     if (!fault.detail.empty()) what += fmt::format(" ({})", fault.detail);
     if (fault.until) what += " for " + to_text((*fault.until - fault.at) / 1'000'000 * 1'000'000);
     faults.push_back(
