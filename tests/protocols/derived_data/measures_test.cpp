@@ -9,22 +9,22 @@
 namespace seedbed::derived_data {
 namespace {
 
-double requests_per_read(const std::string& file, Probability loss) {
+double requests_in(const std::string& file, Probability loss) {
   const auto scenario = testing::read("papers/derived_data/" + file);
   scenario->published.reset();
   scenario->world.network.loss = loss;
   seedbed::Run run(scenario);
   run.to_end();
-  return static_cast<double>(RequestsPerRead::count(run.world()).value()) / 1e9;
+  return static_cast<double>(requests_per_read(run.world()).value()) / 1e9;
 }
 
 TEST(DerivedDataMeasures, RequestsPerReadIncludeRetries) {
-  EXPECT_EQ(requests_per_read("joined.yaml", {}), 1.0);
-  EXPECT_EQ(requests_per_read("apart.yaml", {}), 4.0);
+  EXPECT_EQ(requests_in("joined.yaml", {}), 1.0);
+  EXPECT_EQ(requests_in("apart.yaml", {}), 4.0);
   // An attempt that reaches the view succeeds if its response arrives and, without a join, the six
   // messages to and from the source do too: 1 / 0.9 and 4 / 0.9^7.
-  EXPECT_NEAR(requests_per_read("joined.yaml", Probability::percent(10)), 1.11, 0.05);
-  EXPECT_NEAR(requests_per_read("apart.yaml", Probability::percent(10)), 8.36, 0.8);
+  EXPECT_NEAR(requests_in("joined.yaml", Probability::percent(10)), 1.11, 0.05);
+  EXPECT_NEAR(requests_in("apart.yaml", Probability::percent(10)), 8.36, 0.8);
 }
 
 }  // namespace
