@@ -234,8 +234,8 @@ TEST_F(Maelstrom, DiskFaultsApplyToItsFiles) {
   };
   const Result sound = after("");
   EXPECT_EQ(sound.verdict, Verdict::kPass) << what_fails(sound);
-  for (const std::string fault : {"disk_full", "disk_error"}) {
-    const Result result = after("{ at: 500ms, " + fault + ": n1, for: 500ms }, ");
+  for (const std::string fault : {"disk_full: n1", "disk_error: n1, chance: 100%"}) {
+    const Result result = after("{ at: 500ms, " + fault + ", for: 500ms }, ");
     EXPECT_EQ(result.verdict, Verdict::kPass) << fault << what_fails(result);
     EXPECT_GT(result.info, sound.info + 2) << fault;
   }
