@@ -213,4 +213,15 @@ def unix_names():
     return got
 
 
+@gives((1, "lo"))
+def first_interface():
+    return socket.if_nameindex()[0]
+
+
+@gives(True)
+def shared_port():
+    first = socket.create_server((HERE, 0), reuse_port=True)
+    return socket.create_server(first.getsockname(), reuse_port=True).getsockname() == first.getsockname()
+
+
 main()
