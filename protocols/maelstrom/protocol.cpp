@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/services.h"
+#include "sim/workload/client.h"
 
 namespace seedbed::maelstrom {
 
@@ -14,6 +16,11 @@ namespace {
 
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kSyncLies, &faults::kBitRot};
 constexpr std::string_view kWeatherBeyond[] = {"network.duplicate", "network.corrupt"};
+
+constexpr MetricInfo kMetrics[] = {
+    {kServerMessages, "messages between servers, or between servers and services such as lin-kv"},
+    {kClientMessages, "messages from and to clients, including `init` and `topology`"},
+};
 
 constexpr TopicInfo kTopics[] = {
     {"real-programs",
@@ -74,12 +81,14 @@ constinit const Protocol kProtocol = {
     .parameters = kParametersOf<Parameters>,
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kWeatherBeyond,
+    .metrics = kMetrics,
     .make = make_process<Server, Parameters>,
     .deploy = deploy,
     .topics = kTopics,
     .real_programs = true,
     .notes = notes,
     .helper = make_services,
+    .client = make_client<Client>,
 };
 
 }  // namespace seedbed::maelstrom

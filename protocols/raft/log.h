@@ -3,9 +3,11 @@
 // committed, and so the same on all servers.
 #pragma once
 
+#include <string>
 #include <utility>
 
 #include "protocols/raft/messages.h"
+#include "sim/base/identity.h"
 #include "sim/base/shared_log.h"
 
 namespace seedbed::raft {
@@ -63,6 +65,10 @@ class Log {
   LogPosition base_;
   LogPosition last_;
   SharedLog<Entry> entries_;
+  SEEDBED_IDENTITY(3);
 };
+
+/// The terms of the last entries, as in the paper's figures: "[1 1 2]", or "[from 661: 3 3 4]".
+std::string brief_text(const Log& log);
 
 }  // namespace seedbed::raft

@@ -15,6 +15,7 @@
 #include "protocols/two_phase_commit/messages.h"
 #include "protocols/two_phase_commit/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/world/context.h"
 
 namespace seedbed::two_phase_commit {
@@ -28,6 +29,11 @@ class Coordinator : public Host {
     kRecording,      // it has decided, and is not sure yet that a crash cannot take it back
     kTelling,
   };
+  friend constexpr std::string_view name_of(State state) {
+    constexpr std::string_view kNames[] = {"working", "voting", "precommitting", "recording",
+                                           "telling"};
+    return kNames[static_cast<std::uint8_t>(state)];
+  }
   struct Part {
     NodeId node;
     Life life = 0;
@@ -133,6 +139,7 @@ class Coordinator : public Host {
   std::map<NodeId, Client> clients_;
   std::uint64_t decisions_ = 0;
   Decided decided_;
+  SEEDBED_IDENTITY(9);
 };
 
 }  // namespace seedbed::two_phase_commit

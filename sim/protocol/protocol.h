@@ -131,6 +131,8 @@ struct TopicInfo {
   std::string_view see;    // "scenarios/saga/trip.yaml: what can be seen there"
 };
 
+struct ClientPlan;
+
 /// What is known before the first node boots.
 struct Deployment {
   std::uint64_t seed = 0;
@@ -253,15 +255,21 @@ struct Protocol {
   std::string (*cannot_recover)(const World& world) = nullptr;
   /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
   std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the scenario lists services, which may override the parameters.
-  Duration (*recovery_of_services)(std::span<const Value> parameters,
-                                   const calls::ServiceGraph& services) = nullptr;
+  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
+  Duration (*recovery_under)(std::span<const Value> parameters,
+                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
   const NetworkServers* network_servers = nullptr;
+  /// Creates the client with this zero-based number, in place of the workload's own.
+  std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
+                                               std::uint32_t number) = nullptr;
+  /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
+  /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
+  bool draws_may_repeat = false;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -320,7 +328,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 22;
+constexpr unsigned kPluginAbi = 23;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

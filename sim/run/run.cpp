@@ -62,7 +62,8 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
 
 Run::Run(std::shared_ptr<const Scenario> scenario)
     : scenario_(std::move(scenario)),
-      world_(scenario_->world, scenario_->nodes, scenario_->spares),
+      world_(scenario_->schedule ? Stepper::config_for(scenario_->world) : scenario_->world,
+             scenario_->nodes, scenario_->spares),
       chaos_(std::shared_ptr<const ChaosPlan>(scenario_, &scenario_->chaos),
              scenario_->world.seed) {
   add_servers();
@@ -74,7 +75,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
     watched.push_back({"", temporal::Operator::kTrigger, t.when, {}, {}});
   }
   if (!watched.empty() || scenario_->breakdown) {
-    temporal_ = std::make_unique<Temporal>(watched, world_.servers(), scenario_->breakdown);
+    temporal_ = std::make_unique<Temporal>(watched, scenario_->node_names(), scenario_->breakdown);
   }
   if (scenario_->published) {
     for (const PublishedMeasure& p : scenario_->published->measures) {
@@ -85,6 +86,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
   world_.schedule_action(Time{} + scenario_->duration, kHeal);
   world_.schedule_action(scenario_->end(), kEnd);
   chaos_.start(world_);
+  if (scenario_->schedule) begin_schedule();
 }
 
 /// Tells a server's process all that it must know before it boots.
@@ -135,6 +137,7 @@ static Deployment deployment_of(const Scenario& scenario) {
 void Run::add_servers() {
   const Scenario& scenario = *scenario_;
   const Protocol& protocol = *scenario.protocol;
+  world_.set_names(scenario.node_names());
   const std::vector<std::uint32_t> groups = scenario.group_sizes();
   Deployment deployment = deployment_of(scenario);
   deployment.groups = groups;
@@ -175,11 +178,13 @@ void Run::add_workload() {
   const NetworkServers* const servers = scenario_->protocol->network_servers;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
                                      scenario_->final_reads_at(), servers != nullptr);
+  const auto own = scenario_->protocol->client;
+  const auto make = own != nullptr ? own : config.kind->client;
   for (std::uint32_t i = 0; i < config.clients; ++i) {
     if (servers == nullptr) {
-      world_.add_node({config.kind->client(plan, i)});
+      world_.add_node({make(plan, i)});
     } else {
-      world_.add_node({config.kind->client(plan, i), servers->adapter(deployment_of(*scenario_))},
+      world_.add_node({make(plan, i), servers->adapter(deployment_of(*scenario_))},
                       servers->warmup(scenario_->parameters));
     }
   }
@@ -244,20 +249,21 @@ void Run::thrown() {
   const std::string& handled = world_.failed_in();
   const auto threw = [&](const std::string& type, const std::string& description) {
     if (scenario_->protocol->real_programs) throw;
-    finding.message = "threw " + description;
+    finding.message = "threw " + world_.names().rewritten(description);
     finding.shape = fmt::format("threw {} in {}", type, handled.substr(0, handled.find(' ')));
   };
   try {
     throw;
   } catch (const AssertionFailed& failed) {
-    finding.message = failed.what();
+    finding.message = world_.names().rewritten_content(failed.what());
     finding.shape = failed.shape();
     if (const auto* ended = dynamic_cast<const EndOfProcess*>(&failed)) {
       finding.invariant = ended->check();
+      finding.message = failed.what();  // It already has the names.
     }
   } catch (const external::NotSimulated& gap) {
-    not_simulated_ = fmt::format("the program on {} {}",
-                                 node_name(world_.acting(), world_.servers()), gap.what());
+    not_simulated_ =
+        fmt::format("the program on {} {}", world_.names()(world_.acting()), gap.what());
     over_ = true;
     return;
   } catch (const std::bad_alloc&) {
@@ -269,8 +275,7 @@ void Run::thrown() {
   }
   const NodeId n = world_.acting();
   if (!handled.empty()) {
-    finding.message +=
-        fmt::format(", while {} was handling {}", node_name(n, world_.servers()), handled);
+    finding.message += fmt::format(", while {} was handling {}", world_.names()(n), handled);
   }
   if (n) finding.nodes = {n};
   found(std::move(finding));
@@ -406,6 +411,7 @@ void Run::act(std::uint32_t action) {
   if (action == kHeal) chaos_.heal(world_);
   if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
   if (action == kEnd) end();
+  if (action > kEnd) act_on_schedule(action);
 }
 
 void Run::tell_faults() {
@@ -421,7 +427,9 @@ void Run::end() {
   for (Cloned<MeasureBase>& measure : measures_) {
     if (!measure->value()) measure->end(world_);
   }
-  for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
+  if (!scenario_->schedule || is_at_rest(world_)) {
+    for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
+  }
   if (scenario_->calm > Duration{} && why_not_settled(*this).empty()) {
     for (Cloned<WatchBase>& watch : watches_) watch->settled(world_, report_);
   }
@@ -469,7 +477,10 @@ SEEDBED_HOT void Run::check_invariants(const Step& step) {
 }
 
 void Run::found_all(std::vector<Report::Finding> findings) {
-  for (Report::Finding& finding : findings) found(std::move(finding));
+  for (Report::Finding& finding : findings) {
+    finding.message = world_.names().rewritten(std::move(finding.message));
+    found(std::move(finding));
+  }
 }
 
 void Run::found(Report::Finding finding) {
@@ -478,10 +489,13 @@ void Run::found(Report::Finding finding) {
   };
   // Many violations of one check must not crowd out the first of another.
   if (violations_.size() < kMostViolations || !has_failed(finding.invariant)) {
-    rename_clients(finding.message, world_.servers());
-    violations_.push_back({std::string(finding.invariant), world_.now(), world_.events(),
-                           std::move(finding.nodes), std::move(finding.message),
-                           std::move(finding.shape)});
+    violations_.push_back({std::string(finding.invariant),
+                           world_.now(),
+                           world_.events(),
+                           std::move(finding.nodes),
+                           std::move(finding.message),
+                           std::move(finding.shape),
+                           {{}, report_.take_subjects(finding.invariant)}});
   }
   if (scenario_->on_violation != OnViolation::kStop) return;
   // A scenario that expects several violations runs on until it has seen them all.

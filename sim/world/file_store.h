@@ -57,6 +57,7 @@ class FileStore : public DurableBase {
   std::uint64_t places() const override;
   void rot(std::uint64_t place, std::uint64_t bits) override;
   void overwrite(std::uint64_t place, std::string_view bytes) override;
+  void identify(StateHasher& h) const override;
 
   std::uint32_t sector = 512;  // what the disk writes whole
 
@@ -73,7 +74,6 @@ class FileStore : public DurableBase {
   };
 
   void directory_changed() { later_names_.push_back(names_); }
-  bool is_named(Inode inode) const;
   void drop_nameless();
   void tear(File& file, std::uint64_t bits) const;
   std::uint64_t sectors(std::uint64_t size) const { return (size + sector - 1) / sector; }
