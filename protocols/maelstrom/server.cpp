@@ -28,6 +28,14 @@ std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
   return number;
 }
 
+/// Quotes the end of a program's standard error, where the reason for its exit usually is.
+std::string last_words(const std::deque<std::string>& lines) {
+  if (lines.size() <= 1) return lines.empty() ? "" : ": " + shown(lines.front());
+  std::string text = " after it wrote";
+  for (const std::string& line : lines) text += "\n  | " + shown(line);
+  return text + "\nto its standard error";
+}
+
 /// `shape` is the message without names and numbers.
 [[noreturn]] void misbehaves(const std::string& shape, const std::string& message) {
   throw AssertionFailed("program: " + shape, message);
@@ -207,12 +215,7 @@ void Server::attend(Context& ctx) {
   if (!node->doubts().empty()) diary_->doubts.insert(node->doubts());
   if (!node->refused().empty()) diary_->refused.insert(node->refused());
   if (!node->alive()) {
-    std::string message = "the program " + node->end();
-    const bool one_line = node->log_tail().size() == 1;
-    if (!node->log_tail().empty()) message += one_line ? ":" : "; its standard error ends with:";
-    for (const std::string& line : node->log_tail())
-      message += (one_line ? " " : "\n") + shown(line);
-    misbehaves(node->end(), message);
+    misbehaves(node->end(), "the program " + node->end() + last_words(node->log_tail()));
   }
   node.schedule(wake_, Wake{});
 }

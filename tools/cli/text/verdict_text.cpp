@@ -54,8 +54,11 @@ std::string render_checks(const Run& run, const Result& result) {
     for (const Violation& v : check.violations) {
       const std::string where =
           v.nodes.empty() ? "" : ", on " + join_names(v.nodes, run.world().names());
+      std::string message;
+      for (const char c : shown(v.message))
+        message += c == '\n' ? "\n           " : std::string(1, c);
       text += fmt::format("           at {}, event {}{}:\n           {}\n", to_text(v.at),
-                          grouped(v.event), where, shown(v.message));
+                          grouped(v.event), where, message);
     }
   }
   return text + render_not_checked(result.not_checked);
