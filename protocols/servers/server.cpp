@@ -26,6 +26,11 @@ void Server::configure(const Parameters& parameters) {
   }
 }
 
+void Server::on(Context& ctx, const Terminate&) {
+  ctx.after({}, Terminated{});
+  kill(ctx);
+}
+
 void Server::on(Context& ctx, const Relaunch&) {
   if (is_running_) return;
   role_ = {};

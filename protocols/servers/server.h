@@ -18,14 +18,18 @@ inline constexpr RoleInfo kRoles[] = {{"leader", "leaders", "primary", "primarie
 /// Returns the role of this name or its alias, or null.
 const RoleInfo* find_role(std::string_view name);
 
-class Server final : public HostProcess<Server, Terminate, Relaunch>, public Host {
+/// Marks in a trace that the fault `terminate` has killed the server.
+struct Terminated {};
+
+class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>, public Host {
  public:
   void configure(const Parameters& parameters);
 
   void start(Context& ctx, const Recovered&) { on(ctx, Relaunch{}); }
   void leave(Context& ctx) override { kill(ctx); }
   using Host::on;
-  void on(Context& ctx, const Terminate&) { kill(ctx); }
+  void on(Context& ctx, const Terminate&);
+  void on(Context&, const Terminated&) {}
   void on(Context& ctx, const Relaunch&);
 
   std::string_view role() const override { return is_running_ ? role_ : kDown; }

@@ -63,20 +63,29 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   return check;
 }
 
-/// Why real servers may never have served anything in this run, or "".
-std::string why_nothing_served(const Run& run) {
-  const NetworkServers* const servers = run.scenario().protocol->network_servers;
-  if (servers == nullptr) return "";
-  if (!run.scenario().workload) return servers->idle(run.world());
-  const bool is_unnoticed =
-      !run.scenario().progress && run.world().history().count(Completion::kOk) == 0;
-  return is_unnoticed ? "no operation was acknowledged" : "";
+/// Why a run of real servers must not pass although no check has failed, or "". A server that does
+/// not start again after a crash hides what it has lost.
+std::string why_unproven(const Run& run, const std::vector<Operation>& operations) {
+  const Scenario& scenario = run.scenario();
+  const NetworkServers* const servers = scenario.protocol->network_servers;
+  if (servers == nullptr || run.stopped_early()) return "";
+  if (!scenario.workload) return servers->idle(run.world());
+  if (run.world().history().count(Completion::kOk) == 0) return "no operation was acknowledged";
+  const auto is_permanent = [](const FaultRecord& fault) {
+    return fault.info->harm != Harm::kNone && !fault.on.empty();
+  };
+  if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
+  std::size_t final_reads = 0;
+  for (const Operation& op : operations) {
+    if (op.invoked_at < scenario.final_reads_at()) continue;
+    if (op.completion == Completion::kOk) return "";
+    ++final_reads;
+  }
+  if (final_reads == 0 || !scenario.workload->listed.empty()) return "";
+  return "no final read succeeded: the servers did not recover, or need a longer `settle`";
 }
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
-  if (const std::string why = why_nothing_served(run); !why.empty()) {
-    return undecided("progress", "run", why);
-  }
   if (!run.scenario().progress) return unchecked("progress", "run", "`progress: off` is set");
   if (run.measured()) return unchecked("progress", "run", kMeasured);
   if (run.stopped_early()) return undecided("progress", "run", why_stopped(run));
@@ -141,6 +150,12 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   outcomes.emplace_back(as_found(run, "assert"));
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
+  const CheckResult* const progress = std::get_if<CheckResult>(&outcomes.back());
+  if (const std::string why = why_unproven(run, operations); !why.empty()) {
+    if (progress == nullptr || progress->verdict == Verdict::kPass) {
+      outcomes.back() = undecided("progress", "run", why);
+    }
+  }
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
   }

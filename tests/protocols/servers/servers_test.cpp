@@ -27,9 +27,10 @@ using ::testing::ContainsRegex;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-std::string store_scenario() {
-  return testing::source_dir() + "/tests/protocols/servers/testdata/store.yaml";
+std::string store_file(const std::string& name) {
+  return testing::source_dir() + "/tests/protocols/servers/testdata/" + name;
 }
+std::string store_scenario() { return store_file("store.yaml"); }
 
 class Servers : public ::testing::Test {
  protected:
@@ -157,7 +158,66 @@ TEST_F(Servers, AServerThatExitsIsRestartedAndNeverPasses) {
                                            HasSubstr("n2 127.0.1.2 n1 n2"))));
   EXPECT_EQ(run({command, {"workload.clients", "1"}, {"progress", "off"}}).verdict,
             Verdict::kUnknown);
-  EXPECT_EQ(run({command, {"workload", "null"}}).verdict, Verdict::kUnknown);
+}
+
+TEST_F(Servers, ServersThatNeverRecoverDoNotPass) {
+  const std::string store = "python3 -S " + store_file("store.py");
+  const Result result = run({{"with.command", script("test -e log && exit 1; exec " + store)},
+                             {"chaos", "[{ at: 2s, terminate: all, for: 100ms }]"}});
+  EXPECT_GT(result.ok, 10U);
+  EXPECT_EQ(result.verdict, Verdict::kUnknown);
+}
+
+TEST_F(Servers, WithoutAWorkloadTheServersMustCommunicate) {
+  const auto verdict_with = [&](const std::string& command) {
+    std::ofstream(folder_ / "s.yaml")
+        << "protocol: servers\nnodes: 2\nduration: 3s\nsettle: 1s\nwith: { command: " << command
+        << " }\n";
+    Simulation simulation(
+        std::make_shared<Scenario>(read_scenario_file(folder_ / "s.yaml", {}).scenario.value()));
+    simulation.to_end();
+    return judge(simulation).verdict;
+  };
+  EXPECT_EQ(verdict_with("python3 -S " + store_file("store.py")), Verdict::kPass);
+  EXPECT_EQ(verdict_with("sleep 100"), Verdict::kUnknown);
+  EXPECT_EQ(verdict_with("sleep 1"), Verdict::kUnknown);
+}
+
+TEST_F(Servers, AdaptersServeEveryWorkloadAndRepeatFailedFinalReads) {
+  const std::string program = "python3 -S services.py";
+  for (const char* kind : {"echo", "unique-ids", "set", "counter", "broadcast", "txn", "log"}) {
+    const Result result = run({{"with.command", program},
+                               {"with.client", program + " client"},
+                               {"with.env.KIND", kind},
+                               {"nodes", "1"},
+                               {"settle", "4s"},
+                               {"workload", fmt::format("{{ kind: {}, clients: 1 }}", kind)}});
+    EXPECT_EQ(result.verdict, Verdict::kPass) << kind << " " << violation_in(result);
+    EXPECT_GT(result.ok, 20U) << kind;
+  }
+}
+
+TEST_F(Servers, ACopyOfARunEndsAsTheOriginal) {
+  Simulation original(scenario({{"chaos", "[{ at: 1s, terminate: n1, for: 200ms }]"}}));
+  original.to(Time{} + 1'100_ms);
+  Simulation copy = original;
+  original.to_end();
+  copy.to_end();
+  EXPECT_EQ(copy.world().digest(), original.world().digest());
+}
+
+TEST_F(Servers, TerminateSparesThePageCacheOfMaelstromNodesToo) {
+  const auto verdict_under = [](const std::string& fault) {
+    const std::vector<Setting> settings = {
+        {"duration", "3s"}, {"chaos", "[{ every: 300ms..600ms, " + fault + ": n1, for: 100ms }]"}};
+    const std::string file = testing::source_dir() + "/scenarios/maelstrom/store-careless.yaml";
+    Simulation simulation(
+        std::make_shared<Scenario>(read_scenario_file(file, settings).scenario.value()));
+    simulation.to_end();
+    return judge(simulation).verdict;
+  };
+  EXPECT_EQ(verdict_under("crash"), Verdict::kFail);
+  EXPECT_EQ(verdict_under("terminate"), Verdict::kPass);
 }
 
 TEST_F(Servers, AnAdapterThatHangsIsReplaced) {

@@ -1,6 +1,6 @@
 """A replicated key-value store. n1 is the primary, and copies each write to the others over TCP.
 
-It announces itself with UDP heartbeats. With SYNC=no it acknowledges writes before they are durable.
+It announces itself with UDP heartbeats. With SYNC=no it acknowledges writes without a sync.
 """
 import os
 import socket
