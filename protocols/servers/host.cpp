@@ -36,6 +36,7 @@ void Host::take_turn(Context& ctx, Step step) {
     throw CannotRun(fmt::format("real servers cannot run here: {} (see `seedbed explain servers`)",
                                 refused.what()));
   } catch (const external::ProgramFailed& failed) {
+    if (ctx.true_now() == Time{}) throw CannotRun(fmt::format("the program {}", failed.what()));
     throw AssertionFailed("program: does not come to rest",
                           fmt::format("the program {}", failed.what()));
   }

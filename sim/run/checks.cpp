@@ -109,6 +109,7 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
 void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
   WorkloadChecks checks(run);
+  std::vector<std::size_t> evaluated;
   for (const WorkloadCheck& check : scenario.workload->kind->checks) {
     if (!judges_clients_by(scenario, check.name)) {
       if (check.only_if_listed) continue;
@@ -118,13 +119,18 @@ void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
     } else if (run.stopped_early()) {
       outcomes.emplace_back(undecided(check.name, "history", why_stopped(run)));
     } else {
+      evaluated.push_back(outcomes.size());
       outcomes.push_back(checks.evaluate(check));
-      // Real servers that are misconfigured serve nothing, which must not look like success.
-      const NotChecked* const skipped = std::get_if<NotChecked>(&outcomes.back());
-      if (skipped != nullptr && scenario.protocol->network_servers != nullptr) {
-        outcomes.back() = undecided(check.name, "history", "not checked: " + skipped->reason);
-      }
     }
+  }
+  // Real servers that are misconfigured leave nothing to examine, which must not look like success.
+  const auto is_vacuous = [&](std::size_t i) {
+    return std::holds_alternative<NotChecked>(outcomes[i]);
+  };
+  if (!scenario.protocol->network_servers || !std::ranges::all_of(evaluated, is_vacuous)) return;
+  for (const std::size_t i : evaluated) {
+    const NotChecked skipped = std::get<NotChecked>(outcomes[i]);
+    outcomes[i] = undecided(skipped.name, skipped.kind, "not checked: " + skipped.reason);
   }
 }
 

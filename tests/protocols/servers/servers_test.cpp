@@ -168,6 +168,17 @@ TEST_F(Servers, ServersThatNeverRecoverDoNotPass) {
   EXPECT_EQ(result.verdict, Verdict::kUnknown);
 }
 
+TEST_F(Servers, AHistoryWithoutReadsDoesNotPass) {
+  const Result result = run({{"with.command", "python3 -S services.py"},
+                             {"with.client", "python3 -S services.py client"},
+                             {"with.env.KIND", "set"},
+                             {"nodes", "1"},
+                             {"settle", "100ms"},  // It is too short to repeat a final read.
+                             {"workload", "{ kind: set, clients: 1, operations: 1 }"}});
+  EXPECT_EQ(result.ok, 1U);
+  EXPECT_EQ(result.verdict, Verdict::kUnknown);
+}
+
 TEST_F(Servers, WithoutAWorkloadTheServersMustCommunicate) {
   const auto verdict_with = [&](const std::string& command) {
     std::ofstream(folder_ / "s.yaml")
