@@ -12,6 +12,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "protocols/saga/messages.h"
 #include "protocols/saga/parameters.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/identity.h"
 #include "sim/base/shared_log.h"
 #include "sim/world/context.h"
 
@@ -132,6 +134,9 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
     d("open", open_)("sagas", sagas_.size())("outbox", outbox_.size())(
         "journal", journal_.last_index())("lost_updates", anomalies_.lost_updates)(
         "dirty_reads", anomalies_.dirty_reads)("fuzzy_reads", anomalies_.fuzzy_reads);
+    std::optional<std::pair<StepKey, Kind>> logged;
+    if (!journal_.empty()) logged.emplace(journal_.back().key, journal_.back().kind);
+    d("logged", logged);
   }
 
  protected:
@@ -223,6 +228,7 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   FlatMap<std::uint64_t, Outgoing> outbox_;
   std::uint64_t published_ = 0;  // events ever
   std::uint64_t sent_ = 0;       // those that were sent, since the last start
+  SEEDBED_IDENTITY(13);
 };
 
 }  // namespace seedbed::saga

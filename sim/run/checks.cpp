@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/run/availability_check.h"
 #include "sim/run/liveness.h"
+#include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
 #include "sim/workload/workload.h"
 
@@ -57,6 +59,9 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (!coverage.skipped.empty()) return because(coverage.skipped);
   if (info.at_end && run.stopped_early()) return undecided(info.name, "always", why_stopped(run));
   if (info.at_end && run.measured()) return because(kMeasured);
+  if (info.at_end && run.scenario().schedule && !is_at_rest(run.world())) {
+    return because("the schedule ends while a timer or a sync is pending");
+  }
   if (!coverage.examined)
     return because(run.stopped_early() ? why_stopped(run) : coverage.vacuous_if);
   if (coverage.assumed) check.note = "it ran, but does not report what it examined";
@@ -103,6 +108,12 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
   if (run.measured()) return because(kMeasured);
   if (run.stopped_early()) return because(why_stopped(run));
   return check_recovery(run, operations);
+}
+
+CheckOutcome slo_outcome(const Run& run) {
+  if (run.measured()) return unchecked(kSloCheck, "run", kMeasured);
+  if (run.stopped_early()) return undecided(kSloCheck, "run", why_stopped(run));
+  return check_slo(run);
 }
 
 /// The checks that are neither listed nor a default are not part of the run.
@@ -154,6 +165,13 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.push_back(invariant_outcome(run, info));
   }
   outcomes.emplace_back(as_found(run, "assert"));
+  if (scenario.schedule && !run.stopped_early() && run.steps_taken() < scenario.schedule->size()) {
+    const ScheduleStep& step = (*scenario.schedule)[run.steps_taken()];
+    outcomes.emplace_back(
+        undecided("schedule", "run",
+                  fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
+                              text_of(step, scenario.node_names()))));
+  }
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
   const CheckResult* const progress = std::get_if<CheckResult>(&outcomes.back());
@@ -165,6 +183,11 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
   }
+  if (scenario.availability && run.stopped_early()) {
+    outcomes.emplace_back(undecided("availability", "run", why_stopped(run)));
+  } else if (scenario.availability) {
+    outcomes.push_back(check_availability(run, operations));
+  }
   for (const temporal::Outcome& outcome : run.temporal_outcomes()) {
     CheckResult check = as_found(run, outcome.property->name);
     check.kind = "temporal";
@@ -172,6 +195,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     check.note = outcome.note;
     outcomes.emplace_back(std::move(check));
   }
+  if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
   return outcomes;
 }
 

@@ -5,6 +5,7 @@
 #include "sim/metrics/availability.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed {
 
@@ -24,7 +25,22 @@ Time clients_start(const Scenario& scenario) {
   return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
 }
 
-/// Returns acknowledged operations per second, counting those that started while the workload ran.
+MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>& operations) {
+  MaelstromFigures figures;
+  figures.operations = operations.size();
+  for (const auto& [name, count] : run.world().metrics()) {
+    if (name == "server_messages") figures.server_messages = count;
+    if (name == "client_messages") figures.client_messages = count;
+  }
+  const std::string_view service = run.scenario().workload->kind->service;
+  if (service == "broadcast" || service == "set") {
+    figures.stable_latencies = metrics::stable_quantiles(metrics::stable_latencies(operations));
+  }
+  return figures;
+}
+
+}  // namespace
+
 std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
   const Duration ran =
       std::min(run.world().now(), Time{} + run.scenario().duration) - clients_start(run.scenario());
@@ -37,7 +53,22 @@ std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operat
          std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
 }
 
-}  // namespace
+std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& operations) {
+  Time first_response = Time::never(), last_request;
+  for (const Operation& op : operations) {
+    if (!metrics::succeeded(op)) continue;
+    first_response = std::min(first_response, op.returned_at);
+    last_request = op.invoked_at;
+  }
+  const Time from = first_response <= last_request ? first_response : Time{};
+  std::vector<std::int64_t> latencies;
+  for (const Operation& op : operations) {
+    if (metrics::succeeded(op) && op.invoked_at >= from) {
+      latencies.push_back(metrics::latency_of(op).count());
+    }
+  }
+  return latencies;
+}
 
 bool is_answered(const Operation& op) {
   if (metrics::is_served(op)) return true;
@@ -75,6 +106,9 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   }
   result.longest_gap = longest_gap(run, operations, {});
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
+  if (scenario.protocol->name == "maelstrom" && !operations.empty()) {
+    result.maelstrom = maelstrom_figures(run, operations);
+  }
 }
 
 }  // namespace seedbed

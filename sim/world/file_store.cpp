@@ -99,17 +99,16 @@ std::string FileStore::apply_astray(Step step, std::uint64_t index, std::uint64_
   return lifted;
 }
 
-bool FileStore::is_named(Inode inode) const {
-  const auto has = [inode](const Directory& names) {
-    return std::any_of(names.begin(), names.end(),
-                       [inode](const auto& name) { return name.second == inode; });
-  };
-  return has(names_) || has(durable_names_) ||
-         std::any_of(later_names_.begin(), later_names_.end(), has);
-}
-
 void FileStore::drop_nameless() {
-  std::erase_if(files_, [this](const auto& file) { return !is_named(file.first); });
+  std::vector<Inode> named;
+  const auto add = [&](const Directory& names) {
+    for (const auto& [name, inode] : names) named.push_back(inode);
+  };
+  add(names_);
+  add(durable_names_);
+  std::ranges::for_each(later_names_, add);
+  std::ranges::sort(named);
+  std::erase_if(files_, [&](const auto& f) { return !std::ranges::binary_search(named, f.first); });
 }
 
 // --- crashes
@@ -199,6 +198,11 @@ void FileStore::overwrite(std::uint64_t place, std::string_view bytes) {
   const std::uint64_t begin = at.sector * sector;
   const std::uint64_t size = std::min<std::uint64_t>(bytes.size(), durable.size() - begin);
   durable.replace(begin, size, bytes.substr(0, size));
+}
+
+void FileStore::identify(StateHasher& h) const {
+  h(names_, durable_names_, later_names_, synced_names_, files_, last_inode_, sync_marks_,
+    directory_marks_);
 }
 
 }  // namespace seedbed

@@ -90,6 +90,8 @@ class World {
   /// n1 to n`servers` are servers: those that were there at the beginning, and spares.
   std::uint32_t servers() const { return servers_; }
   std::uint32_t initial_servers() const { return initial_servers_; }
+  const NodeNames& names() const { return names_; }
+  void set_names(const NodeNames& names) { names_ = names; }
   std::uint32_t nodes() const { return static_cast<std::uint32_t>(nodes_.size()); }
   const MessageCounts& messages() const { return messages_; }
   /// Forced writes: how often a disk was asked to sync.
@@ -240,6 +242,9 @@ class World {
     arm(site(n, node(n), service), {}, pool_.make(std::move(tag)));
   }
   const DiskConfig& disk_config() const { return config_.disk; }
+  /// Invariants say what they read, so that `exhaust` knows what their verdict depends on.
+  void note_inspected(NodeId n) const { inspected_ |= std::uint64_t{1} << n.value % 64; }
+  void note_all_inspected() const { inspected_ = ~std::uint64_t{0}; }
 
  private:
   friend class Context;
@@ -248,6 +253,7 @@ class World {
   friend class CpuScheduler;
   friend class DiskController;
   friend class LinkLayer;
+  friend class Stepper;
   friend class Streams;
 
   Node& node(NodeId n) {
@@ -342,11 +348,13 @@ class World {
   ObserverList observers_;
   std::uint64_t syncs_ = 0;
   std::string failed_in_;
+  NodeNames names_{.servers = servers_};
   LinkLayer links_;
   Time backlog_until_;
   std::optional<Time> calm_since_;
   bool records_exchanges_ = false;
   ExchangeRecorder exchanges_;
+  mutable std::uint64_t inspected_ = 0;
 };
 
 }  // namespace seedbed

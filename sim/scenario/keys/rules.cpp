@@ -10,6 +10,7 @@
 #include "sim/run/liveness.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/keys/who.h"
@@ -268,11 +269,43 @@ void choose_for_servers(const Cursor& root, Scenario& s) {
     if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
     for (const Fault& fault : s.chaos[i].one_of) {
       if (const std::string role = unknown_role(fault, s); !role.empty()) {
-        at.error(fmt::format("no server can be recognised as {0}; name a line of its log in "
-                             "`with: {{ roles: {{ {0}: TEXT }} }}`", role));
+        at.error(
+            fmt::format("no server can be recognised as {0}; name a line of its log in "
+                        "`with: {{ roles: {{ {0}: TEXT }} }}`",
+                        role));
       }
     }
   }
+}
+
+/// Gives the keys that the scenario leaves out the values that Maelstrom's generators use.
+void choose_for_maelstrom(const Cursor& root, Scenario& s) {
+  if (s.protocol == nullptr || !s.workload) return;
+  const Cursor workload = root.nearest("workload");
+  const auto has = [&](std::string_view key) { return workload.node().find(key) != nullptr; };
+  if (s.protocol->name != "maelstrom") {
+    if (!has("max_writes_per_key")) return;
+    return workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
+  }
+  WorkloadConfig& w = *s.workload;
+  w.maelstrom.is_used = true;
+  w.maelstrom.allows_duplicates = !s.names("no_duplication");
+  if (!has("arrivals")) w.arrivals = Arrivals::kUniform;
+  // A grow-only counter is a counter whose decrements are left out, so reads outnumber adds.
+  const bool only_grows = w.kind == &kCounterWorkload && !w.counter.decrements;
+  if (!has("reads")) w.broadcast.reads = {only_grows ? 666'666'667U : 500'000'000U};
+  if (w.kind == &kTxnWorkload || w.kind == &kLogWorkload) {
+    if (!has("keys")) w.keys = 10;
+    if (!has("distribution")) w.distribution = KeyDistribution::kExponential;
+    if (has("key_life") && !has("max_writes_per_key")) w.maelstrom.writes_per_key = 0;
+  }
+  if (w.kind != &kKvWorkload) return;
+  w.maelstrom.unique_values = std::ranges::any_of(w.kind->checks, [&](const WorkloadCheck& check) {
+    return check.only_if_listed && s.names(check.name);
+  });
+  w.maelstrom.groups = !has("keys") && !has("mix") && !has("distribution") &&
+                       !w.maelstrom.unique_values && w.clients % (2 * s.nodes) == 0;
+  if (!has("mix")) w.mix = {{500'000'000}, {166'666'667}, {333'333'333}, {}};
 }
 
 void check_times(const Cursor& root, const Scenario& s) {
@@ -306,6 +339,19 @@ void check_steadiness(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_objectives(const Cursor& root, const Scenario& s) {
+  if (!root.errors().clean("slo")) return;
+  if (!s.slo.empty() && !s.workload && root.errors().clean("workload")) {
+    root.nearest("slo").error("objectives require a workload, but the scenario has none");
+  }
+  const bool own = std::ranges::count(s.properties, kSloCheck, &temporal::Property::name) > 0;
+  if (own && !s.slo.empty()) {
+    root.nearest("slo").error("a property under `check` is also named 'slo'; rename it");
+  } else if (!own && s.slo.empty() && s.expects_violation_of(kSloCheck)) {
+    root.nearest("expect").error("the scenario has no objectives under `slo` to violate");
+  }
+}
+
 void check_expectation(const Cursor& root, const Scenario& s) {
   if (!s.progress && s.about.find_first_not_of(" \n") == std::string::npos) {
     root.nearest("progress").error("`off` requires a reason in `about`");
@@ -316,7 +362,7 @@ void check_expectation(const Cursor& root, const Scenario& s) {
     if (!s.progress && name == kProgressCheck) {
       at.error("`progress` is off, so it cannot be violated");
     }
-    if (name == kAssertCheck || name == kProgressCheck || !s.checks) continue;
+    if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;
     const bool own = std::any_of(s.properties.begin(), s.properties.end(),
                                  [&](const auto& property) { return property.name == name; });
     if (!own && !s.names(name)) {
@@ -362,14 +408,17 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_workload(root, draft);
   choose_for_programs(root, draft.scenario);
   choose_for_servers(root, draft.scenario);
+  choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);
   check_times(root, draft.scenario);
   read_triggers(root, draft.scenario);
   check_steadiness(root, draft.scenario);
+  check_objectives(root, draft.scenario);
   check_expectation(root, draft.scenario);
   check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
+  settle_schedule(root, draft.scenario);
 }
 
 }  // namespace seedbed

@@ -66,7 +66,7 @@ void DataFolders::copy() const {
     const external::RealNode* const machine = ProgramNode::find(world, n);
     if (machine == nullptr) continue;
     try {
-      copy_tree(machine->data(), std::filesystem::path(directory_) / node_name(n, world.servers()));
+      copy_tree(machine->data(), std::filesystem::path(directory_) / world.names()(n));
     } catch (const std::filesystem::filesystem_error& failed) {
       throw host::BadInput(fmt::format("--data: cannot copy {}: {}", failed.path1().string(),
                                        failed.code().message()));

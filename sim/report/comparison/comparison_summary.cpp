@@ -1,0 +1,245 @@
+#include "sim/report/comparison/comparison_summary.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cmath>
+#include <map>
+
+#include "sim/host/format.h"
+#include "sim/workload/service_graph.h"
+
+namespace seedbed::host {
+
+namespace {
+
+constexpr std::size_t kMaxFailingRowsShown = 5;
+
+/// A row and its baseline.
+struct Pairing {
+  const BenchRow *row, *base;
+};
+
+std::int64_t distance_of(const Pairing& pair, const Column& column) {
+  const std::int64_t a = pair.row->estimate(column.key)->median;
+  const std::int64_t b = pair.base->estimate(column.key)->median;
+  return a != b && std::max(a, b) == RunFigures::kNever ? RunFigures::kNever : std::abs(a - b);
+}
+
+/// Describes a difference in one direction that is significant in some of the `cases`, quoting the
+/// largest one.
+std::string sentence(const Column& column, bool higher, const std::vector<Pairing>& real,
+                     std::size_t cases) {
+  const Pairing most =
+      std::ranges::max(real, {}, [&](const Pairing& p) { return distance_of(p, column); });
+  const std::int64_t by = distance_of(most, column);
+  const bool is_bound =
+      most.row->estimate(column.key)->at_least || most.base->estimate(column.key)->at_least;
+  const bool has_size =
+      !is_bound && by != 0 && by != RunFigures::kNever && column.unit != Column::Unit::kYesOrNo;
+  std::string text = higher ? column.higher : column.lower;
+  text.replace(text.find("{} "), 3,
+               has_size ? (real.size() > 1 ? "up to " : "") + column.text(by) + " " : "");
+  if (cases > 1) {
+    text += real.size() == cases ? " in every case"
+                                 : fmt::format(" in {} of {} cases", real.size(), cases);
+  }
+  const std::string medians =
+      fmt::format("{} vs. {}", most.row->estimate(column.key)->median_text(),
+                  most.base->estimate(column.key)->median_text());
+  return fmt::format("{} ({}{})", text, cases > 1 ? most.row->in_case + ": " : "",
+                     by == 0 ? "for some seeds" : medians);
+}
+
+Finding differences_of(const std::vector<Pairing>& pairs, const std::vector<Column>& columns) {
+  Finding finding{
+      fmt::format("{}, compared with {}:", pairs[0].row->contender, pairs[0].base->contender)};
+  std::vector<std::string> alike, open;
+  for (const Column& column : columns) {
+    std::vector<Pairing> lower, higher;
+    std::size_t cases = 0;
+    bool decidable = true;
+    for (const Pairing& pair : pairs) {
+      const Estimate* e = pair.row->estimate(column.key);
+      if (e == nullptr || !e->test) continue;
+      ++cases;
+      decidable &= e->decidable;
+      if (e->real) (e->test->higher ? higher : lower).push_back(pair);
+    }
+    if (!lower.empty()) finding.lines.push_back(sentence(column, false, lower, pairs.size()));
+    if (!higher.empty()) finding.lines.push_back(sentence(column, true, higher, pairs.size()));
+    if (cases > 0 && lower.empty() && higher.empty())
+      (decidable ? alike : open).push_back(column.heading);
+  }
+  if (!alike.empty())
+    finding.lines.push_back(
+        fmt::format("shows no significant difference in {}", fmt::join(alike, ", ")));
+  if (!finding.lines.empty() && !open.empty()) {
+    finding.lines.push_back(fmt::format("has too few runs to compare {}", fmt::join(open, ", ")));
+  }
+  return finding;
+}
+
+Finding trouble_of(const BenchRow& row) {
+  const Survey& s = *row.survey;
+  Finding finding{fmt::format("{}: {}{}", row.label, verdicts_of(row),
+                              s.unexpected == 0 ? ", as expected" : ""),
+                  {},
+                  true};
+  if (const auto& t = row.trouble) {
+    finding.lines = {t->check + ": " + t->message, repeat_command(row.options, t->seed)};
+  }
+  if (s.unexpected > 0 && !row.scenario->expect_violates.empty()) {
+    finding.lines.push_back(fmt::format("seed {} was expected to violate {} first, but did not",
+                                        s.first_unexpected, row.scenario->expect_violates));
+  }
+  return finding;
+}
+
+/// Warns of each service that was overloaded before the first fault of some run.
+std::vector<Finding> overloaded_services(const std::vector<BenchRow>& rows) {
+  std::map<std::string, std::uint64_t> overloaded_runs;
+  std::uint64_t runs = 0;
+  for (const BenchRow& row : rows) {
+    runs += row.runs.size();
+    for (const RunFigures& run : row.runs) {
+      for (const std::int64_t service : run["overloaded_services"]) {
+        const auto& own = row.scenario->workload->calls.services;
+        const auto graph = own ? *own : calls::ServiceGraph::gateway(row.scenario->nodes);
+        ++overloaded_runs[graph[static_cast<std::uint32_t>(service)].name];
+      }
+    }
+  }
+  std::vector<Finding> findings;
+  findings.reserve(overloaded_runs.size());
+  for (const auto& [name, count] : overloaded_runs) {
+    findings.push_back(
+        {fmt::format("{} is overloaded before any fault in {} of {} runs", name, grouped(count),
+                     grouped(runs)),
+         {"'seedbed run' shows its utilization and whether it lacks cores or workers"},
+         true});
+  }
+  return findings;
+}
+
+}  // namespace
+
+std::vector<Finding> summary_of(const std::vector<BenchRow>& rows) {
+  std::vector<Finding> findings = overloaded_services(rows);
+  std::uint64_t missing = 0;
+  std::size_t troubles = 0;
+  std::map<std::pair<std::string, std::string>, std::size_t> places;
+  std::vector<std::vector<Pairing>> contests;
+  for (const BenchRow& row : rows) {
+    if (!row.survey) continue;
+    missing += row.missing;
+    // The table of objectives already shows the rows that only miss their SLO.
+    const bool is_unexpected =
+        row.survey->unexpected > 0 && (!row.has_slo() || row.always_passes());
+    if ((row.trouble || is_unexpected) && ++troubles <= kMaxFailingRowsShown) {
+      findings.push_back(trouble_of(row));
+    }
+    if (!row.baseline) continue;
+    const BenchRow& base = rows[*row.baseline];
+    const auto [place, is_new] =
+        places.try_emplace({row.contender, base.contender}, contests.size());
+    (is_new ? contests.emplace_back() : contests[place->second]).push_back({&row, &base});
+  }
+  if (troubles > kMaxFailingRowsShown) {
+    findings.push_back({fmt::format("Additional rows with failed or undecided runs: {}",
+                                    troubles - kMaxFailingRowsShown),
+                        {},
+                        true});
+  }
+  if (missing > 0) {
+    findings.push_back({"Missing runs: " + grouped(missing),
+                        {"use --resume to continue a comparison that was saved with --out FILE.db"},
+                        true});
+  }
+  const std::vector<Column> columns = columns_in(rows);
+  bool too_few = false;
+  for (const auto& pairs : contests) {
+    Finding finding = differences_of(pairs, columns);
+    too_few |= finding.lines.empty();
+    if (!finding.lines.empty()) findings.push_back(std::move(finding));
+  }
+  if (too_few)
+    findings.push_back(
+        {"There are too few runs to distinguish differences from noise; try --seeds 1..30"});
+  return findings;
+}
+
+Finding finding_of(const Recommendation& r) {
+  return {r.in_case.empty() ? r.headline : fmt::format("[{}] {}", r.in_case, r.headline),
+          r.reasons};
+}
+
+std::string title_of(const std::vector<BenchRow>& rows) {
+  const Scenario& first = *rows.front().scenario;
+  return first.file == rows.back().scenario->file ? first.name : first.name + " and others";
+}
+
+std::string verdicts_of(const BenchRow& row) {
+  const Survey& s = *row.survey;
+  std::string text = fmt::format("{} pass", s.pass);
+  if (s.fail > 0) text += fmt::format(", {} fail", s.fail);
+  if (s.unknown > 0) text += fmt::format(", {} unknown", s.unknown);
+  return text;
+}
+
+std::string mark_of(const Estimate* e) {
+  return e == nullptr || !e->real ? "" : e->test->higher ? " ▲" : " ▼";
+}
+
+std::string cell_of(const Estimate* e) {
+  if (e == nullptr) return "-";
+  std::string text = e->median_text();
+  if (!e->at_least && e->interval && e->interval->low != e->interval->high) {
+    const auto [low, high] = *e->interval;
+    const std::int64_t off = std::max(high - e->median, e->median - low);
+    if (off >= e->median || high == RunFigures::kNever) {
+      text += fmt::format(" ({}..{})", e->column.text(low), e->column.text(high));
+    } else {
+      const double percent = 100 * static_cast<double>(off) / static_cast<double>(e->median);
+      text +=
+          fmt::format(" ±{:g}%", percent < 1 ? std::ceil(percent * 10) / 10 : std::ceil(percent));
+    }
+  }
+  return text + mark_of(e);
+}
+
+std::string legend_of(const std::vector<BenchRow>& rows) {
+  std::string text =
+      "±  95% confidence interval of the median across seeds (needs at least 6 seeds)\n";
+  if (std::ranges::any_of(rows, [](const BenchRow& row) { return row.baseline.has_value(); })) {
+    text += fmt::format(
+        "▲▼ significantly higher or lower than the first row of the same case\n"
+        "   (Mann-Whitney U test with Holm correction, {:g}% family-wise error rate)\n",
+        100 * kFalseAlarms);
+  }
+  if (std::ranges::any_of(rows, &BenchRow::has_slo)) {
+    text += "✗  at least one seed misses the objective\n";
+  }
+  if (const auto threshold = rows.front().outage_threshold) {
+    text += fmt::format(
+        "In all rows, an outage is a wait of more than {} with no successful operation.\n",
+        brief(*threshold));
+  }
+  if (std::ranges::any_of(rows, [](const auto& row) { return row.estimate("fault_throughput"); })) {
+    text += "Throughput, latency and costs cover the whole run unless marked \"under fault\".\n";
+  }
+  return text;
+}
+
+std::vector<const BenchRow*> by_case(const std::vector<BenchRow>& rows) {
+  std::multimap<std::size_t, const BenchRow*> by_baseline;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (rows[i].survey) by_baseline.emplace(rows[i].baseline.value_or(i), &rows[i]);
+  }
+  std::vector<const BenchRow*> ordered;
+  ordered.reserve(by_baseline.size());
+  for (const auto& [baseline, row] : by_baseline) ordered.push_back(row);
+  return ordered;
+}
+
+}  // namespace seedbed::host
