@@ -20,9 +20,7 @@ void tell_client(Context& ctx, Reply reply) {
 
 /// Whether the response is an error other than "no such key", which is a result of a read.
 bool is_failure(const history::Value& body) {
-  constexpr std::int64_t kNoSuchKey = 20;
-  const history::Value* const code = body.get("code");
-  return body.get("type")->is("error") && code->integer() != kNoSuchKey;
+  return maelstrom::error_in(body).value_or(maelstrom::kNoSuchKey) != maelstrom::kNoSuchKey;
 }
 
 }  // namespace

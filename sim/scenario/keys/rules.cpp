@@ -249,6 +249,9 @@ void choose_for_servers(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || s.protocol->network_servers == nullptr) return;
   if (!root.errors().none()) return;
   const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
+  if (s.first_node != 1) {
+    root.nearest("first_node").error("expected n1, because server nN has the address 127.0.1.N");
+  }
   if (warmup >= s.duration) {
     root.nearest("duration")
         .error(fmt::format("expected more than the warm-up of {}, which is part of it, got {}",

@@ -53,7 +53,7 @@ class Servers : public ::testing::Test {
     trace_.clear();
     capture_.clear();
     Simulation simulation(scenario(settings));
-    TextTrace trace(simulation.scenario().servers(), [&](std::string_view s) { trace_ += s; });
+    TextTrace trace(simulation.world().names(), [&](std::string_view s) { trace_ += s; });
     PacketCapture capture([&](std::string_view bytes) { capture_ += bytes; });
     simulation.observers().add(trace);
     simulation.observers().add(capture);
@@ -256,6 +256,7 @@ TEST_F(Servers, MistakesInScenariosAreExplained) {
               HasSubstr("roles: { candidate: TEXT }"));
   EXPECT_THAT(errors_of({{"with.roles.king", "x"}}), HasSubstr("keys of `roles`"));
   EXPECT_THAT(errors_of({{"with.warmup", "4s"}}), HasSubstr("warm-up"));
+  EXPECT_THAT(errors_of({{"first_node", "n0"}}), HasSubstr("expected n1"));
   EXPECT_THAT(errors_of({{"with.env", "[A]"}}), HasSubstr("map"));
 }
 
@@ -311,7 +312,7 @@ TEST_F(Servers, ThePacketCaptureHasConsistentStreams) {
   EXPECT_GT(repeated, 0);
   for (const auto& [ends, stream] : streams) {
     if (number_at(ends, 10, 2) != 7000) continue;
-    EXPECT_THAT(stream.bytes, ::testing::MatchesRegex("((read|write|cas)( -?[0-9]+)+\n)*"));
+    EXPECT_THAT(stream.bytes, ::testing::MatchesRegex("((read|write|cas)( [0-9]+| None)+\n)*"));
   }
 }
 

@@ -49,7 +49,7 @@ if sys.argv[1:] == ["client"]:
         answer = json.loads(link.recv(65536))
         reads += body["type"] == "read"
         if body["type"] == "read" and reads % 3 != 0:  # Final reads must outlast failures.
-            answer = {"type": "error", "code": 13}
+            answer = {"type": "error"}
         print(json.dumps({"body": answer | {"in_reply_to": body["msg_id"]}}), flush=True)
 else:
     link.bind(("", 7000))
