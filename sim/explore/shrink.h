@@ -65,7 +65,4 @@ Reproduction shrink_programs(Reproduction start, const Failing& failing, std::si
 /// A cheaper `minimize`, which starts with the operations and tries no other seeds.
 Reproduction minimize_operations(Reproduction listed, const Failing& failing);
 
-/// Whether its nodes are real network servers.
-inline bool runs_servers(const Scenario& scenario) { return scenario.protocol->name == "servers"; }
-
 }  // namespace seedbed

@@ -127,7 +127,7 @@ class ProgramShrinker {
 
   /// The start script of a server configures quorums and replicas for its number of nodes.
   void fewer_nodes() {
-    if (runs_servers(*scenario_)) return;
+    if (scenario_->protocol->network_servers != nullptr) return;
     std::vector<YamlNode> candidates;
     for (std::uint32_t nodes = 1; nodes < std::min(scenario_->nodes, 4U); ++nodes) {
       candidates.push_back(with(now_.root, "nodes", fmt::format("{}", nodes)));

@@ -1,7 +1,6 @@
 // seedbed why SCENARIO --seed N: prints the causal trace of a failure.
 #include <fmt/format.h>
 
-#include "sim/explore/shrink.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/run/result.h"
@@ -40,7 +39,8 @@ int print_why(const WhyOptions& options, Run& simulation) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
   const std::string again = repeat_command(options.scenario, scenario->world.seed);
-  if (runs_servers(*scenario) && !options.event && breakdown_of(simulation) == nullptr) {
+  const bool has_servers = scenario->protocol->network_servers != nullptr;
+  if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);
     print_needed_faults(simulation, violation, again, options.json);
     return kAsExpected;
