@@ -50,6 +50,8 @@
 #include <vector>
 
 #include "sim/base/parameters.h"
+#include "sim/base/text.h"
+#include "sim/check/verdict/subjects.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -78,6 +80,15 @@ class Report {
   void fail(std::string shape, std::vector<NodeId> nodes, std::string message) {
     findings_.push_back({asked_, std::move(message), std::move(shape), std::move(nodes)});
   }
+  /// Names a field that `why` should follow; call it next to `fail`. The message's own "slot 5",
+  /// "term=3" and identifiers such as "c1#7" are followed without this call.
+  void about(std::string_view field) { subjects_.push_back({asked_, {std::string(field), ""}}); }
+  /// The same, but only where the field has this value.
+  template <class T>
+  void about(std::string_view field, const T& value) {
+    about(field);
+    TextWriter(subjects_.back().second.value).write(value);
+  }
   /// The invariant has compared something, so a run without a violation is evidence for it.
   void examined() {
     if (coverage_ != nullptr) coverage_->examined = true;
@@ -93,11 +104,21 @@ class Report {
   }
   bool empty() const { return findings_.empty(); }
   std::vector<Finding> take() { return std::exchange(findings_, {}); }
+  /// Removes and returns what this invariant has passed to `about`.
+  std::vector<Subject> take_subjects(std::string_view invariant) {
+    std::vector<Subject> taken;
+    for (const auto& [asked, subject] : subjects_) {
+      if (asked == invariant) taken.push_back(subject);
+    }
+    std::erase_if(subjects_, [&](const auto& named) { return named.first == invariant; });
+    return taken;
+  }
 
  private:
   std::vector<Finding> findings_;
   std::string_view asked_;
   Coverage* coverage_ = nullptr;  // Valid only while the invariant runs.
+  std::vector<std::pair<std::string_view, Subject>> subjects_;  // With their invariants.
 };
 
 /// The processes of type P that are up, and no traitors.
@@ -108,12 +129,19 @@ class Servers {
   std::uint32_t count() const { return world_.servers(); }
   /// Null while `n` is down, or if it is none of them.
   const P* operator[](NodeId n) const {
+    world_.note_inspected(n);
     return static_cast<const P*>(world_.process(n, service_, P::kType));
   }
   /// Counts the boots of a node.
-  std::uint32_t incarnation(NodeId n) const { return world_.incarnation(n); }
+  std::uint32_t incarnation(NodeId n) const {
+    world_.note_inspected(n);
+    return world_.incarnation(n);
+  }
   /// Gives access to the time, the disks and the history.
-  const World& world() const { return world_; }
+  const World& world() const {
+    world_.note_all_inspected();
+    return world_;
+  }
 
   /// The message or timer that the last event handled; null if it is not an M, or at a boot.
   template <class M>
@@ -184,6 +212,8 @@ class WatchBase {
   virtual void settled(const World& /*world*/, Report& /*report*/) {}
   /// Whether an invariant that is evaluated has `kSeesMessages`.
   virtual bool sees_messages() const { return false; }
+  /// Hashes what the invariants that are evaluated remember (sim/base/identity.h).
+  virtual void identify(StateHasher& h) const { h.reject(typeid(*this)); }
 
  protected:
   explicit WatchBase(const ProcessType& type) : type_(&type) {}
@@ -259,6 +289,18 @@ class Watch final : public WatchBase {
   bool sees_messages() const override {
     std::size_t i = 0;
     return ((asked_[i++] && kAsksForMessages<Invariants>) || ...);
+  }
+  void identify(StateHasher& h) const override {
+    if constexpr (HasIdentity<P>) {
+      std::size_t i = 0;
+      const auto add = [&](const auto& invariant) {
+        h(asked_[i], coverage_[i].skipped);
+        if (asked_[i++]) h(invariant);
+      };
+      std::apply([&](const auto&... each) { (add(each), ...); }, invariants_);
+    } else {
+      h.reject(typeid(P));
+    }
   }
   void settled(const World& world, Report& report) override {
     for_each([&]<class I>(I& invariant, std::size_t i) {

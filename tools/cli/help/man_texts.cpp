@@ -29,7 +29,8 @@ constexpr ManText kManTexts[] = {
         "run scenarios/raft/chaos.yaml --set nodes=7 --report run.html"}}}},
     {"bench",
      "Runs each combination of settings with the same seeds, and reports the median of each "
-     "metric, its confidence interval, and which differences are statistically significant. For a "
+     "metric, its confidence interval, its worst seed, and which differences are statistically "
+     "significant. It recommends a setting, by the scenario's slo: if it has one. For a "
      "scenario with a published: key, it compares the measurements with the published results "
      "instead.",
      {{{"Compare cluster sizes", "bench scenarios/raft/isolated-leader.yaml --vary nodes=3,5,7"},
@@ -43,6 +44,16 @@ constexpr ManText kManTexts[] = {
      {{{"Run 1,000 seeds", "sweep scenarios/raft/chaos.yaml --seeds 1..1000"},
        {"Search for ten minutes and store the results",
         "sweep scenarios/raft/chaos.yaml --swarm --budget 10min --out runs.db"}}}},
+    {"exhaust",
+     "Explores every order of deliveries, losses, duplicates, timers, disk syncs and crashes "
+     "within "
+     "the bounds under the scenario's key exhaust, which the options override. The search is "
+     "breadth first, so a counterexample is as short as possible; --out saves it as a scenario.\n"
+     "The result lists what was and was not covered. If a limit stops the search first, the "
+     "verdict is unknown.",
+     {{{"Check a small world", "exhaust scenarios/raft/small-world.yaml"},
+       {"Find the shortest schedule for a bug",
+        "exhaust scenarios/raft/small-world.yaml --mutant forgets-vote -o bug.yaml"}}}},
     {"shrink",
      "Removes faults, operations, clients and nodes from a failing run, and shortens it, for as "
      "long as the failure signature stays the same. The result is an ordinary scenario that can "
@@ -65,11 +76,11 @@ constexpr ManText kManTexts[] = {
        {"Export a run for Perfetto",
         "trace scenarios/raft/chaos.yaml --export perfetto -o trace.json"}}}},
     {"why",
-     "Replays a failing run and prints the events that led to the violation, with the state that "
-     "each one changed. An event marked ! is necessary for the failure, + marks a lost message "
-     "that would have prevented it, = marks the first occurrence of a number in the violation "
-     "message, and > marks the violation.\n"
-     "It then replays the run from earlier events with different random choices, to find the "
+     "Shrinks a long failing run, replays it, and explains the violation: its cause where that is "
+     "known, the events that concern its operations and fields, and the state that each one "
+     "changed. An event marked ! is necessary for the failure, + marks a lost message that would "
+     "have prevented it, * marks a step that keeps repeating, and > marks the violation.\n"
+     "It also replays the run from earlier events with different random choices, to find the "
      "critical event: the one after which the failure became much more likely.",
      {{{"Explain a failure", "why scenarios/regressions/raft-forgets-vote.yaml"},
        {"Explain any event", "why scenarios/raft/chaos.yaml --event 500"}}}},
@@ -81,10 +92,28 @@ constexpr ManText kManTexts[] = {
     {"check",
      "Checks a history of client operations against a consistency model. The history can come from "
      "run --history or from a real system, such as a Jepsen test, and may be compressed with gzip. "
-     "If the check fails, it prints the operations involved.",
+     "If the check fails, it prints the operations involved, and --report draws them.",
      {{{"Record a history", "run scenarios/raft/chaos.yaml --history history.edn"},
        {"Check it", "check history.edn"},
        {"Check a Jepsen list-append history", "check jepsen.edn --model list-append"}}}},
+    {"maelstrom",
+     "Accepts the command line of Maelstrom, the workbench for the Gossip Glomers challenges. Only "
+     "its test command exists: in place of serve, use --report.",
+     {{{"Test an echo server", "maelstrom test -w echo --bin scenarios/maelstrom/nodes/echo.py"}}}},
+    {"maelstrom test",
+     "Takes the options and defaults of maelstrom test, and runs the program in simulated time. "
+     "The result includes Maelstrom's messages per operation, stable latencies and fraction of "
+     "successful operations.\n"
+     "It writes an ordinary scenario, for run, sweep, shrink and why, and the standard error of "
+     "each node to a directory under store/, to which store/latest points.\n"
+     "The exit status is Maelstrom's: 0 if the test passed, 1 if it failed, 2 if the verdict is "
+     "unknown, 254 for invalid arguments and 255 for an internal error.",
+     {{{"Test a broadcast under partitions",
+        "maelstrom test -w broadcast --bin scenarios/maelstrom/nodes/broadcast.py --time-limit 20 "
+        "--nemesis partition"},
+       {"Try 100 seeds",
+        "maelstrom test -w unique-ids --bin scenarios/maelstrom/nodes/unique_ids.py --seeds "
+        "1..100"}}}},
     {"new",
      "Creates working starter files for a C++ protocol, a program in another language or a "
      "network server, and prints the commands to run next. It never overwrites a file.",
