@@ -58,17 +58,16 @@ TEST(ShrinkPrograms, KeepsTheOneFaultThatMattersAndMovesItForward) {
   EXPECT_EQ(scenario->settle, scenario_of(start)->settle);
 }
 
-TEST(NeededFaults, NamesOneOfTwoSufficientFaultsAndNoOther) {
+TEST(NeededFaults, IgnoreAnotherViolationOfTheSameCheck) {
   Simulation run(scenario_of(raft_with_chaos(
       "duration: 20s\nprogress: { within: 3s, from: 1s }\nchaos:\n"
       "  - { at: 2s, pause: n1, for: 100ms }\n  - { at: 4s, crash: all, for: 4s }\n"
-      "  - { at: 10s, pause: n2, for: 100ms }\n  - { at: 12s, crash: all, for: 4s }\n")));
+      "  - { at: 10s, pause: n2, for: 100ms }\n  - { at: 12s, crash: all, for: 3500ms }\n")));
   run.to_end();
   const Result result = judge(run);
   ASSERT_TRUE(result.first_violation);
-  const NeededFaults found = needed_faults(run, result.first_violation->check, [](std::size_t) {});
-  ASSERT_EQ(found.needed.size(), 1U);
-  EXPECT_EQ(run.chaos().records()[found.needed[0]].name, "crash");
+  const NeededFaults found = needed_faults(run, *result.first_violation, [](std::size_t) {});
+  EXPECT_EQ(found.needed, std::vector<std::size_t>{1});
 }
 
 }  // namespace

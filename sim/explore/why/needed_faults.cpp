@@ -13,23 +13,34 @@ namespace {
 
 using FaultIndexes = std::vector<std::size_t>;
 
+/// Omitting a fault shifts later events a little. A violation at quite another time is another
+/// occurrence of the bug, which says nothing about the faults that this one needs.
+bool is_same_violation(const Violation& a, const Violation& b) {
+  constexpr Duration kMostShift = 500_ms;
+  return a.check == b.check && std::max(a.at - b.at, b.at - a.at) <= kMostShift;
+}
+
 bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario> scenario,
-                     std::string_view check) {
+                     const Violation& original) {
   Run run(std::move(scenario));
   do {
     const std::size_t next = run.chaos().records().size();
     if (!std::ranges::binary_search(faults, next)) run.leave_out_fault(next);
   } while (run.step());
-  const std::vector<CheckResult> checks = judge(run).checks;
-  return std::ranges::any_of(
-      checks, [&](const CheckResult& c) { return c.name == check && c.verdict == Verdict::kFail; });
+  const Result result = judge(run);
+  for (const CheckResult& check : result.checks) {
+    for (const Violation& violation : check.violations) {
+      if (is_same_violation(violation, original)) return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
 
 // Omitting one fault at a time is not enough: if either of two faults causes the failure, neither
 // would appear to be needed.
-NeededFaults needed_faults(const Run& failed, std::string_view check,
+NeededFaults needed_faults(const Run& failed, const Violation& violation,
                            const std::function<void(std::size_t done)>& before_run) {
   const auto scenario = std::make_shared<const Scenario>(failed.scenario());
   FaultIndexes all;
@@ -41,7 +52,7 @@ NeededFaults needed_faults(const Run& failed, std::string_view check,
                                                const auto& faults) -> std::optional<std::size_t> {
     for (std::size_t i = 0; i < count; ++i) {
       before_run(found.runs++);
-      if (fails_with_only(faults(i), scenario, check)) return i;
+      if (fails_with_only(faults(i), scenario, violation)) return i;
     }
     return std::nullopt;
   };

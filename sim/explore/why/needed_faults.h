@@ -1,13 +1,12 @@
 // Finds the faults that a failure needs by running the scenario again without some of them. Every
 // run starts from the first boot, so this works for real servers, which cannot be copied.
 //
-//   const NeededFaults found = needed_faults(finished_run, "linearizable");
+//   const NeededFaults found = needed_faults(finished_run, violation, [](std::size_t) {});
 //   for (const std::size_t i : found.needed) finished_run.chaos().records()[i];
 #pragma once
 
 #include <cstddef>
 #include <functional>
-#include <string_view>
 #include <vector>
 
 #include "sim/run/run.h"
@@ -15,14 +14,14 @@
 namespace seedbed {
 
 struct NeededFaults {
-  /// Ascending indexes into the run's fault records. The check fails with only these faults, and
-  /// does not fail if any one of them is omitted as well.
+  /// Ascending indexes into the run's fault records. The violation occurs with only these faults,
+  /// and does not if any one of them is omitted as well.
   std::vector<std::size_t> needed;
   std::size_t runs = 0;
 };
 
-/// `failed` has ended with a violation of `check`. `before_run` is told how many runs are done.
-NeededFaults needed_faults(const Run& failed, std::string_view check,
+/// `failed` has ended with `violation`. `before_run` is told how many runs are done.
+NeededFaults needed_faults(const Run& failed, const Violation& violation,
                            const std::function<void(std::size_t done)>& before_run);
 
 }  // namespace seedbed

@@ -10,7 +10,6 @@
 #include "sim/host/worker.h"
 #include "sim/run/result.h"
 #include "tools/cli/text/progress.h"
-#include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
 
@@ -31,8 +30,7 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
   for (std::size_t i = 0; i < run.chaos().records().size(); ++i) {
     const FaultRecord& fault = run.chaos().records()[i];
     if (fault.on.empty()) continue;
-    std::string what =
-        fmt::format("{} {}", fault.name, join_names(fault.on, run.world().names()));
+    std::string what = fmt::format("{} {}", fault.name, join_names(fault.on, run.world().names()));
     if (!fault.detail.empty()) what += fmt::format(" ({})", fault.detail);
     if (fault.until) what += " for " + to_text((*fault.until - fault.at) / 1'000'000 * 1'000'000);
     faults.push_back(
@@ -41,18 +39,12 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
   return faults;
 }
 
-std::string conclusion_of(const NeededFaults& found, std::size_t faults, const std::string& check) {
-  if (faults == 0) return "No fault was injected, so the failure needs none.";
-  if (found.needed.empty()) return fmt::format("{} also fails without any of these faults.", check);
-  const std::string which =
-      found.needed.size() == 1 ? "the fault marked !" : "any one of the faults marked !";
-  if (found.needed.size() == faults) {
-    return fmt::format("With this seed, {} does not fail without {}.", check, which);
-  }
-  return fmt::format(
-      "With this seed, {} still fails without all the unmarked faults, but not if {} is omitted as "
-      "well.",
-      check, which);
+std::string conclusion_of(const NeededFaults& found, std::size_t faults) {
+  if (faults == 0) return "No fault was injected.\n";
+  if (found.needed.empty()) return "The violation also occurs without these faults.\n";
+  std::string text = "  ! without this fault, the violation does not occur with this seed\n";
+  if (found.needed.size() < faults) text += "    the other faults can all be omitted\n";
+  return text;
 }
 
 }  // namespace
@@ -60,7 +52,7 @@ std::string conclusion_of(const NeededFaults& found, std::size_t faults, const s
 void print_needed_faults(const Run& failed, const Violation& violation, const std::string& command,
                          bool json) {
   Progress progress(std::nullopt, 0, std::nullopt);
-  const NeededFaults found = needed_faults(failed, violation.check, [&](std::size_t done) {
+  const NeededFaults found = needed_faults(failed, violation, [&](std::size_t done) {
     begin_next_run();
     progress.tick(done, std::nullopt);
   });
@@ -89,7 +81,7 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
     fmt::print("{:>9.3f}s {} {}\n", fault.at_s, fault.is_needed ? '!' : ' ', shown(fault.what));
   }
   if (!faults.empty()) fmt::print("\n");
-  print_wrapped(stdout, conclusion_of(found, faults.size(), shown(violation.check)) + "\n");
+  fmt::print("{}", conclusion_of(found, faults.size()));
   fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
 }
 
