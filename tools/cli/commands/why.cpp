@@ -1,7 +1,6 @@
 // seedbed why SCENARIO --seed N: shrinks a failing run and prints its causal trace.
 #include <fmt/format.h>
 
-#include "sim/explore/shrink.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/host/shrink_driver.h"
@@ -89,7 +88,8 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
               const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
-  if (runs_servers(*scenario) && !options.event && breakdown_of(simulation) == nullptr) {
+  const bool has_servers = scenario->protocol->network_servers != nullptr;
+  if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);
     print_needed_faults(simulation, violation, command, options.json);
     return kAsExpected;
