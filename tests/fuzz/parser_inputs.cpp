@@ -1,16 +1,19 @@
 #include "tests/fuzz/parser_inputs.h"
 
 #include <algorithm>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
 #include "sim/host/input/unpack.h"
+#include "sim/host/maelstrom_options.h"
 #include "sim/lib/schema/encoding.h"
 #include "sim/scenario/files/graphml.h"
 #include "sim/scenario/files/latency_matrix.h"
 #include "sim/scenario/files/samples.h"
+#include "sim/scenario/yaml/yaml_tree.h"
 
 namespace seedbed::fuzz {
 
@@ -118,6 +121,32 @@ bool try_schema(std::string_view bytes) {
     }
   }
   return accepted;
+}
+
+bool try_maelstrom(std::string_view bytes) {
+  host::MaelstromOptions o{.command = {"node", ""}};
+  std::istringstream lines{std::string(bytes)};
+  for (std::string* value :
+       {&o.workload, &o.concurrency, &o.rate, &o.nemesis, &o.nemesis_interval, &o.topology,
+        &o.latency_dist, &o.availability, &o.consistency_models}) {
+    std::getline(lines, *value);
+  }
+  std::getline(lines, o.command[1], '\0');
+  // Other bytes may be invalid UTF-8, which a scenario cannot hold.
+  std::erase_if(o.command[1], [](unsigned char c) { return c >= 0x80; });
+  std::string text;
+  try {
+    text = host::maelstrom_scenario(o);
+  } catch (const host::BadInput& refused) {
+    require(std::string_view(refused.what()).starts_with("--"), "a refusal names the option");
+    return false;
+  }
+  Errors errors({"fuzz.yaml"});
+  const std::optional<YamlNode> root = parse_yaml(text, 0, "", errors);
+  require(root && errors.none(), "the scenario is valid YAML");
+  const auto& words = root->find("with")->find("command")->children;
+  require(words.size() == 2 && words[1].text == o.command[1], "an argument is unchanged");
+  return true;
 }
 
 }  // namespace seedbed::fuzz

@@ -14,5 +14,7 @@ bool try_graphml(std::string_view bytes);
 bool try_gzip(std::string_view bytes);
 /// A record that is decoded, in any format, fits its schema and survives a round trip.
 bool try_schema(std::string_view bytes);
+/// The values of `maelstrom test`, one per line, are refused by name or become valid YAML.
+bool try_maelstrom(std::string_view bytes);
 
 }  // namespace seedbed::fuzz

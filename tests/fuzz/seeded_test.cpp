@@ -83,6 +83,7 @@ INSTANTIATE_TEST_SUITE_P(Parsers, SeededFuzzing,
                                            ParserTarget{"matrix", fuzz::try_matrix},
                                            ParserTarget{"graphml", fuzz::try_graphml},
                                            ParserTarget{"gzip", fuzz::try_gzip},
+                                           ParserTarget{"maelstrom", fuzz::try_maelstrom},
                                            ParserTarget{"schema", fuzz::try_schema}),
                          ::testing::PrintToStringParamName());
 
