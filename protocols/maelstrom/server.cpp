@@ -97,8 +97,7 @@ void Server::start(Context& ctx, const Recovered&) {
       .shuffle = parameters_.shuffle,
       .memory = std::uint64_t{parameters_.memory} << 20};
   try {
-    ProgramNode(ctx).start({.name = fmt::format("n{}", ctx.self().value), .processors = processors},
-                           options);
+    ProgramNode(ctx).start({.name = ctx.names()(ctx.self()), .processors = processors}, options);
   } catch (const external::ProgramFailed& failed) {
     throw CannotRun(failed.what());
   }

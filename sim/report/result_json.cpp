@@ -118,15 +118,18 @@ Json services_json(const std::vector<calls::ServiceLoad>& services) {
 
 /// The keys are those of Maelstrom's results.edn.
 Json maelstrom_json(const MaelstromFigures& f, std::uint64_t ok) {
+  const auto per_operation = [&](std::uint64_t count) {
+    return static_cast<double>(count) / static_cast<double>(f.operations);
+  };
   const auto messages = [&](std::uint64_t count) {
-    return Json{{"msg_count", count}, {"msgs_per_op", f.per_operation(count)}};
+    return Json{{"msg_count", count}, {"msgs_per_op", per_operation(count)}};
   };
   Json stable = nullptr;
   for (const auto& [quantile, latency] : f.stable_latencies) {
     const double fraction = static_cast<double>(quantile.ppb) / Probability::kOne;
     stable[fmt::format("{}", fraction)] = latency.count() / 1'000'000;
   }
-  return {{"ok_fraction", f.per_operation(ok)},
+  return {{"ok_fraction", per_operation(ok)},
           {"servers", messages(f.server_messages)},
           {"all", messages(f.server_messages + f.client_messages)},
           {"stable_latencies_ms", stable}};

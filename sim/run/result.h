@@ -60,10 +60,6 @@ struct MaelstromFigures {
   std::uint64_t server_messages = 0;  // Between servers, or between servers and services.
   std::uint64_t client_messages = 0;
   std::vector<metrics::StableLatency> stable_latencies;  // Empty if no value became stable.
-
-  double per_operation(std::uint64_t count) const {
-    return static_cast<double>(count) / static_cast<double>(operations);
-  }
 };
 
 struct Result {

@@ -141,6 +141,7 @@ TEST_F(MaelstromCommand, PartitionsAlternateWithCalmPeriods) {
 TEST_F(MaelstromCommand, RepeatsSweepsAndLogs) {
   const std::string small = "--nodes n1,n2 --concurrency 2n --time-limit 9 --time-limit 2 ";
   const Outcome twice = flood(small + "--seed 7 --test-count 2 --log-stderr --log-net-recv");
+  EXPECT_THAT(flood(small + "--verify").out, HasSubstr("verified by a second run"));
   EXPECT_EQ(twice.code, 0) << twice.err;
   EXPECT_THAT(twice.out, ContainsRegex("seed 7 .*2 nodes, 4 clients.*seed 8 "));
   EXPECT_THAT(twice.err, HasSubstr("0.000000s n2 n2 has the neighbours n1\n"));

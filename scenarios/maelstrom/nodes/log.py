@@ -30,13 +30,14 @@ def do(body: Json) -> Json:
 @node.on("list_committed_offsets")
 def handle(message: Json) -> None:
     body = message["body"]
-    if node.id == "n1":
+    keeper = min([node.id, *node.others])
+    if node.id == keeper:
         return node.reply(message, do(body))
 
     def answer(reply: Json) -> None:
         node.reply(message, {k: v for k, v in reply.items() if k not in ("msg_id", "in_reply_to")})
 
-    node.ask("n1", {k: v for k, v in body.items() if k != "msg_id"}, answer)
+    node.ask(keeper, {k: v for k, v in body.items() if k != "msg_id"}, answer)
 
 
 node.run()

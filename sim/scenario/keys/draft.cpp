@@ -100,6 +100,29 @@ void fields(F& f, NodeGroup& group) {
     ChoiceForm<NodeRole>{kNodeRoles, "role"});
 }
 
+/// The keys that determine the verdict of a run.
+template <class F>
+void verdict_fields(F& f, Draft& d) {
+  Scenario& s = d.scenario;
+  const Judged judged{s.protocol, d.workload ? d.workload->kind : nullptr, d.errors == nullptr};
+  f("check", s, "checks to run, and custom properties (default: all applicable checks)",
+    CheckForm{judged});
+  f("rules", s.rules,
+    "whether to also check the protocol's internal rules, which finds bugs sooner but runs slower "
+    "(default: false)");
+  f("expect", s, "expected verdict: `pass`, or the checks that must fail",
+    ExpectForm{judged, s.properties});
+  f("progress", s,
+    "progress requirement: the longest allowed time without a successful operation, or `off` if no "
+    "operation can succeed",
+    ProgressForm{});
+  f("availability", s.availability,
+    "fraction of all operations that must succeed, which the check `availability` verifies");
+  f("slo", s.slo,
+    "service level objectives, which each run must meet and by which `bench` ranks settings",
+    SloForm{});
+}
+
 template <class F>
 void fields(F& f, Draft& d) {
   Scenario& s = d.scenario;
@@ -143,23 +166,7 @@ void fields(F& f, Draft& d) {
   f("network", s.world.network, "network conditions: latency, loss, topology and more",
     NetworkForm{&d});
   f("chaos", s.chaos, "faults to inject, and their schedule", ChaosForm{who_of(d)});
-  const Judged judged{s.protocol, d.workload ? d.workload->kind : nullptr, d.errors == nullptr};
-  f("check", s, "checks to run, and custom properties (default: all applicable checks)",
-    CheckForm{judged});
-  f("rules", s.rules,
-    "whether to also check the protocol's internal rules, which finds bugs sooner but runs slower "
-    "(default: false)");
-  f("expect", s, "expected verdict: `pass`, or the checks that must fail",
-    ExpectForm{judged, s.properties});
-  f("progress", s,
-    "progress requirement: the longest allowed time without a successful operation, or `off` if no "
-    "operation can succeed",
-    ProgressForm{});
-  f("availability", s.availability,
-    "fraction of all operations that must succeed, which the check `availability` verifies");
-  f("slo", s.slo,
-    "service level objectives, which each run must meet and by which `bench` ranks settings",
-    SloForm{});
+  verdict_fields(f, d);
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});
   f("compare", s.compare, "settings, faults and seeds for `bench` to compare", CompareForm{});

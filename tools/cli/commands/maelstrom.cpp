@@ -180,6 +180,8 @@ void add_output_options(CLI::App& test, MaelstromTestOptions& o) {
   pass_flag("--log-stderr", kLogStderrHelp)->excludes(seeds);
   pass_flag("--log-net-send", kLogSendHelp)->excludes(seeds);
   pass_flag("--log-net-recv", kLogReceiveHelp)->excludes(seeds);
+  pass_flag("--verify", "repeat the run in a fresh process and compare the digests")
+      ->excludes(seeds);
   pass_flag("--json", kJsonHelp);
   pass_value("--report", "write an HTML report")->type_name("FILE");
   pass_value("--jobs", std::string("with --seeds: ") + kJobsHelp)->needs(seeds)->type_name("UINT");

@@ -44,12 +44,15 @@ std::string service_table(const std::vector<calls::ServiceLoad>& services) {
 
 /// The labels are the keys of Maelstrom's results.
 std::string maelstrom_lines(const MaelstromFigures& f, std::uint64_t ok) {
+  const auto per_operation = [&](std::uint64_t count) {
+    return static_cast<double>(count) / static_cast<double>(f.operations);
+  };
   // Rounding down keeps a single failure from appearing as 1.
   std::string text =
-      fmt::format("  ok-fraction {}\n", std::floor(f.per_operation(ok * 1'000'000)) / 1e6);
+      fmt::format("  ok-fraction {}\n", std::floor(per_operation(ok * 1'000'000)) / 1e6);
   text += fmt::format("  msgs-per-op {:.2f} between servers, {:.2f} in all\n",
-                      f.per_operation(f.server_messages),
-                      f.per_operation(f.server_messages + f.client_messages));
+                      per_operation(f.server_messages),
+                      per_operation(f.server_messages + f.client_messages));
   if (f.stable_latencies.empty()) return text;
   std::vector<std::string> parts;
   for (const auto& [quantile, latency] : f.stable_latencies) {
