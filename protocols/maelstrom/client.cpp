@@ -65,8 +65,8 @@ std::string completed_txn(std::string_view asked, const Value& result, bool zero
   }
   std::string text;
   std::size_t next = 0;
-  for (std::size_t at; (at = asked.find("[:r ")) != asked.npos; ++next) {
-    const std::int64_t key = numbers_in(asked.substr(at + 4)).at(0);
+  for (std::size_t at; (at = asked.find(":r")) != asked.npos; ++next) {
+    const std::int64_t key = numbers_in(asked.substr(at + 2)).at(0);
     if (next == reads.size() || reads[next][1] != Value::of(key)) {
       throw AssertionFailed(
           "txn: a read is missing",
@@ -75,7 +75,7 @@ std::string completed_txn(std::string_view asked, const Value& result, bool zero
     const Value& seen = reads[next][2];
     const bool is_zero = zero_is_nil && seen == Value::of(std::int64_t{0});
     text +=
-        fmt::format("{}[:r {} {}]", asked.substr(0, at), key, is_zero ? "nil" : whole_text(seen));
+        fmt::format("{}:r {} {}]", asked.substr(0, at), key, is_zero ? "nil" : whole_text(seen));
     asked.remove_prefix(asked.find(']', at) + 1);
   }
   return text + std::string(asked);

@@ -62,11 +62,29 @@ std::string no_order(const Scenario& scenario) {
          "...]` to check the history against one";
 }
 
+/// Returns a note if clients that wait for their responses fell well short of the workload's rate.
+std::string slow_clients(const Run& run) {
+  constexpr std::uint64_t kEnoughOperations = 200;
+  const auto& workload = run.scenario().workload;
+  if (!workload || !workload->maelstrom.is_used || !workload->rate_millihertz) return "";
+  if (!workload->rates.empty() || workload->operations || run.stopped_early()) return "";
+  const auto milliseconds =
+      static_cast<std::uint64_t>(run.scenario().clients_stop().count() / (1_ms).count());
+  const std::uint64_t planned = *workload->rate_millihertz * milliseconds / 1'000'000;
+  const std::uint64_t started = run.world().history().invocations();
+  if (planned < kEnoughOperations || started * 5 >= planned * 4) return "";
+  return fmt::format(
+      "the clients reached {}% of the rate, because each waits for its response; add clients to "
+      "raise it",
+      started * 100 / planned);
+}
+
 }  // namespace
 
 std::vector<std::string> notes_on(const Run& run) {
   std::vector<std::string> notes;
-  for (std::string note : {outsiders(run), left_out(run.scenario()), no_order(run.scenario())}) {
+  for (std::string note :
+       {outsiders(run), left_out(run.scenario()), no_order(run.scenario()), slow_clients(run)}) {
     if (!note.empty()) notes.push_back(std::move(note));
   }
   if (const auto& graph = run.scenario().world.network.topology.graph) {

@@ -140,6 +140,12 @@ TEST_F(MaelstromBehaviour, AClientWaitsForItsResponseAndOthersKeepUpTheRate) {
   EXPECT_THAT(count("add"), AllOf(Gt(45), Lt(90)));  // A third.
 }
 
+TEST_F(MaelstromBehaviour, TheResultSaysWhenTheClientsCannotKeepUp) {
+  const Result result = run("echo", "clients: 1, rate: 200/s", "",
+                            "nodes: 1\nduration: 2s\nnetwork: { latency: 10ms }\n");
+  EXPECT_THAT(result.notes, Contains(HasSubstr("the clients reached 25% of the rate")));
+}
+
 TEST_F(MaelstromBehaviour, RegistersTakeSmallValuesAndHalfOfTheClientsOnlyRead) {
   const Result result = run("lin-kv", "clients: 4, rate: 60/s", R"py(
 def before(m):
