@@ -30,8 +30,11 @@ bool expected_the_current_value(const Operation& cas, const std::vector<Operatio
 }
 
 /// An attempt counts against its kind if the operations of other kinds around it succeeded.
-bool has_unexplained_failures(const Workload& workload, std::string_view function,
+bool has_unexplained_failures(const WorkloadConfig& config, std::string_view function,
                               const std::vector<Operation>& operations) {
+  const Workload& workload = *config.kind;
+  // Maelstrom's clients guess the expected value, so few of their attempts can succeed.
+  const std::uint64_t enough = config.maelstrom.is_used && function == "cas" ? 1 : kEnoughAttempts;
   const bool answers_cas = std::ranges::any_of(operations, [](const Operation& op) {
     return op.command.function == kv::Function::kCas && op.completion == Completion::kFail;
   });
@@ -53,7 +56,7 @@ bool has_unexplained_failures(const Workload& workload, std::string_view functio
     }
     service_works = op.completion == Completion::kOk;
     if (service_works) failures += since_success;
-    if (failures >= kEnoughAttempts) return true;
+    if (failures >= enough) return true;
     since_success = 0;
   }
   return false;
@@ -88,8 +91,8 @@ std::optional<FailingKind> kind_without_success(const Run& run,
   for (const auto& [function, kind] : kinds) {
     if (kind.succeeded > 0 || std::ranges::count(scenario.protocol->unsupported, function) > 0)
       continue;
-    failing.push_back({function, kind.sent,
-                       has_unexplained_failures(*scenario.workload->kind, function, operations)});
+    failing.push_back(
+        {function, kind.sent, has_unexplained_failures(*scenario.workload, function, operations)});
   }
   for (const auto& [function, kind] : run.world().history().side_requests()) {
     if (kind.succeeded == 0) failing.push_back({function, kind.sent, kind.sent >= kEnoughAttempts});
