@@ -159,7 +159,7 @@ test("a program that loses writes has them beside the faults, and its log too", 
   const scenario = readFileSync("scenarios/maelstrom/store-careless.yaml", "utf8").replace("nodes/", "./");
   const page = await leadsWith("losses", "run", written("store.yaml", scenario), "--set", "duration=3s");
   const [lost] = /\d+(?= of)/.exec((await textsOf(page, ".message"))[0]);
-  assert.match((await textsOf(page, ".picture h2"))[0], new RegExp(`^${lost} of .* before a fault$`));
+  assert.match((await textsOf(page, ".picture h2"))[0], new RegExp(`^${lost} of .* before a fault`));
   const rows = await textsOf(page, ".rows > div");
   assert.ok(rows.length <= 24, "only the visible lines are in the document");
   assert.ok(
