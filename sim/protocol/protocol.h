@@ -131,6 +131,8 @@ struct TopicInfo {
   std::string_view see;    // "scenarios/saga/trip.yaml: what can be seen there"
 };
 
+struct ClientPlan;
+
 /// What is known before the first node boots.
 struct Deployment {
   std::uint64_t seed = 0;
@@ -148,6 +150,19 @@ struct Deployment {
 struct NodeClass {
   std::unique_ptr<ProcessBase> (*make)(std::span<const Value> parameters);
   bool (*runs_on)(NodeId node, const Deployment& deployment);
+};
+
+/// What a protocol adds whose nodes are network servers, which know nothing of Seedbed's workloads.
+struct NetworkServers {
+  /// Creates the process that runs beside each client, as its service kAdapterService, and passes
+  /// its requests on to the servers.
+  std::unique_ptr<ProcessBase> (*adapter)(const Deployment& deployment);
+  /// How long the servers get to start before clients and repeating faults begin.
+  Duration (*warmup)(std::span<const Value> parameters);
+  /// Whether the scenario says how to recognise a server of this role.
+  bool (*knows_role)(std::span<const Value> parameters, std::string_view role);
+  /// Why a run without a workload has shown nothing of the servers, or "".
+  std::string (*idle)(const World& world);
 };
 
 /// This machine, or what the scenario names, cannot do what a protocol needs: what() says why.
@@ -240,14 +255,21 @@ struct Protocol {
   std::string (*cannot_recover)(const World& world) = nullptr;
   /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
   std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the scenario lists services, which may override the parameters.
-  Duration (*recovery_of_services)(std::span<const Value> parameters,
-                                   const calls::ServiceGraph& services) = nullptr;
+  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
+  Duration (*recovery_under)(std::span<const Value> parameters,
+                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
+  const NetworkServers* network_servers = nullptr;
+  /// Creates the client with this zero-based number, in place of the workload's own.
+  std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
+                                               std::uint32_t number) = nullptr;
+  /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
+  /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
+  bool draws_may_repeat = false;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -268,6 +290,7 @@ struct Protocol {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
+    if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
     return !excludes(fault) && !(&fault == &faults::kReplay && excludes(faults::kDuplicate));
@@ -305,7 +328,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 22;
+constexpr unsigned kPluginAbi = 23;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

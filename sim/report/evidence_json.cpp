@@ -132,7 +132,7 @@ std::string evidence_json(const Run& run, const Violation& violation) {
   }
   return evidence_json(evidence, [&](std::uint64_t offset) -> Origin {
     if (offset >= history.operations.size()) return {};
-    return {node_name(history.operations[offset].client, run.scenario().servers())};
+    return {run.world().names()(history.operations[offset].client)};
   });
 }
 

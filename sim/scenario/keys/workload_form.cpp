@@ -12,6 +12,7 @@ namespace {
 
 constexpr Choice<KeyDistribution> kDistributions[] = {
     {"uniform", KeyDistribution::kUniform, "all keys are equally likely"},
+    {"exponential", KeyDistribution::kExponential, "each key is twice as likely as the next"},
 };
 constexpr ChoiceForm<KeyDistribution> kDistributionForm = {kDistributions, "distribution"};
 
@@ -168,7 +169,7 @@ struct TextListedForm {
 
 constexpr ListedForm kListedForm{};
 constexpr ListForm<ListedForm> kAllListed = {"a list of operations", {}, 1};
-constexpr IntegerForm kCountForm{1, std::numeric_limits<std::int64_t>::max()};
+constexpr IntegerForm kCountForm{0, std::numeric_limits<std::int64_t>::max()};
 
 // --- kinds
 
@@ -249,8 +250,10 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
-  std::vector<FieldShape> all = keys_of_kind(nullptr);
   const std::vector<std::string_view> known = reader.known();
+  const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
+  if (std::ranges::all_of(at.node().children, is_known)) return;
+  std::vector<FieldShape> all = keys_of_kind(nullptr);
   std::vector<std::string_view> foreign;
   for (const FieldShape& key : all) {
     if (std::find(known.begin(), known.end(), key.name) == known.end()) foreign.push_back(key.name);
