@@ -161,9 +161,10 @@ void explain_draw(const BenchRow& row, const BenchRow& rival, Recommendation& r)
                     contender_of(row), contender_of(rival), count_of(row.runs.size(), "seed")));
     return;
   }
-  r.headline = "No winner: there is a trade-off";
+  r.headline = found.worse.empty() ? "No winner: no setting is better than all others"
+                                   : "No winner: there is a trade-off";
   r.reasons.push_back(advantage(row, found.better));
-  r.reasons.push_back(advantage(rival, found.worse));
+  if (!found.worse.empty()) r.reasons.push_back(advantage(rival, found.worse));
   r.reasons.emplace_back("state your objectives under `slo:` to rank the settings");
 }
 

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { after, before } from "node:test";
 
+import { Logs } from "../../tools/report/logs.js";
 import { Browser } from "./browser.js";
 
 const folder = mkdtempSync(join(tmpdir(), "seedbed-pages-"));
@@ -131,6 +132,19 @@ test("Figure 8 has the logs, and a diagram that leaves out most messages", async
   await page.clickOn(".restrict input");
   assert.ok((await ink()) > 1.5 * restricted);
 });
+
+for (const protocol of ["vr", "paxos", "replication"]) {
+  test(`${protocol} shows its logs`, () => {
+    const scenario = `protocol: ${protocol}\nduration: 2s\nsettle: 1s\nworkload: { kind: kv, clients: 1, rate: 10/s }\n`;
+    const path = join(folder, "logs.html");
+    spawnSync(process.env.SEEDBED, ["run", written("logs.yaml", scenario), "--report", path]);
+    const data = JSON.parse(/id="data">(.*?)<\/script>/s.exec(readFileSync(path, "utf8"))[1]);
+    const [first, ...others] = new Logs(data.log_changes).after(Number.POSITIVE_INFINITY);
+    assert.ok(first.commit > 3 && others.length === 2);
+    const identities = ({ entries }) => entries.map(({ identity }) => identity);
+    for (const log of others) assert.deepEqual(identities(log), identities(first));
+  });
+}
 
 test("a retry storm has the queue and the retries, and no empty lanes", async () => {
   const options = ["--set", "with.retry_budget=100%", "--set", "duration=70s"];

@@ -6,16 +6,8 @@ import { at } from "./text.js";
 
 const percent = ({ failed, of }) => `${Math.round((100 * failed) / of)}%`;
 
-/** Labels for the reason of a line. Lines with any other reason only led to later ones. */
-const marks = [
-  ["needed", /^without this event/],
-  ["missed", /^if this message had arrived/],
-  ["end", /is violated$/],
-];
-const markOf = ({ mark, reason }) => mark ?? marks.find(([, words]) => words.test(reason))?.[0] ?? "led";
-
-function inWords({ what, changed, content, notes = [] }) {
-  const more = [content, changed, ...notes].filter(Boolean).join("; ");
+function inWords({ what, changed, content, notes }) {
+  const more = [content, changed, ...(notes ?? [])].filter(Boolean).join("; ");
   return [what, more && element("span", { class: "dim" }, ` ${more}`)];
 }
 
@@ -42,12 +34,12 @@ export function story({ why }, show) {
   const row = (line) =>
     element(
       "li",
-      { class: markOf(line) },
+      { class: line.mark },
       element("button", { type: "button", class: "link", onclick: () => show(line) }, at(line.at_s, 1e-3)),
       element("span", {}, line.node ?? ""),
       element("span", { class: "what" }, inWords(line)),
     );
-  const reasons = new Map(why.story.map((line) => [markOf(line), line.reason]));
+  const reasons = new Map(why.story.map((line) => [line.mark, line.reason]));
   return section(
     "Causal trace",
     summary.map((sentence) => element("p", { class: "cause" }, sentence)),
