@@ -22,6 +22,7 @@
 #include "sim/interfaces/values.h"
 #include "sim/protocol/builder.h"
 #include "sim/protocol/calls.h"
+#include "sim/protocol/log_view.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 #include "sim/world/process.h"

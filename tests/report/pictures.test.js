@@ -7,6 +7,7 @@ import { layOut } from "../../tools/report/bars.js";
 import { Logs } from "../../tools/report/logs.js";
 import { groupByFault } from "../../tools/report/losses.js";
 import { faultsOf } from "../../tools/report/nemesis.js";
+import { readable } from "../../tools/report/output.js";
 import { measuresOf } from "../../tools/report/series.js";
 
 const instant = (position) => ({ position, at_s: position });
@@ -87,6 +88,13 @@ test("what leaves its level comes before what is merely large or grows steadily"
     measuresOf(run, false)[0].lines.map(({ label }) => label),
     ["n0", "n1"],
   );
+});
+
+test("a structured log line begins with its message, and any other stays as it is", () => {
+  assert.equal(readable('{"level":"info","ts":"x","caller":"a.go","msg":"elected"}'), 'info  elected  caller="a.go"');
+  for (const line of ["plain", '{"msg":"cut', '{"a":1}', '{"msg":"m","id":12345678901234567891}']) {
+    assert.equal(readable(line), line);
+  }
 });
 
 test("nemesis operations become periods", () => {

@@ -111,15 +111,17 @@ function logGrid(run, logs, time, columns, focus, tints) {
     const style = `--tint: var(--series-${tints.get(entry.term) % 8})`;
     return element("td", { class: kind, style }, element("span", {}, entry.term));
   };
+  const roles = logs.map(({ lane }) => roleAt(run, lane, time));
   const row = (log) => {
     const role = roleAt(run, log.lane, time);
     const isDown = role?.name === "down";
+    const isStale = role?.rank === 0 && roles.some((other) => other?.rank === 0 && other.term > role.term);
     return element(
       "tr",
       { class: isDown && "down" },
-      element("th", { scope: "row", class: role?.rank === 0 && "leads" }, run.nodes[log.lane]),
+      element("th", { scope: "row", class: role?.rank === 0 && !isStale && "leads" }, run.nodes[log.lane]),
       columns.map((index) => cell(log, index)),
-      element("td", { class: "role" }, (isDown || role?.rank === 0) && role.name),
+      element("td", { class: "role" }, isStale ? "stale" : (isDown || role?.rank === 0) && role.name),
     );
   };
   const heading = (index) => element("th", { scope: "col", class: index === focus && "focus" }, index);

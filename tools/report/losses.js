@@ -57,7 +57,9 @@ function drawLosses({ timed, from, until, width: step, acknowledged, lost }, fau
   const after = faults.find((fault) => fault.from >= until)?.from ?? until;
   const end = from + Math.max(after - from, step) * 1.01;
   const x = (time) => left + ((Math.min(Math.max(time, from), end) - from) / (end - from)) * (width - left);
-  const merged = Math.max(1, Math.ceil(((end - from) / step / (width - left)) * (width < 600 ? 4 : 9)));
+  // A column is a few pixels wide, and wide enough to hold a few writes.
+  const perFewWrites = Math.ceil(Math.min(4 / acknowledged.reduce((sum, n) => sum + n), 1 / 30) * acknowledged.length);
+  const merged = Math.max(perFewWrites, Math.ceil(((end - from) / step / (width - left)) * (width < 600 ? 4 : 9)));
   const bins = Array.from({ length: Math.ceil(acknowledged.length / merged) }, () => ({ all: 0, lost: 0 }));
   acknowledged.forEach((n, i) => {
     bins[Math.floor(i / merged)].all += n;

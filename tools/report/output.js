@@ -8,6 +8,20 @@ const lineHeight = 21;
 const visibleLines = 16;
 const maxJumps = 200;
 
+/** Puts the level and the message of a structured line first. Its timestamp is left out, as the row has the time. */
+export function readable(line) {
+  if (!line.startsWith("{")) return line;
+  try {
+    const { level, msg, ts: _, ...rest } = JSON.parse(line);
+    // Parsing rounds large integers, such as ids, so those lines stay as they are.
+    if (typeof msg !== "string" || /[:,[]\s*-?\d{16}/.test(line)) return line;
+    const fields = Object.entries(rest).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    return [level, msg, ...fields].filter(Boolean).join("  ");
+  } catch {
+    return line;
+  }
+}
+
 /** Returns lines, faults and violations in time order. A fault precedes the lines of the same instant. */
 export function mergedOutput(run) {
   // A loss is dated by its first write, which is not when anything went wrong.
@@ -19,7 +33,7 @@ export function mergedOutput(run) {
       .map((fault) => ({ at_s: fault.until, kind: "fault", text: `end of ${faultLabel(fault)}` })),
     ...violations.map((v) => ({ at_s: v.at_s, kind: "violated", text: `${v.check} is violated`, jumps: true })),
   ];
-  const lines = run.output.lines.map(([at_ns, lane, text]) => ({ at_s: at_ns / 1e9, lane, text }));
+  const lines = run.output.lines.map(([at_ns, lane, text]) => ({ at_s: at_ns / 1e9, lane, text: readable(text) }));
   return [...marks, ...lines].sort((a, b) => a.at_s - b.at_s);
 }
 

@@ -41,25 +41,24 @@ export function movement(values, calm, end, interval) {
   return Math.max(0, ...changes) + (changes.at(-1) ?? 0);
 }
 
+function ownerOf(run, lane, byService) {
+  if (lane < 0) return "";
+  return lane >= run.servers ? "clients" : (byService && run.groups[lane]) || run.nodes[lane];
+}
+
 /** Returns one measure for each name, with a line for each node or service, in the order of their movement. */
 export function measuresOf(run, byService) {
   const { interval_s: interval, list } = run.series;
   const end = Math.min(Math.floor(run.clients_stop_s / interval), (list[0]?.values.length ?? 0) - 1) + 1;
   const firstFault = Math.floor((run.troubled[0]?.from ?? 0) / interval) - 1;
   const calm = firstFault >= end / 40 && firstFault < end - 1 ? firstFault : Math.floor(end / 5);
-  const ownerOf = (lane) => {
-    if (lane < 0) return "";
-    return lane >= run.servers ? "clients" : (byService && run.groups[lane]) || run.nodes[lane];
-  };
   const measures = new Map();
   for (const { kind, name, lane, values } of list) {
     const title = { field: name, counter: `${name} per second`, sent: `${name} sent per second` }[kind];
     if (!measures.has(title)) measures.set(title, { title, kind, owners: new Map() });
     const { owners } = measures.get(title);
-    owners.set(ownerOf(lane), [
-      ...(owners.get(ownerOf(lane)) ?? []),
-      kind === "field" ? values : ratesOf(values, interval),
-    ]);
+    const owner = ownerOf(run, lane, byService);
+    owners.set(owner, [...(owners.get(owner) ?? []), kind === "field" ? values : ratesOf(values, interval)]);
   }
   const lineOf = (kind, label, parts) => {
     const values = parts[0].map((_, i) => {
@@ -94,9 +93,7 @@ export function timeSeries(root, run, view, leads) {
 
   const draw = (title) => {
     const { lines, omitted } = measures.find((measure) => measure.title === title);
-    const owners = [...new Set(measures.flatMap((measure) => measure.lines.map(({ owner }) => owner)))]
-      .filter(Boolean)
-      .sort();
+    const owners = [...new Set(run.nodes.map((_, lane) => ownerOf(run, lane, byService)))];
     const colourOf = (line, i) => `series-${line.owner && owners.length <= 8 ? owners.indexOf(line.owner) : i}`;
     if (!places.has(title)) places.set(title, grid.appendChild(element("div")));
     places.get(title).replaceChildren();
