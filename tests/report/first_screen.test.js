@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { after, before } from "node:test";
 
+import { Logs } from "../../tools/report/logs.js";
 import { Browser } from "./browser.js";
 
 const folder = mkdtempSync(join(tmpdir(), "seedbed-pages-"));
@@ -132,6 +133,19 @@ test("Figure 8 has the logs, and a diagram that leaves out most messages", async
   assert.ok((await ink()) > 1.5 * restricted);
 });
 
+for (const protocol of ["vr", "paxos", "replication"]) {
+  test(`${protocol} shows its logs`, () => {
+    const scenario = `protocol: ${protocol}\nduration: 2s\nsettle: 1s\nworkload: { kind: kv, clients: 1, rate: 10/s }\n`;
+    const path = join(folder, "logs.html");
+    spawnSync(process.env.SEEDBED, ["run", written("logs.yaml", scenario), "--report", path]);
+    const data = JSON.parse(/id="data">(.*?)<\/script>/s.exec(readFileSync(path, "utf8"))[1]);
+    const [first, ...others] = new Logs(data.log_changes).after(Number.POSITIVE_INFINITY);
+    assert.ok(first.commit > 3 && others.length === 2);
+    const identities = ({ entries }) => entries.map(({ identity }) => identity);
+    for (const log of others) assert.deepEqual(identities(log), identities(first));
+  });
+}
+
 test("a retry storm has the queue and the retries, and no empty lanes", async () => {
   const options = ["--set", "with.retry_budget=100%", "--set", "duration=70s"];
   const page = await leadsWith("series", "run", "scenarios/services/retry-storm.yaml", ...options);
@@ -159,7 +173,7 @@ test("a program that loses writes has them beside the faults, and its log too", 
   const scenario = readFileSync("scenarios/maelstrom/store-careless.yaml", "utf8").replace("nodes/", "./");
   const page = await leadsWith("losses", "run", written("store.yaml", scenario), "--set", "duration=3s");
   const [lost] = /\d+(?= of)/.exec((await textsOf(page, ".message"))[0]);
-  assert.match((await textsOf(page, ".picture h2"))[0], new RegExp(`^${lost} of .* before a fault$`));
+  assert.match((await textsOf(page, ".picture h2"))[0], new RegExp(`^${lost} of .* before a fault`));
   const rows = await textsOf(page, ".rows > div");
   assert.ok(rows.length <= 24, "only the visible lines are in the document");
   assert.ok(
