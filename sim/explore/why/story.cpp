@@ -108,8 +108,10 @@ class Teller {
     add_faults(all);
     add_losses(all);
     for (std::size_t h = weights_.size(); h-- > 0;) {  // Of equal weights, the latest wins.
-      if (weights_[h] > kIrrelevant)
-        all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)), weights_[h]});
+      if (weights_[h] <= kIrrelevant) continue;
+      const bool is_prelude = is_early(h) && !has_identifier(handler(h).text);
+      all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)),
+                     is_prelude ? weights_[h] * 2 / 5 : weights_[h]});
     }
     return all;
   }
@@ -128,9 +130,10 @@ class Teller {
     for (std::size_t h = weights_.size(); h-- > 0;) {
       if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
       for (const Change& c : changes(h)) {
-        const bool counts = focus_.is_about(c.field) || (c.field == "role" && !is_early(h));
+        const bool counts = focus_.is_about(c.field) || c.field == "role";
         const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
-        if (is_last) raise(h, counts ? kLastWrite : kNewRole);
+        const bool is_named = std::ranges::count(focus_.violation().nodes, handler(h).node) > 0;
+        if (is_last && (counts || is_named)) raise(h, counts ? kLastWrite : kNewRole);
       }
     }
   }
@@ -167,8 +170,8 @@ class Teller {
       return handler(h).message == kNowhere || focus_.operation_of(h) == nullptr;
     return handler(h).kind == "boot" && handler(h).at == Time{};
   }
-  /// Before the first fault or operation that matters, a message is needed only in that its loss
-  /// would shift everything after it.
+  /// Whether it precedes every fault and operation that matters. Losing such a message often avoids
+  /// the failure only because it shifts all later events.
   bool is_early(std::size_t h) const {
     const auto fault = std::ranges::find(mattered_.faults, true) - mattered_.faults.begin();
     const bool has_fault = fault < std::ssize(mattered_.faults);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <limits>
 #include <map>
 #include <memory>
 #include <set>
@@ -115,7 +116,7 @@ Time end_of_last_fault(const Record& record) {
 std::string backlog_of(const Record& record) {
   constexpr std::int64_t kSamples = 64, kFarAbove = 10;
   struct Level {
-    std::int64_t before = 0, least = std::numeric_limits<std::int64_t>::max(), last = 0;
+    std::int64_t before = 0, least = std::numeric_limits<std::int64_t>::max();
   };
   std::map<std::pair<NodeId, std::string>, Level> levels;
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
@@ -125,7 +126,8 @@ std::string backlog_of(const Record& record) {
     }
   }
   if (levels.empty() || record.faults().empty()) return "";
-  const Time calm = end_of_last_fault(record);
+  // A backlog may need some time to build up, or to drain.
+  const Time calm = record.end() - (record.end() - end_of_last_fault(record)) / 2;
   Run run(std::make_shared<const Scenario>(record.scenario()));
   for (std::int64_t i = 1; i <= kSamples; ++i) {
     const Time now = Time{} + (record.end() - Time{}) * i / kSamples;
@@ -133,20 +135,20 @@ std::string backlog_of(const Record& record) {
     for (auto& [where, level] : levels) {
       const Fields leaves = leaves_of(state_of(run, where.first));
       const auto leaf = std::ranges::find(leaves, where.second, &Fields::value_type::first);
-      level.last = leaf == leaves.end() ? 0 : number_in(leaf->second);
-      if (now < record.faults()[0].at) level.before = std::max(level.before, level.last);
-      if (now >= calm) level.least = std::min(level.least, level.last);
+      const std::int64_t value = leaf == leaves.end() ? 0 : number_in(leaf->second);
+      if (now < record.faults()[0].at) level.before = std::max(level.before, value);
+      if (now >= calm) level.least = std::min(level.least, value);
     }
   }
   const auto worst = std::ranges::max_element(
       levels, {}, [](const auto& l) { return l.second.least / (l.second.before + 1); });
   const Level& level = worst->second;
-  if (level.last == 0 || level.least / (level.before + 1) < kFarAbove) return "";
+  if (level.least / (level.before + 1) < kFarAbove) return "";
   return fmt::format(
-      "{}'s `{}` never drains: it was about {} before the first fault, stays above {} after the "
-      "last one, and is {} at {}.",
-      record.name(worst->first.first), worst->first.second, level.before, level.least - 1,
-      level.last, seconds(record.end()));
+      "{}'s `{}` never drains: it was about {} before the first fault, and at least {} from {} to "
+      "{}.",
+      record.name(worst->first.first), worst->first.second, level.before, level.least,
+      seconds(calm), seconds(record.end()));
 }
 
 }  // namespace
@@ -232,7 +234,8 @@ std::vector<StoryLine> repeats_of(const Record& record, const Focus& focus) {
     if (repeat.times < kOften) break;
     StoryLine& line = lines.emplace_back(line_of_handler(record, repeat.last));
     line.reason = StoryLine::Reason::kRepeats;
-    line.what += fmt::format(" ({} times since {})", repeat.times, seconds(repeat.since));
+    line.what +=
+        fmt::format(" ({} times in {})", repeat.times, seconds(Time{} + (line.at - repeat.since)));
     line.changes.clear();
     std::erase_if(steps,
                   [name = most->first.second](const auto& s) { return s.first.second == name; });

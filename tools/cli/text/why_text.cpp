@@ -34,7 +34,7 @@ std::string one_line(std::string_view text) {
 }
 
 /// Shortens a message's content to `room` columns. Fields that are not set or repeat the sender go
-/// first.
+/// first, and then a request's id.
 std::string fitted(std::string text, std::size_t room, std::string_view sender = "") {
   for (const auto& [name, value] : fields_of(text)) {
     const bool is_dull = value == "0" || value == "[]" || value == "nobody" || value == sender;
@@ -42,14 +42,16 @@ std::string fitted(std::string text, std::size_t room, std::string_view sender =
     if (text.size() > room && is_dull && at != text.npos)
       text.erase(at, name.size() + value.size() + 2);
   }
+  if (text.size() > room && text.starts_with("id=")) text.erase(0, text.find(' ') + 1);
   if (text.size() <= room) return text.substr(0, text.find_last_not_of(' ') + 1);
-  std::size_t end = std::max<std::size_t>(room, 4) - 4;
+  if (room < 16) return "...";
+  std::size_t end = room - 4;
   if (const std::size_t blank = text.rfind(' ', end); blank != text.npos) end = blank;
   while (end > 0 && (static_cast<unsigned char>(text[end]) >> 6) == 2) --end;  // UTF-8 tail.
   return text.substr(0, end) + " ...";
 }
 
-/// Fills at most `most` rows with whole changes.
+/// Fills `most` rows with whole changes. The first two are always shown.
 std::vector<std::string> change_rows(const std::vector<Change>& changes, std::size_t room,
                                      std::size_t most) {
   std::vector<std::string> rows;
@@ -58,7 +60,7 @@ std::vector<std::string> change_rows(const std::vector<Change>& changes, std::si
     const std::size_t tail = &change == &changes.back() ? 0 : std::string_view(", ...").size();
     if (!rows.empty() && rows.back().size() + 2 + text.size() + tail <= room) {
       rows.back() += ", " + text;
-    } else if (rows.size() < most) {
+    } else if (rows.size() < most || &change == &changes[1]) {
       rows.push_back(text);
     } else {
       rows.back() += ", ...";
@@ -69,9 +71,10 @@ std::vector<std::string> change_rows(const std::vector<Change>& changes, std::si
 }
 
 /// Returns the rows of one event, each of at most `room` columns unless it is a single word.
-std::string event_rows(const StoryLine& line, std::size_t room) {
+std::string event_rows(const StoryLine& line, std::size_t room, bool is_server) {
   // The violation's own event and a restart are worth more rows than the others.
-  const std::size_t most = line.reason == Reason::kEnd || line.what == "boot" ? 4 : 1;
+  const std::size_t most =
+      line.reason == Reason::kEnd || line.what == "boot" ? (is_server ? 4 : 2) : 1;
   std::string head = one_line(line.what);
   const std::size_t rest = most * room - std::min(most * room, head.size() + 2);
   std::vector<std::string> rows = change_rows(line.changes, room - 2, most);
@@ -95,7 +98,7 @@ std::string lines_text(std::span<const StoryLine> lines, std::uint32_t servers) 
         kMarks[static_cast<std::size_t>(line.reason)],
         line.node ? node_name(line.node, servers) : "");
     const std::size_t indent = text.size();
-    for (const char c : event_rows(line, trace_width() - indent))
+    for (const char c : event_rows(line, trace_width() - indent, line.node.value <= servers))
       (text += c).append(c == '\n' ? indent : 0, ' ');
     all += (line.reason == Reason::kEnd ? styled(Style::kRed, text) : text) + '\n';
   }
