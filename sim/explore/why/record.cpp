@@ -96,8 +96,7 @@ std::size_t Record::handler_of(std::uint64_t event) const {
 Fields Record::state(NodeId server) const {
   Fields fields = fields_of(states_.at(server));
   if (fields.empty() || std::ranges::count(down_, server) == 0) return fields;
-  if (fields[0].first != "role") fields.emplace(fields.begin(), "role", "");
-  fields[0].second = "down";
+  (fields[0].first == "role" ? fields[0] : fields.emplace_back()) = {"role", "down"};
   return fields;
 }
 

@@ -148,7 +148,7 @@ class Teller {
     if (cause != kNowhere && !record_.is_server(handler(cause).node))
       return raise(h, kRequestOrReply);
     if (!focus_.leads_to_reply(h)) return raise(h, is_timer && changes(h).empty() ? 0 : kPassing);
-    raise(h, is_timer ? kDetour : changes(h).empty() ? kIrrelevant : kConcerned);
+    raise(h, is_timer ? kDetour : changes(h).empty() ? kPassing : kConcerned);
     if (is_timer && cause != kNowhere && focus_.leads_to_reply(cause)) raise(cause, kDetour);
   }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <functional>
 #include <limits>
 #include <map>
 #include <memory>
@@ -178,7 +179,8 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
 bool is_liveness(const Scenario& scenario, const Violation& violation) {
   if (violation.check == "progress" || violation.check == "recovery") return true;
   return std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
-    return info.name == violation.check && info.kind == InvariantKind::kLiveness;
+    const bool failed_at_end = info.at_end && violation.at >= scenario.end();
+    return info.name == violation.check && (info.kind == InvariantKind::kLiveness || failed_at_end);
   });
 }
 
@@ -209,36 +211,39 @@ std::vector<std::string> stall_of(const Record& record, const Focus& focus,
 }
 
 std::vector<StoryLine> repeats_of(const Record& record, const Focus& focus) {
-  constexpr std::size_t kMostRepeats = 3, kOften = 3;
+  constexpr std::size_t kMostOfAKind = 3;
   struct Repeat {
-    std::size_t times = 0, last = 0;
     Time since;
+    std::size_t times = 0, last = 0;
   };
-  std::map<std::pair<NodeId, std::string>, Repeat> steps;
+  // Timers, which should have repaired the system, are listed even if messages are more frequent.
+  std::map<std::string, std::map<NodeId, Repeat>> timers, messages;
   const Time calm = end_of_last_fault(record);
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
     const Record::Handler& it = record.handlers()[h];
     const NodeId from = it.message == Record::kNone ? it.node : record.messages()[it.message].from;
-    if (it.at < calm || !record.is_server(it.node) ||
-        !(focus.involves(it.node) || focus.involves(from)))
-      continue;
-    Repeat& repeat =
-        steps.try_emplace({it.node, short_name(it)}, Repeat{.since = it.at}).first->second;
-    repeat = {repeat.times + 1, h, repeat.since};
+    if (it.at < calm || !record.is_server(it.node)) continue;
+    if (!focus.involves(it.node) && !focus.involves(from)) continue;
+    auto& by_node = (it.kind == "timer" ? timers : messages)[short_name(it)];
+    Repeat& repeat = by_node.try_emplace(it.node, Repeat{it.at}).first->second;
+    repeat = {repeat.since, repeat.times + 1, h};
   }
   std::vector<StoryLine> lines;
-  while (lines.size() < kMostRepeats && !steps.empty()) {
-    const auto most =
-        std::ranges::max_element(steps, {}, [](const auto& s) { return s.second.times; });
-    const Repeat repeat = most->second;
-    if (repeat.times < kOften) break;
-    StoryLine& line = lines.emplace_back(line_of_handler(record, repeat.last));
-    line.reason = StoryLine::Reason::kRepeats;
-    line.what +=
-        fmt::format(" ({} times in {})", repeat.times, seconds(Time{} + (line.at - repeat.since)));
-    line.changes.clear();
-    std::erase_if(steps,
-                  [name = most->first.second](const auto& s) { return s.first.second == name; });
+  for (const auto* steps : {&timers, &messages}) {
+    std::vector<Repeat> repeats;
+    for (const auto& step : *steps) {
+      const auto times = [](const auto& of_node) { return of_node.second.times; };
+      repeats.push_back(std::ranges::max_element(step.second, {}, times)->second);
+    }
+    std::ranges::stable_sort(repeats, std::greater{}, &Repeat::times);
+    for (std::size_t i = 0; i < std::min(repeats.size(), kMostOfAKind) && repeats[i].times > 1;
+         ++i) {
+      StoryLine& line = lines.emplace_back(line_of_handler(record, repeats[i].last));
+      line.reason = StoryLine::Reason::kRepeats;
+      line.what += fmt::format(" ({} times in {})", repeats[i].times,
+                               seconds(Time{} + (line.at - repeats[i].since)));
+      line.changes.clear();
+    }
   }
   return lines;
 }
