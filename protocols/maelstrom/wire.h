@@ -4,7 +4,12 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/time.h"
+
 namespace seedbed::maelstrom {
+
+/// The time in which a program must respond to `init` and `topology`.
+inline constexpr Duration kInitWithin = 10_s;
 
 /// A JSON object on one line: `{"src": "n1", "dest": "n2", "body": {"type": "gossip", ...}}`.
 struct Line {
@@ -14,19 +19,14 @@ struct Line {
 };
 /// Returns the body, for traces, which already show the sender and the receiver.
 std::string brief_text(const Line& line);
+/// Returns the start of the text as valid UTF-8, whatever the program wrote.
+std::string shown(std::string_view text, std::size_t most = 300);
 
-/// Sends `init` to the program, after all programs have started.
-struct Initialise {};
 /// The deadline for the program to report that it is ready.
 struct InitOverdue {};
 /// The program's wake-up time has come, or its processing time has elapsed.
 struct Wake {};
 struct Processed {};
-/// A sync of the program's files has completed.
-struct FilesSynced {
-  int sync = 0;
-  int error = 0;  // 0 or an errno.
-};
 /// A line that the program wrote to its standard error.
 struct Said {
   static constexpr auto kName = "Said";

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "protocols/raft/messages.h"
+#include "sim/base/identity.h"
 #include "sim/base/shared_log.h"
 
 namespace seedbed::raft {
@@ -64,6 +65,7 @@ class Log {
   LogPosition base_;
   LogPosition last_;
   SharedLog<Entry> entries_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// The terms of the last entries, as in the paper's figures: "[1 1 2]", or "[from 661: 3 3 4]".

@@ -17,6 +17,7 @@
 #include "sim/external/platform.h"
 #include "sim/host/errors.h"
 #include "sim/host/shrink_driver.h"
+#include "sim/report/exhaust_report.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
 #include "sim/run/lookups.h"
@@ -78,7 +79,7 @@ std::string text_of(const Run& run, const Result& result) {
   const Violation& v = *result.first_violation;
   std::string nodes;
   for (const NodeId n : v.nodes) {
-    nodes += (nodes.empty() ? " on " : ", ") + node_name(n, run.scenario().servers());
+    nodes += (nodes.empty() ? " on " : ", ") + run.world().names()(n);
   }
   return fmt::format("{} at {}, event {}{}:\n{}\n", v.check, to_text(v.at), v.event, nodes,
                      v.message);
@@ -117,7 +118,8 @@ std::string smallest_of(const Source& source, std::uint64_t seed, const Tries& t
   const RunRow failure = host::outcome_of(with_seed(source.scenario, seed), pool_of(tries));
   if (!failure.fingerprint) return "\nthe failure did not recur in a second run\n";
   const Reproduction start{source.file, *source.root, seed, nullptr};
-  const host::Shrunk shrunk = host::shrink_failure(start, failure, pool_of(tries), tries.budget);
+  const host::Shrunk shrunk =
+      host::shrink_failure(start, failure, pool_of(tries), {.time = tries.budget});
   const bool crashed = has_crashed(shrunk.failure);
   const Reproduction small = crashed ? shrunk.found : expecting_its_violations(shrunk.found);
   return fmt::format("\nin the shrunk scenario: {}\n{}",
@@ -270,6 +272,20 @@ Tried try_mutant(const std::string& file, std::string_view mutant, const Tries& 
   const std::string text = killed ? fmt::format("seed {} violates {}", seed, wanted)
                                   : fmt::format("seed {}: {}", seed, crash_text(*found.row));
   return {killed, text + write_report(source, seed, tries), seed};
+}
+
+Tried try_every_order(const std::string& file, const Exploration& exploration,
+                      std::string_view mutant) {
+  const Source source = read(file, exploration.settings, mutant);
+  const Clock::time_point deadline = Clock::now() + exploration.budget;
+  const auto has_time = [&](const ExhaustProgress&) { return Clock::now() < deadline; };
+  const ExhaustResult result =
+      exhaust(source.scenario, {.memory = exploration.memory, .goes_on = has_time});
+  std::string text = fmt::format("{}: {}\n{}", source.scenario.name, host::exhaust_headline(result),
+                                 host::exhaust_details(result));
+  if (result.violation) text += "\n" + counterexample_document(file, source.root.value(), result);
+  return {mutant.empty() ? result.as_expected : result.violation.has_value(), text,
+          source.scenario.world.seed};
 }
 
 std::string test_command(std::uint64_t seed, const std::string& test) {

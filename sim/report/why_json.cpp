@@ -42,7 +42,7 @@ std::string undecided_text(const NoReturn& n) {
   return "no single event makes the failure more likely";
 }
 
-WhyJson story_line_json(const StoryLine& line, std::uint32_t servers) {
+WhyJson story_line_json(const StoryLine& line, const NodeNames& names) {
   WhyJson changes = WhyJson::array(), message;
   std::string changed;
   for (const Change& c : line.changes) {
@@ -50,15 +50,15 @@ WhyJson story_line_json(const StoryLine& line, std::uint32_t servers) {
     changes.push_back({{"field", c.field}, {"before", c.before}, {"after", c.after}});
   }
   if (const auto& m = line.message) {
-    message = {{"from", node_name(m->from, servers)},
-               {"to", node_name(m->to, servers)},
+    message = {{"from", names(m->from)},
+               {"to", names(m->to)},
                {"sent_event", m->sent_in},
                {"sent_at_s", at_seconds(m->sent)},
                {"lost", m->lost}};
   }
   return {{"event", line.event},
           {"at_s", at_seconds(line.at)},
-          {"node", line.node ? WhyJson(node_name(line.node, servers)) : WhyJson(nullptr)},
+          {"node", line.node ? WhyJson(names(line.node)) : WhyJson(nullptr)},
           {"what", line.what},
           {"content", line.content},
           {"changed", changed},
@@ -69,17 +69,16 @@ WhyJson story_line_json(const StoryLine& line, std::uint32_t servers) {
 
 WhyJson subjects_json(const WhyStory& story, const Violation& violation) {
   WhyJson nodes = WhyJson::array(), values = WhyJson::array();
-  for (const NodeId n : violation.nodes)
-    nodes.push_back(node_name(n, story.run.scenario().servers()));
+  for (const NodeId n : violation.nodes) nodes.push_back(story.run.world().names()(n));
   for (const Subject& s : story.found.subjects)
     values.push_back({{"field", s.field}, {"value", s.value}});
   return {{"nodes", nodes}, {"operations", violation.subjects.operations}, {"values", values}};
 }
 
-WhyJson why_states_json(const States& states, std::uint32_t servers) {
+WhyJson why_states_json(const States& states, const NodeNames& names) {
   WhyJson json = WhyJson::array();
   for (const auto& [node, fields] : states) {
-    json.push_back({{"node", node_name(node, servers)}, {"fields", WhyJson::object()}});
+    json.push_back({{"node", names(node)}, {"fields", WhyJson::object()}});
     for (const auto& [name, value] : fields) json.back()["fields"][name] = value;
   }
   return json;
@@ -89,7 +88,7 @@ WhyJson why_states_json(const States& states, std::uint32_t servers) {
 
 std::string why_json(const WhyStory& story) {
   constexpr std::string_view kMarks[] = {"end", "needed", "missed", "led", "repeats"};
-  const std::uint32_t servers = story.run.scenario().servers();
+  const NodeNames& names = story.run.world().names();
   const std::string check = story.violation ? story.violation->check : "";
   const auto futures_json = [](const Futures& f) -> WhyJson {
     return {{"event", f.event}, {"at_s", at_seconds(f.at)}, {"failed", f.failed}, {"of", f.count}};
@@ -105,14 +104,14 @@ std::string why_json(const WhyStory& story) {
   json["first_event"] = story.found.first_event;
   json["story"] = WhyJson::array();
   for (const StoryLine& line : story.found.story) {
-    json["story"].push_back(story_line_json(line, servers));
+    json["story"].push_back(story_line_json(line, names));
     json["story"].back()["reason"] = reason_text(line.reason, check);
     json["story"].back()["mark"] = kMarks[static_cast<std::size_t>(line.reason)];
   }
-  json["states"] = why_states_json(story.found.states, servers);
+  json["states"] = why_states_json(story.found.states, names);
   json["decided"] = nullptr;
   if (const auto& decided = story.found.no_return.decided) {
-    json["decided"] = story_line_json(*story.found.turn, servers);
+    json["decided"] = story_line_json(*story.found.turn, names);
     json["decided"]["before"] = futures_json(decided->before);
     json["decided"]["after"] = futures_json(decided->after);
   } else if (story.violation && story.found.missing.empty()) {

@@ -5,6 +5,7 @@
 #include "sim/metrics/availability.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed {
 
@@ -19,9 +20,30 @@ std::optional<LatencyFigures> latency_figures(const std::vector<Operation>& oper
   return LatencyFigures{at(500), at(900), at(990), at(999), at(1000)};
 }
 
-/// Returns acknowledged operations per second, counting those that started while the workload ran.
+Time clients_start(const Scenario& scenario) {
+  const NetworkServers* const servers = scenario.protocol->network_servers;
+  return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
+}
+
+MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>& operations) {
+  MaelstromFigures figures;
+  figures.operations = operations.size();
+  for (const auto& [name, count] : run.world().metrics()) {
+    if (name == "server_messages") figures.server_messages = count;
+    if (name == "client_messages") figures.client_messages = count;
+  }
+  const std::string_view service = run.scenario().workload->kind->service;
+  if (service == "broadcast" || service == "set") {
+    figures.stable_latencies = metrics::stable_quantiles(metrics::stable_latencies(operations));
+  }
+  return figures;
+}
+
+}  // namespace
+
 std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {
-  const Duration ran = std::min(run.world().now() - Time{}, run.scenario().duration);
+  const Duration ran =
+      std::min(run.world().now(), Time{} + run.scenario().duration) - clients_start(run.scenario());
   if (ran.count() <= 0) return 0;
   const auto acknowledged =
       std::count_if(operations.begin(), operations.end(), [&](const auto& op) {
@@ -31,7 +53,22 @@ std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operat
          std::max<std::uint64_t>(static_cast<std::uint64_t>(ran.count()) / 1'000'000, 1);
 }
 
-}  // namespace
+std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& operations) {
+  Time first_response = Time::never(), last_request;
+  for (const Operation& op : operations) {
+    if (!metrics::succeeded(op)) continue;
+    first_response = std::min(first_response, op.returned_at);
+    last_request = op.invoked_at;
+  }
+  const Time from = first_response <= last_request ? first_response : Time{};
+  std::vector<std::int64_t> latencies;
+  for (const Operation& op : operations) {
+    if (metrics::succeeded(op) && op.invoked_at >= from) {
+      latencies.push_back(metrics::latency_of(op).count());
+    }
+  }
+  return latencies;
+}
 
 bool is_answered(const Operation& op) {
   if (metrics::is_served(op)) return true;
@@ -41,6 +78,7 @@ bool is_answered(const Operation& op) {
 std::optional<Gap> longest_gap(const Run& run, const std::vector<Operation>& operations,
                                Time from) {
   const Time end = std::min(run.world().now(), Time{} + run.scenario().duration);
+  from = std::max(from, clients_start(run.scenario()));
   const auto pending = [&](const Operation& op) {
     return op.invoked_at < end && op.returned_at > from;
   };
@@ -68,6 +106,9 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   }
   result.longest_gap = longest_gap(run, operations, {});
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
+  if (scenario.protocol->name == "maelstrom" && !operations.empty()) {
+    result.maelstrom = maelstrom_figures(run, operations);
+  }
 }
 
 }  // namespace seedbed

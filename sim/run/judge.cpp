@@ -42,10 +42,7 @@ void add_readings(calls::Readings readings, Result& result) {
 
 }  // namespace
 
-std::string node_name(NodeId n, std::uint32_t servers) {
-  if (!n) return "nobody";
-  return n.value <= servers ? fmt::format("n{}", n.value) : fmt::format("c{}", n.value - servers);
-}
+std::string node_name(NodeId n, std::uint32_t servers) { return NodeNames{servers}(n); }
 
 Result judge(const Run& run) {
   const Scenario& scenario = run.scenario();
@@ -78,7 +75,7 @@ Result judge(const Run& run) {
     }
     result.metrics.emplace_back(metric.name, value);
   }
-  add_readings(run.readings(), result);
+  if (run.meter() != nullptr) add_readings(run.meter()->read(world), result);
   result.fault_points = fault_points_of(run);
   add_checks(run, operations, result);
   return result;

@@ -24,9 +24,8 @@ bool has_calm_phase(const Scenario& scenario) { return scenario.calm > Duration{
 
 std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig world, bool asked) {
   if (scenario.protocol->recovery == nullptr) return kUndeclaredRecoveryTime;
-  if (const auto of_services = scenario.protocol->recovery_of_services;
-      of_services != nullptr && scenario.workload && scenario.workload->calls.services) {
-    return of_services(scenario.parameters, *scenario.workload->calls.services);
+  if (scenario.protocol->recovery_under != nullptr && scenario.workload) {
+    return scenario.protocol->recovery_under(scenario.parameters, *scenario.workload);
   }
   world.fault_phase = scenario.duration;
   return scenario.protocol->recovery(scenario.parameters, world, asked);
@@ -247,7 +246,7 @@ CheckResult are_answered_again(const Run& run, const RecoveryWindow& window,
            "all faults ended at {} and the service had {} to recover, but the {} that {} "
            "started at {} got no response{}",
            to_text(window.calm), to_text(window.bound), text_of(first),
-           node_name(first.client, run.world().servers()), to_text(first.invoked_at),
+           run.world().names()(first.client), to_text(first.invoked_at),
            unanswered == 1 ? "" : fmt::format(" ({} operations in total got none)", unanswered)),
        "the service did not come back",
        {{first.id}, {}}});
@@ -283,7 +282,11 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
   };
   const History& history = run.world().history();
   const auto failing = kind_without_success(run, operations);
-  if (scenario.workload && history.count(Completion::kOk) == 0) {
+  if (const auto malformed = kind_only_malformed(history, operations); !malformed.empty()) {
+    fail(run.world().now(), fmt::format("malformed responses to {}", malformed),
+         fmt::format("no `{}` request got a valid response: {}", malformed,
+                     history.malformed().at(malformed).first));
+  } else if (scenario.workload && history.count(Completion::kOk) == 0) {
     fail(run.world().now(), "nothing was acknowledged",
          fmt::format("no operation was acknowledged ({} attempted)", history.invocations()));
   } else if (failing && failing->is_broken) {
@@ -316,7 +319,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
     fail(run.world().now(), "a traitor told no lie",
          fmt::format(
              "the Byzantine node {} never lied, because it sent no field '{}' that it could change",
-             to_text(traitor.node), traitor.how.field));
+             run.world().names()(traitor.node), traitor.how.field));
   }
   if (check.verdict == Verdict::kFail) return check;
   if (failing) {

@@ -21,7 +21,7 @@ std::string outsiders(const Run& run) {
   std::vector<std::string> names;
   for (std::uint32_t i = world.initial_servers() + 1; i <= world.servers(); ++i) {
     const NodeId n{i};
-    if (world.is_up(n) && !members.contains(n)) names.push_back(node_name(n, world.servers()));
+    if (world.is_up(n) && !members.contains(n)) names.push_back(world.names()(n));
   }
   if (names.empty()) return "";
   const auto asks = std::find_if(protocol.actions.begin(), protocol.actions.end(),
@@ -71,6 +71,11 @@ std::vector<std::string> notes_on(const Run& run) {
   }
   if (const auto& graph = run.scenario().world.network.topology.graph) {
     if (!graph->note.empty()) notes.push_back(graph->note);
+  }
+  for (const auto& [function, malformed] : run.world().history().malformed()) {
+    notes.push_back(
+        fmt::format("malformed responses to `{}` count as no response ({} in total): {}", function,
+                    malformed.count, malformed.first));
   }
   if (const auto own = run.scenario().protocol->notes) {
     for (std::string& note : own(run.world())) notes.push_back(std::move(note));

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/node_names.h"
 #include "sim/base/parameters.h"
 #include "sim/base/time.h"
 #include "sim/chaos/plan.h"
@@ -22,6 +23,8 @@
 #include "sim/protocol/protocol.h"
 #include "sim/run/comparison_plan.h"
 #include "sim/run/published.h"
+#include "sim/run/schedule.h"
+#include "sim/run/slo.h"
 #include "sim/workload/config.h"
 #include "sim/world/config.h"
 
@@ -100,6 +103,13 @@ struct Scenario {
   Duration calm;
   std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
   bool rules = false;            // Invariants of the kind kRule are evaluated, too.
+  std::uint32_t first_node = 1;  // The number in the first server's name.
+  /// The least fraction of the operations that must succeed.
+  std::optional<Probability> availability;
+  std::vector<Objective> slo;  // At most one for each metric.
+  ExhaustBounds exhaust;       // For `exhaust`; no run depends on it.
+  /// If set, these steps are all that happens, and nothing is left to timing.
+  std::optional<std::vector<ScheduleStep>> schedule;
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }
@@ -122,6 +132,9 @@ struct Scenario {
   }
 
   std::uint32_t servers() const { return nodes + spares; }
+  NodeNames node_names() const {
+    return {servers(), first_node, protocol != nullptr && protocol->real_programs};
+  }
   /// Without groups each node is one.
   std::vector<std::uint32_t> group_sizes() const {
     std::vector<std::uint32_t> sizes;

@@ -74,6 +74,8 @@ class Context {
   std::uint32_t initial_servers() const { return world_.initial_servers(); }
   /// No server will ever have a higher id than this.
   std::uint32_t most_servers() const { return world_.servers(); }
+  /// The names of the nodes, for processes that pass them to real programs.
+  const NodeNames& names() const { return world_.names(); }
   /// Not a spare that has never been there. For workloads only: what a name service would know.
   bool has_joined(NodeId server) const { return !world_.is_spare(server); }
 
@@ -175,7 +177,7 @@ class Context {
     DiskController::when_synced(world_, site_, world_.pool_.make(std::move(tag)));
   }
   /// The lower-level door: files.
-  Disk disk() { return Disk(storage(), world_.disks_.condition(world_, site_)); }
+  Disk disk() { return Disk(storage(), disk_condition()); }
   /// What a crash would leave now: for who handles SyncFailed.
   Recovered durable() const { return Recovered(site_.service.storage.get()); }
 
@@ -217,9 +219,11 @@ class Context {
 
  private:
   friend class World;
+  friend class ProgramNode;
   template <class M>
   friend class Signed;
   static constexpr Duration kHalts{std::int64_t{1} << 62};
+  DiskCondition disk_condition() const { return world_.disks_.condition(world_, site_); }
   Storage& storage() {
     if (!site_.service.storage) DiskController::open_storage(world_, site_);
     return *site_.service.storage;

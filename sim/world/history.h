@@ -11,6 +11,7 @@
 //   for (const Operation& op : history.operations()) ...
 #pragma once
 
+#include <any>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -25,6 +26,8 @@
 #include "sim/interfaces/kv.h"
 
 namespace seedbed {
+
+class StateHasher;
 
 /// Jepsen's words: it happened; it did not; nobody knows (it may still happen at any later time).
 enum class Completion : std::uint8_t { kOk, kFail, kInfo };
@@ -97,6 +100,22 @@ class History {
   SideRequests& side_requests(std::string_view function) { return side_requests_[function]; }
   const std::map<std::string_view, SideRequests>& side_requests() const { return side_requests_; }
 
+  /// Responses to one kind of request that broke the service's schema.
+  struct Malformed {
+    std::uint64_t count = 0;
+    std::string first;  // What was wrong with the first one.
+  };
+  /// `function` is a literal.
+  Malformed& malformed(std::string_view function) { return malformed_[function]; }
+  const std::map<std::string_view, Malformed>& malformed() const { return malformed_; }
+
+  /// State that all clients share, such as a common generator. It is copied with the world, and
+  /// `T` is the same throughout a run.
+  template <class T>
+  T& shared() {
+    return shared_.has_value() ? std::any_cast<T&>(shared_) : shared_.emplace<T>();
+  }
+
   /// Its operations are texts, not commands.
   bool of_texts() const { return !asked_.empty(); }
 
@@ -127,6 +146,8 @@ class History {
 
   /// All operations by id; one without a completion counts as kInfo.
   std::vector<Operation> operations() const;
+  /// Hashes the operations, their order and their results, but not their times.
+  void identify(StateHasher& h) const;
 
  private:
   struct Invocation {
@@ -167,6 +188,8 @@ class History {
   std::optional<Duration> timeout_;
   FlatMap<std::uint32_t, Client> clients_;
   std::map<std::string_view, SideRequests> side_requests_;
+  std::map<std::string_view, Malformed> malformed_;
+  std::any shared_;
   std::size_t completed_[3] = {0, 0, 0};
   std::uint64_t event_ = 0;
 };

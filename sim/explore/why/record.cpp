@@ -12,7 +12,7 @@ std::string state_of(const Run& run, NodeId server) {
   if (process == nullptr || run.scenario().protocol->real_programs) return "";
   std::string text;
   process->text(text);
-  rename_clients(text, run.world().servers());
+  text = run.world().names().rewritten_content(std::move(text));
   const std::string_view role = process->role();
   if (role.empty() || text.starts_with("role=")) return text;
   return "role=" + std::string(role) + " " + text;
@@ -100,6 +100,6 @@ Fields Record::state(NodeId server) const {
   return fields;
 }
 
-std::string Record::name(NodeId n) const { return node_name(n, scenario().servers()); }
+std::string Record::name(NodeId n) const { return scenario().node_names()(n); }
 
 }  // namespace seedbed

@@ -23,6 +23,8 @@
 #include "sim/run/run.h"
 #include "sim/trace/text_trace.h"
 #include "tools/cli/commands/command.h"
+#include "tools/cli/text/data_folders.h"
+#include "tools/cli/text/node_logs.h"
 #include "tools/cli/text/output_file.h"
 #include "tools/cli/text/run_progress.h"
 #include "tools/cli/text/run_text.h"
@@ -43,6 +45,7 @@ struct RunOptions {
   bool in_process = false;                   // without limits; a crash ends the program
   std::optional<std::uint64_t> break_at;     // for a debugger: an event
   std::optional<std::uint64_t> state_after;  // only that, after so many events
+  DataOptions data;
   std::string history;                       // a file
   std::string trace;                         // a file, or "-"
   std::string spans;                         // the same
@@ -50,6 +53,7 @@ struct RunOptions {
   std::string report;                        // an HTML file
   std::string from, until;                   // what it looks at closely; "": the whole run
   std::string nodes;                         // the same: "n1,c2"
+  LogOptions logs;
 };
 
 double seconds_since(std::chrono::steady_clock::time_point start) {
@@ -86,9 +90,9 @@ int print_all_states(Run& run, std::uint64_t events) {
     const ProcessBase* process = world.process(NodeId{i}, {});
     std::string text;
     if (process != nullptr) process->text(text);
-    rename_clients(text, run.scenario().servers());
+    text = run.world().names().rewritten_content(std::move(text));
     std::replace(text.begin(), text.end(), '\n', ' ');
-    fmt::print("{}  {}  {}\n", node_name(NodeId{i}, run.scenario().servers()),
+    fmt::print("{}  {}  {}\n", run.world().names()(NodeId{i}),
                process == nullptr ? "down" : process->role(), text);
   }
   return kAsExpected;
@@ -144,6 +148,18 @@ class Breakpoint : public Observer {
   std::uint64_t event_;
 };
 
+/// Runs it to its end, and writes --data on the way.
+void run_copying_data(const DataOptions& options, Run& run, RunCosts& costs) {
+  if (options.directory.empty()) return run_to_end(run, costs);
+  const DataFolders folders(options, run);
+  const auto start = std::chrono::steady_clock::now();
+  run.to(folders.due());
+  const double before_copy = seconds_since(start);
+  folders.copy();
+  run_to_end(run, costs);
+  costs.wall_s += before_copy;
+}
+
 /// Runs it to its end, and writes --trace or --spans meanwhile.
 void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool repeated) {
   const bool may_crash = !loaded_plugins().empty() || options.break_at;
@@ -156,7 +172,7 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
   std::optional<SpanFile> spans;
   if (wanted(options.trace)) {
     file.emplace(options.trace, flush);
-    run.observers().add(trace.emplace(run.scenario().servers(), write));
+    run.observers().add(trace.emplace(run.world().names(), write));
   } else if (wanted(options.spans)) {
     const Probability sampled = share_of(options.sampled, "--sampled");
     file.emplace(options.spans, flush);
@@ -164,8 +180,14 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
   }
   std::optional<Breakpoint> breakpoint;
   if (options.break_at) run.observers().add(breakpoint.emplace(*options.break_at));
-  run_to_end(run, costs);
+  std::optional<NodeLogs> logs;
+  // The process that ran this before has printed all that there is, but may have lost the files.
+  const LogOptions logged = repeated ? LogOptions{options.logs.directory} : options.logs;
+  if (logged.any()) run.observers().add(logs.emplace(run.world(), logged));
+  // The process that ran this before may have made the copies, which are never overwritten.
+  run_copying_data(repeated ? DataOptions{} : options.data, run, costs);
   run.observe(nullptr);
+  if (logs) logs->close();
   if (spans) spans->close();
   if (file) file->close();
 }
@@ -229,6 +251,9 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
       fmt::print("why:    {}\n", repeat_command(options.scenario, result.seed, "why"));
       fmt::print("shrink: {}\n", repeat_command(options.scenario, result.seed, "shrink"));
     }
+    if (!options.logs.directory.empty()) {
+      fmt::print("logs:   {}\n", shell_quoted(options.logs.directory));
+    }
     fmt::print("{}", text.substr(last));  // a command is one line, to be pasted
     print_debugger(options, result);
   }
@@ -277,6 +302,15 @@ void add_run_command(CLI::App& app, int& exit_code) {
   command->add_flag("--quiet", options.quiet, "print only the verdict");
   command->add_option("--history", options.history,
                       "write the client history to this file, in Jepsen's EDN format");
+  CLI::Option* data =
+      command
+          ->add_option("--data", options.data.directory,
+                       "copy the data folder of each real program to DIR/n1, DIR/n2, ...")
+          ->type_name("DIR");
+  command
+      ->add_option("--data-at", options.data.at,
+                   "with --data: time of the copies, such as 12s (default: the end of the run)")
+      ->needs(data);
   CLI::Option* trace =
       command->add_option("--trace", options.trace,
                           "write every event and message to this file as text ('-' for stdout)");
@@ -299,6 +333,13 @@ void add_run_command(CLI::App& app, int& exit_code) {
       ->needs(report);
   command->add_option("--nodes", options.nodes, "with --report: nodes to include, such as n1,n3,c1")
       ->needs(report);
+  command
+      ->add_option("--logs", options.logs.directory,
+                   "write the standard error of each real program to DIR/n1.log, DIR/n2.log, ...")
+      ->type_name("DIR");
+  command->add_flag("--log-stderr", options.logs.errors, kLogStderrHelp);
+  command->add_flag("--log-net-send", options.logs.sent, kLogSendHelp);
+  command->add_flag("--log-net-recv", options.logs.received, kLogReceiveHelp);
   command->add_flag("--digest", options.digest_only, "print only the digest, without a verdict");
   command->add_option("--after", options.scenario.after,
                       "run this seed first in the same process, to detect leaked global state");

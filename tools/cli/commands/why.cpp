@@ -1,12 +1,14 @@
 // seedbed why SCENARIO --seed N: shrinks a failing run and prints its causal trace.
 #include <fmt/format.h>
 
+#include "sim/explore/shrink.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/host/shrink_driver.h"
 #include "sim/run/result.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/commands/command.h"
+#include "tools/cli/commands/why_faults.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
 
@@ -87,6 +89,11 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
               const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
+  if (runs_servers(*scenario) && !options.event && breakdown_of(simulation) == nullptr) {
+    const Violation violation = wanted_violation(judge(simulation), options.check);
+    print_needed_faults(simulation, violation, command, options.json);
+    return kAsExpected;
+  }
   WhyStory story{.run = simulation, .command = command, .shrunk = shrunk};
   if (options.event) {
     if (*options.event == 0 || *options.event > simulation.world().events()) {

@@ -88,15 +88,14 @@ std::string event_rows(const StoryLine& line, std::size_t room, bool is_server) 
   return wrapped(head, room);
 }
 
-std::string lines_text(std::span<const StoryLine> lines, std::uint32_t servers) {
+std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names) {
   constexpr std::string_view kMarks = ">!+ *";
   std::string all;
   for (const StoryLine& line : lines) {
     std::string text = fmt::format(
         "{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), time_text(lines.back().at).size(),
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
-        kMarks[static_cast<std::size_t>(line.reason)],
-        line.node ? node_name(line.node, servers) : "");
+        kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "");
     const std::size_t indent = text.size();
     for (const char c : event_rows(line, trace_width() - indent, line.node.value <= servers))
       (text += c).append(c == '\n' ? indent : 0, ' ');
@@ -106,10 +105,10 @@ std::string lines_text(std::span<const StoryLine> lines, std::uint32_t servers) 
 }
 
 /// Returns one row per server, with the fields in columns.
-std::string states_text(const States& states, std::uint32_t servers) {
+std::string states_text(const States& states, const NodeNames& names) {
   if (states.empty()) return "";
   std::vector<std::string> rows;
-  for (const auto& state : states) rows.push_back("  " + node_name(state.first, servers));
+  for (const auto& state : states) rows.push_back("  " + names(state.first));
   const auto longest = [&] { return std::ranges::max(rows, {}, &std::string::size).size(); };
   for (std::size_t i = 0, more = 1; more > 0; ++i) {
     const std::size_t column = longest() + (i == 0 ? 2 : 1);
@@ -159,7 +158,7 @@ std::string summary_text(const Why& found) {
 }  // namespace
 
 std::string why_text(const WhyStory& story) {
-  const std::uint32_t servers = story.run.scenario().servers();
+  const NodeNames& names = story.run.world().names();
   const Why& found = story.found;
   std::string text;
   if (const auto& v = story.violation) {
@@ -167,8 +166,7 @@ std::string why_text(const WhyStory& story) {
                                  time_text(v->at), shown(v->message)));
     text += summary_text(found) + critical_text(found) + '\n';
   }
-  text +=
-      lines_text(found.story, servers) + legend(found.story) + states_text(found.states, servers);
+  text += lines_text(found.story, names) + legend(found.story) + states_text(found.states, names);
   if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
   return text +
          styled(Style::kDim, (story.shrunk.empty() ? "replay: " : "keep: ") + story.command) + '\n';
@@ -177,7 +175,7 @@ std::string why_text(const WhyStory& story) {
 std::string why_end(const WhyStory& story, std::size_t lines) {
   const std::span<const StoryLine> all = story.found.story;
   return summary_text(story.found) +
-         lines_text(all.last(std::min(lines, all.size())), story.run.scenario().servers());
+         lines_text(all.last(std::min(lines, all.size())), story.run.world().names());
 }
 
 }  // namespace seedbed::cli
