@@ -52,7 +52,8 @@ class Teller {
   std::vector<StoryLine> tell(std::size_t most) {
     std::vector<Candidate> left = candidates();
     const auto faults = static_cast<std::size_t>(std::ranges::count(mattered_.faults, true));
-    const std::size_t most_rows = std::min(kRows + kRowsPerFault * faults, kMostRows);
+    const std::size_t most_rows =
+        is_schedule() ? kMostRows : std::min(kRows + kRowsPerFault * faults, kMostRows);
     std::map<std::string, int> told;
     const auto worth = [&](const Candidate& c) { return c.weight * 2 / (2 + told[c.name]); };
     std::vector<StoryLine> story;
@@ -78,6 +79,8 @@ class Teller {
  private:
   const Record::Handler& handler(std::size_t h) const { return record_.handlers()[h]; }
   const std::vector<Change>& changes(std::size_t h) const { return record_.effects(h).changes; }
+  /// A counterexample of `exhaust` has few steps, and each of them was chosen for the failure.
+  bool is_schedule() const { return record_.scenario().schedule.has_value(); }
   bool is_needed(std::size_t h) const {
     return handler(h).message != kNowhere && mattered_.messages[handler(h).message];
   }
@@ -109,7 +112,7 @@ class Teller {
     add_losses(all);
     for (std::size_t h = weights_.size(); h-- > 0;) {  // Of equal weights, the latest wins.
       if (weights_[h] <= kIrrelevant) continue;
-      const bool is_prelude = is_early(h) && !has_identifier(handler(h).text);
+      const bool is_prelude = !is_schedule() && is_early(h) && !has_identifier(handler(h).text);
       all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)),
                      is_prelude ? weights_[h] * 2 / 5 : weights_[h]});
     }
@@ -154,6 +157,7 @@ class Teller {
 
   void weigh_handler(std::size_t h) {
     if (is_background(h)) return;
+    if (is_schedule()) raise(h, changes(h).empty() ? kConcerned : kDetour);
     if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
     if (!scripted(record_, handler(h).message).empty()) raise(h, kDisturbed);
     if (handler(h).kind == "boot" && follows_a_fault(h)) raise(h, kDisturbed);
@@ -207,7 +211,7 @@ class Teller {
       if (!is_lost(message) || message.sent > record_.end()) continue;
       const bool is_cause =
           mattered_.messages[m] || focus_.operation_of(message.handler) != nullptr;
-      const int weight = !scripted(record_, m).empty() ? kDisturbed : kDetour;
+      const int weight = is_schedule() || !scripted(record_, m).empty() ? kDisturbed : kDetour;
       if (is_cause || weight == kDisturbed)
         all.push_back({Candidate::Kind::kLoss, m, "loss", weight});
     }

@@ -129,7 +129,8 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   }
   const Record record(Run(scenario), found.first_event, last);
   const Focus focus(record, violation, std::move(operations));
-  if (!can_replay || budget.story + budget.no_return == 0) {
+  // A schedule leaves nothing to chance, and it cannot go on if one of its messages is missing.
+  if (!can_replay || scenario->schedule || budget.story + budget.no_return == 0) {
     explain(record, focus, suspects(record, focus), history, budget.lines, found);
     if (!can_replay) found.missing = kNoCopies;
     return found;

@@ -42,10 +42,10 @@ Violation wanted_violation(const Result& result, const std::string& check) {
 }
 
 /// Whether shrinking is likely to pay. It cannot help if the scenario already lists its operations
-/// or the failure is an overload, and each run of a real program takes seconds.
+/// or steps, or if the failure is an overload.
 bool is_worth_shrinking(const Scenario& scenario, const RunRow& failure) {
   constexpr std::uint64_t kFewEvents = 300;
-  if (scenario.protocol->real_programs || failure.events <= kFewEvents) return false;
+  if (scenario.schedule || failure.events <= kFewEvents) return false;
   if (!scenario.workload) return true;
   return scenario.workload->listed.empty() &&
          !(scenario.workload->kind->asks_once && failure.check == "recovery");
@@ -60,7 +60,8 @@ struct RunToExplain {
 RunToExplain shrink_first(const WhyOptions& options,
                           const std::shared_ptr<const Scenario>& scenario) {
   const auto budget = duration_of(options.budget, "--budget");
-  // Scripts rely on the event numbers in the JSON being those of the run that they asked for.
+  // Scripts rely on the event numbers in the JSON being those of the run that they asked for,
+  // and each run of a real program takes seconds.
   const bool by_default = !options.json && !options.event && options.check.empty() &&
                           !scenario->protocol->real_programs;
   if (!options.shrink.value_or(by_default)) return {scenario, ""};
@@ -75,7 +76,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   const Shrunk shrunk =
       shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr}, failure, pool,
                      budget.value_or(std::chrono::hours(24 * 365)));
-  if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.digest == failure.digest)
+  if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.events >= failure.events)
     return {scenario, ""};
   const ReproductionSize size = size_of(shrunk.found);
   return {scenario_of(shrunk.found),

@@ -97,7 +97,7 @@ std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names)
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
         kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "");
     const std::size_t indent = text.size();
-    for (const char c : event_rows(line, trace_width() - indent, line.node.value <= servers))
+    for (const char c : event_rows(line, trace_width() - indent, line.node.value <= names.servers))
       (text += c).append(c == '\n' ? indent : 0, ' ');
     all += (line.reason == Reason::kEnd ? styled(Style::kRed, text) : text) + '\n';
   }
