@@ -53,8 +53,10 @@ std::string short_name(const Record::Handler& handler) {
 std::string scripted(const Record& record, std::size_t message) {
   const Decisions& decisions = record.scenario().world.network.decisions;
   if (decisions == nullptr || message == Record::kNone) return "";
-  for (const Decision& d :
-       std::ranges::equal_range(*decisions, record.sent(message).key, {}, &Decision::key)) {
+  const MessageKey& key = record.sent(message).key;
+  for (auto at = std::ranges::lower_bound(*decisions, key, {}, &Decision::key);
+       at != decisions->end() && at->key == key; ++at) {
+    const Decision& d = *at;
     if (d.message != record.messages()[message].name) continue;
     if (d.kind == Decision::Kind::kLose) return "scripted";
     if (d.kind == Decision::Kind::kDelay) return "scripted delay of " + rounded(d.by);

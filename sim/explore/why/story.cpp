@@ -55,15 +55,16 @@ class Teller {
     const std::size_t most_rows =
         is_schedule() ? kMostRows : std::min(kRows + kRowsPerFault * faults, kMostRows);
     std::map<std::string, int> told;
-    const auto worth = [&](const Candidate& c) { return c.weight * 2 / (2 + told[c.name]); };
+    const auto worth = [&](const Candidate& c) { return c.weight * 8 / (8 + told[c.name]); };
     std::vector<StoryLine> story;
     for (std::size_t rows = 0; !left.empty() && story.size() < most && rows < most_rows;) {
       const auto best = std::ranges::max_element(left, {}, worth);
       if (worth(*best) <= kIrrelevant) break;
       StoryLine line = line_of(*best);
       const auto repeats = [&](const StoryLine& l) { return is_repetition(l, line); };
-      if (std::ranges::none_of(story, repeats)) {
-        told[best->name] += best->kind != Candidate::Kind::kFault;
+      const bool is_new = std::ranges::none_of(story, repeats);
+      if (best->kind != Candidate::Kind::kFault) told[best->name] += is_new ? 4 : 1;
+      if (is_new) {
         rows += line.content.empty() || line.changes.empty() ? 1U : 2U;
         story.push_back(std::move(line));
       }
