@@ -73,9 +73,8 @@ RunToExplain shrink_first(const WhyOptions& options,
   const std::uint64_t seed = scenario->world.seed;
   std::vector<Setting> drawn;
   if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
-  const Shrunk shrunk =
-      shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr}, failure, pool,
-                     budget.value_or(std::chrono::hours(24 * 365)));
+  const Shrunk shrunk = shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr},
+                                       failure, pool, {.time = budget});
   if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.events >= failure.events)
     return {scenario, ""};
   const ReproductionSize size = size_of(shrunk.found);
