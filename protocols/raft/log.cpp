@@ -31,8 +31,10 @@ void Log::compact(LogPosition base) {
 }
 
 std::string brief_text(const Log& log) {
-  constexpr Index kShown = 20;
-  const Index first = log.last_index() + 1 - std::min<Index>(log.entries().size(), kShown);
+  // The start moves ten entries at a time, so that successive states and servers line up.
+  constexpr Index kLeastShown = 6, kStep = 10;
+  const Index hidden = (std::max(log.last_index(), kLeastShown) - kLeastShown) / kStep * kStep;
+  const Index first = std::max(hidden + 1, log.first_index());
   std::string text = first == 1 ? "" : "from " + std::to_string(first) + ":";
   for (Index i = first; i <= log.last_index(); ++i) {
     text += (text.empty() ? "" : " ") + std::to_string(log[i].term);

@@ -132,9 +132,9 @@ TEST_F(WhyCommand, ShrinksALongRunUnlessTheUserDeclines) {
       "scenarios/tutorial/faults.yaml --mutant acknowledges-early --seed 1 -j 1";
   const std::string text = explain(run, 40);
   EXPECT_THAT(text, StartsWith("Shrunk from"));
-  EXPECT_THAT(text, HasSubstr("lacks entry 2 "));
+  EXPECT_THAT(text, HasSubstr("entry 2 from term 1"));
   EXPECT_THAT(text, ContainsRegex("keep: .* shrink scenarios/tutorial/faults.yaml"));
-  EXPECT_THAT(explain(run + " --no-shrink", 40), StartsWith("leader_completeness"));
+  EXPECT_THAT(explain(run + " --no-shrink", 45), StartsWith("leader_completeness"));
   EXPECT_FALSE(nlohmann::json::parse(seedbed("why --json " + run).out).contains("shrunk"));
 }
 

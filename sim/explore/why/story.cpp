@@ -32,6 +32,8 @@ constexpr int kIrrelevant = 24;
 // The size of a trace in terminal rows. Each fault needs rows for its consequences.
 constexpr std::size_t kRows = 12, kRowsPerFault = 6, kMostRows = 32;
 
+constexpr std::size_t kFewDecisions = 4;  // More than these only reproduce random latencies.
+
 struct Candidate {
   enum class Kind : std::uint8_t { kHandler, kLoss, kFault };
   Kind kind = Kind::kHandler;
@@ -108,6 +110,7 @@ class Teller {
         raise(h, is_first ? kSetsSubject : kNewRole);
       }
     }
+    weigh_senders();
     std::vector<Candidate> all;
     add_faults(all);
     add_losses(all);
@@ -134,11 +137,30 @@ class Teller {
     for (std::size_t h = weights_.size(); h-- > 0;) {
       if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
       for (const Change& c : changes(h)) {
-        const bool counts = focus_.is_about(c.field) || c.field == "role";
+        const bool changes_again =
+            focus_.end() != kNowhere &&
+            std::ranges::count(changes(focus_.end()), c.field, &Change::field) > 0;
+        const bool counts = focus_.is_about(c.field) || c.field == "role" ||
+                            (changes_again && handler(focus_.end()).kind == "boot");
         const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
         const bool is_named = std::ranges::count(focus_.violation().nodes, handler(h).node) > 0;
         if (is_last && (counts || is_named)) raise(h, counts ? kLastWrite : kNewRole);
       }
+    }
+  }
+
+  /// A timer explains the message that it sends, if that names a subject or has a notable effect.
+  void weigh_senders() {
+    const auto raise_timer = [this](std::size_t h) {
+      if (h < weights_.size() && handler(h).kind == "timer" && !is_background(h))
+        raise(h, kPassing);
+    };
+    for (const Record::Message& m : record_.messages()) {
+      if (focus_.mentions(m.text) && has_identifier(m.text)) raise_timer(m.handler);
+    }
+    for (std::size_t h = 0; h < weights_.size(); ++h) {
+      if (weights_[h] >= kConcerned && handler(h).message != kNowhere)
+        raise_timer(handler(h).cause);
     }
   }
 
@@ -160,12 +182,18 @@ class Teller {
     if (is_background(h)) return;
     if (is_schedule()) raise(h, changes(h).empty() ? kConcerned : kDetour);
     if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
-    if (!scripted(record_, handler(h).message).empty()) raise(h, kDisturbed);
+    if (!scripted(record_, handler(h).message).empty()) {
+      raise(h, record_.scenario().world.network.decisions->size() <= kFewDecisions ? kDisturbed
+                                                                                   : kPassing);
+    }
     if (handler(h).kind == "boot" && follows_a_fault(h)) raise(h, kDisturbed);
     const bool is_cause = is_needed(h) && !is_early(h);
     if (!is_cause && !focus_.mentions(handler(h).text)) return;
-    if (changes(h).empty())
-      return raise(h, is_cause || has_identifier(handler(h).text) ? kPassing : 0);
+    if (changes(h).empty()) {
+      // The values of operations are unique, but a term or a view is in nearly every message.
+      const bool is_rare = has_identifier(handler(h).text) || !focus_.operations().empty();
+      return raise(h, is_cause || is_rare ? kPassing : 0);
+    }
     raise(h, changes(h)[0].field == "role" ? kNewRole : kConcerned);
   }
 

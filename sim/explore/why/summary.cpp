@@ -103,11 +103,12 @@ std::int64_t number_in(const std::string& text) {
   return std::from_chars(text.data(), end, number).ptr == end ? number : 0;
 }
 
+/// A fault that is still active at the end counts from its start.
 Time end_of_last_fault(const Record& record) {
   Time last;
   for (const FaultRecord& fault : record.faults()) {
-    if (!fault.on.empty())
-      last = std::max(last, std::min(fault.until.value_or(fault.at), record.end()));
+    const Time until = fault.until.value_or(fault.at);
+    if (!fault.on.empty()) last = std::max(last, until < record.end() ? until : fault.at);
   }
   return last;
 }
@@ -152,6 +153,20 @@ std::string backlog_of(const Record& record) {
       seconds(calm), seconds(record.end()));
 }
 
+/// Removes the fields on which all servers agree, unless the violation is about them.
+void keep_differences(States& states, const Focus& focus) {
+  for (const auto& field : Fields(states[0].second)) {
+    const auto agrees = [&](const auto& state) {
+      return std::ranges::count(state.second, field) > 0;
+    };
+    if (field.first == "role" || focus.is_about(field.first) ||
+        !std::ranges::all_of(states, agrees))
+      continue;
+    for (auto& state : states) std::erase(state.second, field);
+  }
+  if (states[0].second.empty()) states.clear();
+}
+
 }  // namespace
 
 std::vector<std::string> causes_of(const Record& record, const Focus& focus,
@@ -179,7 +194,7 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
 bool is_liveness(const Scenario& scenario, const Violation& violation) {
   if (violation.check == "progress" || violation.check == "recovery") return true;
   return std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
-    const bool failed_at_end = info.at_end && violation.at >= scenario.end();
+    const bool failed_at_end = violation.at >= scenario.end();
     return info.name == violation.check && (info.kind == InvariantKind::kLiveness || failed_at_end);
   });
 }
@@ -273,6 +288,7 @@ States states_of(const Record& record, const Focus& focus) {
     if (std::ranges::any_of(fields, [](const auto& f) { return f.first != "role"; }))
       states.emplace_back(n, std::move(fields));
   }
+  if (is_stall && states.size() > 1) keep_differences(states, focus);
   // The trace already shows what one server did to these fields.
   return is_local || is_stall || states.size() > 1 ? states : States{};
 }

@@ -51,7 +51,7 @@ std::string fitted(std::string text, std::size_t room, std::string_view sender =
   return text.substr(0, end) + " ...";
 }
 
-/// Fills `most` rows with whole changes. The first two are always shown.
+/// Fills `most` rows with whole changes. A new role never hides the change after it.
 std::vector<std::string> change_rows(const std::vector<Change>& changes, std::size_t room,
                                      std::size_t most) {
   std::vector<std::string> rows;
@@ -60,7 +60,7 @@ std::vector<std::string> change_rows(const std::vector<Change>& changes, std::si
     const std::size_t tail = &change == &changes.back() ? 0 : std::string_view(", ...").size();
     if (!rows.empty() && rows.back().size() + 2 + text.size() + tail <= room) {
       rows.back() += ", " + text;
-    } else if (rows.size() < most || &change == &changes[1]) {
+    } else if (rows.size() < most || (&change == &changes[1] && changes[0].field == "role")) {
       rows.push_back(text);
     } else {
       rows.back() += ", ...";
@@ -97,8 +97,17 @@ std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names)
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
         kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "");
     const std::size_t indent = text.size();
-    for (const char c : event_rows(line, trace_width() - indent, line.node.value <= names.servers))
-      (text += c).append(c == '\n' ? indent : 0, ' ');
+    const std::size_t room = trace_width() - indent;
+    std::size_t column = 0;
+    for (const char c : event_rows(line, room, line.node.value <= names.servers)) {
+      const bool takes_column = c != '\n' && (static_cast<unsigned char>(c) >> 6) != 2;
+      if (c == '\n' || (takes_column && column == room)) {  // JSON can be one long word.
+        (text += '\n').append(indent, ' ');
+        column = 0;
+      }
+      if (c != '\n') text += c;
+      column += takes_column;
+    }
     all += (line.reason == Reason::kEnd ? styled(Style::kRed, text) : text) + '\n';
   }
   return all;
