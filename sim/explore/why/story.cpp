@@ -32,6 +32,8 @@ constexpr int kIrrelevant = 24;
 // The size of a trace in terminal rows. Each fault needs rows for its consequences.
 constexpr std::size_t kRows = 12, kRowsPerFault = 6, kMostRows = 32;
 
+constexpr std::size_t kFewDecisions = 4;  // More than these only reproduce random latencies.
+
 struct Candidate {
   enum class Kind : std::uint8_t { kHandler, kLoss, kFault };
   Kind kind = Kind::kHandler;
@@ -52,17 +54,19 @@ class Teller {
   std::vector<StoryLine> tell(std::size_t most) {
     std::vector<Candidate> left = candidates();
     const auto faults = static_cast<std::size_t>(std::ranges::count(mattered_.faults, true));
-    const std::size_t most_rows = std::min(kRows + kRowsPerFault * faults, kMostRows);
+    const std::size_t most_rows =
+        is_schedule() ? kMostRows : std::min(kRows + kRowsPerFault * faults, kMostRows);
     std::map<std::string, int> told;
-    const auto worth = [&](const Candidate& c) { return c.weight * 2 / (2 + told[c.name]); };
+    const auto worth = [&](const Candidate& c) { return c.weight * 8 / (8 + told[c.name]); };
     std::vector<StoryLine> story;
     for (std::size_t rows = 0; !left.empty() && story.size() < most && rows < most_rows;) {
       const auto best = std::ranges::max_element(left, {}, worth);
       if (worth(*best) <= kIrrelevant) break;
       StoryLine line = line_of(*best);
       const auto repeats = [&](const StoryLine& l) { return is_repetition(l, line); };
-      if (std::ranges::none_of(story, repeats)) {
-        told[best->name] += best->kind != Candidate::Kind::kFault;
+      const bool is_new = std::ranges::none_of(story, repeats);
+      if (best->kind != Candidate::Kind::kFault) told[best->name] += is_new ? 4 : 1;
+      if (is_new) {
         rows += line.content.empty() || line.changes.empty() ? 1U : 2U;
         story.push_back(std::move(line));
       }
@@ -78,6 +82,8 @@ class Teller {
  private:
   const Record::Handler& handler(std::size_t h) const { return record_.handlers()[h]; }
   const std::vector<Change>& changes(std::size_t h) const { return record_.effects(h).changes; }
+  /// A counterexample of `exhaust` has few steps, and each of them was chosen for the failure.
+  bool is_schedule() const { return record_.scenario().schedule.has_value(); }
   bool is_needed(std::size_t h) const {
     return handler(h).message != kNowhere && mattered_.messages[handler(h).message];
   }
@@ -104,12 +110,15 @@ class Teller {
         raise(h, is_first ? kSetsSubject : kNewRole);
       }
     }
+    weigh_senders();
     std::vector<Candidate> all;
     add_faults(all);
     add_losses(all);
     for (std::size_t h = weights_.size(); h-- > 0;) {  // Of equal weights, the latest wins.
-      if (weights_[h] > kIrrelevant)
-        all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)), weights_[h]});
+      if (weights_[h] <= kIrrelevant) continue;
+      const bool is_prelude = !is_schedule() && is_early(h) && !has_identifier(handler(h).text);
+      all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)),
+                     is_prelude ? weights_[h] * 2 / 5 : weights_[h]});
     }
     return all;
   }
@@ -128,10 +137,30 @@ class Teller {
     for (std::size_t h = weights_.size(); h-- > 0;) {
       if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
       for (const Change& c : changes(h)) {
-        const bool counts = focus_.is_about(c.field) || (c.field == "role" && !is_early(h));
+        const bool changes_again =
+            focus_.end() != kNowhere &&
+            std::ranges::count(changes(focus_.end()), c.field, &Change::field) > 0;
+        const bool counts = focus_.is_about(c.field) || c.field == "role" ||
+                            (changes_again && handler(focus_.end()).kind == "boot");
         const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
-        if (is_last) raise(h, counts ? kLastWrite : kNewRole);
+        const bool is_named = std::ranges::count(focus_.violation().nodes, handler(h).node) > 0;
+        if (is_last && (counts || is_named)) raise(h, counts ? kLastWrite : kNewRole);
       }
+    }
+  }
+
+  /// A timer explains the message that it sends, if that names a subject or has a notable effect.
+  void weigh_senders() {
+    const auto raise_timer = [this](std::size_t h) {
+      if (h < weights_.size() && handler(h).kind == "timer" && !is_background(h))
+        raise(h, kPassing);
+    };
+    for (const Record::Message& m : record_.messages()) {
+      if (focus_.mentions(m.text) && has_identifier(m.text)) raise_timer(m.handler);
+    }
+    for (std::size_t h = 0; h < weights_.size(); ++h) {
+      if (weights_[h] >= kConcerned && handler(h).message != kNowhere)
+        raise_timer(handler(h).cause);
     }
   }
 
@@ -145,19 +174,26 @@ class Teller {
     if (cause != kNowhere && !record_.is_server(handler(cause).node))
       return raise(h, kRequestOrReply);
     if (!focus_.leads_to_reply(h)) return raise(h, is_timer && changes(h).empty() ? 0 : kPassing);
-    raise(h, is_timer ? kDetour : changes(h).empty() ? kIrrelevant : kConcerned);
+    raise(h, is_timer ? kDetour : changes(h).empty() ? kPassing : kConcerned);
     if (is_timer && cause != kNowhere && focus_.leads_to_reply(cause)) raise(cause, kDetour);
   }
 
   void weigh_handler(std::size_t h) {
     if (is_background(h)) return;
+    if (is_schedule()) raise(h, changes(h).empty() ? kConcerned : kDetour);
     if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
-    if (!scripted(record_, handler(h).message).empty()) raise(h, kDisturbed);
+    if (!scripted(record_, handler(h).message).empty()) {
+      raise(h, record_.scenario().world.network.decisions->size() <= kFewDecisions ? kDisturbed
+                                                                                   : kPassing);
+    }
     if (handler(h).kind == "boot" && follows_a_fault(h)) raise(h, kDisturbed);
     const bool is_cause = is_needed(h) && !is_early(h);
     if (!is_cause && !focus_.mentions(handler(h).text)) return;
-    if (changes(h).empty())
-      return raise(h, is_cause || has_identifier(handler(h).text) ? kPassing : 0);
+    if (changes(h).empty()) {
+      // The values of operations are unique, but a term or a view is in nearly every message.
+      const bool is_rare = has_identifier(handler(h).text) || !focus_.operations().empty();
+      return raise(h, is_cause || is_rare ? kPassing : 0);
+    }
     raise(h, changes(h)[0].field == "role" ? kNewRole : kConcerned);
   }
 
@@ -167,8 +203,8 @@ class Teller {
       return handler(h).message == kNowhere || focus_.operation_of(h) == nullptr;
     return handler(h).kind == "boot" && handler(h).at == Time{};
   }
-  /// Before the first fault or operation that matters, a message is needed only in that its loss
-  /// would shift everything after it.
+  /// Whether it precedes every fault and operation that matters. Losing such a message often avoids
+  /// the failure only because it shifts all later events.
   bool is_early(std::size_t h) const {
     const auto fault = std::ranges::find(mattered_.faults, true) - mattered_.faults.begin();
     const bool has_fault = fault < std::ssize(mattered_.faults);
@@ -204,7 +240,7 @@ class Teller {
       if (!is_lost(message) || message.sent > record_.end()) continue;
       const bool is_cause =
           mattered_.messages[m] || focus_.operation_of(message.handler) != nullptr;
-      const int weight = !scripted(record_, m).empty() ? kDisturbed : kDetour;
+      const int weight = is_schedule() || !scripted(record_, m).empty() ? kDisturbed : kDetour;
       if (is_cause || weight == kDisturbed)
         all.push_back({Candidate::Kind::kLoss, m, "loss", weight});
     }

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <functional>
+#include <limits>
 #include <map>
 #include <memory>
 #include <set>
@@ -101,11 +103,12 @@ std::int64_t number_in(const std::string& text) {
   return std::from_chars(text.data(), end, number).ptr == end ? number : 0;
 }
 
+/// A fault that is still active at the end counts from its start.
 Time end_of_last_fault(const Record& record) {
   Time last;
   for (const FaultRecord& fault : record.faults()) {
-    if (!fault.on.empty())
-      last = std::max(last, std::min(fault.until.value_or(fault.at), record.end()));
+    const Time until = fault.until.value_or(fault.at);
+    if (!fault.on.empty()) last = std::max(last, until < record.end() ? until : fault.at);
   }
   return last;
 }
@@ -115,7 +118,7 @@ Time end_of_last_fault(const Record& record) {
 std::string backlog_of(const Record& record) {
   constexpr std::int64_t kSamples = 64, kFarAbove = 10;
   struct Level {
-    std::int64_t before = 0, least = std::numeric_limits<std::int64_t>::max(), last = 0;
+    std::int64_t before = 0, least = std::numeric_limits<std::int64_t>::max();
   };
   std::map<std::pair<NodeId, std::string>, Level> levels;
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
@@ -125,7 +128,8 @@ std::string backlog_of(const Record& record) {
     }
   }
   if (levels.empty() || record.faults().empty()) return "";
-  const Time calm = end_of_last_fault(record);
+  // A backlog may need some time to build up, or to drain.
+  const Time calm = record.end() - (record.end() - end_of_last_fault(record)) / 2;
   Run run(std::make_shared<const Scenario>(record.scenario()));
   for (std::int64_t i = 1; i <= kSamples; ++i) {
     const Time now = Time{} + (record.end() - Time{}) * i / kSamples;
@@ -133,20 +137,34 @@ std::string backlog_of(const Record& record) {
     for (auto& [where, level] : levels) {
       const Fields leaves = leaves_of(state_of(run, where.first));
       const auto leaf = std::ranges::find(leaves, where.second, &Fields::value_type::first);
-      level.last = leaf == leaves.end() ? 0 : number_in(leaf->second);
-      if (now < record.faults()[0].at) level.before = std::max(level.before, level.last);
-      if (now >= calm) level.least = std::min(level.least, level.last);
+      const std::int64_t value = leaf == leaves.end() ? 0 : number_in(leaf->second);
+      if (now < record.faults()[0].at) level.before = std::max(level.before, value);
+      if (now >= calm) level.least = std::min(level.least, value);
     }
   }
   const auto worst = std::ranges::max_element(
       levels, {}, [](const auto& l) { return l.second.least / (l.second.before + 1); });
   const Level& level = worst->second;
-  if (level.last == 0 || level.least / (level.before + 1) < kFarAbove) return "";
+  if (level.least / (level.before + 1) < kFarAbove) return "";
   return fmt::format(
-      "{}'s `{}` never drains: it was about {} before the first fault, stays above {} after the "
-      "last one, and is {} at {}.",
-      record.name(worst->first.first), worst->first.second, level.before, level.least - 1,
-      level.last, seconds(record.end()));
+      "{}'s `{}` never drains: it was about {} before the first fault, and at least {} from {} to "
+      "{}.",
+      record.name(worst->first.first), worst->first.second, level.before, level.least,
+      seconds(calm), seconds(record.end()));
+}
+
+/// Removes the fields on which all servers agree, unless the violation is about them.
+void keep_differences(States& states, const Focus& focus) {
+  for (const auto& field : Fields(states[0].second)) {
+    const auto agrees = [&](const auto& state) {
+      return std::ranges::count(state.second, field) > 0;
+    };
+    if (field.first == "role" || focus.is_about(field.first) ||
+        !std::ranges::all_of(states, agrees))
+      continue;
+    for (auto& state : states) std::erase(state.second, field);
+  }
+  if (states[0].second.empty()) states.clear();
 }
 
 }  // namespace
@@ -176,7 +194,8 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
 bool is_liveness(const Scenario& scenario, const Violation& violation) {
   if (violation.check == "progress" || violation.check == "recovery") return true;
   return std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
-    return info.name == violation.check && info.kind == InvariantKind::kLiveness;
+    const bool failed_at_end = violation.at >= scenario.end();
+    return info.name == violation.check && (info.kind == InvariantKind::kLiveness || failed_at_end);
   });
 }
 
@@ -207,35 +226,39 @@ std::vector<std::string> stall_of(const Record& record, const Focus& focus,
 }
 
 std::vector<StoryLine> repeats_of(const Record& record, const Focus& focus) {
-  constexpr std::size_t kMostRepeats = 3, kOften = 3;
+  constexpr std::size_t kMostOfAKind = 3;
   struct Repeat {
-    std::size_t times = 0, last = 0;
     Time since;
+    std::size_t times = 0, last = 0;
   };
-  std::map<std::pair<NodeId, std::string>, Repeat> steps;
+  // Timers, which should have repaired the system, are listed even if messages are more frequent.
+  std::map<std::string, std::map<NodeId, Repeat>> timers, messages;
   const Time calm = end_of_last_fault(record);
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
     const Record::Handler& it = record.handlers()[h];
     const NodeId from = it.message == Record::kNone ? it.node : record.messages()[it.message].from;
-    if (it.at < calm || !record.is_server(it.node) ||
-        !(focus.involves(it.node) || focus.involves(from)))
-      continue;
-    Repeat& repeat =
-        steps.try_emplace({it.node, short_name(it)}, Repeat{.since = it.at}).first->second;
-    repeat = {repeat.times + 1, h, repeat.since};
+    if (it.at < calm || !record.is_server(it.node)) continue;
+    if (!focus.involves(it.node) && !focus.involves(from)) continue;
+    auto& by_node = (it.kind == "timer" ? timers : messages)[short_name(it)];
+    Repeat& repeat = by_node.try_emplace(it.node, Repeat{it.at}).first->second;
+    repeat = {repeat.since, repeat.times + 1, h};
   }
   std::vector<StoryLine> lines;
-  while (lines.size() < kMostRepeats && !steps.empty()) {
-    const auto most =
-        std::ranges::max_element(steps, {}, [](const auto& s) { return s.second.times; });
-    const Repeat repeat = most->second;
-    if (repeat.times < kOften) break;
-    StoryLine& line = lines.emplace_back(line_of_handler(record, repeat.last));
-    line.reason = StoryLine::Reason::kRepeats;
-    line.what += fmt::format(" ({} times since {})", repeat.times, seconds(repeat.since));
-    line.changes.clear();
-    std::erase_if(steps,
-                  [name = most->first.second](const auto& s) { return s.first.second == name; });
+  for (const auto* steps : {&timers, &messages}) {
+    std::vector<Repeat> repeats;
+    for (const auto& step : *steps) {
+      const auto times = [](const auto& of_node) { return of_node.second.times; };
+      repeats.push_back(std::ranges::max_element(step.second, {}, times)->second);
+    }
+    std::ranges::stable_sort(repeats, std::greater{}, &Repeat::times);
+    for (std::size_t i = 0; i < std::min(repeats.size(), kMostOfAKind) && repeats[i].times > 1;
+         ++i) {
+      StoryLine& line = lines.emplace_back(line_of_handler(record, repeats[i].last));
+      line.reason = StoryLine::Reason::kRepeats;
+      line.what += fmt::format(" ({} times in {})", repeats[i].times,
+                               seconds(Time{} + (line.at - repeats[i].since)));
+      line.changes.clear();
+    }
   }
   return lines;
 }
@@ -265,6 +288,7 @@ States states_of(const Record& record, const Focus& focus) {
     if (std::ranges::any_of(fields, [](const auto& f) { return f.first != "role"; }))
       states.emplace_back(n, std::move(fields));
   }
+  if (is_stall && states.size() > 1) keep_differences(states, focus);
   // The trace already shows what one server did to these fields.
   return is_local || is_stall || states.size() > 1 ? states : States{};
 }
