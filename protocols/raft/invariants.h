@@ -19,23 +19,25 @@ class RaftServers {
  public:
   template <class P>
   RaftServers(const Servers<P>& servers)  // NOLINT: converts the argument of `after`
-      : world_(servers.world()), find_(&find<P>) {}
-  std::uint32_t count() const { return world_.servers(); }
+      : servers_(&servers), count_(servers.count()), find_(&find<P>) {}
+  std::uint32_t count() const { return count_; }
   /// Null while `n` is down.
-  const Server* operator[](NodeId n) const { return find_(world_, n); }
+  const Server* operator[](NodeId n) const { return find_(servers_, n); }
 
  private:
   template <class P>
-  static const Server* find(const World& world, NodeId n) {
-    const P* process = Servers<P>(world)[n];
+  static const Server* find(const void* servers, NodeId n) {
+    const P* process = (*static_cast<const Servers<P>*>(servers))[n];
     if constexpr (std::same_as<P, Server>) {
       return process;
     } else {
       return process != nullptr ? &process->raft() : nullptr;
     }
   }
-  const World& world_;
-  const Server* (*find_)(const World&, NodeId);
+  // Taking the world instead would tell `exhaust` that every check depends on all nodes.
+  const void* servers_;
+  std::uint32_t count_;
+  const Server* (*find_)(const void*, NodeId);
 };
 
 /// "At most one leader can be elected in a given term" (section 5.2).

@@ -29,6 +29,10 @@ std::vector<std::string> exclusions(const ExhaustResult& result) {
       "other random draws than those of the seed",
       "delays of messages to oneself, and of timers without a delay",
       "damaged data, fault points and administrative actions"};
+  // If any message may be lost, a node that is down is no different from one that is not chosen.
+  if (result.scenario->exhaust.losses != ExhaustBounds::kAny) {
+    lines.emplace_back("nodes that stay down after a crash");
+  }
   if (!result.ignored.empty()) {
     lines.push_back(fmt::format("the scenario's `{}`", fmt::join(result.ignored, "`, `")));
   }

@@ -8,7 +8,7 @@ namespace seedbed {
 namespace {
 
 /// The delay of an event that waits to be chosen. No run with a schedule lasts this long.
-constexpr Duration kUntilChosen = 3'600_s * (24 * 365);
+constexpr Duration kUntilChosen = Latency::kLongest;
 
 }  // namespace
 

@@ -131,11 +131,8 @@ struct HidesOrder {
 };
 
 TEST(Exhaust, NoticesAnIdentityThatOmitsAField) {
-  EXPECT_THAT(
-      [] {
-        explore<HidesOrder>({.duplicates = 1, .symmetry = false});
-      },
-      ThrowsMessage<CannotRun>(HasSubstr("the same identity behave differently")));
+  EXPECT_THAT([] { explore<HidesOrder>({.duplicates = 1, .symmetry = false}); },
+              ThrowsMessage<CannotRun>(HasSubstr("the same identity behave differently")));
 }
 
 class Secretive : public Remembers {

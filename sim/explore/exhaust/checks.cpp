@@ -65,7 +65,9 @@ void Checks::add_history_checks() {
 std::vector<std::string> Checks::evaluated() const {
   std::vector<std::string> names;
   for (const Entry& entry : entries_) {
-    if (entry.invariant != nullptr || entry.of_history != nullptr) names.push_back(entry.name);
+    if (entry.invariant != nullptr || entry.of_history != nullptr || entry.name == "assert") {
+      names.push_back(entry.name);
+    }
   }
   return names;
 }

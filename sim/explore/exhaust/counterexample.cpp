@@ -50,7 +50,7 @@ std::string counterexample_document(const std::string& file, YamlNode root,
   if (root.find("groups") == nullptr) set("nodes", fmt::format("{}", scenario.nodes));
   set("seed", fmt::format("{}", scenario.world.seed));
   set("progress", "off");
-  if (scenario.checks && !scenario.checks->empty()) set("check", list(*scenario.checks));
+  if (scenario.checks) set("check", list(*scenario.checks));
   std::vector<std::string> lines;
   for (const ScheduleStep& step : scenario.schedule.value()) {
     lines.push_back(line_of(step, scenario.servers()));

@@ -173,14 +173,14 @@ Effect Model::effect(const State& state, Id event, const PathSource& path) {
 
 Effect Model::learn(const State& state, Id event, const std::vector<Move>& path) {
   const NodeId n = events_[event].node;
-  Run run = replay(path, 0);
+  const Run& run = replay(path, 0);
   const Probe probe(run, renamings_[0]);
   if (probe.node(n).hash != hash(node_parts_, state.nodes[n.value - 1], 0)) {
     refuse_identity(fmt::format("{} ends up different", node_name(n, run.world().servers())));
   }
-  const History& history = std::as_const(run).world().history();
+  const History& history = run.world().history();
   const std::size_t recorded = history.invocations() + history.completions();
-  const Outcome outcome = perform(run, event, 0);
+  const Outcome outcome = perform(event, 0);
   if (!run.violations().empty()) return {.violates = true};
   checks_.note_coverage(run);
   Effect effect{.node = intern_node(run, n), .reads_others = outcome.reads_others};
@@ -210,8 +210,8 @@ void Model::verify_renamings(const State& state, Id event, const Effect& effect,
   if (!verified_.insert(least)) return;
   const NodeId n = events_[event].node;
   for (std::size_t r = 1; r < renamings_.size(); ++r) {
-    Run run = replay(path, r);
-    const Outcome outcome = perform(run, event, r);
+    const Run& run = replay(path, r);
+    const Outcome outcome = perform(event, r);
     if (!run.violations().empty()) refuse_renaming(r, n);
     const Probe probe(run, renamings_[0]);
     std::uint64_t expected =
@@ -253,25 +253,31 @@ Stepper::Choice Model::choice_for(const Run& run, Move move, std::size_t renamin
                               node_name(key.node, run.world().servers())));
 }
 
-Run Model::replay(const std::vector<Move>& path, std::size_t renaming) {
-  constexpr std::size_t kInterval = 6;
+Run& Model::replay(const std::vector<Move>& path, std::size_t renaming) {
+  constexpr std::size_t kInterval = 8;
   Checkpoints& saved = checkpoints_[renaming];
   const auto differs = std::ranges::mismatch(
       path, saved.path, [](Move a, Move b) { return a.event == b.event && a.action == b.action; });
   const auto shared = static_cast<std::size_t>(differs.in1 - path.begin());
-  while (saved.runs.size() * kInterval > shared) saved.runs.pop_back();
-  saved.path = path;
-  Run run = saved.runs.empty() ? booted_ : saved.runs.back();
-  for (std::size_t i = saved.runs.size() * kInterval; i < path.size();) {
-    run.take(choice_for(run, path[i], renaming));
-    if (++i % kInterval == 0) saved.runs.push_back(run);
+  if (!saved.last || shared < saved.path.size()) {
+    while (saved.runs.size() * kInterval > shared) saved.runs.pop_back();
+    saved.path.resize(saved.runs.size() * kInterval);
+    saved.last.emplace(saved.runs.empty() ? booted_ : saved.runs.back());
+  }
+  Run& run = *saved.last;
+  while (saved.path.size() < path.size()) {
+    const Move move = saved.path.emplace_back(path[saved.path.size()]);
+    run.take(choice_for(run, move, renaming));
+    if (saved.path.size() == (saved.runs.size() + 1) * kInterval) saved.runs.push_back(run);
   }
   return run;
 }
 
-Model::Outcome Model::perform(Run& run, Id event, std::size_t renaming) {
-  const Event::Kind kind = event_keys_[event * renamings_.size()].kind;
-  const Stepper::Choice choice = choice_for(run, {event, action_for(kind)}, renaming);
+Model::Outcome Model::perform(Id event, std::size_t renaming) {
+  Run& run = checkpoints_[renaming].last.value();
+  const Move move{event, action_for(event_keys_[event * renamings_.size()].kind)};
+  checkpoints_[renaming].path.push_back(move);
+  const Stepper::Choice choice = choice_for(run, move, renaming);
   const auto earlier = std::ssize(messages_of(run.world(), choice.node));
   Stepper::inspected_beyond(run.world(), choice.node);
   run.take(choice);

@@ -14,6 +14,7 @@
 #include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -110,6 +111,7 @@ class Model {
   struct Checkpoints {
     std::vector<Move> path;
     std::vector<Run> runs;
+    std::optional<Run> last;  // At the end of the path.
   };
   struct Outcome {
     std::vector<Event> sent;
@@ -129,8 +131,10 @@ class Model {
   std::uint64_t hash_without_messages(const State& state, std::size_t renaming) const;
   std::uint64_t key_of(const State& state, Id event, bool with_others, std::size_t renaming) const;
 
-  Run replay(const std::vector<Move>& path, std::size_t renaming);
-  Outcome perform(Run& run, Id event, std::size_t renaming);
+  /// The run is valid until the next replay under this renaming.
+  Run& replay(const std::vector<Move>& path, std::size_t renaming);
+  /// Lets an event happen in the run of the latest replay.
+  Outcome perform(Id event, std::size_t renaming);
   Effect learn(const State& state, Id event, const std::vector<Move>& path);
   void verify_renamings(const State& state, Id event, const Effect& effect,
                         const std::vector<Move>& path);
