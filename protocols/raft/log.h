@@ -3,6 +3,7 @@
 // committed, and so the same on all servers.
 #pragma once
 
+#include <string>
 #include <utility>
 
 #include "protocols/raft/messages.h"
@@ -66,5 +67,8 @@ class Log {
   SharedLog<Entry> entries_;
   SEEDBED_IDENTITY(3);
 };
+
+/// The terms of the last entries, as in the paper's figures: "[1 1 2]", or "[from 661: 3 3 4]".
+std::string brief_text(const Log& log);
 
 }  // namespace seedbed::raft

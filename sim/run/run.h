@@ -40,6 +40,8 @@ class Run {
   bool over() const { return over_; }
   /// Ended at a violation, before its time.
   bool stopped_early() const { return over_ && !finished_; }
+  /// What a real program did that is not simulated, which ended the run without a verdict; or "".
+  const std::string& not_simulated() const { return not_simulated_; }
 
   /// Before the first event: finds out this, too, beside what the scenario has published.
   void measure(const MeasureInfo& info) { measures_.emplace_back(info.make()); }
@@ -63,8 +65,8 @@ class Run {
   Coverage coverage(std::string_view invariant) const;
   /// How the scenario's temporal properties stand.
   std::vector<temporal::Outcome> temporal_outcomes() const;
-  /// The load on each service so far; empty if the protocol has no meter.
-  calls::Readings readings() const { return meter_ ? meter_->read(world_) : calls::Readings{}; }
+  /// Null if the protocol has no meter.
+  const calls::Meter* meter() const { return meter_.get(); }
   /// Replaces the caller's observers with this one, or with none. `observers().add` keeps them.
   void observe(Observer* observer);
   ObserverList& observers() { return world_.observers(); }
@@ -134,6 +136,7 @@ class Run {
   bool over_ = false;
   bool finished_ = false;
   Cloned<calls::Meter> meter_;
+  std::string not_simulated_;
   std::size_t steps_taken_ = 0;
   bool instant_ended_ = false;
 };

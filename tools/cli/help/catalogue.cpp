@@ -35,6 +35,16 @@ const std::vector<CheckInfo>& general_checks() {
        "declares no recovery time, no operation starts late enough, or a majority of the servers "
        "have failed permanently or lost their data.",
        "Dwork, Lynch, Stockmeyer 1988, Consensus in the Presence of Partial Synchrony"},
+      {"availability",
+       "At least the fraction of all operations that the scenario's `availability` gives has "
+       "succeeded. Timeouts, errors, rejected compare-and-sets and aborted transactions count as "
+       "failures. Enabled only by that key.",
+       ""},
+      {"slo",
+       "The run meets the service level objectives that the scenario states, such as `slo: { "
+       "success_rate: 99%, p99: 300ms, recovery: 40s }`. `bench` ranks settings by them. The "
+       "verdict is unknown if an objective cannot be measured. A swarm omits this check.",
+       "Beyer et al. 2016, Site Reliability Engineering, chapter 4"},
       {"assert", "No assertion in the protocol's code failed. Always enabled.", ""},
       {"always",
        "A temporal property, declared under `check:` with a name: { name: one-leader, always: "
