@@ -49,7 +49,7 @@ TEST(ExhaustCommand, WritesAScenarioForRunWhyAndReports) {
   const Outcome found = exhaust_raft("--mutant forgets-vote -o " + file);
   EXPECT_EQ(found.code, 1) << found.err;
   EXPECT_THAT(found.out,
-              StartsWith("FAIL  small-world: election_safety is violated after 7 steps"));
+              StartsWith("FAIL  small-world: election_safety is violated after 6 steps"));
   const Outcome run = seedbed("run " + file + " --report " + folder / "bug.html");
   EXPECT_EQ(run.code, 0) << run.out << run.err;
   EXPECT_THAT(run.out, HasSubstr("were both elected in term 1"));

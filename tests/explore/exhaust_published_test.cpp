@@ -93,32 +93,42 @@ ExhaustResult explore(std::uint32_t participants, bool symmetry, bool partial_or
   return exhaust(scenario, {.audits = 10});
 }
 
-/// Counts the states of the specification itself that differ by more than the participants' names.
-/// Everything about a participant is in one tuple, so sorting these gives a canonical form.
-std::size_t count_orbits(std::size_t participants) {
+/// Counts the states of the specification itself, depth first, and identifies each by its sorted
+/// participants. Everything about one is in a tuple, so sorting whole tuples is canonical.
+std::size_t count_sorted(std::size_t participants, bool by_phase_alone = false) {
   using Participant = std::tuple<Phase, bool /*has voted*/, bool /*vote received*/>;
   using State = std::pair<Phase, std::vector<Participant>>;
   std::set<State> seen;
-  std::vector<State> todo = {{Phase::kWorking, std::vector<Participant>(participants)}};
+  std::vector<State> todo;
+  const auto add = [&](const State& state) {
+    State sorted = state;
+    std::ranges::stable_sort(sorted.second, [&](const Participant& a, const Participant& b) {
+      return by_phase_alone ? std::get<0>(a) < std::get<0>(b) : a < b;
+    });
+    if (seen.insert(sorted).second) todo.push_back(state);
+  };
+  add({Phase::kWorking, std::vector<Participant>(participants)});
   while (!todo.empty()) {
-    State state = std::move(todo.back());
+    const State state = std::move(todo.back());
     todo.pop_back();
-    std::sort(state.second.begin(), state.second.end());
-    if (!seen.insert(state).second) continue;
     const Phase manager = state.first;
-    bool all_received = true;
-    for (std::size_t i = 0; i < participants; ++i) {
-      const auto [phase, voted, received] = state.second[i];
-      const auto add = [&](Participant changed) { todo.emplace_back(state).second[i] = changed; };
-      all_received &= received;
-      if (phase == Phase::kWorking) add({Phase::kPrepared, true, false});
-      if (phase == Phase::kWorking) add({Phase::kAborted, false, false});
-      if (manager == Phase::kWorking && voted) add({phase, true, true});
-      if (manager != Phase::kWorking) add({manager, voted, received});
+    const auto is_received = [](const Participant& p) { return std::get<2>(p); };
+    if (manager == Phase::kWorking) {
+      if (std::ranges::all_of(state.second, is_received)) add({Phase::kCommitted, state.second});
+      add({Phase::kAborted, state.second});
     }
-    if (manager != Phase::kWorking) continue;
-    todo.emplace_back(Phase::kAborted, state.second);
-    if (all_received) todo.emplace_back(Phase::kCommitted, state.second);
+    for (std::size_t i = 0; i < participants; ++i) {
+      const auto change = [&](Participant changed) {
+        State next = state;
+        next.second[i] = changed;
+        add(next);
+      };
+      const auto [phase, voted, received] = state.second[i];
+      if (manager == Phase::kWorking && voted) change({phase, true, true});
+      if (phase == Phase::kWorking) change({Phase::kPrepared, true, false});
+      if (phase == Phase::kWorking) change({Phase::kAborted, false, false});
+      if (manager != Phase::kWorking) change({manager, voted, received});
+    }
   }
   return seen.size();
 }
@@ -142,12 +152,13 @@ TEST(ExhaustPublished, TwoPhaseCommitWithFiveParticipantsHas8832States) {
 // Stateright reports 665, because it sorts the participants by their phase alone, which leaves
 // several representatives of one class. The exact number of classes is lower.
 TEST(ExhaustPublished, SymmetryLeavesOneStatePerClassOfTwoPhaseCommit) {
-  EXPECT_EQ(published_commit::explore(3, true).progress.states, published_commit::count_orbits(3));
+  EXPECT_EQ(published_commit::explore(3, true).progress.states, published_commit::count_sorted(3));
   const ExhaustResult result = published_commit::explore(5, true);
   EXPECT_EQ(result.verdict, Verdict::kPass);
   EXPECT_EQ(result.renamings, 120U);
-  EXPECT_EQ(result.progress.states, published_commit::count_orbits(5));
+  EXPECT_EQ(result.progress.states, published_commit::count_sorted(5));
   EXPECT_EQ(result.progress.states, 314U);
+  EXPECT_EQ(published_commit::count_sorted(5, /*by_phase_alone=*/true), 665U);
 }
 
 namespace published_paxos {

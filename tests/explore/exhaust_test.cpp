@@ -4,8 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/interfaces/kv_store.h"
 #include "sim/protocol/builder.h"
 #include "sim/run/run.h"
+#include "sim/workload/workload.h"
 #include "sim/world/context.h"
 
 namespace seedbed {
@@ -288,6 +290,40 @@ TEST(Exhaust, TellsTimersWithEqualTagsApart) {
   const auto result = exhaust(scenario_with<Twins, Anything>({}, 2));
   EXPECT_EQ(result.verdict, Verdict::kFail);
   EXPECT_EQ(result.steps.size(), 1U + 3U);
+}
+
+/// Each server answers from its own copy of the data.
+class Unreplicated : public Process<Unreplicated, kv::Request> {
+ public:
+  static void start(Context&, const Recovered&) {}
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (const auto reply = store_.apply(m)) ctx.reply(from, *reply);
+  }
+
+ private:
+  kv::Store store_;
+  SEEDBED_IDENTITY(1);
+};
+
+// The read is stale only if it begins after the write has returned, whatever their times say.
+TEST(Exhaust, ChecksTheHistoryOfEveryOrderOfOperations) {
+  const auto explore_on = [](std::uint32_t servers) {
+    Scenario scenario = scenario_with<Unreplicated, Anything>({.timeouts = 0}, servers);
+    WorkloadConfig& workload = scenario.workload.emplace();
+    workload.kind = &kKvWorkload;
+    workload.clients = 2;
+    workload.listed.resize(2);
+    workload.listed[0].at = Time{} + 1_s;
+    workload.listed[0].command = {kv::Function::kWrite, 0, 7};
+    workload.listed[1].client = 1;
+    return exhaust(scenario);
+  };
+  const auto alone = explore_on(1);
+  EXPECT_EQ(alone.verdict, Verdict::kPass);
+  EXPECT_THAT(alone.checked, ::testing::Contains("linearizable"));
+  const auto apart = explore_on(2);
+  EXPECT_EQ(apart.violation.value().check, "linearizable");
+  EXPECT_EQ(apart.steps.size(), 1U + 6U);
 }
 
 TEST(Schedule, IsUndecidedIfAStepCannotBeTaken) {
