@@ -69,7 +69,9 @@ struct Consistent {
   static constexpr std::string_view kName = "consistent";
   static void after(const Servers<Site>& sites, NodeId n, const Site&, Report& report) {
     std::set<Phase> phases;
-    for (const NodeId each : ServerSet::first(sites.count())) phases.insert(sites[each]->phase());
+    for (const NodeId each : ServerSet::first(sites.count())) {
+      if (const Site* site = sites[each]) phases.insert(site->phase());
+    }
     if (phases.contains(Phase::kCommitted) && phases.contains(Phase::kAborted)) {
       report.fail("committed and aborted", {n}, "one site committed and another aborted");
     }

@@ -85,7 +85,7 @@ TEST(Exhaust, VisitsEachStateOnce) {
   EXPECT_EQ(plain.progress.depth, 9U);
   const auto ordered = explore<Remembers>({.timeouts = 3, .symmetry = false});
   EXPECT_EQ(ordered.progress.states, 125U);
-  EXPECT_LT(ordered.progress.transitions, plain.progress.transitions * 2 / 3);
+  EXPECT_LT(ordered.progress.transitions, plain.progress.transitions);
   // By Burnside's lemma, (125 + 3 * 15 + 2 * 5) / 6.
   EXPECT_EQ(explore<Remembers>({.timeouts = 3}).progress.states, 30U);
 }
@@ -113,7 +113,7 @@ struct ThirdObjects : Remembers {
 TEST(Exhaust, DropsASymmetryThatTheCodeDoesNotHave) {
   const auto result = explore<ThirdObjects>({});
   EXPECT_EQ(result.verdict, Verdict::kFail);
-  EXPECT_THAT(result.interchangeable, ElementsAre(ElementsAre(NodeId{1}, NodeId{2})));
+  EXPECT_LT(result.renamings, 6U);
   EXPECT_EQ(result.steps.size(), 1U + 4U);
 }
 

@@ -174,7 +174,7 @@ std::vector<SmallWorld> consensus_mutants() {
        "counts-votes-twice",
        "election_safety",
        8},
-      {"vr", {timeouts(0)}, "commits-early", "committed_by_a_majority", 18}};
+      {"vr", {}, "commits-early", "committed_by_a_majority", 18}};
 }
 
 std::vector<SmallWorld> mutant_worlds() {
