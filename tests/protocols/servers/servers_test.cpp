@@ -32,7 +32,7 @@ std::string store_file(const std::string& name) {
 }
 std::string store_scenario() { return store_file("store.yaml"); }
 
-class Servers : public ::testing::Test {
+class TcpStore : public ::testing::Test {
  protected:
   void SetUp() override { SEEDBED_NEEDS("python3"); }
 
@@ -85,7 +85,7 @@ class Servers : public ::testing::Test {
   std::string trace_, capture_;
 };
 
-TEST_F(Servers, ReplayExactlyUnderFaults) {
+TEST_F(TcpStore, ReplayExactlyUnderFaults) {
   std::vector<Setting> settings = {
       {"network", "{ loss: 3%, duplicate: 5% }"},
       {"chaos",
@@ -101,13 +101,13 @@ TEST_F(Servers, ReplayExactlyUnderFaults) {
   EXPECT_THAT(trace, ContainsRegex("Segment [0-9]+ > 7000 #[0-9]+, [0-9]+ bytes \"write "));
 }
 
-TEST_F(Servers, APartitionMakesLocalReadsStale) {
+TEST_F(TcpStore, APartitionMakesLocalReadsStale) {
   const Setting chaos = {"chaos", "[{ at: 1s, isolate: follower }]"};
   EXPECT_THAT(violation_in(run({chaos, {"with.env.READS", "local"}})), HasSubstr("linearizable"));
   EXPECT_EQ(run({chaos}).verdict, Verdict::kPass);
 }
 
-TEST_F(Servers, TerminateKeepsUnsyncedWritesAndClosesConnections) {
+TEST_F(TcpStore, TerminateKeepsUnsyncedWritesAndClosesConnections) {
   const Result result =
       run({{"with.env.SYNC", "no"}, {"chaos", "[{ at: 2s, terminate: n1, for: 300ms }]"}});
   EXPECT_EQ(result.verdict, Verdict::kPass) << violation_in(result);
@@ -116,7 +116,7 @@ TEST_F(Servers, TerminateKeepsUnsyncedWritesAndClosesConnections) {
   EXPECT_EQ(metric(result, "server_exits"), 0U);
 }
 
-TEST_F(Servers, ACrashLosesUnsyncedWritesAndIsSilentUntilTheBoot) {
+TEST_F(TcpStore, ACrashLosesUnsyncedWritesAndIsSilentUntilTheBoot) {
   const Result result =
       run({{"with.env.SYNC", "no"}, {"chaos", "[{ at: 2s, crash: n1, for: 300ms }]"}});
   EXPECT_THAT(violation_in(result), HasSubstr("linearizable"));
@@ -124,7 +124,7 @@ TEST_F(Servers, ACrashLosesUnsyncedWritesAndIsSilentUntilTheBoot) {
                             Not(HasSubstr("ConnectionRefusedError"))));
 }
 
-TEST_F(Servers, APowerFailureAfterTerminateStillLosesThePageCache) {
+TEST_F(TcpStore, APowerFailureAfterTerminateStillLosesThePageCache) {
   const Result result = run(
       {{"with.env.SYNC", "no"},
        {"chaos", "[{ at: 2s, terminate: n1, for: 200ms }, { at: 2100ms, crash: n1, for: 1s }]"}});
@@ -132,14 +132,14 @@ TEST_F(Servers, APowerFailureAfterTerminateStillLosesThePageCache) {
   EXPECT_THAT(trace_, Not(ContainsRegex(" 2\\.[0-9]+s[^\n]*Said leading")));
 }
 
-TEST_F(Servers, SplitSegmentsCauseShortReads) {
+TEST_F(TcpStore, SplitSegmentsCauseShortReads) {
   EXPECT_EQ(run({{"with.split", "100%"}, {"duration", "1s"}}).verdict, Verdict::kPass);
   EXPECT_THAT(trace_, HasSubstr("Said short read"));
   run({{"with.split", "0%"}, {"duration", "1s"}});
   EXPECT_THAT(trace_, Not(HasSubstr("short read")));
 }
 
-TEST_F(Servers, LogLinesAnnounceRoles) {
+TEST_F(TcpStore, LogLinesAnnounceRoles) {
   const Result result = run({{"duration", "2s"},
                              {"chaos",
                               "[{ at: 1s, pause: primary, for: 1ms },"
@@ -149,7 +149,7 @@ TEST_F(Servers, LogLinesAnnounceRoles) {
   EXPECT_EQ(result.faults[1].on, std::vector{NodeId{2}}) << "it has heard a UDP heartbeat";
 }
 
-TEST_F(Servers, AServerThatExitsIsRestartedAndNeverPasses) {
+TEST_F(TcpStore, AServerThatExitsIsRestartedAndNeverPasses) {
   const Setting command = {"with.command", script("echo \"$NODE $ADDRESS $NODES\"; exit 3")};
   const Result result = run({command, {"workload.clients", "1"}});
   EXPECT_THAT(violation_in(result), HasSubstr("no operation was acknowledged"));
@@ -160,7 +160,7 @@ TEST_F(Servers, AServerThatExitsIsRestartedAndNeverPasses) {
             Verdict::kUnknown);
 }
 
-TEST_F(Servers, ServersThatNeverRecoverDoNotPass) {
+TEST_F(TcpStore, ServersThatNeverRecoverDoNotPass) {
   const std::string store = "python3 -S " + store_file("store.py");
   const Result result = run({{"with.command", script("test -e log && exit 1; exec " + store)},
                              {"chaos", "[{ at: 2s, terminate: all, for: 100ms }]"}});
@@ -168,7 +168,7 @@ TEST_F(Servers, ServersThatNeverRecoverDoNotPass) {
   EXPECT_EQ(result.verdict, Verdict::kUnknown);
 }
 
-TEST_F(Servers, AHistoryWithoutReadsDoesNotPass) {
+TEST_F(TcpStore, AHistoryWithoutReadsDoesNotPass) {
   const Result result = run({{"with.command", "python3 -S services.py"},
                              {"with.client", "python3 -S services.py client"},
                              {"with.env.KIND", "set"},
@@ -179,7 +179,7 @@ TEST_F(Servers, AHistoryWithoutReadsDoesNotPass) {
   EXPECT_EQ(result.verdict, Verdict::kUnknown);
 }
 
-TEST_F(Servers, WithoutAWorkloadTheServersMustCommunicate) {
+TEST_F(TcpStore, WithoutAWorkloadTheServersMustCommunicate) {
   const auto verdict_with = [&](const std::string& command) {
     std::ofstream(folder_ / "s.yaml")
         << "protocol: servers\nnodes: 2\nduration: 3s\nsettle: 1s\nwith: { command: " << command
@@ -194,7 +194,7 @@ TEST_F(Servers, WithoutAWorkloadTheServersMustCommunicate) {
   EXPECT_EQ(verdict_with("sleep 1"), Verdict::kUnknown);
 }
 
-TEST_F(Servers, AdaptersServeEveryWorkloadAndRepeatFailedFinalReads) {
+TEST_F(TcpStore, AdaptersServeEveryWorkloadAndRepeatFailedFinalReads) {
   const std::string program = "python3 -S services.py";
   for (const char* kind : {"echo", "unique-ids", "set", "counter", "broadcast", "txn", "log"}) {
     const Result result = run({{"with.command", program},
@@ -208,7 +208,7 @@ TEST_F(Servers, AdaptersServeEveryWorkloadAndRepeatFailedFinalReads) {
   }
 }
 
-TEST_F(Servers, ACopyOfARunEndsAsTheOriginal) {
+TEST_F(TcpStore, ACopyOfARunEndsAsTheOriginal) {
   Simulation original(scenario({{"chaos", "[{ at: 1s, terminate: n1, for: 200ms }]"}}));
   original.to(Time{} + 1'100_ms);
   Simulation copy = original;
@@ -217,7 +217,7 @@ TEST_F(Servers, ACopyOfARunEndsAsTheOriginal) {
   EXPECT_EQ(copy.world().digest(), original.world().digest());
 }
 
-TEST_F(Servers, TerminateSparesThePageCacheOfMaelstromNodesToo) {
+TEST_F(TcpStore, TerminateSparesThePageCacheOfMaelstromNodesToo) {
   const auto verdict_under = [](const std::string& fault) {
     const std::vector<Setting> settings = {
         {"duration", "3s"}, {"chaos", "[{ every: 300ms..600ms, " + fault + ": n1, for: 100ms }]"}};
@@ -231,27 +231,27 @@ TEST_F(Servers, TerminateSparesThePageCacheOfMaelstromNodesToo) {
   EXPECT_EQ(verdict_under("terminate"), Verdict::kPass);
 }
 
-TEST_F(Servers, AnAdapterThatHangsIsReplaced) {
+TEST_F(TcpStore, AnAdapterThatHangsIsReplaced) {
   const Result result = run({{"with.client", script("exec sleep 1000")},
                              {"workload", "{ kind: kv, clients: 1, timeout: 1s }"}});
   EXPECT_GE(metric(result, "adapter_restarts"), 3U);
   EXPECT_EQ(result.verdict, Verdict::kFail);
 }
 
-TEST_F(Servers, AnAdapterThatMisbehavesIsNamed) {
+TEST_F(TcpStore, AnAdapterThatMisbehavesIsNamed) {
   EXPECT_THAT(violation_in(run({{"with.client", script("read x; echo hello; sleep 9")}})),
               AllOf(HasSubstr("invalid response"), HasSubstr("hello")));
   EXPECT_THAT(refusal_of({{"with.client", script("echo no module >&2; exit 1")}}),
               AllOf(HasSubstr("the adapter of c1"), HasSubstr("no module")));
 }
 
-TEST_F(Servers, AMissingProgramIsNamedWithItsRemedy) {
+TEST_F(TcpStore, AMissingProgramIsNamedWithItsRemedy) {
   EXPECT_EQ(refusal_of({{"with.needs", "{ sh: unused, no-such-server: apt-get install it }"}}),
             "no-such-server is not installed; install it with: apt-get install it");
   EXPECT_THAT(refusal_of({{"with.command", "no-such-server"}}), HasSubstr("no-such-server"));
 }
 
-TEST_F(Servers, MistakesInScenariosAreExplained) {
+TEST_F(TcpStore, MistakesInScenariosAreExplained) {
   EXPECT_THAT(errors_of({{"chaos", "[{ at: 1s, crash: candidate }]"}}),
               HasSubstr("roles: { candidate: TEXT }"));
   EXPECT_THAT(errors_of({{"with.roles.king", "x"}}), HasSubstr("keys of `roles`"));
@@ -260,7 +260,7 @@ TEST_F(Servers, MistakesInScenariosAreExplained) {
   EXPECT_THAT(errors_of({{"with.env", "[A]"}}), HasSubstr("map"));
 }
 
-TEST_F(Servers, SwarmsRespectTheWarmUpAndTheScenariosRoles) {
+TEST_F(TcpStore, SwarmsRespectTheWarmUpAndTheScenariosRoles) {
   const auto base = scenario({});
   std::set<std::string_view> faults;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
@@ -282,7 +282,7 @@ std::uint32_t number_at(std::string_view bytes, std::size_t offset, std::size_t 
 }
 
 /// Reassembles each TCP stream from its sequence numbers, as Wireshark does.
-TEST_F(Servers, ThePacketCaptureHasConsistentStreams) {
+TEST_F(TcpStore, ThePacketCaptureHasConsistentStreams) {
   run({{"network.loss", "10%"}, {"with.split", "50%"}});
   ASSERT_EQ(number_at(capture_, 0, 4), 0xa1b23c4d);
   struct Stream {
@@ -316,7 +316,7 @@ TEST_F(Servers, ThePacketCaptureHasConsistentStreams) {
   }
 }
 
-TEST_F(Servers, RunCopiesTheDataFoldersAtAChosenTime) {
+TEST_F(TcpStore, RunCopiesTheDataFoldersAtAChosenTime) {
   const auto log_size = [&](const std::string& at) {
     const testing::Outcome outcome = testing::seedbed(
         fmt::format("run {} --set with.env.SYNC=no --set 'chaos=[{{ at: 2s, crash: n1 }}]' "
