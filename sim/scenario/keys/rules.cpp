@@ -271,6 +271,11 @@ void choose_for_servers(const Cursor& root, Scenario& s) {
     const Cursor at = root.nearest("chaos").item(i);
     if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
     for (const Fault& fault : s.chaos[i].one_of) {
+      if (fault.info == &faults::kBetray) {
+        at.error("real servers cannot be made Byzantine; to silence one, use `one_way`");
+      } else if (fault.info == &faults::kLoseTail) {
+        at.error("real servers have files, not log entries; use `sync_lies` or `bit_rot`");
+      }
       if (const std::string role = unknown_role(fault, s); !role.empty()) {
         at.error(
             fmt::format("no server can be recognised as {0}; name a line of its log in "

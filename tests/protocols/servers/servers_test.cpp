@@ -256,6 +256,10 @@ TEST_F(Servers, MistakesInScenariosAreExplained) {
               HasSubstr("roles: { candidate: TEXT }"));
   EXPECT_THAT(errors_of({{"with.roles.king", "x"}}), HasSubstr("keys of `roles`"));
   EXPECT_THAT(errors_of({{"with.warmup", "4s"}}), HasSubstr("warm-up"));
+  EXPECT_THAT(errors_of({{"chaos", "[{ at: 1s, betray: n1, how: silent }]"}}),
+              HasSubstr("cannot be made Byzantine"));
+  EXPECT_THAT(errors_of({{"chaos", "[{ at: 1s, lose_tail: n1, entries: 1 }]"}}),
+              HasSubstr("not log entries"));
   EXPECT_THAT(errors_of({{"first_node", "n0"}}), HasSubstr("expected n1"));
   EXPECT_THAT(errors_of({{"with.env", "[A]"}}), HasSubstr("map"));
 }
