@@ -70,7 +70,7 @@ std::string completed_txn(std::string_view asked, const Value& result, bool zero
     if (next == reads.size() || reads[next][1] != Value::of(key)) {
       throw AssertionFailed(
           "txn: a read is missing",
-          fmt::format("expected the read of key {} in `txn`, got {}", key, json_of(result)));
+          fmt::format("expected the read of key {} in `txn`, got {}", key, shown(json_of(result))));
     }
     const Value& seen = reads[next][2];
     const bool is_zero = zero_is_nil && seen == Value::of(std::int64_t{0});
@@ -281,24 +281,16 @@ void Client::on_response(Context& ctx, const Value& body) {
   ctx.cancel(open.give_up);
   if (const auto code = error_in(body)) return on_error(ctx, *code);
   Value result;
-  std::string txn;
   try {
     result = check_response(body, type, plan_->config.kind->service);
-    const auto writes_zero = [](const Call& call) {
-      return call.value.find(" 0]") != call.value.npos;
-    };
-    if (is(kTxnWorkload)) {
+    if (is(kTxnWorkload))
       check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
-      txn = completed_txn(open.call.value, result,
-                          std::ranges::none_of(plan_->config.listed, writes_zero));
-    }
   } catch (const AssertionFailed& wrong) {
     History::Malformed& malformed = ctx.history().malformed(type);
     if (malformed.count++ == 0) malformed.first = shown(wrong.what());
     return finish_unknown(ctx);
   }
   if (is_side_request(type)) ++ctx.history().side_requests(type).succeeded;
-  if (is(kTxnWorkload)) return finish(ctx, Completion::kOk, std::move(txn));
   if (is(kLogWorkload)) return on_log_result(ctx, result);
   on_result(ctx, result);
 }
@@ -322,6 +314,13 @@ void Client::on_result(Context& ctx, const Value& result) {
   const Open& open = open_.value();
   const std::string_view type = open.request;
   if (is(kKvWorkload)) return finish(ctx, Completion::kOk, "", register_value(result));
+  if (is(kTxnWorkload)) {
+    const auto writes_zero = [](const Call& call) {
+      return call.value.find(" 0]") != call.value.npos;
+    };
+    const bool zero_is_nil = std::ranges::none_of(plan_->config.listed, writes_zero);
+    return finish(ctx, Completion::kOk, completed_txn(open.call.value, result, zero_is_nil));
+  }
   if (type == "add" || type == "broadcast") return finish(ctx, Completion::kOk, open.call.value);
   std::string value = type == "read" && result.is_nil() ? "[]" : whole_text(result);
   if (type == "echo") value = fmt::format("[{} {}]", open.call.value, value);

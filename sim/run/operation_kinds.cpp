@@ -33,8 +33,9 @@ bool expected_the_current_value(const Operation& cas, const std::vector<Operatio
 bool has_unexplained_failures(const WorkloadConfig& config, std::string_view function,
                               const std::vector<Operation>& operations) {
   const Workload& workload = *config.kind;
-  // Maelstrom's clients guess the expected value, so few of their attempts can succeed.
-  const std::uint64_t enough = config.maelstrom.is_used && function == "cas" ? 1 : kEnoughAttempts;
+  // Maelstrom's clients wait long for a response and guess what a cas expects, so they make few
+  // attempts that could succeed. Maelstrom itself fails a kind without success in any case.
+  const std::uint64_t enough = config.maelstrom.is_used ? 1 : kEnoughAttempts;
   const bool answers_cas = std::ranges::any_of(operations, [](const Operation& op) {
     return op.command.function == kv::Function::kCas && op.completion == Completion::kFail;
   });
@@ -95,7 +96,10 @@ std::optional<FailingKind> kind_without_success(const Run& run,
         {function, kind.sent, has_unexplained_failures(*scenario.workload, function, operations)});
   }
   for (const auto& [function, kind] : run.world().history().side_requests()) {
-    if (kind.succeeded == 0) failing.push_back({function, kind.sent, kind.sent >= kEnoughAttempts});
+    // Under Maelstrom no poll counts without its commit, so this names the cause of a failed run.
+    const bool is_needed = scenario.workload->maelstrom.is_used && function == "commit_offsets";
+    if (kind.succeeded > 0) continue;
+    failing.push_back({function, kind.sent, is_needed || kind.sent >= kEnoughAttempts});
   }
   if (failing.empty()) return std::nullopt;
   return *std::ranges::max_element(failing, {}, &FailingKind::is_broken);

@@ -75,8 +75,11 @@ class FlawedProgram : public ::testing::TestWithParam<Flaw> {
 
 TEST_P(FlawedProgram, FailsWhereTheCorrectOnePasses) {
   EXPECT_EQ(result_with("none").verdict, Verdict::kPass);
-  EXPECT_THAT(result_with(GetParam().name).first_violation.value().message,
-              ::testing::HasSubstr(GetParam().message));
+  std::string messages;
+  for (const CheckResult& check : result_with(GetParam().name).checks) {
+    for (const Violation& violation : check.violations) messages += violation.message + '\n';
+  }
+  EXPECT_THAT(messages, ::testing::HasSubstr(GetParam().message));
 }
 
 INSTANTIATE_TEST_SUITE_P(
