@@ -18,6 +18,7 @@
 #include "protocols/replication/messages.h"
 #include "protocols/replication/parameters.h"
 #include "sim/interfaces/kv_store.h"
+#include "sim/protocol/log_view.h"
 #include "sim/world/context.h"
 #include "sim/world/pending.h"
 #include "sim/world/process.h"
@@ -32,7 +33,8 @@ constexpr std::string_view name_of(Place p) {
 }
 
 class ChainServer : public Process<ChainServer, Chain, SuccessorState, Pass, Ack, TailConfirmed,
-                                   Forward, Tick, Written, kv::Request> {
+                                   Forward, Tick, Written, kv::Request>,
+                    public ShowsLog {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
 
@@ -49,6 +51,9 @@ class ChainServer : public Process<ChainServer, Chain, SuccessorState, Pass, Ack
 
   std::string_view role() const { return name_of(place()); }
   Epoch epoch() const { return chain_.epoch; }
+  LogView log_view() const override {
+    return view_of(log_, commit_, [](const Entry& e) { return LogView::Entry{e.epoch, e.epoch}; });
+  }
   void describe(auto& d) const {
     const NodeId head = chain_.servers.empty() ? kNobody : chain_.servers.front();
     d("role", place())("epoch", chain_.epoch)("leader", head)("last", last())("commit", commit_);

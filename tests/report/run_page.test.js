@@ -88,7 +88,7 @@ for (const [scenario, message, cause] of failures) {
 /** The story reaches back to the handler that has the broken rule, in whole runs and in shrunken ones. */
 for (const [name, broken] of [
   ["raft/mutants/commits-old-terms", /^AppendEntriesReply on n5.*commit_index\s+675\s+676/s],
-  ["saga/mutants/dual-write", /^Event on n3.*journal\s+359/s],
+  ["saga/mutants/dual-write", /^boot on n3.*journal\s+372\s+361/s],
   ["chord/flawed-ring", /^State on n4.*successors\s+\[n6\]\s+\[n5 n6\]/s],
   ["regressions/raft-commits-old-terms", /^AppendEntriesReply on n.*commit_index/s],
   ["regressions/saga-dual-write", /^Command on n2.*journal/s],

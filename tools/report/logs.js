@@ -146,7 +146,10 @@ export function logsAfter(run, event, time) {
 export function findConflict(run, violation) {
   const suspects = violation.nodes.map((name) => run.nodes.indexOf(name)).filter((lane) => lane >= 0);
   const leader = suspects.find((lane) => roleAt(run, lane, violation.at_s)?.rank === 0);
-  const named = (run.why.subjects?.values ?? []).map(({ value }) => Number(value));
+  const indexes = (run.why.subjects?.values ?? []).filter(({ field }) =>
+    /index|slot|applied|^commit$|^op$/.test(field),
+  );
+  const named = indexes.map(({ value }) => Number(value));
   const found = run.logs.conflict(violation.event, suspects, leader, named);
   if (!found) return undefined;
   const steps = run.logs

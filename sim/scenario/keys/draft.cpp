@@ -157,9 +157,7 @@ void fields(F& f, Draft& d) {
     ProgressForm{});
   f("availability", s.availability,
     "fraction of all operations that must succeed, which the check `availability` verifies");
-  f("slo", s.slo,
-    "service level objectives, which each run must meet and by which `bench` ranks settings",
-    SloForm{});
+  f("slo", s.slo, "service level objectives: a check, and the ranking of `bench`", SloForm{});
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});
   f("compare", s.compare, "settings, faults and seeds for `bench` to compare", CompareForm{});
