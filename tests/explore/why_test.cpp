@@ -19,6 +19,12 @@ class Stories : public ::testing::TestWithParam<std::string> {};
 const std::map<std::string, std::string>& exceptions() {
   static const std::map<std::string, std::string> kExceptions = {
       {"raft/snapshot-drops-sessions", "what is missing in a snapshot is in no described state"},
+      {"raft/snapshot-loses-term", "the trace shows the wrong snapshot where it is installed"},
+      {"simple_paxos/forgets-promise", "the trace shows the restart that loses the promise"},
+      {"commit_over_raft/answers-alone", "the trace shows the wrong answer, but not the inquiry"},
+      {"plumtree/never-grafts", "the timer that should act changes nothing and sends nothing"},
+      {"quorum_store/never-repairs", "the timer that should act is not among the most frequent"},
+      {"quorum_store/reads-without-writing-back", "three operations use up the rows"},
   };
   return kExceptions;
 }

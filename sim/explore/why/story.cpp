@@ -99,6 +99,7 @@ class Teller {
 
   std::vector<Candidate> candidates() {
     weigh_the_end();
+    if (focus_.operations().empty()) weigh_last_writes();
     std::set<std::pair<std::string, std::string>> reached;
     for (std::size_t h = 0; h < weights_.size(); ++h) {
       weigh_operation(h);
@@ -106,7 +107,8 @@ class Teller {
       for (const Change& c : changes(h)) {
         if (!focus_.is_subject(c.field, c.after)) continue;
         const bool is_first =
-            !has_identifier(c.field + c.after) && reached.emplace(c.field, c.after).second;
+            !has_identifier(c.field + c.after) &&
+            reached.emplace(c.field.substr(c.field.rfind('.') + 1), c.after).second;
         raise(h, is_first ? kSetsSubject : kNewRole);
       }
     }
@@ -123,7 +125,7 @@ class Teller {
     return all;
   }
 
-  /// Follows the messages and timers that led to the end, and the state that it found.
+  /// Follows the messages and timers that led to the end.
   void weigh_the_end() {
     raise(focus_.end(), kTheEnd);
     if (!focus_.operations().empty()) return;
@@ -133,17 +135,26 @@ class Teller {
       const bool is_news = !changes(h).empty() || idle.insert(short_name(handler(h))).second;
       if (is_news && !is_background(h)) raise(h, kBeforeTheEnd / std::max(step++, 1));
     }
+  }
+
+  /// Finds who last wrote each field that the violation is about or that the end overwrote, and
+  /// the last other change on each node that the violation names.
+  void weigh_last_writes() {
+    const auto top_of = [](const Change& c) {
+      return c.field.substr(0, c.field.find_first_of(".["));
+    };
+    std::set<std::string> fields = {"role"};
+    if (focus_.end() != kNowhere) {
+      for (const Change& c : changes(focus_.end())) fields.insert(top_of(c));
+    }
     std::set<std::pair<NodeId, std::string>> written;
     for (std::size_t h = weights_.size(); h-- > 0;) {
-      if (h == focus_.end() || !focus_.involves(handler(h).node)) continue;
+      const NodeId node = handler(h).node;
+      if (h == focus_.end() || !focus_.involves(node)) continue;
+      const bool is_named = std::ranges::count(focus_.violation().nodes, node) > 0;
       for (const Change& c : changes(h)) {
-        const bool changes_again =
-            focus_.end() != kNowhere &&
-            std::ranges::count(changes(focus_.end()), c.field, &Change::field) > 0;
-        const bool counts = focus_.is_about(c.field) || c.field == "role" ||
-                            (changes_again && handler(focus_.end()).kind == "boot");
-        const bool is_last = written.emplace(handler(h).node, counts ? c.field : "").second;
-        const bool is_named = std::ranges::count(focus_.violation().nodes, handler(h).node) > 0;
+        const bool counts = focus_.is_about(c.field) || fields.contains(top_of(c));
+        const bool is_last = written.emplace(node, counts ? top_of(c) : "").second;
         if (is_last && (counts || is_named)) raise(h, counts ? kLastWrite : kNewRole);
       }
     }
