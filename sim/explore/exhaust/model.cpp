@@ -143,31 +143,82 @@ std::uint64_t Model::fingerprint(const State& state) const {
   return least + scramble(allowance);
 }
 
-/// Identifies everything that the effect of an event depends on.
-std::uint64_t Model::key_of(const State& state, Id event, bool with_others, std::size_t r) const {
-  const std::uint64_t what = hash(event_parts_, event, r);
-  if (with_others) return scramble(what) + hash_without_messages(state, r);
-  const NodeId n = events_[event].node;
-  return what + hash(node_parts_, state.nodes[n.value - 1], r) +
-         (is_server(n) ? hash(invariant_parts_, state.invariants, r)
-                       : hash(history_parts_, state.history, r));
+/// Identifies everything that the effect of a cause depends on.
+std::uint64_t Model::key_of(const State& state, Cause cause, bool with_others,
+                            std::size_t r) const {
+  const std::uint64_t what = cause.event == kNoId ? kGolden : hash(event_parts_, cause.event, r);
+  const std::uint64_t node = hash(node_parts_, cause.node, r);
+  if (with_others) {
+    return scramble(what) + hash_without_messages(state, r) + node -
+           hash(node_parts_, state.nodes[cause.n.value - 1], r);
+  }
+  return what + node +
+         (is_server(cause.n) ? hash(invariant_parts_, state.invariants, r)
+                             : hash(history_parts_, state.history, r));
+}
+
+std::uint64_t Model::own_key_of(Cause cause, std::size_t r) const {
+  return hash(event_parts_, cause.event, r) + hash(node_parts_, cause.node, r);
 }
 
 // --- effects
 
+const Effect* Model::cached(const State& state, Cause cause) const {
+  const Effect* known = effects_.find(key_of(state, cause, false, 0));
+  if (known == nullptr || !known->reads_others) return known;
+  return effects_.find(key_of(state, cause, true, 0));
+}
+
+void Model::remember(const State& state, Cause cause, const Effect& effect) {
+  const std::uint64_t key = key_of(state, cause, false, 0);
+  if (!effects_.insert(key, effect) && effects_.find(key)->reads_others != effect.reads_others) {
+    refuse_identity("the invariants inspect other nodes in only one of them");
+  }
+  if (effect.reads_others) effects_.insert(key_of(state, cause, true, 0), effect);
+}
+
+/// True only at the first call for a key or any of its renamings. `key` takes the index of one.
+template <class Key>
+bool Model::is_unverified(Key key) {
+  std::uint64_t least = ~std::uint64_t{0};
+  for (std::size_t r = 0; r < renamings_.size(); ++r) least = std::min(least, key(r));
+  return verified_.insert(least);
+}
+
+// Most steps fall into two halves, which are cached apart because each recurs far more often than
+// their combination: what the event does to its node, and what the invariants make of that node.
 Effect Model::effect(const State& state, Id event, const PathSource& path) {
-  const std::uint64_t own = key_of(state, event, false, 0);
-  const Effect* known = effects_.find(own);
-  if (known != nullptr && known->reads_others) known = effects_.find(key_of(state, event, true, 0));
-  if (known != nullptr) return *known;
+  const NodeId n = events_[event].node;
+  const Cause step{n, state.nodes[n.value - 1], event};
+  if (const Effect* own = own_effects_.find(own_key_of(step, 0))) {
+    Effect effect = *own;
+    effect.shared = state.invariants;
+    if (effect.looks == Looks::kNever) return effect;
+    if (const Effect* look = cached(state, {n, effect.node})) {
+      effect.shared = look->shared;
+      effect.reads_others = look->reads_others;
+      return effect;
+    }
+  } else if (const Effect* known = cached(state, step)) {
+    return *known;
+  }
   const std::vector<Move> moves = path();
   const Effect effect = learn(state, event, moves);
   if (effect.violates) return effect;
-  verify_renamings(state, event, effect, moves);
-  if (!effects_.insert(own, effect) && !effect.reads_others) {
-    refuse_identity("the invariants inspect other nodes in only one of them");
+  const bool has_renamings = renamings_.size() > 1;
+  bool needs_verifying = false;
+  if (effect.looks != Looks::kOther) {
+    own_effects_.insert(own_key_of(step, 0), effect);
+    needs_verifying =
+        has_renamings && is_unverified([&](std::size_t r) { return own_key_of(step, r); });
   }
-  if (effect.reads_others) effects_.insert(key_of(state, event, true, 0), effect);
+  if (effect.looks != Looks::kNever) {
+    const Cause cause = effect.looks == Looks::kOnce ? Cause{n, effect.node} : step;
+    remember(state, cause, effect);
+    const auto key = [&](std::size_t r) { return key_of(state, cause, effect.reads_others, r); };
+    needs_verifying |= has_renamings && is_unverified(key);
+  }
+  if (needs_verifying) verify_renamings(event, effect, moves);
   return effect;
 }
 
@@ -183,7 +234,8 @@ Effect Model::learn(const State& state, Id event, const std::vector<Move>& path)
   const Outcome outcome = perform(event, 0);
   if (!run.violations().empty()) return {.violates = true};
   checks_.note_coverage(run);
-  Effect effect{.node = intern_node(run, n), .reads_others = outcome.reads_others};
+  Effect effect{
+      .node = intern_node(run, n), .looks = outcome.looks, .reads_others = outcome.reads_others};
   if (is_server(n)) {
     if (history.invocations() + history.completions() != recorded) {
       throw CannotRun("exhaust expects that only clients write to the history, but a server does");
@@ -200,14 +252,7 @@ Effect Model::learn(const State& state, Id event, const std::vector<Move>& path)
   return effect;
 }
 
-void Model::verify_renamings(const State& state, Id event, const Effect& effect,
-                             const std::vector<Move>& path) {
-  if (renamings_.size() == 1) return;
-  std::uint64_t least = ~std::uint64_t{0};
-  for (std::size_t r = 0; r < renamings_.size(); ++r) {
-    least = std::min(least, key_of(state, event, effect.reads_others, r));
-  }
-  if (!verified_.insert(least)) return;
+void Model::verify_renamings(Id event, const Effect& effect, const std::vector<Move>& path) {
   const NodeId n = events_[event].node;
   for (std::size_t r = 1; r < renamings_.size(); ++r) {
     const Run& run = replay(path, r);
@@ -221,16 +266,14 @@ void Model::verify_renamings(const State& state, Id event, const Effect& effect,
     std::uint64_t found = probe.node({renamings_[r][n.value]}).hash +
                           (is_server(n) ? probe.invariants() : probe.history());
     for (const Event& message : outcome.sent) found += probe.key_of(message).hash();
-    if (found != expected || outcome.reads_others != effect.reads_others) refuse_renaming(r, n);
+    if (found != expected || outcome.reads_others != effect.reads_others ||
+        outcome.looks != effect.looks)
+      refuse_renaming(r, n);
   }
 }
 
 bool Model::fails_at_rest(const State& state, const PathSource& path) {
-  std::uint64_t least = ~std::uint64_t{0};
-  for (std::size_t r = 0; r < renamings_.size(); ++r) {
-    least = std::min(least, hash_without_messages(state, r));
-  }
-  if (!verified_.insert(least)) return false;
+  if (!is_unverified([&](std::size_t r) { return hash_without_messages(state, r); })) return false;
   const std::vector<Move> moves = path();
   for (std::size_t r = 0; r < renamings_.size(); ++r) {
     Run run = replay(moves, r);
@@ -280,11 +323,19 @@ Model::Outcome Model::perform(Id event, std::size_t renaming) {
   const Stepper::Choice choice = choice_for(run, move, renaming);
   const auto earlier = std::ssize(messages_of(run.world(), choice.node));
   Stepper::inspected_beyond(run.world(), choice.node);
+  const std::uint64_t events = run.world().events();
   run.take(choice);
   ++executed_;
   Outcome outcome{messages_of(run.world(), choice.node),
                   Stepper::inspected_beyond(run.world(), choice.node)};
   outcome.sent.erase(outcome.sent.begin(), outcome.sent.begin() + earlier);
+  if (is_server(choice.node) && move.action != Stepper::Action::kCrash &&
+      !run.world().records_exchanges()) {
+    // Every event runs a handler, except for a sync and the one that ends the instant.
+    const std::uint64_t handlers =
+        run.world().events() - events - (move.action == Stepper::Action::kSync ? 2 : 1);
+    if (handlers <= 1) outcome.looks = handlers == 0 ? Looks::kNever : Looks::kOnce;
+  }
   return outcome;
 }
 
@@ -306,14 +357,14 @@ void Model::refuse_identity(std::string_view difference) {
 
 std::uint64_t Model::fingerprints() const {
   return event_parts_.ids.size() + node_parts_.ids.size() + invariant_parts_.ids.size() +
-         history_parts_.ids.size() + effects_.size() + verified_.size();
+         history_parts_.ids.size() + own_effects_.size() + effects_.size() + verified_.size();
 }
 
 std::uint64_t Model::bytes() const {
   const auto of = [](const auto& items) { return items.capacity() * sizeof(items[0]); };
   constexpr std::uint64_t kAllocation = 32;  // For the timers of a node.
-  std::uint64_t bytes = effects_.bytes() + verified_.bytes() + of(events_) + of(event_keys_) +
-                        of(nodes_) + nodes_.size() * kAllocation + of(sent_);
+  std::uint64_t bytes = own_effects_.bytes() + effects_.bytes() + verified_.bytes() + of(events_) +
+                        of(event_keys_) + of(nodes_) + nodes_.size() * kAllocation + of(sent_);
   for (const Parts* parts : {&event_parts_, &node_parts_, &invariant_parts_, &history_parts_}) {
     bytes += parts->ids.bytes() + of(parts->hashes);
   }

@@ -49,11 +49,19 @@ struct Move {
 /// Returns the moves that lead from the booted run to the present state.
 using PathSource = std::function<std::vector<Move>()>;
 
+/// How often a step lets the invariants look at its node.
+enum class Looks : std::uint8_t {
+  kNever,
+  kOnce,   // At the node as the step leaves it, whichever event led there.
+  kOther,  // More often, or at the event too. A client's step is of this kind.
+};
+
 struct Effect {
   Id node = 0;
   Id shared = 0;  // The invariants after a server's event, or the history after a client's.
   std::uint32_t first_sent = 0;
   std::uint32_t sent = 0;
+  Looks looks = Looks::kOther;
   bool reads_others = false;  // An invariant inspected more than the event's node.
   bool violates = false;      // If so, the other fields are meaningless.
 };
@@ -116,6 +124,13 @@ class Model {
   struct Outcome {
     std::vector<Event> sent;
     bool reads_others = false;
+    Looks looks = Looks::kOther;
+  };
+  /// An event at a node; or with kNoId for the event, a look of the invariants at a node.
+  struct Cause {
+    NodeId n;
+    Id node = 0;
+    Id event = kNoId;
   };
 
   template <class Hash>
@@ -129,15 +144,19 @@ class Model {
     return parts.hashes[id * renamings_.size() + renaming];
   }
   std::uint64_t hash_without_messages(const State& state, std::size_t renaming) const;
-  std::uint64_t key_of(const State& state, Id event, bool with_others, std::size_t renaming) const;
+  std::uint64_t key_of(const State& state, Cause cause, bool with_others, std::size_t r) const;
+  std::uint64_t own_key_of(Cause cause, std::size_t renaming) const;
+  const Effect* cached(const State& state, Cause cause) const;
+  void remember(const State& state, Cause cause, const Effect& effect);
+  template <class Key>
+  bool is_unverified(Key key);
 
   /// The run is valid until the next replay under this renaming.
   Run& replay(const std::vector<Move>& path, std::size_t renaming);
   /// Lets an event happen in the run of the latest replay.
   Outcome perform(Id event, std::size_t renaming);
   Effect learn(const State& state, Id event, const std::vector<Move>& path);
-  void verify_renamings(const State& state, Id event, const Effect& effect,
-                        const std::vector<Move>& path);
+  void verify_renamings(Id event, const Effect& effect, const std::vector<Move>& path);
   [[noreturn]] void refuse_renaming(std::size_t renaming, NodeId suspect) const;
 
   const Run& booted_;
@@ -148,6 +167,7 @@ class Model {
   std::vector<EventKey> event_keys_;  // For each event, under each renaming.
   std::vector<NodeInfo> nodes_;
   std::vector<Id> sent_;
+  FingerprintTable<Effect> own_effects_;  // On the node alone, unless `looks` is kOther.
   FingerprintTable<Effect> effects_;
   FingerprintTable<> verified_;  // The steps whose renamings agree, and the states at rest.
   std::vector<Checkpoints> checkpoints_;
