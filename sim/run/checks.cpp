@@ -68,20 +68,29 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   return check;
 }
 
-/// Why real servers may never have served anything in this run, or "".
-std::string why_nothing_served(const Run& run) {
-  const NetworkServers* const servers = run.scenario().protocol->network_servers;
-  if (servers == nullptr) return "";
-  if (!run.scenario().workload) return servers->idle(run.world());
-  const bool is_unnoticed =
-      !run.scenario().progress && run.world().history().count(Completion::kOk) == 0;
-  return is_unnoticed ? "no operation was acknowledged" : "";
+/// Why a run of real servers must not pass although no check has failed, or "". A server that does
+/// not start again after a crash hides what it has lost.
+std::string why_unproven(const Run& run, const std::vector<Operation>& operations) {
+  const Scenario& scenario = run.scenario();
+  const NetworkServers* const servers = scenario.protocol->network_servers;
+  if (servers == nullptr || run.stopped_early()) return "";
+  if (!scenario.workload) return servers->idle(run.world());
+  if (run.world().history().count(Completion::kOk) == 0) return "no operation was acknowledged";
+  const auto is_permanent = [](const FaultRecord& fault) {
+    return fault.info->harm != Harm::kNone && !fault.on.empty();
+  };
+  if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
+  std::size_t final_reads = 0;
+  for (const Operation& op : operations) {
+    if (op.invoked_at < scenario.final_reads_at()) continue;
+    if (op.completion == Completion::kOk) return "";
+    ++final_reads;
+  }
+  if (final_reads == 0 || !scenario.workload->listed.empty()) return "";
+  return "no final read succeeded: the servers did not recover, or need a longer `settle`";
 }
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
-  if (const std::string why = why_nothing_served(run); !why.empty()) {
-    return undecided("progress", "run", why);
-  }
   if (!run.scenario().progress) return unchecked("progress", "run", "`progress: off` is set");
   if (run.measured()) return unchecked("progress", "run", kMeasured);
   if (run.stopped_early()) return undecided("progress", "run", why_stopped(run));
@@ -111,6 +120,7 @@ CheckOutcome slo_outcome(const Run& run) {
 void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
   WorkloadChecks checks(run);
+  std::vector<std::size_t> evaluated;
   for (const WorkloadCheck& check : scenario.workload->kind->checks) {
     if (!judges_clients_by(scenario, check.name)) {
       if (check.only_if_listed) continue;
@@ -120,13 +130,18 @@ void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
     } else if (run.stopped_early()) {
       outcomes.emplace_back(undecided(check.name, "history", why_stopped(run)));
     } else {
+      evaluated.push_back(outcomes.size());
       outcomes.push_back(checks.evaluate(check));
-      // Real servers that are misconfigured serve nothing, which must not look like success.
-      const NotChecked* const skipped = std::get_if<NotChecked>(&outcomes.back());
-      if (skipped != nullptr && scenario.protocol->network_servers != nullptr) {
-        outcomes.back() = undecided(check.name, "history", "not checked: " + skipped->reason);
-      }
     }
+  }
+  // Real servers that are misconfigured leave nothing to examine, which must not look like success.
+  const auto is_vacuous = [&](std::size_t i) {
+    return std::holds_alternative<NotChecked>(outcomes[i]);
+  };
+  if (!scenario.protocol->network_servers || !std::ranges::all_of(evaluated, is_vacuous)) return;
+  for (const std::size_t i : evaluated) {
+    const NotChecked skipped = std::get<NotChecked>(outcomes[i]);
+    outcomes[i] = undecided(skipped.name, skipped.kind, "not checked: " + skipped.reason);
   }
 }
 
@@ -159,6 +174,12 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   }
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
+  const CheckResult* const progress = std::get_if<CheckResult>(&outcomes.back());
+  if (const std::string why = why_unproven(run, operations); !why.empty()) {
+    if (progress == nullptr || progress->verdict == Verdict::kPass) {
+      outcomes.back() = undecided("progress", "run", why);
+    }
+  }
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
   }

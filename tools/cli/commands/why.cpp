@@ -1,7 +1,6 @@
 // seedbed why SCENARIO --seed N: shrinks a failing run and prints its causal trace.
 #include <fmt/format.h>
 
-#include "sim/explore/shrink.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/host/shrink_driver.h"
@@ -42,10 +41,10 @@ Violation wanted_violation(const Result& result, const std::string& check) {
 }
 
 /// Whether shrinking is likely to pay. It cannot help if the scenario already lists its operations
-/// or the failure is an overload, and each run of a real program takes seconds.
+/// or steps, or if the failure is an overload.
 bool is_worth_shrinking(const Scenario& scenario, const RunRow& failure) {
   constexpr std::uint64_t kFewEvents = 300;
-  if (scenario.protocol->real_programs || failure.events <= kFewEvents) return false;
+  if (scenario.schedule || failure.events <= kFewEvents) return false;
   if (!scenario.workload) return true;
   return scenario.workload->listed.empty() &&
          !(scenario.workload->kind->asks_once && failure.check == "recovery");
@@ -60,7 +59,8 @@ struct RunToExplain {
 RunToExplain shrink_first(const WhyOptions& options,
                           const std::shared_ptr<const Scenario>& scenario) {
   const auto budget = duration_of(options.budget, "--budget");
-  // Scripts rely on the event numbers in the JSON being those of the run that they asked for.
+  // Scripts rely on the event numbers in the JSON being those of the run that they asked for,
+  // and each run of a real program takes seconds.
   const bool by_default = !options.json && !options.event && options.check.empty() &&
                           !scenario->protocol->real_programs;
   if (!options.shrink.value_or(by_default)) return {scenario, ""};
@@ -72,10 +72,9 @@ RunToExplain shrink_first(const WhyOptions& options,
   const std::uint64_t seed = scenario->world.seed;
   std::vector<Setting> drawn;
   if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
-  const Shrunk shrunk =
-      shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr}, failure, pool,
-                     {.time = budget});
-  if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.digest == failure.digest)
+  const Shrunk shrunk = shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr},
+                                       failure, pool, {.time = budget});
+  if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.events >= failure.events)
     return {scenario, ""};
   const ReproductionSize size = size_of(shrunk.found);
   return {scenario_of(shrunk.found),
@@ -89,7 +88,8 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
               const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
-  if (runs_servers(*scenario) && !options.event && breakdown_of(simulation) == nullptr) {
+  const bool has_servers = scenario->protocol->network_servers != nullptr;
+  if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);
     print_needed_faults(simulation, violation, command, options.json);
     return kAsExpected;
