@@ -66,9 +66,9 @@ std::string bounds_text(const Scenario& scenario) {
   return text;
 }
 
-std::vector<std::string> names_in(const std::vector<NodeId>& servers) {
+std::vector<std::string> names_in(const std::vector<NodeId>& servers, const ExhaustResult& result) {
   std::vector<std::string> names;
-  for (const NodeId n : servers) names.push_back(fmt::format("n{}", n.value));
+  for (const NodeId n : servers) names.push_back(result.scenario->node_names()(n));
   return names;
 }
 
@@ -77,7 +77,7 @@ std::string reductions_text(const ExhaustResult& result) {
   const ExhaustBounds& bounds = result.scenario->exhaust;
   if (bounds.partial_order && !bounds.synchronous) parts.emplace_back("partial order");
   for (const std::vector<NodeId>& group : result.interchangeable) {
-    parts.push_back(fmt::format("symmetry of {}", fmt::join(names_in(group), ", ")));
+    parts.push_back(fmt::format("symmetry of {}", fmt::join(names_in(group, result), ", ")));
   }
   return parts.empty() ? "none" : fmt::format("{}", fmt::join(parts, "; "));
 }
@@ -216,7 +216,8 @@ std::string exhaust_json(const ExhaustResult& result, const ExhaustExtras& extra
     not_checked.push_back({{"name", check.name}, {"kind", check.kind}, {"reason", check.reason}});
   }
   ExhaustJson interchangeable = ExhaustJson::array();
-  for (const auto& group : result.interchangeable) interchangeable.push_back(names_in(group));
+  for (const auto& group : result.interchangeable)
+    interchangeable.push_back(names_in(group, result));
   const ExhaustJson json = {{"scenario", scenario.name},
                             {"protocol", scenario.protocol->name},
                             {"mutant", scenario.mutant},

@@ -19,8 +19,13 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   entries_.push_back({"assert", "always", ""});
   if (scenario.workload) add_history_checks();
   for (const char* name : {"progress", "recovery"}) entries_.push_back({name, "run", kRestsOnTime});
+  const auto add_requested = [&](const std::string& name, const char* kind) {
+    entries_.push_back({name, kind, kRestsOnTime, nullptr, nullptr, true, true});
+  };
+  if (scenario.availability) add_requested("availability", "run");
+  if (!scenario.slo.empty()) add_requested("slo", "run");
   for (const temporal::Property& property : scenario.properties) {
-    entries_.push_back({property.name, "temporal", kRestsOnTime, nullptr, nullptr, true, true});
+    add_requested(property.name, "temporal");
   }
 }
 
@@ -65,9 +70,7 @@ void Checks::add_history_checks() {
 std::vector<std::string> Checks::evaluated() const {
   std::vector<std::string> names;
   for (const Entry& entry : entries_) {
-    if (entry.invariant != nullptr || entry.of_history != nullptr || entry.name == "assert") {
-      names.push_back(entry.name);
-    }
+    if (entry.invariant != nullptr || entry.of_history != nullptr) names.push_back(entry.name);
   }
   return names;
 }

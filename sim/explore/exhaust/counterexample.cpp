@@ -40,9 +40,9 @@ std::string counterexample_document(const std::string& file, YamlNode root,
   const auto list = [](const std::vector<std::string>& items) {
     return fmt::format("[{}]", fmt::join(items, ", "));
   };
-  for (const char* key :
-       {"chaos", "decisions", "calm", "network", "clocks", "cpu", "disk", "fault_points", "exhaust",
-        "tie_break", "swarm", "compare", "published", "on_violation", "check", "expect"}) {
+  for (const char* key : {"chaos", "decisions", "calm", "network", "clocks", "cpu", "disk",
+                          "fault_points", "exhaust", "tie_break", "swarm", "compare", "published",
+                          "on_violation", "check", "expect", "availability", "slo"}) {
     root = without(std::move(root), key);
   }
   set("about", text_to_line(fmt::format("A shortest schedule that violates {}.", check)));

@@ -56,6 +56,8 @@ Scenario without_timing(Scenario scenario, const Checks& checks) {
   scenario.calm = {};
   scenario.progress = false;
   scenario.steady.reset();
+  scenario.availability.reset();
+  scenario.slo.clear();
   scenario.properties.clear();
   scenario.published.reset();
   scenario.expect_violates.clear();
