@@ -79,13 +79,15 @@ seen = []
 for line in sys.stdin:
     m = json.loads(line)
     body, reply = m["body"], {}
-    def send(to, **body): print(json.dumps({"src": m["dest"], "dest": to, "body": body}), flush=True)
+    def send(to, **body):
+        print(json.dumps({"src": m["dest"], "dest": to, "body": body}), flush=True)
     if body["type"] == "init": peers = set(body["node_ids"]) - {m["dest"]}
     if body["type"] == "read": reply = {"messages": seen}
     if "message" in body: seen.append(body["message"])
     if body["type"] == "broadcast":
         for peer in sorted(peers): send(peer, type="gossip", message=body["message"])
-    if "msg_id" in body: send(m["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **reply)
+    if "msg_id" in body:
+        send(m["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **reply)
 )";
   std::ofstream(folder / "s.yaml")
       << "protocol: maelstrom\nwith: { command: python3 -S once.py }\nnodes: 2\nduration: 20s\n"

@@ -98,4 +98,10 @@ int exit_code_of(const std::function<int()>& body);
 Outcome run_within_limits(const ScenarioOptions& options,
                           const std::function<int(Workplace& place, bool repeated)>& body);
 
+/// Parses the command line and runs the subcommand that it names.
+int parse_and_run(int argc, char** argv);
+
+/// Returns the exit code that Maelstrom has for the same outcome.
+int maelstrom_exit_code(int code);
+
 }  // namespace seedbed::cli

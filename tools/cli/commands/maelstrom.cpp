@@ -9,7 +9,6 @@
 #include "sim/host/maelstrom_options.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "tools/cli/commands/command.h"
-#include "tools/cli/main.h"
 #include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {
