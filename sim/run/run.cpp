@@ -308,7 +308,7 @@ void Run::act(std::uint32_t action) {
   if (action == kHeal) chaos_.heal(world_);
   if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
   if (action == kEnd) end();
-  if (action > kEnd) act_on_schedule(action);
+  if (action > kEnd && scenario_->schedule) act_on_schedule(action);
 }
 
 void Run::tell_faults() {
