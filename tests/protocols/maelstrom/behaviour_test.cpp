@@ -43,17 +43,23 @@ def broadcast(b): data.setdefault("all", []).append(b["message"]); return {}
 def add(b): data["sum"] = data.get("sum", 0) + b["delta"]; return {}
 def read(b):
     if "key" in b: return {"value": data[b["key"]]} if b["key"] in data else error(20)
-    return {"messages": data.get("all")} if sys.argv[1] == "broadcast" else {"value": data.get("sum", 0)}
+    if sys.argv[1] == "broadcast": return {"messages": data.get("all")}
+    return {"value": data.get("sum", 0)}
 def write(b): data[b["key"]] = b["value"]; return {}
-def cas(b): return write({"key": b["key"], "value": b["to"]}) if data.get(b["key"]) == b["from"] else error(22)
+def cas(b):
+    if data.get(b["key"]) != b["from"]: return error(22)
+    return write({"key": b["key"], "value": b["to"]})
 def txn(b):
     for op in b["txn"]:
         if op[0] == "r": op[2] = data.get(op[1])
         else: data[op[1]] = op[2]
     return {"txn": b["txn"]}
-def log_send(b): data.setdefault(b["key"], []).append(b["msg"]); return {"offset": len(data[b["key"]]) - 1}
+def log_send(b):
+    data.setdefault(b["key"], []).append(b["msg"])
+    return {"offset": len(data[b["key"]]) - 1}
 def poll(b, most=None):
-    return {"msgs": {k: list(enumerate(data.get(k, [])))[o:][:most] for k, o in b["offsets"].items()}}
+    offsets = b["offsets"].items()
+    return {"msgs": {k: list(enumerate(data.get(k, [])))[o:][:most] for k, o in offsets}}
 def commit_offsets(b): return {}
 def list_committed_offsets(b): return {"offsets": {}}
 def before(m): pass
@@ -68,7 +74,8 @@ while True:
     before(m)
     kind = b.get("type", "untyped")
     result = globals()["log_send" if kind == "send" else kind](b)
-    if result is not None: send(m["src"], **{"type": kind + "_ok", "in_reply_to": b["msg_id"], **result})
+    if result is None: continue
+    send(m["src"], **{"type": kind + "_ok", "in_reply_to": b["msg_id"], **result})
 )py";
 
 class MaelstromBehaviour : public ::testing::Test {
