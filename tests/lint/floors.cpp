@@ -14,11 +14,11 @@ namespace {
 const std::map<std::string, int>& floors() {
   static const std::map<std::string, int> kFloors = {
       {"sim/base", 0},     {"sim/external", 1}, {"sim/hashing", 1}, {"sim/interfaces", 1},
-      {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 3},
-      {"sim/check", 3},    {"sim/metrics", 3},  {"sim/trace", 3},   {"sim/workload", 3},
-      {"sim/protocol", 4}, {"protocols", 5},    {"sim/run", 5},     {"sim/scenario", 6},
-      {"sim/explore", 7},  {"sim/host", 8},     {"sim/report", 9},  {"sim/public", 10},
-      {"tools", 10}};
+      {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 4},
+      {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
+      {"sim/protocol", 5}, {"protocols", 6},    {"sim/run", 6},     {"sim/scenario", 7},
+      {"sim/explore", 8},  {"sim/host", 9},     {"sim/report", 10}, {"sim/public", 11},
+      {"tools", 11}};
   return kFloors;
 }
 

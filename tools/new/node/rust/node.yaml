@@ -15,7 +15,7 @@ with: { command: ./node }
 nodes: 3
 duration: 8s
 settle: 2s
-workload: { kind: g-set, clients: 3, rate: 10/s }
+workload: { kind: g-set, clients: 3, rate: 20/s, reads: 5% }
 chaos:
   - { at: 1s..2s, isolate: random, for: 2s }
   - { at: 5s..7s, crash: random, for: 1s }
