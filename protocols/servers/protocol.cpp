@@ -27,7 +27,7 @@ constexpr MetricInfo kMetrics[] = {
 
 constexpr TopicInfo kTopics[] = {
     {"real-servers", "unmodified servers, TCP, UDP, sockets, client adapters, pcap, Wireshark", "",
-     ""},
+     "scenarios/servers/etcd/serializable-reads.yaml: three etcd members that serve stale reads"},
 };
 
 Parameters parameters_of(std::span<const Value> values) {

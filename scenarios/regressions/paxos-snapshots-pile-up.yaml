@@ -9,7 +9,7 @@ nodes: 3
 duration: 6s
 calm: auto
 settle: 3s
-seed: 3
+seed: 1
 network: { latency: 1ms..5ms, order: fifo }
 disk: { sync: 5ms..25ms, bandwidth: 1Mbps }
 workload: { kind: kv, clients: 3, rate: [{ from: 0s, rate: 200/s }, { from: 6s, rate: 20/s }], keys: 12, timeout: 2s }

@@ -77,7 +77,7 @@ TEST(Errors, ParametersKeepTheirBounds) {
   for (const Protocol* protocol : all_protocols()) {
     for (const Parameter& p : protocol->parameters) {
       if (p.kind == ValueKind::kBoolean || p.kind == ValueKind::kWord ||
-          p.kind == ValueKind::kCommand) {
+          p.kind == ValueKind::kCommand || p.kind == ValueKind::kTextMap) {
         continue;
       }
       const std::string base = "nodes: 9\nprotocol: " + std::string(protocol->name) + "\nwith: { " +

@@ -13,7 +13,7 @@ namespace seedbed {
 namespace {
 
 // The keys of an entry that say when; a fault has none of these names.
-constexpr std::string_view kTiming[] = {"at",    "after", "every",  "from",
+constexpr std::string_view kTiming[] = {"at",    "after", "every",  "gap",       "from",
                                         "until", "id",    "one_of", "ends_after"};
 
 constexpr Choice<bool> kEverything[] = {{"all", true, "every active fault"}};
