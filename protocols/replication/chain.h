@@ -49,8 +49,8 @@ class ChainServer : public Process<ChainServer, Chain, SuccessorState, Pass, Ack
   void on(Context& ctx, const kv::Request& m);
   void on(Context& ctx, const Forward& m);
 
-  std::string_view role() const { return name_of(place()); }
-  Epoch epoch() const { return chain_.epoch; }
+  std::string_view role() const override { return name_of(place()); }
+  Epoch epoch() const override { return chain_.epoch; }
   LogView log_view() const override {
     return view_of(log_, commit_, [](const Entry& e) { return LogView::Entry{e.epoch, e.epoch}; });
   }

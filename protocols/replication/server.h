@@ -40,8 +40,8 @@ class Server : public Process<Server, Beat, Ship, ShipReply, Forward, ReadIndex,
   void on(Context& ctx, const Envelope& from, const ReadIndex& m);
   void on(Context& ctx, const ReadIndexReply& m);
 
-  std::string_view role() const { return name_of(place()); }
-  Epoch epoch() const { return epoch_; }
+  std::string_view role() const override { return name_of(place()); }
+  Epoch epoch() const override { return epoch_; }
   LogView log_view() const override {
     return view_of(log_, commit_, [](const Entry& e) { return LogView::Entry{e.epoch, e.epoch}; });
   }
