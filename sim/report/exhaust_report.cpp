@@ -68,6 +68,7 @@ std::string bounds_text(const Scenario& scenario) {
 
 std::vector<std::string> names_in(const std::vector<NodeId>& servers, const ExhaustResult& result) {
   std::vector<std::string> names;
+  names.reserve(servers.size());
   for (const NodeId n : servers) names.push_back(result.scenario->node_names()(n));
   return names;
 }

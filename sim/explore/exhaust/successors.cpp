@@ -10,7 +10,7 @@ namespace {
 using Action = Stepper::Action;
 
 /// A node that writes again after every sync would otherwise never finish its step.
-constexpr std::size_t kMostMovesInStep = 2 * kMostNodes;
+constexpr std::size_t kMostMovesInStep = std::size_t{2} * kMostNodes;
 
 bool spend_one(std::uint8_t& left) {
   if (left == 0) return false;

@@ -8,7 +8,7 @@ namespace {
 
 // The last checkpoint's distance from the end, in events. It doubles for each earlier one.
 constexpr std::uint64_t kNearest = 64;
-constexpr std::uint32_t kMostNodes = 5000;  // Larger runs are too big for several copies.
+constexpr std::uint32_t kLargestCluster = 5000;  // Larger runs are too big for several copies.
 
 void go_on(Run& run, std::uint64_t events) {
   while (run.world().events() < events && run.step()) {
@@ -20,7 +20,7 @@ void go_on(Run& run, std::uint64_t events) {
 Past::Past(std::shared_ptr<const Scenario> scenario, std::uint64_t last) {
   Run run(std::move(scenario));
   kept_.emplace(0, run);
-  if (run.world().nodes() > kMostNodes) return;
+  if (run.world().nodes() > kLargestCluster) return;
   std::uint64_t back = kNearest;
   while (back * 2 < last) back *= 2;
   for (; back >= kNearest && back < last; back /= 2) {
