@@ -40,7 +40,7 @@ std::string program_at(const std::string& path) {
 }
 
 std::string scenario_text(const MaelstromTestOptions& options) {
-  MaelstromOptions test = options;
+  MaelstromTestOptions test = options;
   test.command.insert(test.command.begin(), program_at(options.bin));
   std::string listed = options.node_list;
   if (!options.nodes_file.empty()) {
@@ -80,6 +80,7 @@ int run_command(std::vector<std::string> words, const MaelstromTestOptions& opti
   words.insert(words.end(), options.passed_on.begin(), options.passed_on.end());
   words.push_back(file.starts_with('-') ? "./" + file : file);
   std::vector<char*> argv;
+  argv.reserve(words.size());
   for (std::string& word : words) argv.push_back(word.data());
   return parse_and_run(static_cast<int>(argv.size()), argv.data());
 }
