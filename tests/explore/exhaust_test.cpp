@@ -253,7 +253,7 @@ TEST(Exhaust, EvaluatesTheEndOnlyAtRestAndWithinTheLosses) {
     const ExhaustBounds bounds{.timeouts = timeouts, .losses = losses};
     return exhaust(scenario_with<Greeter<Remembers>, AllAreGreeted>(bounds)).verdict;
   };
-  EXPECT_EQ(verdict(2, std::nullopt), Verdict::kPass);
+  EXPECT_EQ(verdict(2, std::nullopt), Verdict::kUnknown);  // A timer is always pending.
   EXPECT_EQ(verdict(3, 1), Verdict::kPass);
   EXPECT_EQ(verdict(3, 2), Verdict::kFail);
   EXPECT_EQ(verdict(3, std::nullopt), Verdict::kFail);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Forwards each new value to its neighbours once, so a partition loses values for good."""
+"""Forwards each new value to its neighbours once, so a partition loses values permanently."""
 import sys
 
 from node import Json, Node

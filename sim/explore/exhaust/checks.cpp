@@ -138,6 +138,14 @@ void Checks::report(ExhaustResult& result) const {
       result.verdict = worse(result.verdict, Verdict::kUnknown);
     }
   }
+  // Bounds so small that only assertions ran say nothing about the protocol's guarantees.
+  const auto is_assert = [](const std::string& name) { return name == "assert"; };
+  if (result.verdict != Verdict::kPass || !std::ranges::all_of(result.checked, is_assert)) return;
+  for (const InvariantInfo& invariant : scenario_.protocol->invariants) {
+    if (invariant.kind != InvariantKind::kTheorem) continue;
+    result.undecided.emplace_back(invariant.name);
+    result.verdict = Verdict::kUnknown;
+  }
 }
 
 }  // namespace seedbed::exhaustive

@@ -211,7 +211,7 @@ std::vector<std::string> stall_of(const Record& record, const Focus& focus,
   if (last != nullptr && std::ranges::any_of(operations, is_stuck)) {
     sentences[0] =
         fmt::format("The last operation that succeeded returned at {}", seconds(last->returned_at));
-    // Operations that are under way when a fault begins may still succeed.
+    // Operations that are in flight when a fault begins may still succeed.
     const auto next = std::ranges::find_if(record.faults(), [&](const FaultRecord& fault) {
       return !fault.on.empty() && fault.until.value_or(fault.at) >= last->invoked_at;
     });
