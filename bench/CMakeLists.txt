@@ -10,6 +10,7 @@ seedbed_sources(bench_sources . bare)
 add_executable(seedbed_bench ${bench_sources})
 target_link_libraries(seedbed_bench PRIVATE seedbed::sim seedbed::protocols benchmark::benchmark
                                             CLI11::CLI11 nlohmann_json::nlohmann_json)
+seedbed_use_mimalloc(seedbed_bench)
 target_compile_definitions(seedbed_bench PRIVATE SEEDBED_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # Re-enable the optimisations that cmake/SeedbedCompile.cmake disables, which help the baselines.

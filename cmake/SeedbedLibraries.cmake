@@ -26,6 +26,20 @@ if(seedbed_missing)
                       "environment in cmake/environment.yml, which provides all of them.")
 endif()
 
+# The allocator is optional, and the sanitizers bring their own.
+if(NOT SEEDBED_SANITIZE AND NOT CMAKE_CROSSCOMPILING AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  find_library(SEEDBED_MIMALLOC mimalloc)
+endif()
+
+# seedbed_use_mimalloc(TARGET): replaces the program's malloc. No source refers to the library, so
+# the linker must be told to keep it.
+function(seedbed_use_mimalloc target)
+  if(SEEDBED_MIMALLOC)
+    target_link_libraries(${target} PRIVATE -Wl,--push-state,--no-as-needed ${SEEDBED_MIMALLOC}
+                                            -Wl,--pop-state)
+  endif()
+endfunction()
+
 if(NOT TARGET yaml-cpp::yaml-cpp)  # Version 0.7 has the target without its namespace.
   add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
 endif()

@@ -21,6 +21,7 @@ dependencies:
   - nlohmann_json
   - libsqlite
   - zlib
+  - mimalloc
   - gtest
   - gmock
   - benchmark
