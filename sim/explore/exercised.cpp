@@ -2,11 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/base/hash.h"
-
 namespace seedbed {
 
-HandlerWatch::HandlerWatch(Run& run) : run_(run), servers_(run.scenario().servers()) {
+HandlerWatch::HandlerWatch(Run& run) : handled_(run.record_handled_types()) {
   const Scenario& scenario = run.scenario();
   // The process that stands in for a real program has none of that program's handlers.
   if (scenario.protocol->real_programs) return;
@@ -14,34 +12,8 @@ HandlerWatch::HandlerWatch(Run& run) : run_(run), servers_(run.scenario().server
     for (std::size_t i = 0; !server->handled(i).empty(); ++i) {
       if (std::ranges::count(listed_, server->handled(i)) > 0) continue;
       listed_.push_back(server->handled(i));
-      unhandled_.push_back(hash_text(listed_.back()));
     }
   }
-  run.observe(this);
-}
-
-bool HandlerWatch::was_handled(std::string_view type) const {
-  return std::ranges::find(unhandled_, hash_text(type)) == unhandled_.end();
-}
-
-void HandlerWatch::on_event(std::uint64_t /*number*/, Time /*at*/, const Event& event,
-                            const PayloadHeader* payload, std::uint64_t /*digest*/) {
-  on_turn(event, payload);
-}
-
-void HandlerWatch::on_turn(const Event& event, const PayloadHeader* payload) {
-  last_was_new_ = false;
-  if (payload == nullptr || event.node.value > servers_) return;
-  const auto found = std::ranges::find(unhandled_, payload->type->id);
-  if (found == unhandled_.end()) return;
-  last_was_new_ = true;
-  last_ = *found;
-  unhandled_.erase(found);
-}
-
-void HandlerWatch::on_idle() {
-  if (last_was_new_) unhandled_.push_back(last_);
-  last_was_new_ = false;
 }
 
 std::string exercised_by(const Scenario& scenario, const Result& result,

@@ -20,31 +20,18 @@
 
 namespace seedbed {
 
-/// Observes a run for as long as it exists, and notes which message and timer types the servers
-/// handle.
-class HandlerWatch final : public Observer {
+/// Notes which message and timer types the servers of a run handle. The run must outlive it.
+class HandlerWatch {
  public:
   explicit HandlerWatch(Run& run);
-  ~HandlerWatch() override { run_.observe(nullptr); }
-  HandlerWatch(const HandlerWatch&) = delete;
-  HandlerWatch& operator=(const HandlerWatch&) = delete;
 
   /// The types that the protocol's process lists.
   const std::vector<std::string_view>& listed() const { return listed_; }
-  bool was_handled(std::string_view type) const;
-
-  void on_event(std::uint64_t number, Time at, const Event& event, const PayloadHeader* payload,
-                std::uint64_t digest) override;
-  void on_turn(const Event& event, const PayloadHeader* payload) override;
-  void on_idle() override;
+  bool was_handled(std::string_view type) const { return handled_.contains(type); }
 
  private:
-  Run& run_;
-  std::uint32_t servers_;
+  const HandledTypes& handled_;
   std::vector<std::string_view> listed_;
-  std::vector<std::uint64_t> unhandled_;  // The ids of listed types.
-  bool last_was_new_ = false;             // The last event removed `last_` from `unhandled_`.
-  std::uint64_t last_ = 0;
 };
 
 /// The record of one run. Each line has a protocol, a kind of part, the part's name and its value,

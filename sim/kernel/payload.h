@@ -125,7 +125,7 @@ class PayloadPool {
     constexpr std::size_t kTotal = sizeof(T) + sizeof(PayloadHeader);
     constexpr std::size_t kClass = std::bit_width((kTotal - 1) >> kSmallestBits);
     const Payload p = allocate(kClass);
-    PayloadHeader& header = *block(p);
+    PayloadHeader& header = *block(p, kClass);
     const T& made = *::new (header.object()) T(std::move(value));
     Digester digester(kPayloadType<T>.id);
     visit_fields(made, digester);
@@ -188,11 +188,12 @@ class PayloadPool {
     return 31 ^ static_cast<std::uint32_t>(std::countl_zero(p.value));  // one instruction
   }
 
-  [[gnu::always_inline]] PayloadHeader* block(Payload p) const {
+  [[gnu::always_inline]] PayloadHeader* block(Payload p) const { return block(p, class_of(p)); }
+  [[gnu::always_inline]] PayloadHeader* block(Payload p, std::size_t size_class) const {
     const std::uint32_t chunk = chunk_of(p);
     const std::size_t offset = (p.value ^ 1U << chunk) >> kClassBits;
-    std::byte* const start = starts_[class_of(p) * kChunks + chunk];
-    return reinterpret_cast<PayloadHeader*>(start + (offset << (kSmallestBits + class_of(p))));
+    std::byte* const start = starts_[size_class * kChunks + chunk];
+    return reinterpret_cast<PayloadHeader*>(start + (offset << (kSmallestBits + size_class)));
   }
 
   /// A free block, whose header is to be filled in.

@@ -244,10 +244,10 @@ SEEDBED_HOT void Run::take_step() {
   } else if (step.ran != nullptr && step.node.value <= world_.servers()) {
     check_invariants(step);
   }
-  if (world_.records_exchanges()) world_.forget_exchange();
+  if (world_.records_exchanges()) finish_exchange(step);
   if (temporal_ && !over_) [[unlikely]] {
     temporal_->after(world_, chaos_, step, report_);
-    fire_triggers(step);
+    if (temporal_->has_triggered()) fire_triggers(step);
     if (!report_.empty()) found_all(report_.take());
   }
   if (meter_) [[unlikely]]
@@ -371,6 +371,14 @@ SEEDBED_HOT void Run::check_invariants(const Step& step) {
   }
   if (!report_.empty()) [[unlikely]]
     found_all(report_.take());
+}
+
+SEEDBED_HOT void Run::finish_exchange(const Step& step) {
+  const Payload handled = world_.exchange().handled;
+  if (handled_types_ && handled && step.node.value <= world_.servers()) {
+    handled_types_->add(*world_.payloads().header(handled).type);
+  }
+  world_.forget_exchange();
 }
 
 void Run::found_all(std::vector<Report::Finding> findings) {

@@ -19,6 +19,7 @@
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
+#include "sim/run/handled_types.h"
 #include "sim/run/scenario.h"
 #include "sim/run/storm.h"
 #include "sim/run/temporal.h"
@@ -70,6 +71,11 @@ class Run {
   /// Replaces the caller's observers with this one, or with none. `observers().add` keeps them.
   void observe(Observer* observer);
   ObserverList& observers() { return world_.observers(); }
+  /// Call this before the first event. The result grows with the run, and lives as long.
+  const HandledTypes& record_handled_types() {
+    world_.record_exchanges();
+    return handled_types_.made();
+  }
 
   // --- other futures: of a copy, taken where its own begins
 
@@ -112,6 +118,7 @@ class Run {
   void act_on_schedule(std::uint32_t action);
   void prepare(const Stepper::Choice& choice);
   void check_invariants(const Step& step);
+  void finish_exchange(const Step& step);
   void take_measures(NodeId touched);
   void tell_changes(const Step& step);
   void fire_triggers(const Step& step);
@@ -139,6 +146,7 @@ class Run {
   std::string not_simulated_;
   std::size_t steps_taken_ = 0;
   bool instant_ended_ = false;
+  Cloned<HandledTypes> handled_types_;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -34,7 +34,7 @@ void Temporal::after(const World& world, const Injector& chaos, const Step& step
     state_.watch.happened({Happens::kFired, arriving_, &step.node, 1});
   }
   arriving_ = {};
-  if (state_.of_roles) see_roles(world);
+  if (state_.of_roles && state_.roles < world.role_changes().size()) see_roles(world);
   if (state_.of_operations) see_operations(world);
   if (step.kind != Event::Kind::kAction) return state_.watch.look(world, step.node, report);
   if (state_.of_faults) see_faults(world, chaos);
@@ -45,7 +45,7 @@ void Temporal::happened(Happens what, std::string_view name, NodeId who) {
   state_.watch.happened({what, name, &who, 1});
 }
 
-void Temporal::see_faults(const World& world, const Injector& chaos) {
+[[gnu::noinline]] void Temporal::see_faults(const World& world, const Injector& chaos) {
   const std::vector<FaultRecord>& records = chaos.records();
   const auto tell = [&](Happens what, const FaultRecord& r) {
     state_.watch.happened({what, r.name, r.on.data(), r.on.size()});
@@ -63,7 +63,7 @@ void Temporal::see_faults(const World& world, const Injector& chaos) {
   }
 }
 
-void Temporal::see_roles(const World& world) {
+[[gnu::noinline]] void Temporal::see_roles(const World& world) {
   const SharedLog<RoleChange>& changes = world.role_changes();
   while (state_.roles < changes.size()) {
     const RoleChange& change = changes[++state_.roles];
@@ -71,7 +71,7 @@ void Temporal::see_roles(const World& world) {
   }
 }
 
-void Temporal::see_operations(const World& world) {
+[[gnu::noinline]] void Temporal::see_operations(const World& world) {
   const History& history = world.history();
   while (state_.invocations < history.invocations()) {
     const History::Invoked op = history.invoked(state_.invocations++);

@@ -25,21 +25,21 @@ struct Exchange {
 /// Records the last handler call, and the time at which each timer is due.
 class ExchangeRecorder {
  public:
-  [[gnu::noinline]] void note_handled(PayloadPool& pool, NodeId from, Payload payload) {
-    forget(pool);
-    pool.retain(payload);
+  void note_handled(PayloadPool& pool, NodeId from, Payload payload, PayloadHeader& header) {
+    if (exchange_.handled || !exchange_.sent.empty()) forget_stale(pool);
+    ++header.references;
     exchange_.handled = payload;
     exchange_.sender = from;
   }
-  [[gnu::noinline]] void note_sent(PayloadPool& pool, NodeId to, Payload payload, bool unsynced) {
-    pool.retain(payload);
-    exchange_.sent.push_back({to, payload, unsynced});
+  [[gnu::noinline]] void note_sent(Exchange::Sent sent, PayloadHeader& header) {
+    ++header.references;
+    exchange_.sent.push_back(sent);
   }
   [[gnu::noinline]] void note_timer(EventId timer, Time due) {
     if (timer.record >= timer_dues_.size()) timer_dues_.resize(timer.record + std::size_t{1});
     timer_dues_[timer.record] = due;
   }
-  [[gnu::noinline]] void forget(PayloadPool& pool) {
+  [[gnu::always_inline]] void forget(PayloadPool& pool) {
     if (exchange_.handled) pool.release(std::exchange(exchange_.handled, {}));
     for (const Exchange::Sent& sent : exchange_.sent) pool.release(sent.payload);
     exchange_.sent.clear();
@@ -49,6 +49,9 @@ class ExchangeRecorder {
   Time due(EventId timer) const { return timer_dues_[timer.record]; }
 
  private:
+  /// A Run forgets each exchange after its event, but other drivers of a world may not.
+  [[gnu::cold, gnu::noinline]] void forget_stale(PayloadPool& pool) { forget(pool); }
+
   Exchange exchange_;
   std::vector<Time> timer_dues_;  // Indexed by the scheduler's record.
 };

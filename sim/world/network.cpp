@@ -78,7 +78,7 @@ const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, N
   return general;
 }
 
-Fate Network::decide(const MessageKey& key, std::uint64_t name_hash) const {
+[[gnu::flatten]] Fate Network::decide(const MessageKey& key, std::uint64_t name_hash) const {
   if (even_) return {.delay = latency(key)};
   const std::uint64_t message = draw(key);
   const auto of_link = [&](auto own, const auto& general) {
@@ -106,7 +106,8 @@ Fate Network::decide(const MessageKey& key, std::uint64_t name_hash) const {
   return fate;
 }
 
-void Network::apply_decisions(const MessageKey& key, std::uint64_t name_hash, Fate& fate) const {
+[[gnu::noinline]] void Network::apply_decisions(const MessageKey& key, std::uint64_t name_hash,
+                                                Fate& fate) const {
   const std::vector<Decision>& all = *config_.decisions;
   const Duration usual = fate.delay;
   auto d = std::lower_bound(all.begin(), all.end(), key,
@@ -172,8 +173,8 @@ Duration Network::travel(std::uint64_t bits, NodeId from, NodeId to,
   return *between + (regions.jitter ? regions.jitter->draw(bits) : Duration{});
 }
 
-Duration Network::travel_far(std::uint64_t bits, NodeId from, NodeId to,
-                             std::uint64_t name_hash) const {
+[[gnu::noinline]] Duration Network::travel_far(std::uint64_t bits, NodeId from, NodeId to,
+                                               std::uint64_t name_hash) const {
   Duration total = {};
   const std::uint32_t hops = std::max(1U, topology_.hops(from, to));  // none: it is cut
   NodeId at = from;

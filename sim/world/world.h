@@ -273,15 +273,17 @@ class World {
 
   // What a process does, on its behalf.
   [[gnu::always_inline]] void send(const Site& from, Address to, Payload payload) {
+    PayloadHeader& header = pool_.header(payload);
     if (records_exchanges_) [[unlikely]]
-      exchanges_.note_sent(pool_, to.node, payload, false);
+      exchanges_.note_sent({to.node, payload, false}, header);
     if (from.service.dirty()) return send_when_synced(from, to, payload);
-    send_now(from, to, payload);
+    send_now(from, to, payload, header);
   }
   [[gnu::always_inline]] void send_unsynced(const Site& from, Address to, Payload payload) {
+    PayloadHeader& header = pool_.header(payload);
     if (records_exchanges_) [[unlikely]]
-      exchanges_.note_sent(pool_, to.node, payload, true);
-    send_now(from, to, payload);
+      exchanges_.note_sent({to.node, payload, true}, header);
+    send_now(from, to, payload, header);
   }
   void send_when_synced(const Site& from, Address to, Payload payload);
   void send_now(const Site& from, Address to, Payload payload) {

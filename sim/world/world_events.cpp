@@ -243,7 +243,7 @@ SEEDBED_HOT const Service* World::handle(const Event& event, Node& n, PayloadHea
   Context ctx(*this, at);
   const Envelope envelope{{event.from, event.from_service()}};
   if (records_exchanges_) [[unlikely]]
-    exchanges_.note_handled(pool_, event.from, event.payload);
+    exchanges_.note_handled(pool_, event.from, event.payload, *payload);
   try {
     at.service.process->handle(ctx, envelope, *payload);
   } catch (...) {

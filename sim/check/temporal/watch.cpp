@@ -56,6 +56,7 @@ Watch::Watch(std::vector<Property> properties, std::uint32_t servers)
     }
   }
   std::sort(instants_.rbegin(), instants_.rend());
+  reads_fields_ = !tallies_.empty() || asks_for(Happens::kChanged);
 }
 
 /// In the order in which they are made.
@@ -84,8 +85,11 @@ void Watch::happened(const Happening& happening) {
 }
 
 void Watch::look(const World& world, NodeId touched, Report& report) {
-  pass_quiet_time(world, report);
-  if (touched && touched.value <= is_up_.size()) touch(world, touched);
+  if (!instants_.empty()) pass_quiet_time(world, report);
+  const bool is_server = touched && touched.value <= is_up_.size();
+  if (is_server && (reads_fields_ || world.is_up(touched) != is_up_[touched.value - 1])) {
+    touch(world, touched);
+  }
   if (changed_ || uses_time_ || world.now() > next_close_) judge(world, report);
 }
 

@@ -40,6 +40,7 @@ class Watch {
   void look_at_all(const World& world, Report& report);
   /// The triggers whose condition has just held, by their places among the properties.
   std::vector<std::size_t> take_triggered() { return std::exchange(triggered_, {}); }
+  bool has_triggered() const { return !triggered_.empty(); }
   /// The nodes that were involved in what made them hold.
   const std::vector<NodeId>& subjects() const { return subjects_; }
   /// The run has come to its end: what had to happen until now has, or never did.
@@ -92,6 +93,7 @@ class Watch {
   std::vector<Time> instants_;       // still ahead, latest first: where a comparison of time flips
   std::optional<Time> quiet_at_;     // while formulas are evaluated between two events
   bool uses_time_ = false;
+  bool reads_fields_ = false;  // Some property depends on the state of a process.
   bool changed_ = true;  // since the properties were asked
   bool lowers_ = false;  // a flag is up
 };
