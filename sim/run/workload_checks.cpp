@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <exception>
 #include <functional>
+#include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -41,7 +43,9 @@ static Subjects kv_subjects(std::vector<Operation> core, Time at,
   return subjects;
 }
 
-WorkloadChecks::WorkloadChecks(const Run& run) : run_(run), history_(history_of(run)) {}
+WorkloadChecks::WorkloadChecks(const Run& run) : run_(run), history_(history_of(run)) {
+  history_.cache = std::make_shared<std::optional<history::Recorded>>();
+}
 
 CheckOutcome WorkloadChecks::evaluate(const WorkloadCheck& check) const {
   const auto because = [&](std::string_view why) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <memory>
+#include <utility>
 
 #include "sim/check/history/map_reader.h"
 #include "sim/check/history/numbers.h"
@@ -86,8 +87,21 @@ class EdnReader {
       case '#': return read_dispatch();
       case '^': return ++at_, builder_.discard_next(begin);
       case '\\': return read_character();
-      default: return read_word();
+      default:
+        if (!read_small_integer()) read_word();
     }
+  }
+
+  /// Most words of a history are such integers. Returns false, and reads nothing, for other words.
+  bool read_small_integer() {
+    constexpr std::size_t kMostDigits = 18;  // These cannot overflow.
+    const std::size_t limit = std::min(text_.size(), at_ + kMostDigits);
+    std::int64_t integer = 0;
+    std::size_t end = at_;
+    for (; end < limit && is_digit(text_[end]); ++end) integer = integer * 10 + (text_[end] - '0');
+    if (end == at_ || (end < text_.size() && !ends_word(text_[end]))) return false;
+    builder_.add(Value::of(integer), std::exchange(at_, end));
+    return true;
   }
 
   void read_dispatch() {

@@ -65,6 +65,9 @@ bool is_change(const Value& map) {
 
 void for_each_operation(const Source& source, Reading* reading, const Visit& visit,
                         const std::function<void()>& restart) {
+  if (source.run != nullptr && reading == nullptr) {  // A run's history is always in order.
+    return for_each_run_map(*source.run, visit);
+  }
   LineOrder order;
   std::optional<BadHistory> wrong;  // The error may be due only to the order of the lines.
   try {

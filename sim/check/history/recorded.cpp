@@ -55,9 +55,9 @@ class Pairing {
   Recorded take() {
     refuse_split_operations();
     // A completion without an invocation may have begun before what stands above it.
-    std::stable_sort(
-        recorded_.operations.begin(), recorded_.operations.end(),
-        [](const RecordedOp& a, const RecordedOp& b) { return a.invoked < b.invoked; });
+    if (!std::ranges::is_sorted(recorded_.operations, {}, &RecordedOp::invoked)) {
+      std::ranges::stable_sort(recorded_.operations, {}, &RecordedOp::invoked);
+    }
     return std::move(recorded_);
   }
 
@@ -282,7 +282,11 @@ Recorded read_history(std::string_view text, std::string_view format) {
   return read_source({text, format}, nullptr);
 }
 Recorded read_history(const Source& source, Reading* reading) {
-  return read_source(source, reading);
+  const bool is_cached = source.run != nullptr && source.run->cache && reading == nullptr;
+  if (!is_cached) return read_source(source, reading);
+  std::optional<Recorded>& cached = *source.run->cache;
+  if (!cached) cached = read_source(source, nullptr);
+  return *cached;
 }
 
 Recorded read_operations(std::span<const Value> maps) {

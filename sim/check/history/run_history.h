@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -48,6 +49,9 @@ struct RunHistory {
   std::vector<Told> told{};
   Time ended{};
   std::optional<RunSummary> summary{};
+  /// If this is set, `read_history` keeps its result here for later checks. The fields above must
+  /// then stay as they are.
+  std::shared_ptr<std::optional<history::Recorded>> cache{};
 };
 
 /// One EDN map a line.

@@ -13,14 +13,6 @@ namespace {
 using Kind = Value::Kind;
 }  // namespace
 
-const Value* Value::get(std::string_view key) const {
-  if (!is_map()) return nullptr;
-  for (std::size_t i = 0; i + 1 < size_; i += 2) {
-    if (items_[i].is(key)) return &items_[i + 1];
-  }
-  return nullptr;
-}
-
 bool operator==(const Value& a, const Value& b) {
   if (a.is_text() && b.is_text()) return a.text() == b.text();
   if (a.kind_ != b.kind_) return false;

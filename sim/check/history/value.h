@@ -79,7 +79,13 @@ class Value {
     return kind_ >= Kind::kList ? std::span(items_, size_) : std::span<const Value>();
   }
   /// What a map holds under a word; null where it has none, or this is no map.
-  const Value* get(std::string_view key) const;
+  const Value* get(std::string_view key) const {
+    if (!is_map()) return nullptr;
+    for (std::size_t i = 0; i + 1 < size_; i += 2) {
+      if (items_[i].is(key)) return &items_[i + 1];
+    }
+    return nullptr;
+  }
 
   /// Where it stands in the text, in bytes.
   std::uint64_t offset() const { return offset_; }
