@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <bit>
+#include <fstream>
 
 #include "sim/base/hash.h"
 #include "sim/external/platform.h"
@@ -18,12 +21,25 @@ namespace {
 constexpr std::uint64_t kRowsPerCommit = 256;
 constexpr std::chrono::milliseconds kCommitAfter{500};
 
+/// Hashes a word at a time, because the program has tens of megabytes and every sweep reads it.
+std::uint64_t hash_of_binary(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  std::uint64_t hash = 0;
+  while (file) {
+    std::array<std::uint64_t, 4096> words{};
+    file.read(reinterpret_cast<char*>(words.data()), sizeof words);
+    hash += static_cast<std::uint64_t>(file.gcount());
+    for (const std::uint64_t word : words) hash = std::rotl((hash ^ word) * kGolden, 29);
+  }
+  return hash;
+}
+
 /// Hashes the program and its plugins, so that results from different builds are never mixed.
 std::uint64_t program_hash(const std::vector<std::string>& plugins) {
   std::uint64_t hash = 0;
   std::vector<std::string> files = {external::kThisProgram};
   files.insert(files.end(), plugins.begin(), plugins.end());
-  for (const std::string& file : files) hash = hash_of(hash, hash_of_file(file));
+  for (const std::string& file : files) hash = hash_of(hash, hash_of_binary(file));
   return hash;
 }
 

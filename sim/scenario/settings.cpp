@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "sim/scenario/forms/aliases.h"
+#include "sim/scenario/yaml/simple_flow.h"
 #include "sim/scenario/yaml/units.h"
 
 namespace seedbed {
@@ -101,6 +102,7 @@ std::string why_not(const YamlNode& node, const std::string& path, const PathSte
 /// YAML, but that nobody writes comments there: " #" is text where the rest is.
 std::optional<YamlNode> parse_setting(const std::string& value, int source, const std::string& path,
                                       Errors& errors) {
+  if (std::optional<YamlNode> simple = parse_simple_flow(value, source)) return simple;
   const std::size_t first = value.find_first_not_of(" \t\r\n");
   const std::string text = value.substr(first, value.find_last_not_of(" \t\r\n") - first + 1);
   const std::size_t comment = text.find(" #");

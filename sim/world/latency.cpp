@@ -58,6 +58,23 @@ std::vector<std::int64_t> tabulate(Quantile quantile) {
   return points;
 }
 
+/// The same for a `quantile(log(v))`. The logarithms are computed once, because every run needs an
+/// exponential table for its clients.
+template <class Quantile>
+std::vector<std::int64_t> tabulate_by_log(Quantile quantile) {
+  static const std::vector<double> kLogs = [] {
+    std::vector<double> logs(2 * kPoints);
+    for (std::size_t i = 0; i < kPoints; ++i) {
+      logs[i] = fixed::log(1 - tail_at(i));
+      logs[kPoints + i] = fixed::log(tail_at(i));
+    }
+    return logs;
+  }();
+  std::vector<std::int64_t> points(kLogs.size());
+  std::ranges::transform(kLogs, points.begin(), [&](double log) { return to_ns(quantile(log)); });
+  return points;
+}
+
 /// The mean of what `interpolate` draws: a trapezium a cell, and the two clipped tails.
 double mean_of(const std::vector<std::int64_t>& points) {
   const auto both = [&](std::size_t i) {
@@ -117,7 +134,7 @@ Latency Latency::uniform(Range<Duration> range) {
 
 Latency Latency::exponential(Duration mean) {
   const auto scale = static_cast<double>(checked(mean, "mean").count());
-  return {Kind::kTable, tabulate([&](double, double v) { return -scale * fixed::log(v); }), mean,
+  return {Kind::kTable, tabulate_by_log([&](double log) { return -scale * log; }), mean,
           fmt::format("{{ exponential: {{ mean: {} }} }}", to_text(mean))};
 }
 
@@ -145,7 +162,7 @@ Latency Latency::pareto(Duration min, double alpha) {
                  "a Pareto latency requires min > 0s and alpha > 0, got {} and {}", to_text(min),
                  alpha);
   const auto scale = static_cast<double>(min.count());
-  auto points = tabulate([&](double, double v) { return scale * fixed::pow(v, -1 / alpha); });
+  auto points = tabulate_by_log([&](double log) { return scale * fixed::exp(-1 / alpha * log); });
   const double mean = alpha > 1 ? scale / (1 - 1 / alpha) : mean_of(points);
   return {Kind::kTable, std::move(points), Duration(to_ns(mean)),
           fmt::format("{{ pareto: {{ min: {}, alpha: {} }} }}", to_text(min), alpha)};

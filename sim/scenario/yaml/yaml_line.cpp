@@ -24,9 +24,9 @@ bool is_plain(std::string_view text) {
 }
 
 std::string scalar_line(std::string_view text, bool quoted) {
-  const bool word =
-      text == "null" || text == "Null" || text == "NULL" || parse_boolean(text).value.has_value();
-  if (is_plain(text) && !(quoted && word)) return std::string(text);
+  constexpr std::string_view kTyped[] = {"null", "Null",  "NULL",  "true", "True",
+                                         "TRUE", "false", "False", "FALSE"};
+  if (is_plain(text) && !(quoted && std::ranges::count(kTyped, text) > 0)) return std::string(text);
   std::string out = "\"";
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];

@@ -367,7 +367,7 @@ std::string path_of_key(const std::string& parent, std::string_view key) {
   return parent.empty() ? printable(key) : parent + "." + printable(key);
 }
 std::string path_of_item(const std::string& parent, std::size_t index) {
-  return fmt::format("{}[{}]", parent, index);
+  return parent + '[' + std::to_string(index) + ']';
 }
 
 }  // namespace seedbed
