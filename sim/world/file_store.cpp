@@ -1,6 +1,7 @@
 #include "sim/world/file_store.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/rng.h"
 
@@ -12,13 +13,22 @@ void FileStore::Change::apply(std::string& content) const {
   content.replace(offset, bytes.size(), bytes);
 }
 
+FileStore::Inode FileStore::NameChange::apply(Directory& names) const {
+  const auto removed = unlinked ? names.extract(*unlinked) : Directory::node_type();
+  if (inode != 0) return std::exchange(names[linked], inode);
+  return removed ? removed.mapped() : 0;
+}
+
+void FileStore::change_names(NameChange change) {
+  change.apply(names_);
+  later_names_.push_back(std::move(change));
+}
+
 FileStore::Inode FileStore::open(std::string_view path) {
-  const auto [name, created] = names_.try_emplace(std::string(path), last_inode_ + 1);
-  if (created) {
-    files_[++last_inode_];
-    directory_changed();
-  }
-  return name->second;
+  if (const auto name = names_.find(path); name != names_.end()) return name->second;
+  files_[++last_inode_];
+  change_names({std::nullopt, std::string(path), last_inode_});
+  return last_inode_;
 }
 
 void FileStore::change(Inode inode, Change change) {
@@ -28,18 +38,11 @@ void FileStore::change(Inode inode, Change change) {
 }
 
 void FileStore::rename(std::string_view from, std::string_view to) {
-  const auto source = names_.find(from);
-  const Inode inode = source->second;
-  names_.erase(source);
-  names_.insert_or_assign(std::string(to), inode);
-  directory_changed();
+  change_names({std::string(from), std::string(to), names_.find(from)->second});
 }
 
 void FileStore::remove(std::string_view path) {
-  const auto name = names_.find(path);
-  if (name == names_.end()) return;
-  names_.erase(name);
-  directory_changed();
+  if (names_.contains(path)) change_names({std::string(path), "", 0});
 }
 
 // --- syncs
@@ -69,10 +72,9 @@ void FileStore::apply(Step step, std::uint64_t index) {
   const std::uint64_t mark = directory_marks_.pop();
   if (mark <= synced_names_) return;
   const auto end = later_names_.begin() + static_cast<std::ptrdiff_t>(mark - synced_names_);
-  durable_names_ = *(end - 1);
+  for (auto it = later_names_.begin(); it != end; ++it) files_.erase(it->apply(durable_names_));
   later_names_.erase(later_names_.begin(), end);
   synced_names_ = mark;
-  drop_nameless();
 }
 
 /// One of the sectors that the sync writes keeps what it had; what it should have got is returned.
@@ -101,12 +103,7 @@ std::string FileStore::apply_astray(Step step, std::uint64_t index, std::uint64_
 
 void FileStore::drop_nameless() {
   std::vector<Inode> named;
-  const auto add = [&](const Directory& names) {
-    for (const auto& [name, inode] : names) named.push_back(inode);
-  };
-  add(names_);
-  add(durable_names_);
-  std::ranges::for_each(later_names_, add);
+  for (const auto& [name, inode] : names_) named.push_back(inode);
   std::ranges::sort(named);
   std::erase_if(files_, [&](const auto& f) { return !std::ranges::binary_search(named, f.first); });
 }
@@ -115,7 +112,7 @@ void FileStore::drop_nameless() {
 
 void FileStore::tear(std::uint64_t bits) {
   const std::uint64_t names = scale(hash_of(bits, 0), later_names_.size() + 1);
-  if (names != 0) durable_names_ = later_names_[names - 1];
+  for (std::uint64_t i = 0; i < names; ++i) later_names_[i].apply(durable_names_);
   for (auto& [inode, file] : files_) {
     if (!file.unsynced.empty()) tear(file, hash_of(bits, inode));
   }

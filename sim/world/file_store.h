@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -73,7 +74,17 @@ class FileStore : public DurableBase {
     std::uint64_t sector = 0;
   };
 
-  void directory_changed() { later_names_.push_back(names_); }
+  /// A directory operation. Creating a file adds a name, removing one unlinks a name, and renaming
+  /// does both.
+  struct NameChange {
+    std::optional<std::string> unlinked;
+    std::string linked;
+    Inode inode = 0;  // The file that `linked` names; 0 if the operation adds no name.
+    /// Returns the file that has lost its name, or 0.
+    Inode apply(Directory& names) const;
+  };
+
+  void change_names(NameChange change);
   void drop_nameless();
   void tear(File& file, std::uint64_t bits) const;
   std::uint64_t sectors(std::uint64_t size) const { return (size + sector - 1) / sector; }
@@ -81,8 +92,8 @@ class FileStore : public DurableBase {
 
   Directory names_;
   Directory durable_names_;
-  std::vector<Directory> later_names_;  // after each operation that is not durable
-  std::uint64_t synced_names_ = 0;      // operations that came before those
+  std::vector<NameChange> later_names_;  // The operations that are not durable yet.
+  std::uint64_t synced_names_ = 0;       // operations that came before those
   std::map<Inode, File> files_;
   Inode last_inode_ = 0;
   Pending<std::uint64_t> sync_marks_;       // how many changes of the file a sync covers, ...

@@ -1,15 +1,14 @@
 #include "sim/world/journal.h"
 
 #include <algorithm>
-#include <boost/crc.hpp>
+#include <array>
 
 #include "sim/base/assert.h"
+#include "sim/base/crc32c.h"
 
 namespace seedbed {
 
 namespace {
-
-using Crc32c = boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true>;
 
 // A block: little-endian integers, then the body.
 constexpr std::size_t kCrcAt = 0;
@@ -38,15 +37,14 @@ std::uint64_t get(std::string_view in, std::size_t at, std::size_t bytes) {
   }
   return value;
 }
-std::uint32_t checksum(std::string_view block) {
-  Crc32c crc;
-  crc.process_bytes(block.data() + kUsedAt, block.size() - kUsedAt);
-  return crc.checksum();
-}
+std::uint32_t checksum(std::string_view block) { return crc32c(block.substr(kUsedAt)); }
 std::size_t count_of_blocks(std::string_view bytes) {
   return std::max<std::size_t>(1, (bytes.size() + kBody - 1) / kBody);
 }
-bool is_blank(std::string_view block) { return block.find_first_not_of('\0') == block.npos; }
+bool is_blank(std::string_view block) {
+  static constexpr std::array<char, Journal::kBlock> kZeros{};
+  return block == std::string_view(kZeros.data(), kZeros.size());
+}
 
 }  // namespace
 
