@@ -11,6 +11,7 @@
 
 #include "protocols/chord/identifiers.h"
 #include "protocols/chord/parameters.h"
+#include "sim/base/pages.h"
 
 namespace seedbed::chord {
 
@@ -37,8 +38,8 @@ class FoundedRing {
  private:
   Parameters parameters_;
   Circle circle_;
-  std::vector<NodeId> ring_;            // by identifier
-  std::vector<std::uint32_t> buckets_;  // of equal arcs: the first position at or after each start
+  PagedVector<NodeId> ring_;            // by identifier
+  PagedVector<std::uint32_t> buckets_;  // of equal arcs: the first position at or after each start
   std::uint32_t bucket_shift_ = 0;
 };
 

@@ -25,6 +25,16 @@ Fingers Fingers::of(const FoundedRing& ring, Id self) {
   return fingers;
 }
 
+NodeId Fingers::initial_before(const FoundedRing& ring, Id self, Id way) {
+  const Circle& circle = ring.circle();
+  for (Id start = std::bit_floor(way - 1); start > 0; start /= 2) {
+    const NodeId finger = ring.at(ring.successor_of(circle.plus(self, start)));
+    const Id distance = circle.distance(self, circle.id_of(finger));
+    if (distance >= start && distance < way) return finger;
+  }
+  return kNobody;
+}
+
 void Fingers::fix(const Circle& circle, Id self, Id start, NodeId found) {
   const Id distance = circle.distance(self, circle.id_of(found));
   const auto first = nodes_.begin() + static_cast<std::ptrdiff_t>(nearer_than(circle, self, start));

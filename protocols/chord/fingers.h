@@ -20,6 +20,8 @@ class Fingers {
   Fingers() = default;
   /// As they are in the ring of the founders.
   static Fingers of(const FoundedRing& ring, Id self);
+  /// The farthest of those fingers that is nearer than `way`, or kNobody. It needs no table.
+  static NodeId initial_before(const FoundedRing& ring, Id self, Id way);
 
   /// The successor of self + `start` is `found`, which replaces the fingers that it stands for.
   void fix(const Circle& circle, Id self, Id start, NodeId found);

@@ -26,7 +26,7 @@ void Node::found(Context& ctx) {
   for (std::uint32_t i = 1; i <= parameters().successors && i < ring_->size(); ++i) {
     following.push_back(ring_->at(position + i));
   }
-  fingers_ = Fingers::of(*ring_, id_);
+  has_initial_fingers_ = true;
   become_member(ctx, ring_->size() > 1 ? ring_->at(position + ring_->size() - 1) : NodeId{},
                 std::move(following));
 }

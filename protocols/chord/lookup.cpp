@@ -4,6 +4,7 @@
 // see who keeps it: if no answer comes it is repeated iteratively.
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "protocols/chord/node.h"
 
@@ -27,17 +28,29 @@ Hop Node::next_hop(Id key, std::uint32_t skip) const {
   return closest_preceding(way, nearer, skip - static_cast<std::uint32_t>(owners));
 }
 
+Fingers& Node::finger_table() const {
+  if (std::exchange(has_initial_fingers_, false)) fingers_ = Fingers::of(*ring_, id_);
+  return fingers_;
+}
+
+/// The farthest finger that is nearer than `way`, or kNobody. A founder needs no table until its
+/// fingers change, which saves most of the time that a very large ring takes to boot.
+NodeId Node::finger_before(Id way) const {
+  if (has_initial_fingers_) return Fingers::initial_before(*ring_, id_, way);
+  const std::size_t nearer = fingers_.nearer_than(circle(), id_, way);
+  return nearer > 0 ? fingers_.nodes()[nearer - 1] : kNobody;
+}
+
 /// Of the fingers and the first `nearer` of the list, together, the farthest but `skip`.
 Hop Node::closest_preceding(Id way, std::size_t nearer, std::uint32_t skip) const {
-  const std::vector<NodeId>& fingers = fingers_.nodes();
-  std::size_t finger = fingers_.nearer_than(circle(), id_, way);
+  NodeId finger = finger_before(way);
   const auto far = [&](NodeId n) { return circle().distance(id_, circle().id_of(n)); };
-  while (finger > 0 || nearer > 0) {
-    const Id by_finger = finger > 0 ? far(fingers[finger - 1]) : 0;
+  while (finger || nearer > 0) {
+    const Id by_finger = finger ? far(finger) : 0;
     const Id by_list = nearer > 0 ? far(successors_[nearer - 1]) : 0;
-    const NodeId farthest = by_finger > by_list ? fingers[finger - 1] : successors_[nearer - 1];
+    const NodeId farthest = by_finger > by_list ? finger : successors_[nearer - 1];
     if (skip-- == 0) return {farthest, false};
-    if (by_finger >= by_list) --finger;
+    if (by_finger >= by_list) finger = finger_before(by_finger);
     if (by_list >= by_finger) --nearer;
   }
   return {};
@@ -197,7 +210,7 @@ void Node::lose(Context& ctx, LookupNumber number) {
 /// Of a lookup that is open no more.
 void Node::end(Context& ctx, Lookup& lookup, LookupNumber number, NodeId owner) {
   if (lookup.purpose == Purpose::kFinger) {
-    return fingers_.fix(circle(), id_, lookup.start, owner);
+    return finger_table().fix(circle(), id_, lookup.start, owner);
   }
   if (lookup.purpose == Purpose::kJoin) {
     const NodeId whom = parameters().corrected ? lookup.asked : owner;
@@ -248,7 +261,7 @@ void Node::on(Context& ctx, const LookUpTimer&) {
 void Node::on(Context& ctx, const FixFingersTimer&) {
   ctx.after(parameters().fix_fingers, FixFingersTimer{});
   if (successors_.empty()) return;
-  fingers_.fix(circle(), id_, 1, successors_.front());
+  finger_table().fix(circle(), id_, 1, successors_.front());
   const Id nearest = circle().distance(id_, circle().id_of(successors_.front()));
   const auto first = static_cast<std::uint32_t>(std::bit_width(nearest));
   if (++next_finger_ >= circle().bits() || next_finger_ < first) next_finger_ = first;

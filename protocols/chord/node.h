@@ -13,7 +13,6 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +21,7 @@
 #include "protocols/chord/messages.h"
 #include "sim/base/cloned.h"
 #include "sim/base/flat_map.h"
+#include "sim/base/flat_set.h"
 #include "sim/world/context.h"
 #include "sim/world/process.h"
 
@@ -40,6 +40,9 @@ struct Ended {
   std::uint32_t hops = 0;
   std::uint32_t timeouts = 0;
 };
+
+/// The keys of the blocks that a node stores. Replication reads all of them in every round.
+using Blocks = FlatSet<lookup::Key>;
 
 class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetState, State, Notify,
                             Leaving, Store, Fetch, Served, Replicate, StabilizeTimer,
@@ -92,10 +95,10 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   Time booted_at() const { return booted_at_; }
   /// Counts the changes of the two above, and of membership, in this life.
   std::uint32_t changes() const { return changes_; }
-  const Fingers& fingers() const { return fingers_; }
+  const Fingers& fingers() const { return finger_table(); }
   bool holds(lookup::Key key) const { return blocks_ && blocks_->contains(key); }
   /// Null if it has never had a block.
-  const std::set<lookup::Key>* blocks() const { return blocks_ ? &*blocks_ : nullptr; }
+  const Blocks* blocks() const { return blocks_ ? &*blocks_ : nullptr; }
   /// The number of the lookup that it began last.
   LookupNumber last_lookup() const { return last_lookup_; }
   std::size_t open_lookups() const { return open_.size(); }
@@ -108,7 +111,7 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
 
   void describe(auto& d) const {
     d("id", id_)("member", is_member_)("predecessor", predecessor_)("successors", successors_)(
-        "fingers", fingers_.nodes());
+        "fingers", fingers().nodes());
   }
 
  protected:
@@ -171,6 +174,8 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   std::vector<NodeId> list_of(std::initializer_list<NodeId> heads,
                               std::span<const NodeId> rest) const;
   // lookup.cpp
+  Fingers& finger_table() const;
+  NodeId finger_before(Id way) const;
   Hop closest_preceding(Id way, std::size_t nearer, std::uint32_t skip) const;
   void begin(Context& ctx, Lookup lookup);
   void wait(Context& ctx, LookupNumber number, Lookup& lookup);
@@ -191,18 +196,19 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   NodeId self_;
   NodeId predecessor_;
   std::vector<NodeId> successors_;
-  Fingers fingers_;
+  mutable Fingers fingers_;  // Use finger_table(), which builds a founder's table on demand.
   std::uint32_t changes_ = 0;
   std::uint32_t unanswered_ = 0;  // rounds of stabilize, in a row
   std::uint32_t silent_predecessor_ = 0;
   std::uint32_t next_finger_ = 0;
   LookupNumber last_lookup_ = 0;
   bool is_member_ = false;
+  mutable bool has_initial_fingers_ = false;  // They follow from `ring_`, and `fingers_` is empty.
   Open open_;
   std::uint32_t looked_up_ = 0;  // by itself
   std::uint32_t lookups_ended_ = 0;
   Ended last_ended_;
-  Cloned<std::set<lookup::Key>> blocks_;  // null: none
+  Cloned<Blocks> blocks_;  // null: none
 };
 
 }  // namespace seedbed::chord

@@ -126,7 +126,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
         "sim/lib/schema/json.cpp"}},
       {"boost/",
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
-        "sim/world/journal.cpp", "sim/scenario/files/graphml.cpp", "sim/check/",
+        "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",
         "sim/base/identity.h", "sim/explore/exhaust/model.h"}},
       {"sqlite3.h", {"sim/explore/sqlite."}},
       {"zlib.h", {"sim/host/input/"}},

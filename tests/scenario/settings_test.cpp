@@ -87,7 +87,7 @@ TEST(Settings, BadPathsAndValues) {
 TEST(Settings, AllErrorsInOneGo) {
   EXPECT_EQ(
       errors_of(raft("nodes: 0\n"), {{"seed", "-1"}, {"network.loss", "2"}}),
-      "test.yaml:2:8: nodes: '0' is out of range: expected 1 to 1000000\n"
+      "test.yaml:2:8: nodes: '0' is out of range: expected 1 to 10000000\n"
       "--set seed: '-1' is out of range: expected 0 to 9223372036854775807\n"
       "--set network.loss: '2' is not a percentage: expected a number from 0% to 100%, such as "
       "0.5%\n");

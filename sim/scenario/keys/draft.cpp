@@ -19,7 +19,7 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::int64_t kMostServers = 1'000'000;
+constexpr std::int64_t kMostServers = 10'000'000;
 
 constexpr Choice<OnViolation> kOnViolation[] = {
     {"stop", OnViolation::kStop, "stop the run at the first violation"},

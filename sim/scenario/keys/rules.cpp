@@ -20,7 +20,7 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::uint32_t kMostInAll = 1'000'000;
+constexpr std::uint32_t kMostInAll = 10'000'000;
 
 /// Any file name gives a valid name: My_Test.yaml is the scenario my-test.
 void name_after_file(const Cursor& root, Scenario& s) {

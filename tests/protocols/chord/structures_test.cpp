@@ -103,6 +103,23 @@ TEST(ChordFingers, StandForTheWholeTable) {
   }
 }
 
+TEST(ChordFingers, OfAFounderAreFoundWithoutATable) {
+  Parameters p;
+  p.id_bits = 9;
+  for (const std::uint32_t founders : {1U, 2U, 3U, 50U, 400U}) {
+    const FoundedRing ring(p, founders, founders, founders);
+    for (std::uint32_t n = 1; n <= std::min(founders, 20U); ++n) {
+      const Id self = ring.circle().id_of({n});
+      const Fingers table = Fingers::of(ring, self);
+      for (Id way = 1; way <= ring.circle().mask() + 1; ++way) {
+        const std::size_t nearer = table.nearer_than(ring.circle(), self, way);
+        ASSERT_EQ(Fingers::initial_before(ring, self, way),
+                  nearer == 0 ? kNobody : table.nodes()[nearer - 1]);
+      }
+    }
+  }
+}
+
 TEST(ChordFingers, AreRightWhenEachHasBeenLookedUp) {
   Parameters p;
   p.id_bits = 12;

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: chord-10m
+about: >-
+  Scale benchmark: 10,000,000 nodes on a prebuilt ring, with successor lists of length 1, look up about 10^6 random identifiers
+  recursively. It needs 5 GiB of memory. No invariants are checked.
+protocol: chord
+with:
+  { id_bits: 40, successors: 1, recursive: true, lookup_interval: 100s, lookups: 1, stabilize: 0s, fix_fingers: 0s, check_predecessor: 0s, replication_interval: 0s }
+nodes: 10000000
+duration: 9s
+settle: 1s
+check: []
+published:
+  source: "Stoica et al. 2003, section VI.D: 0.5 log2 N + 0.86 hops, the last one to the owner included"
+  trials: 1
+  measures:
+    - { measure: path_length, figures: { mean: 12.487 }, within: { mean: 2% } }
