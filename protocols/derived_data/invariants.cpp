@@ -1,6 +1,7 @@
 #include "protocols/derived_data/invariants.h"
 
 #include <algorithm>
+#include <span>
 
 #include "sim/base/text.h"
 
@@ -59,14 +60,13 @@ void PublishedOrPending::after(const Servers<Node>& servers, NodeId, const Node&
     last_logged_ = std::max(last_logged_, i);
     return true;
   });
-  for (const std::uint64_t i : open_) {
-    if (i > last_logged_) return;  // It may still be published.
-    if (source->source()->will_publish(i)) continue;
-    return report.fail(
-        "a change is not published", {kSourceNode, kLogNode},
-        fmt::format("the log skips change {}, which n1 has committed and will never publish",
-                    change_text(journal[i])));
-  }
+  // The changes after the last logged one may still be published.
+  const std::span skipped(open_.begin(), std::ranges::upper_bound(open_, last_logged_));
+  const std::uint64_t abandoned = source->source()->first_abandoned(skipped);
+  if (abandoned == 0) return;
+  report.fail("a change is not published", {kSourceNode, kLogNode},
+              fmt::format("the log skips change {}, which n1 has committed and will never publish",
+                          change_text(journal[abandoned])));
 }
 
 void OnlyCommitted::after(const Servers<Node>& servers, NodeId, const Node&, Report& report) {

@@ -3,7 +3,6 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <string_view>
 #include <vector>
 
@@ -44,9 +43,9 @@ class PublishedOrPending {
 
  private:
   LogContents log_;
-  std::uint32_t incarnation_ = 0;   // the incarnation of the source
-  std::uint64_t seen_ = 0;          // the last journal index examined
-  std::deque<std::uint64_t> open_;  // the journal indices of changes that the log lacks
+  std::uint32_t incarnation_ = 0;    // the incarnation of the source
+  std::uint64_t seen_ = 0;           // the last journal index examined
+  std::vector<std::uint64_t> open_;  // the journal indices of changes that the log lacks
   std::uint64_t last_logged_ = 0;
   std::array<std::size_t, 3> sizes_{};  // Nothing has changed while these stay the same.
 };

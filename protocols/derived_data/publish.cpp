@@ -33,6 +33,16 @@ bool Source::will_publish(std::uint64_t index) const {
          relays(changes_[index], highest_published_);
 }
 
+std::uint64_t Source::first_abandoned(std::span<const std::uint64_t> indices) const {
+  auto next = unpublished_.begin();
+  for (const std::uint64_t index : indices) {
+    while (next != unpublished_.end() && next->index < index) ++next;
+    const bool is_pending = next != unpublished_.end() && next->index == index;
+    if (!is_pending || !relays(changes_[index], highest_published_)) return index;
+  }
+  return 0;
+}
+
 /// Schedules the publication of the journal's last change.
 void Source::publish_later(Context& ctx) {
   unpublished_.push_back({changes_.last_index(), ctx.now()});

@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "protocols/derived_data/ledger.h"
@@ -37,6 +38,8 @@ class Source {
   const SharedLog<Change>& changes() const { return changes_; }
   /// Whether the relay or the job will still publish the change at this journal index.
   bool will_publish(std::uint64_t index) const;
+  /// Returns the first of these sorted journal indices whose change it will never publish, or 0.
+  std::uint64_t first_abandoned(std::span<const std::uint64_t> indices) const;
   std::size_t unpublished() const { return unpublished_.size(); }
   /// The time since the source's last write.
   Duration idle() const { return parameters_.poll * idle_ticks_; }

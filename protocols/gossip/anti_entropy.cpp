@@ -1,6 +1,8 @@
 // Anti-entropy: Demers et al. 1987, section 1.3. Two sites first exchange what is recent; only if
 // their checksums differ after that they compare all that they have. What comes to light is news,
 // and spread as a rumour again (section 1.5).
+#include <utility>
+
 #include "protocols/gossip/gossiper.h"
 
 namespace seedbed::gossip {
@@ -13,20 +15,36 @@ void Gossiper::on(Context& ctx, const NextResolution&) {
 }
 
 /// By their stamps, of whatever clock: a wrong one costs a comparison, and no update.
-std::vector<Update> Gossiper::recent(Context& ctx) const {
+std::vector<Update> Gossiper::recent(Context& ctx) {
   std::vector<Update> updates;
   if (parameters_->recent.count() == 0) return updates;
-  for (const auto& [value, item] : items_) {
-    if (!item.dormant && ctx.wall() - item.stamp < parameters_->recent) {
-      updates.push_back({value, item.stamp, item.dead});
-    }
+  const Time wall = ctx.wall();
+  if (wall < std::exchange(listed_at_, wall)) {  // After a step back, old items are recent again.
+    recent_.clear();
+    for (const auto& [value, item] : items_) recent_.push_back(value);
   }
+  updates.reserve(recent_.size());
+  auto at = std::as_const(items_).begin();
+  std::erase_if(recent_, [&](Value value) {
+    at = items_.seek(at, value);
+    if (at == items_.end() || at->first != value) return true;
+    const Item& item = at->second;
+    if (wall - item.stamp >= parameters_->recent) return true;
+    if (!item.dormant) updates.push_back({value, item.stamp, item.dead});
+    return false;
+  });
   return updates;
 }
 
+/// The updates are sorted and mostly known, so one pass over the database skips those.
 void Gossiper::learn_all(Context& ctx, const std::vector<Update>& updates) {
+  auto at = std::as_const(items_).begin();
   for (const Update& update : updates) {
+    at = items_.seek(at, update.value);
+    const bool is_held = at != items_.end() && at->first == update.value && !at->second.dormant;
+    if (is_held && !is_news(at->second, update)) continue;
     if (learn(ctx, update)) make_hot(ctx, update.value);
+    at = items_.begin();  // Learning may have invalidated it.
   }
 }
 

@@ -18,7 +18,10 @@ void Gossiper::start(Context& ctx, const Recovered& durable) {
     item.stamp = update.stamp;
     item.dead = update.dead;
   }
-  for (const auto& [value, item] : items_) checksum_ += checksum_of(value, item);
+  for (const auto& [value, item] : items_) {
+    checksum_ += checksum_of(value, item);
+    if (item.dead) note_certificate(item);
+  }
   if (p.pull) await_cycle(ctx);
   if (p.anti_entropy.count() > 0) {
     ctx.after(ctx.rng().between({Duration{}, p.anti_entropy}), NextResolution{});
@@ -46,7 +49,7 @@ std::vector<Value> Gossiper::delivered(Value from) const {
   auto at = std::partition_point(items_.begin(), items_.end(),
                                  [from](const auto& item) { return item.first < from; });
   for (; at != items_.end(); ++at) {
-    if (!at->second.dead) values.insert(values.end(), at->second.deliveries, at->first);
+    for (int i = 0; !at->second.dead && i < at->second.deliveries; ++i) values.push_back(at->first);
   }
   return values;
 }
@@ -116,6 +119,10 @@ void Gossiper::put(Context& ctx, Item& item, const Update& update) {
     return;
   }
   checksum_ += checksum_of(update.value, item);
+  if (update.dead) note_certificate(item);
+  if (listed_at_ == Time::never()) return;
+  const auto at = std::ranges::lower_bound(recent_, update.value);
+  if (at == recent_.end() || *at != update.value) recent_.insert(at, update.value);
 }
 
 // --- death certificates (section 2)
@@ -139,7 +146,13 @@ bool Gossiper::retains(Context& ctx, Value value) const {
   return false;
 }
 
+void Gossiper::note_certificate(const Item& item) {
+  const Duration dormancy = item.dormant ? parameters_->dormant_life : Duration{};
+  next_expiry_ = std::min(next_expiry_, item.stamp + parameters_->certificate_life + dormancy);
+}
+
 void Gossiper::expire(Context& ctx) {
+  if (ctx.wall() <= next_expiry_) return;
   items_.erase_if([&](auto& entry) {
     auto& [value, item] = entry;
     if (!item.dead) return false;
@@ -149,6 +162,10 @@ void Gossiper::expire(Context& ctx) {
     item.dormant = true;
     return !retains(ctx, value) || age - parameters_->certificate_life > parameters_->dormant_life;
   });
+  next_expiry_ = Time::never();
+  for (const auto& [value, item] : items_) {
+    if (item.dead) note_certificate(item);
+  }
 }
 
 }  // namespace seedbed::gossip

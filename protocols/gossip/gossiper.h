@@ -108,6 +108,7 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   void put(Context& ctx, Item& item, const Update& update);
   void awaken(Context& ctx, Value value, Item& item);
   void expire(Context& ctx);
+  void note_certificate(const Item& item);
   bool has_expired(Context& ctx, const Update& update) const;
   bool retains(Context& ctx, Value value) const;
   NodeId partner(Context& ctx);
@@ -124,12 +125,16 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   Rumour* find_hot(Value value);
 
   // anti_entropy.cpp
-  std::vector<Update> recent(Context& ctx) const;
+  std::vector<Update> recent(Context& ctx);
   void learn_all(Context& ctx, const std::vector<Update>& updates);
 
   Shared<const Parameters> parameters_;
   FlatMap<Value, Item> items_;
   std::vector<Rumour> hot_;
+  /// The sorted values of the items that were recent at `listed_at_` or have changed since.
+  std::vector<Value> recent_;
+  Time listed_at_ = Time::never();    // On the wall clock. While it is never, `recent_` is unused.
+  Time next_expiry_ = Time::never();  // No death certificate expires until after this time.
   std::uint64_t checksum_ = 0;  // the sum of checksum_of() over all items that are not dormant
   std::int64_t cycle_ = 0;
   Duration phase_;  // of its cycles

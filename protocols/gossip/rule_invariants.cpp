@@ -122,8 +122,8 @@ std::optional<Update> check_request(const Handled& event, const Database& items,
   const bool refused = request.function == Function::kRetract && held == nullptr;
   std::vector<Value> values;
   if (request.function == Function::kRead) {
-    for (const auto& [value, item] : items) {
-      if (value >= request.value && !item.dead) values.push_back(value);
+    for (auto at = items.seek(items.begin(), request.value); at != items.end(); ++at) {
+      if (!at->second.dead) values.push_back(at->first);
     }
   }
   const auto* reply = event.expect_sent<broadcast::Reply>(request.id.client);

@@ -7,12 +7,12 @@
 namespace seedbed::logical_clocks {
 
 void Known::insert(const Dot& id) {
-  beyond.insert(id);
-  for (auto next = beyond.find({id.member, counts[id.member] + 1});
-       next != beyond.end() && *next == Dot{id.member, counts[id.member] + 1};
-       next = beyond.erase(next)) {
-    counts.advance(id.member);
+  if (id.count != counts[id.member] + 1) {
+    beyond.insert(id);
+    return;
   }
+  Dot last = counts.advance(id.member);
+  while (beyond.erase({id.member, last.count + 1}) > 0) last = counts.advance(id.member);
 }
 
 bool Known::has_causes_of(const Message& m) const {
@@ -59,9 +59,9 @@ void Server::on(Context& ctx, const Envelope& from, const broadcast::Request& m)
   broadcast::Reply reply{.id = m.id};
   if (m.function == broadcast::Function::kRetract) reply.outcome = broadcast::Outcome::kRefused;
   if (m.function == broadcast::Function::kRead) {
-    for (const Dot& id : delivered_) {
-      const broadcast::Value value = messages_.at(id).value;
-      if (value >= m.value) reply.values.push_back(value);
+    auto at = std::ranges::lower_bound(values_, m.value, {}, &DeliveredValue::highest);
+    for (; at != values_.end(); ++at) {
+      if (at->value >= m.value) reply.values.push_back(at->value);
     }
   }
   if (m.function == broadcast::Function::kBroadcast && !own_.contains(m.value)) {
@@ -139,6 +139,7 @@ void Server::deliver_all_due(Time now) {
 void Server::deliver(const Message& m) {
   if (!done_.has_causes_of(m)) ++early_;
   delivered_.push_back(m.id);
+  values_.push_back({m.value, std::max(m.value, values_.empty() ? 0 : values_.back().highest)});
   done_.insert(m.id);
   vector_.merge(m.vector);
 }
@@ -159,15 +160,13 @@ bool Server::has_all_before(const Message& m) const {
 }
 
 bool Server::is_next_in_total_order(const Message& m) const {
-  const auto time = [](const Message& of) { return std::tuple(of.sent.lamport, of.id.member); };
-  const bool is_first = std::all_of(
-      held_.begin(), held_.end(), [&](const Dot& id) { return time(m) <= time(messages_.at(id)); });
-  if (!is_first) return false;
   for (std::uint32_t n = 1; n <= servers_; ++n) {
     const auto passed = passed_.find(n);
     if (n != self_ && (passed == passed_.end() || passed->second < m.sent.lamport)) return false;
   }
-  return true;
+  const auto time = [](const Message& of) { return std::tuple(of.sent.lamport, of.id.member); };
+  return std::all_of(held_.begin(), held_.end(),
+                     [&](const Dot& id) { return time(m) <= time(messages_.at(id)); });
 }
 
 // --- retransmission

@@ -116,6 +116,11 @@ class Server : public Process<Server, broadcast::Request, Message, Have, Written
   std::map<Dot, Time> arrived_;
   Known done_;  // The delivered messages.
   std::vector<Dot> delivered_;
+  struct DeliveredValue {
+    broadcast::Value value = 0;
+    broadcast::Value highest = 0;  // Among this value and the earlier ones.
+  };
+  std::vector<DeliveredValue> values_;            // One for each message in `delivered_`.
   FlatMap<std::uint32_t, std::uint64_t> passed_;  // A lower bound on each server's next timestamp.
   std::set<broadcast::Value> own_;
   /// The last retransmission to a server. The backoff doubles until it arrives, since it may be

@@ -44,10 +44,7 @@ void Consumer::reopen(Context& ctx) {
 }
 
 void Consumer::send_heartbeat(Context& ctx) {
-  Beat beat{session_, {}};
-  for (const Deliver& d : inbox_) beat.holds.push_back(d.number);
-  std::sort(beat.holds.begin(), beat.holds.end());
-  ctx.send(broker_, std::move(beat));
+  ctx.send(broker_, Beat{session_, {holds_.begin(), holds_.end()}});
 }
 
 /// If the broker has not responded, the consumer tries the next one.
@@ -74,13 +71,14 @@ void Consumer::on(Context& ctx, const Closed& m) {
   if (inbox_.empty()) return reopen(ctx);
   closed_ = true;
   inbox_.resize(1);
+  holds_ = {inbox_.front().number};
 }
 
 void Consumer::on(Context& ctx, const Envelope& from, const Deliver& m) {
   if (m.session != session_ || closed_) return;
-  const bool has = std::any_of(inbox_.begin(), inbox_.end(),
-                               [&](const Deliver& d) { return d.number == m.number; });
-  if (has) return;
+  const auto place = std::ranges::lower_bound(holds_, m.number);
+  if (place != holds_.end() && *place == m.number) return;
+  holds_.insert(place, m.number);
   broker_ = from.from.node;
   inbox_.push_back(m);
   if (inbox_.size() == 1) begin_next(ctx);
@@ -97,6 +95,7 @@ void Consumer::begin_next(Context& ctx) {
 void Consumer::on(Context& ctx, const Worked&) {
   const Deliver message = inbox_.front();
   inbox_.pop_front();
+  holds_.erase(std::ranges::lower_bound(holds_, message.number));
   const Verdict verdict = process(ctx, message.message);
   ctx.send(broker_, Settle{message.number, verdict});
   if (closed_) reopen(ctx);

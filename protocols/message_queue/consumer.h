@@ -65,7 +65,8 @@ class Consumer : public Process<Consumer, messages::Publish, messages::Ask, Beat
   bool connected_ = false;
   bool closed_ = false;  // The broker has closed `session_`.
   Latency processing_time_;
-  std::deque<Deliver> inbox_;  // The first delivery is being processed.
+  std::deque<Deliver> inbox_;        // The first delivery is being processed.
+  std::deque<std::uint64_t> holds_;  // The numbers of those deliveries, sorted.
   Once<MessageId> seen_;
   SharedLog<MessageId> done_;
   std::uint64_t begun_ = 0;

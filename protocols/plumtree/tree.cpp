@@ -27,7 +27,7 @@ std::vector<Value> Peer::delivered(Value from) const {
   auto at = std::partition_point(received_.begin(), received_.end(),
                                  [from](const auto& item) { return item.first < from; });
   for (; at != received_.end(); ++at) {
-    values.insert(values.end(), at->second.deliveries, at->first);
+    for (std::size_t i = 0; i < at->second.deliveries; ++i) values.push_back(at->first);
   }
   return values;
 }

@@ -65,8 +65,7 @@ std::vector<NodeId> Server::owners_of(Key key) const {
 }
 
 bool Server::keeps(NodeId n, Key key) const {
-  const std::vector<NodeId> owners = owners_of(key);
-  return std::find(owners.begin(), owners.end(), n) != owners.end();
+  return std::ranges::count(ring_.owners(hash_of(key), parameters_.copies), n.value) > 0;
 }
 
 /// The servers that a call goes to. With sloppy quorums, the next servers on the ring replace the

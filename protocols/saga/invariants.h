@@ -5,9 +5,9 @@
 #pragma once
 
 #include <array>
-#include <map>
 #include <string_view>
 
+#include "protocols/saga/cached_map.h"
 #include "protocols/saga/server.h"
 #include "sim/base/identity.h"
 #include "sim/check/invariant.h"
@@ -55,7 +55,7 @@ class Ledger {
   bool is_news(NodeId n, const Server& s) {
     return journals_[n].last_index() != s.journal().last_index();
   }
-  const std::map<SagaId, Seen>& sagas() const { return sagas_; }
+  const CachedMap<SagaId, Seen>& sagas() const { return sagas_; }
   /// For those whose home is none of these servers.
   Seen& ended(const SagaId& id, Outcome how) {
     Seen& saga = sagas_[id];
@@ -71,7 +71,7 @@ class Ledger {
 
   PerNode<SharedLog<Entry>> journals_;
   PerNode<std::uint32_t> incarnations_;
-  std::map<SagaId, Seen> sagas_;
+  CachedMap<SagaId, Seen> sagas_;
   std::vector<SagaId> lost_;
   SEEDBED_IDENTITY(4);
 };

@@ -20,7 +20,7 @@ void Server::start(Context& ctx, const Recovered& durable) {
   for (auto i = journal_.first_index(); i <= journal_.last_index(); ++i) apply(journal_[i]);
   recovered_ = journal_.last_index();
   if (!takes_up_again()) {
-    std::erase_if(sagas_, [](const auto& saga) { return saga.second.is_open(); });
+    sagas_.erase_if([](const auto& saga) { return saga.second.is_open(); });
     open_ = 0;
   }
   // A crash may have cut the journal between a cause and what follows from it.

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/saga/cached_map.h"
 #include "protocols/saga/messages.h"
 #include "protocols/saga/parameters.h"
 #include "sim/base/flat_map.h"
@@ -116,8 +117,8 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   const SharedLog<Entry>& journal() const { return journal_; }
   /// How much of the journal was there when it last started.
   std::uint64_t recovered() const { return recovered_; }
-  const std::map<SagaId, Saga>& sagas() const { return sagas_; }
-  const std::map<StepKey, Local>& locals() const { return locals_; }
+  const CachedMap<SagaId, Saga>& sagas() const { return sagas_; }
+  const CachedMap<StepKey, Local>& locals() const { return locals_; }
   using RecordKey = std::pair<std::uint32_t, workflow::Item>;  // of which participant
   const std::map<RecordKey, Record>& records() const { return records_; }
   const Anomalies& anomalies() const { return anomalies_; }
@@ -220,9 +221,9 @@ class Server : public Process<Server, workflow::Start, Command, Answer, Event, E
   // The journal, and what follows from it.
   SharedLog<Entry> journal_;
   std::uint64_t recovered_ = 0;
-  std::map<SagaId, Saga> sagas_;
+  CachedMap<SagaId, Saga> sagas_;
   std::uint64_t open_ = 0;
-  std::map<StepKey, Local> locals_;
+  CachedMap<StepKey, Local> locals_;
   std::map<RecordKey, Record> records_;
   Anomalies anomalies_;
   FlatMap<std::uint64_t, Outgoing> outbox_;

@@ -155,10 +155,13 @@ bool lost_instances_fill_pool(const World& world, const Instance& caller) {
   const bool ignores_load = p.balance == traffic::Balance::kRandom ||
                             p.balance == traffic::Balance::kRoundRobin ||
                             (p.balance == traffic::Balance::kLeastRequests && p.choices == 1);
+  bool is_any_down = false;
+  for (std::uint32_t n = 1; n <= caller.graph().instances(); ++n) is_any_down |= !world.is_up({n});
+  if (!ignores_load || !is_any_down) return false;
   const auto& operations = world.history().operations();
   const auto is_late = [&](const Operation& op) { return op.invoked_at > *world.calm_since(); };
   const std::int64_t requests = std::ranges::count_if(operations, is_late);
-  if (!ignores_load || requests == 0) return false;
+  if (requests == 0) return false;
   const ServiceGraph& graph = caller.graph();
   const calls::Service& service = graph[caller.service_number()];
   const Duration between_calls = (operations.back().invoked_at - *world.calm_since()) *

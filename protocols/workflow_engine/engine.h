@@ -4,10 +4,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <string_view>
 #include <vector>
 
+#include "protocols/saga/cached_map.h"
 #include "protocols/workflow_engine/cluster.h"
 #include "sim/world/pending.h"
 
@@ -70,7 +70,7 @@ class Engine
 
   // For checks and measures.
 
-  const std::map<SagaId, Flow>& flows() const { return flows_; }
+  const saga::CachedMap<SagaId, Flow>& flows() const { return flows_; }
   /// The number of batches in the histories. The last one belongs to the flow `written()`.
   std::uint64_t writes() const { return writes_; }
   const SagaId& written() const { return written_; }
@@ -118,7 +118,7 @@ class Engine
   Duration delay_of(const Task& task) const;
   bool gives_up(const Task& task) const;
 
-  std::map<SagaId, Flow> flows_;
+  saga::CachedMap<SagaId, Flow> flows_;
   std::vector<SagaId> ended_;
   std::uint64_t open_ = 0;
   std::uint64_t writes_ = 0;

@@ -84,8 +84,8 @@ void AttemptsAreKept::follow_workers(const Servers<Worker>& workers) {
     if (seen.incarnation != workers.incarnation(n)) seen = {workers.incarnation(n)};
     while (seen.accepted < workers[n]->accepted().last_index()) {
       const auto& [thread, command, attempt] = workers[n]->accepted()[++seen.accepted];
-      std::uint32_t& highest =
-          received_[{command.key.saga, command.key.step, command.action == saga::Action::kUndo}];
+      const bool undoes = command.action == saga::Action::kUndo;
+      std::uint32_t& highest = received_[command.key.saga].at(command.key.step)[undoes ? 1 : 0];
       highest = std::max(highest, attempt);
     }
   }
@@ -97,15 +97,16 @@ void AttemptsAreKept::after(const Servers<Engine>& servers, NodeId n, const Engi
   if (std::exchange(incarnation_, servers.incarnation(n)) == servers.incarnation(n)) return;
   for (const auto& [id, flow] : s.flows()) {
     for (const Task& task : flow.tasks) {
-      const auto received = received_.find({id, task.step, task.undoes});
-      if (received == received_.end()) continue;
+      if (task.step == kNoStep || !received_.contains(id)) continue;
+      const std::uint32_t received = received_.at(id).at(task.step)[task.undoes ? 1 : 0];
+      if (received == 0) continue;
       report.examined();
-      if (task.tries >= received->second) continue;
+      if (task.tries >= received) continue;
       return report.fail(
           "a restart resets the attempts of a step", {n},
           fmt::format("after a restart, the attempt count of step {} is {}, but a worker has "
                       "received attempt {}",
-                      brief_text(TaskId{id, task.step}), task.tries, received->second));
+                      brief_text(TaskId{id, task.step}), task.tries, received));
     }
   }
 }

@@ -2,10 +2,9 @@
 // about histories and retries, and those of a saga about the steps.
 #pragma once
 
+#include <array>
 #include <cstdint>
-#include <map>
 #include <string_view>
-#include <tuple>
 
 #include "protocols/saga/invariants.h"
 #include "protocols/workflow_engine/engine.h"
@@ -81,7 +80,9 @@ class AttemptsAreKept {
   std::uint32_t incarnation_ = 0;
   PerNode<Seen> seen_;
   /// The highest attempt that a worker has received, by flow, step, and whether it compensates.
-  std::map<std::tuple<SagaId, StepNumber, bool>, std::uint32_t> received_;
+  /// Attempts count from 1.
+  using Attempts = std::array<std::array<std::uint32_t, 2>, workflow::kMostSteps>;
+  saga::CachedMap<SagaId, Attempts> received_;
 };
 
 /// Applies one of the saga's invariants to the participants.

@@ -162,6 +162,7 @@ double tail_by_series(double z) {
   double sum = z;
   for (int k = 1; k < 100; ++k) {
     term *= z * z / (2 * k + 1);
+    if (sum + term == sum) break;  // The remaining terms are smaller still.
     sum += term;
   }
   return 0.5 - exp(-z * z / 2 - kLogRoot2Pi) * sum;

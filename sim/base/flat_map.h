@@ -44,6 +44,15 @@ class FlatMap {
     const std::size_t at = place_of(key);
     return holds(at, key) ? begin() + static_cast<std::ptrdiff_t>(at) : end();
   }
+  /// The first item from `from` on whose key is not less than `key`. It is fastest if that item is
+  /// near, as when the caller looks up keys in ascending order.
+  ConstIterator seek(ConstIterator from, Key key) const {
+    constexpr int kNear = 4;
+    for (int step = 0; step < kNear; ++step, ++from) {
+      if (from == end() || from->first >= key) return from;
+    }
+    return std::partition_point(from, end(), [key](const Item& i) { return i.first < key; });
+  }
   bool contains(Key key) const { return find(key) != end(); }
   /// Of a key that is there.
   const Value& at(Key key) const {

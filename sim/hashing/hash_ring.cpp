@@ -56,6 +56,7 @@ Member HashRing::owner(std::uint64_t position) const {
 
 std::vector<Member> HashRing::owners(std::uint64_t position, std::size_t count) const {
   std::vector<Member> found;
+  found.reserve(std::min(count, points_.size()));
   const std::size_t first = place_of(position);
   for (std::size_t i = 0; i < points_.size() && found.size() < count; ++i) {
     const Member member = points_[(first + i) % points_.size()].member;

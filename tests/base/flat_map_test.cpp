@@ -42,5 +42,16 @@ TEST(FlatMap, WithRoomInsideBehavesTheSame) {
   behaves_like_a_map<FlatMap<std::uint32_t, int, 20>>();
 }
 
+TEST(FlatMap, SeeksTheFirstKeyThatIsNotLessFromAnyStart) {
+  FlatMap<std::uint32_t, int> map;
+  for (std::uint32_t key = 0; key < 60; key += 3) map[key] = 0;
+  for (auto from = map.begin(); from != map.end(); ++from) {
+    for (std::uint32_t key = 0; key < 64; ++key) {
+      const auto is_it = [key](const auto& item) { return item.first >= key; };
+      ASSERT_EQ(map.seek(from, key), std::find_if(from, map.end(), is_it)) << key;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace seedbed

@@ -15,7 +15,7 @@ auto place_of(auto& counts, Member member) {
 
 }  // namespace
 
-std::uint64_t VersionVector::operator[](Member member) const {
+std::uint64_t VersionVector::search(Member member) const {
   const auto at = place_of(counts, member);
   return at != counts.end() && at->first == member ? at->second : 0;
 }
@@ -27,6 +27,12 @@ Dot VersionVector::advance(Member member) {
 }
 
 void VersionVector::merge(const VersionVector& other) {
+  const auto is_same_member = [](const auto& a, const auto& b) { return a.first == b.first; };
+  if (std::ranges::equal(counts, other.counts, is_same_member)) {
+    for (std::size_t i = 0; i < counts.size(); ++i)
+      counts[i] = std::max(counts[i], other.counts[i]);
+    return;
+  }
   std::vector<std::pair<Member, std::uint64_t>> merged;
   merged.reserve(std::max(counts.size(), other.counts.size()));
   auto mine = counts.begin();

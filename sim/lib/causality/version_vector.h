@@ -8,6 +8,7 @@
 //   if (compare(a, b) == Order::kConcurrent) ...
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -38,7 +39,10 @@ struct VersionVector {
   std::vector<std::pair<Member, std::uint64_t>> counts{};  // Sorted by member, without zeros.
 
   /// The number of known events of this member.
-  std::uint64_t operator[](Member member) const;
+  std::uint64_t operator[](Member member) const {
+    const std::size_t at = member - std::size_t{1};  // Its position if members 1, 2, ... all count.
+    return at < counts.size() && counts[at].first == member ? counts[at].second : search(member);
+  }
   bool covers(const Dot& dot) const { return dot.count <= (*this)[dot.member]; }
   /// Records the next event of this member, and returns it.
   Dot advance(Member member);
@@ -47,6 +51,9 @@ struct VersionVector {
 
   bool operator==(const VersionVector&) const = default;
   constexpr void describe(auto& d) const { d("counts", counts); }
+
+ private:
+  std::uint64_t search(Member member) const;
 };
 
 /// The order of `a` relative to `b`: kBefore if `b` covers all events of `a`, and more.
