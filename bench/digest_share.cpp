@@ -58,7 +58,7 @@ double DigestShare::seconds_of_payloads() const {
       std::visit(
           [](const auto& m) {
             Digester digester(1);
-            m.describe(digester);
+            visit_fields(m, digester);
             ::benchmark::DoNotOptimize(digester.hash());
           },
           any);

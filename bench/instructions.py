@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
+PROGRAM = "build/release/tools/seedbed"
 TOLERANCE = 0.02  # A row is slower if its instructions per unit of work grew by more than this.
 
 
@@ -61,31 +62,39 @@ class CannotMeasure(Exception):
     pass
 
 
-def execute(checkout: Path, arguments: list[str], inputs: Path, under: list[str]) -> str:
-    command = [*under, str(checkout / "build/release/tools/seedbed"), *arguments]
-    done = subprocess.run(command, cwd=inputs, capture_output=True, text=True)
-    if done.returncode != 0:
+def execute(command: list[str], folder: Path, exit_codes: tuple[int, ...] = (0,)) -> str:
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+    if done.returncode not in exit_codes:
         raise CannotMeasure(f"{' '.join(command)} exited with {done.returncode}:\n{done.stderr}")
     return done.stdout
 
 
+def instructions_of(command: list[str], folder: Path, exit_codes: tuple[int, ...] = (0,)) -> tuple[int, str]:
+    """Returns the number of instructions that the command executes, and its output."""
+    with tempfile.TemporaryDirectory() as counts:
+        valgrind = ["valgrind", "--quiet", "--tool=cachegrind", "--cache-sim=no",
+                    f"--cachegrind-out-file={counts}/%p.count"]
+        output = execute([*valgrind, *command], folder, exit_codes)
+        totals = [int(total) for file in Path(counts).glob("*.count")
+                  for total in re.findall(r"^summary: (\d+)", file.read_text(), re.MULTILINE)]
+    if not totals:
+        raise CannotMeasure(f"{' '.join(command)}: valgrind wrote no count")
+    return sum(totals), output
+
+
 def count(task: Task, checkout: Path, inputs: Path) -> Count:
+    program = str(checkout / PROGRAM)
     with tempfile.TemporaryDirectory() as folder:
         history = f"{folder}/history.edn"
         if task.recorded_by:
-            execute(inputs, [*task.recorded_by.split(), "--history", history], inputs, [])
+            execute([str(inputs / PROGRAM), *task.recorded_by.split(), "--history", history], inputs)
         arguments = [word.format(history=history) for word in task.arguments.split()]
         # A forked process starts with its parent's count, which would then be added twice.
-        if arguments[0] == "run" and "--in-process" in execute(checkout, ["run", "--help"], inputs, []):
+        if arguments[0] == "run" and "--in-process" in execute([program, "run", "--help"], inputs):
             arguments.append("--in-process")
-        valgrind = ["valgrind", "--quiet", "--tool=cachegrind", "--cache-sim=no",
-                    f"--cachegrind-out-file={folder}/%p.count"]
-        result = json.loads(execute(checkout, [*arguments, "--json"], inputs, valgrind))
-        totals = [int(total) for file in Path(folder).glob("*.count")
-                  for total in re.findall(r"^summary: (\d+)", file.read_text(), re.MULTILINE)]
-    if not totals:
-        raise CannotMeasure(f"{task.name}: valgrind wrote no count")
-    return Count(sum(totals), result.get("events", 1), result.get("digest", ""))
+        instructions, output = instructions_of([program, *arguments, "--json"], inputs)
+    result = json.loads(output)
+    return Count(instructions, result.get("events", 1), result.get("digest", ""))
 
 
 def count_all(checkout: Path, inputs: Path, tasks: list[Task]) -> list[Count]:

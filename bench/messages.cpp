@@ -50,7 +50,8 @@ Figure contest(std::uint32_t nodes, bool broadcast = false) {
   const Amount n = amount(nodes, broadcast);
   contend<P>(figure, nodes, n);
   contend_bare<Bare>(figure, nodes, kLatency, n);
-  if (is_message_path<P>) figure.wanted.push_back({Wanted::Kind::kOfBare, 0.5});
+  const double wanted = nodes < 1'000 ? 0.6 : 0.7;
+  if (is_message_path<P>) figure.wanted.push_back({Wanted::Kind::kOfBare, wanted});
   return figure;
 }
 

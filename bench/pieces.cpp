@@ -65,7 +65,7 @@ void add_payloads(Suite& suite, std::uint64_t entries) {
   suite.add("digest" + with, [m, n] {
     return piece(n, [m] {
       Digester digester(1);
-      m->describe(digester);
+      visit_fields(*m, digester);
       ::benchmark::DoNotOptimize(digester.hash());
     });
   });

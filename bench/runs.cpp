@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "bench/bare/contend.h"
+#include "bench/bare/nodes.h"
 #include "bench/cpu_time.h"
 #include "bench/digest_share.h"
 #include "bench/figures.h"
@@ -44,21 +46,36 @@ Figure single(std::string unit, std::vector<Wanted> wanted, std::function<double
   return figure;
 }
 
-/// How fast a scenario is, as two figures: `judge` is not in them.
+/// The time per event includes the invariants, and the final checks only if `is_judged` is set.
+Round event_time(ScenarioPointer scenario, bool is_judged = false) {
+  return value([scenario = std::move(scenario), is_judged] {
+    Run run(scenario);
+    const double seconds = seconds_of([&] {
+      run.to_end();
+      if (is_judged) judge(run);
+    });
+    return seconds * 1e9 / static_cast<double>(run.world().events());
+  });
+}
+
+/// Adds the speed relative to real time, without the final checks, and the time per event.
 void add_speed(Suite& suite, const std::string& name, std::function<ScenarioPointer()> make,
-               std::vector<Wanted> wanted) {
+               std::vector<Wanted> wanted, std::function<void(Figure&)> add_baseline) {
   suite.add(name, [make, wanted] {
     return single("x real", wanted, [scenario = make()] {
       return simulated_seconds(*scenario) / run_seconds(scenario);
     });
   });
-  suite.add(name + ", an event", [make] {
-    return single("ns", {}, [scenario = make()] {
-      Run run(scenario);
-      const double seconds = seconds_of([&] { run.to_end(); });
-      return seconds * 1e9 / static_cast<double>(run.world().events());
-    });
+  suite.add(name + ", an event", [make, add_baseline] {
+    Figure figure;
+    figure.add(Side::kEngine, "run", event_time(make()));
+    add_baseline(figure);
+    return figure;
   });
+}
+
+void add_bare_ring(Figure& figure) {
+  contend_bare<bare::Ring>(figure, 5, {1_ns, 20_ms}, {50'000, 10'000, 200'000});
 }
 
 void add_shares(Suite& suite) {
@@ -147,14 +164,24 @@ ScenarioPointer quiet(const Protocol& protocol) {
 }  // namespace
 
 void add_runs(Suite& suite) {
-  add_speed(suite, "raft-5", raft_5, {{Wanted::Kind::kAtLeast, 2'000}});
+  add_speed(suite, "raft-5", raft_5, {{Wanted::Kind::kAtLeast, 2'000}}, add_bare_ring);
+  suite.add("raft-5, an event with all checks", [] {
+    Figure figure{.wanted = {{Wanted::Kind::kOfBare, 0.25}}};
+    figure.add(Side::kEngine, "run", event_time(raft_5(), true));
+    add_bare_ring(figure);
+    return figure;
+  });
   add_shares(suite);
   add_checks(suite);
   add_copies(suite);
+  const auto add_raft = [](Figure& figure) {
+    figure.add(Side::kBare, "raft", event_time(quiet(*find_protocol("raft"))));
+    figure.wanted.push_back({Wanted::Kind::kOfBare, 0.33});
+  };
   for (const Protocol* protocol : all_protocols()) {
     if (protocol->real_programs) continue;
     add_speed(suite, "protocol " + std::string(protocol->name),
-              [protocol] { return quiet(*protocol); }, {});
+              [protocol] { return quiet(*protocol); }, {}, add_raft);
   }
 }
 

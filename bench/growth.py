@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""Checks that the instructions per event grow neither with a run's length nor with its load.
+
+    bench/growth.py PROGRAM [--only TEXT]
+
+For each protocol, it runs `swarm.yaml` with all its checks for 100 s, then for ten times as long,
+and then at ten times the request rate. `tools/bench --growth` builds the program and starts this.
+
+A higher rate leaves the number of heartbeats and other cheap events unchanged, which raises the
+average. A run at the higher rate therefore also passes if its instructions per request do not grow.
+
+Exit: 0 every ratio is within its limit, 1 one is not, 2 a run could not be measured.
+"""
+import argparse
+import json
+import os
+import re
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+from instructions import CannotMeasure, instructions_of
+
+ROOT = Path(__file__).resolve().parent.parent
+SECONDS = 100
+LIMIT = 1.3
+
+# These protocols start from 1,000 s, because their messages grow until they reach a fixed size: a read
+# of broadcast values returns up to 1,000 of them, and Chord replicates a store of up to 1,000 keys.
+SLOW_TO_FILL = {"chord", "gossip", "logical_clocks", "plumtree"}
+
+
+@dataclass(frozen=True)
+class Cost:
+    instructions: int
+    events: int
+
+    @property
+    def per_event(self) -> float:
+        return self.instructions / self.events
+
+
+@dataclass(frozen=True)
+class Growth:
+    protocol: str
+    base: Cost
+    longer: Cost
+    busier: Cost | None  # Some scenarios have no request rate.
+
+
+def request_rate(scenario: Path) -> float | None:
+    workload = re.search(r"^workload:.*(\n .*)*", scenario.read_text(), re.MULTILINE)
+    rate = re.search(r"\brate: ([\d.]+)/s", workload[0]) if workload else None
+    return float(rate[1]) if rate else None
+
+
+def measure(program: Path, scenario: Path) -> Growth:
+    # Startup would make the short run look more expensive, and so hide growth.
+    startup, _ = instructions_of([str(program), "validate", str(scenario)], ROOT)
+
+    def cost(*settings: str) -> Cost:
+        command = [str(program), "run", str(scenario), "--in-process", "--json"]
+        command += [word for setting in settings for word in ("--set", setting)]
+        # An overloaded system may fail its checks, which are then paid for all the same.
+        instructions, output = instructions_of(command, ROOT, exit_codes=(0, 1, 3))
+        return Cost(instructions - startup, json.loads(output)["events"])
+
+    seconds = 10 * SECONDS if scenario.parent.name in SLOW_TO_FILL else SECONDS
+    rate = request_rate(scenario)
+    return Growth(
+        scenario.parent.name,
+        cost(f"duration={seconds}s"),
+        cost(f"duration={10 * seconds}s"),
+        cost(f"duration={seconds}s", f"workload.rate={10 * rate:g}/s") if rate else None)
+
+
+def print_growth(growth: Growth) -> bool:
+    """Returns whether the cost grows too much."""
+    base, busier = growth.base, growth.busier
+    ratios = [growth.longer.per_event / base.per_event]
+    grows = ratios[0] > LIMIT
+    if busier:
+        ratios += [busier.per_event / base.per_event, busier.instructions / 10 / base.instructions]
+        grows |= ratios[1] > LIMIT and ratios[2] > 1
+    columns = "".join(f"{ratio:12.2f}" for ratio in ratios)
+    print(f"{growth.protocol:20}{base.per_event:12,.0f}{columns}{'  GROWS' if grows else ''}", flush=True)
+    return grows
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="tools/bench --growth")
+    parser.add_argument("program", type=lambda path: Path(path).resolve(), help=argparse.SUPPRESS)
+    parser.add_argument("--only", default="", help="only the protocols whose name contains this")
+    options = parser.parse_args()
+    scenarios = [scenario for scenario in sorted(ROOT.glob("scenarios/*/swarm.yaml"))
+                 if options.only in scenario.parent.name and scenario.parent.name != "maelstrom"]
+    if not scenarios:
+        parser.error(f"--only: no protocol's name contains '{options.only}'")
+    print(f"{'protocol':20}{'per event':>12}{'10x longer':>12}{'10x rate':>12}{'per request':>12}")
+    try:
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            measured = pool.map(lambda scenario: measure(options.program, scenario), scenarios)
+            growing = sum(map(print_growth, measured))
+    except CannotMeasure as error:
+        print(error, file=sys.stderr)
+        return 2
+    print(f"{growing} of {len(scenarios)} protocols exceed the limit of {LIMIT}.")
+    return 1 if growing else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
