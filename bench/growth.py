@@ -26,19 +26,31 @@ ROOT = Path(__file__).resolve().parent.parent
 SECONDS = 100
 LIMIT = 1.3
 
-# These protocols start from 1,000 s, because their messages grow until they reach a fixed size: a read
-# of broadcast values returns up to 1,000 of them, and Chord replicates a store of up to 1,000 keys.
-SLOW_TO_FILL = {"chord", "gossip", "logical_clocks", "plumtree"}
+# The messages of these protocols grow, so their limit rises with the bytes that they send per event.
+GROWING_MESSAGES = {
+    "chord",  # Each round of replication lists all of a node's keys.
+    "gossip",  # A message has all current rumours, and a full comparison has the whole database.
+    "plumtree",  # Peers whose checksums differ list all their values.
+}
+# A read returns the last 1,000 values, which take 100 s to accumulate, so this run has to be longer.
+LONGER_RUNS = {"logical_clocks": 500}
+# Its average read then has 900 values, and 990 at the higher rate.
+PER_REQUEST_LIMITS = {"logical_clocks": 990 / 900}
 
 
 @dataclass(frozen=True)
 class Cost:
     instructions: int
     events: int
+    message_bytes: int
 
     @property
     def per_event(self) -> float:
         return self.instructions / self.events
+
+    @property
+    def bytes_per_event(self) -> float:
+        return self.message_bytes / self.events
 
 
 @dataclass(frozen=True)
@@ -47,6 +59,10 @@ class Growth:
     base: Cost
     longer: Cost
     busier: Cost | None  # Some scenarios have no request rate.
+
+    def exceeds_limit(self, cost: Cost) -> bool:
+        work = cost.bytes_per_event / self.base.bytes_per_event if self.protocol in GROWING_MESSAGES else 1
+        return cost.per_event / self.base.per_event > LIMIT * max(work, 1)
 
 
 def request_rate(scenario: Path) -> float | None:
@@ -64,9 +80,10 @@ def measure(program: Path, scenario: Path) -> Growth:
         command += [word for setting in settings for word in ("--set", setting)]
         # An overloaded system may fail its checks, which are then paid for all the same.
         instructions, output = instructions_of(command, ROOT, exit_codes=(0, 1, 3))
-        return Cost(instructions - startup, json.loads(output)["events"])
+        result = json.loads(output)
+        return Cost(instructions - startup, result["events"], result["messages"]["bytes"])
 
-    seconds = 10 * SECONDS if scenario.parent.name in SLOW_TO_FILL else SECONDS
+    seconds = LONGER_RUNS.get(scenario.parent.name, SECONDS)
     rate = request_rate(scenario)
     return Growth(
         scenario.parent.name,
@@ -79,10 +96,10 @@ def print_growth(growth: Growth) -> bool:
     """Returns whether the cost grows too much."""
     base, busier = growth.base, growth.busier
     ratios = [growth.longer.per_event / base.per_event]
-    grows = ratios[0] > LIMIT
+    grows = growth.exceeds_limit(growth.longer)
     if busier:
         ratios += [busier.per_event / base.per_event, busier.instructions / 10 / base.instructions]
-        grows |= ratios[1] > LIMIT and ratios[2] > 1
+        grows |= growth.exceeds_limit(busier) and ratios[2] > PER_REQUEST_LIMITS.get(growth.protocol, 1)
     columns = "".join(f"{ratio:12.2f}" for ratio in ratios)
     print(f"{growth.protocol:20}{base.per_event:12,.0f}{columns}{'  GROWS' if grows else ''}", flush=True)
     return grows
