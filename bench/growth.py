@@ -122,7 +122,7 @@ def main() -> int:
     except CannotMeasure as error:
         print(error, file=sys.stderr)
         return 2
-    print(f"{growing} of {len(scenarios)} protocols exceed the limit of {LIMIT}.")
+    print(f"{growing} of {len(scenarios)} protocols grow more than their work explains.")
     return 1 if growing else 0
 
 
