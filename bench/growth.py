@@ -75,21 +75,24 @@ def measure(program: Path, scenario: Path) -> Growth:
     # Startup would make the short run look more expensive, and so hide growth.
     startup, _ = instructions_of([str(program), "validate", str(scenario)], ROOT)
 
-    def cost(*settings: str) -> Cost:
+    def cost(seconds: int, *settings: str) -> Cost:
         command = [str(program), "run", str(scenario), "--in-process", "--json"]
+        command += ["--set", f"duration={seconds}s"]
         command += [word for setting in settings for word in ("--set", setting)]
         # An overloaded system may fail its checks, which are then paid for all the same.
         instructions, output = instructions_of(command, ROOT, exit_codes=(0, 1, 3))
         result = json.loads(output)
+        if result["simulated_s"] < seconds:
+            raise CannotMeasure(f"{' '.join(command)} stopped before the end of its duration")
         return Cost(instructions - startup, result["events"], result["messages"]["bytes"])
 
     seconds = LONGER_RUNS.get(scenario.parent.name, SECONDS)
     rate = request_rate(scenario)
     return Growth(
         scenario.parent.name,
-        cost(f"duration={seconds}s"),
-        cost(f"duration={10 * seconds}s"),
-        cost(f"duration={seconds}s", f"workload.rate={10 * rate:g}/s") if rate else None)
+        cost(seconds),
+        cost(10 * seconds),
+        cost(seconds, f"workload.rate={10 * rate:g}/s") if rate else None)
 
 
 def print_growth(growth: Growth) -> bool:
