@@ -38,7 +38,7 @@ struct Parameters {
       "true | true | true | false");
     p("successors", successors, "length r of the successor list", 1U, 64U, "1 | 2 | 2 | 3");
     p("founders", founders, "number of nodes that form the initial ring; 0 selects all nodes", 0U,
-      1'000'000U, "0 | 0 | 4+ 4");
+      1'000'000U, "0 | 0 | 4+ 4").known_as("initial_nodes");
     p("corrected", corrected,
       "whether to use Zave's corrected protocol, in which the first r + 1 nodes form a stable base "
       "that is known to every node and never removed from a successor list");
@@ -54,18 +54,18 @@ struct Parameters {
     p("patience", patience,
       "number of consecutive missed responses after which a successor or predecessor is considered "
       "dead",
-      1U, 100U, "1 | 2 | 2 | 3 | 5");
+      1U, 100U, "1 | 2 | 2 | 3 | 5").known_as("failure_threshold");
     p("rpc_timeout", rpc_timeout, "timeout for each request of a lookup", 1_ms, kHour,
       "100ms | 200ms");
     p("tries", tries,
       "number of attempts to reach an unresponsive owner before trying the next node", 1U, 100U,
-      "1 | 2 | 3 | 10");
+      "1 | 2 | 3 | 10").known_as("max_attempts");
     p("replicas", replicas, "number of successors that store a replica of each block", 0U, 64U,
       "0 | 1 | 2");
     p("replicate", replicate, "interval between repairs of block replicas", 0_ms, kHour,
-      "500ms | 1s");
+      "500ms | 1s").known_as("replication_interval");
     p("look_up", look_up, "interval between each node's background lookups of random identifiers",
-      0_ms, kHour, "0s | 0s | 1s");
+      0_ms, kHour, "0s | 0s | 1s").known_as("lookup_interval");
     p("lookups", lookups, "maximum number of background lookups per node; 0 means no limit", 0U,
       1'000'000U, "0 | 5");
     p("virtual_nodes", virtual_nodes,

@@ -35,13 +35,15 @@ struct Parameters {
       "unit of replication: `state` (the whole document), `operations` (each edit, sent "
       "immediately) or `deltas` (the edits that the receiver lacks)",
       Sends::kState, Sends::kDeltas);
-    p("sync", sync, "interval between synchronization rounds", 1_ms, 3'600_s, "250ms | 500ms");
+    p("sync", sync, "interval between synchronization rounds", 1_ms, 3'600_s, "250ms | 500ms")
+        .known_as("sync_interval");
     p("relay", relay,
       "whether the last node is a relay server; while the relay responds, devices synchronize only "
       "through it",
       "false | true");
     p("tick", tick, "resolution of the wall clock in a register's timestamps", 1_us, 60_s,
-      "1ms | 1s");
+      "1ms | 1s")
+        .known_as("clock_resolution");
   }
 };
 

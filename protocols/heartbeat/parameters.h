@@ -30,7 +30,7 @@ struct Parameters {
       100'000U, "20 | 100");
     p("least_deviation", least_deviation,
       "lower bound on the standard deviation of heartbeat intervals in the phi detector", 1_us,
-      3'600'000_ms, "10ms | 50ms");
+      3'600'000_ms, "10ms | 50ms").known_as("min_deviation");
   }
 };
 

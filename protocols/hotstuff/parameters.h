@@ -16,9 +16,11 @@ struct Parameters {
     p("view", view,
       "time that a replica waits for a proposal; the timeout doubles when a view fails, and is "
       "halved after each commit",
-      1_ms, 60_s, "10ms | 50ms | 100ms | 200ms | 500ms");
+      1_ms, 60_s, "10ms | 50ms | 100ms | 200ms | 500ms")
+        .known_as("view_timeout");
     p("turn", turn, "number of consecutive views with the same leader", 1U, 1'000'000U,
-      " | 1 | 2 | 5");
+      " | 1 | 2 | 5")
+        .known_as("views_per_leader");
   }
 };
 

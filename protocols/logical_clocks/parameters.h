@@ -28,9 +28,11 @@ struct Parameters {
       Delivery::kNone, Delivery::kTotal, "none | fifo | causal | total");
     p("beat", beat,
       "interval between heartbeats, which list the messages that a server has received", 1_ms, 60_s,
-      "200ms | 500ms");
+      "200ms | 500ms")
+        .known_as("heartbeat_interval");
     p("tick", tick, "resolution of the wall time in a hybrid clock", 1_us, 60_s,
-      "10us | 1ms | 100ms");
+      "10us | 1ms | 100ms")
+        .known_as("clock_resolution");
   }
 };
 

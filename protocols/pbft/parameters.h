@@ -25,7 +25,8 @@ struct Parameters {
       "with each view change",
       10_ms, 60'000_ms, "200ms | 300ms | 500ms");
     p("beat", beat, "interval at which a replica checks for overdue messages to retransmit", 1_ms,
-      10'000_ms);
+      10'000_ms)
+        .known_as("retransmit_interval");
     p("batch", batch, "maximum number of requests in one pre-prepare; 1 disables batching", 1U,
       10'000U, "20 | 100");
     p("pipeline", pipeline,

@@ -33,7 +33,7 @@ struct Parameters {
       "random for each timeout (section 3.4)",
       1_ms, kHour, "150ms..300ms | 100ms..150ms | 200ms..1s");
     p("heartbeat", heartbeat, "interval between heartbeats", 1_ms, kHour,
-      "20ms | 50ms | 70ms | 90ms");
+      "20ms | 50ms | 70ms | 90ms").known_as("heartbeat_interval");
     p("max_entries", max_entries, "maximum number of entries per AppendEntries (section 10.2.2)",
       1U, 4096U, "1 | 4 | 16 | 64");
     p("max_inflight", max_inflight,
@@ -41,7 +41,7 @@ struct Parameters {
       65536U, "64 | 256 | 1000");
     p("batch", batch,
       "time for which the leader batches commands before sending them (section 10.2.2)", 0_ms,
-      1000_ms, "0s | 2ms | 20ms");
+      1000_ms, "0s | 2ms | 20ms").known_as("batch_delay");
     p("parallel_write", parallel_write,
       "whether the leader sends entries in parallel with its own disk write (section 10.2.1)",
       "true | false");
@@ -74,7 +74,7 @@ struct Parameters {
     p("disk_stall", disk_stall,
       "time for which a leader's disk write may stall before the leader steps down; 0s disables "
       "the limit",
-      0_ms, kHour, "0s | 500ms | 2s");
+      0_ms, kHour, "0s | 500ms | 2s").known_as("disk_stall_timeout");
     p("voters", voters,
       "initial number of voters, counted from n1; the other servers wait to be added; 0 means all "
       "servers",

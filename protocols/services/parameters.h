@@ -54,11 +54,13 @@ struct Parameters {
       "random | round_robin | least_requests | least_of_all | ring | bounded_ring");
     p("choices", choices, "number of random instances that least_requests compares", 1,
       int{traffic::Balancer::kMostChoices});
-    p("points", points, "number of points per instance on the hash ring", 1, 1'000, "1 | 100");
+    p("points", points, "number of points per instance on the hash ring", 1, 1'000, "1 | 100")
+        .known_as("virtual_nodes");
     p("tells_load", tells_load,
       "interval between load reports from an instance to its callers; with 0s, callers use their "
       "own count of calls in flight",
-      Duration{}, 3'600_s, "0s | 100ms");
+      Duration{}, 3'600_s, "0s | 100ms")
+        .known_as("load_report_interval");
     p("connections", connections,
       "number of persistent connections to a service, each to one instance (layer 4); with 0, an "
       "instance is chosen for each call (layer 7)",
@@ -70,7 +72,8 @@ struct Parameters {
     p("eject", eject,
       "whether an instance is ejected for at least 30s after five consecutive errors (outlier "
       "ejection); to change these thresholds, set `ejection` on a service or a call",
-      "true | true | false");
+      "true | true | false")
+        .known_as("ejection");
     p("pool", pool, "maximum number of calls in flight from an instance to one service (bulkhead)",
       1, 1'000'000, "5 | 100");
     p("queue", queue,
@@ -82,17 +85,21 @@ struct Parameters {
     p("token_life", token_life,
       "lifetime of the access tokens that every service checks; the first service rejects a "
       "request without a valid token and issues a new token; 0s disables tokens",
-      Duration{}, 3'600_s, "0s | 60s");
+      Duration{}, 3'600_s, "0s | 60s")
+        .known_as("token_lifetime");
     p("limit", limit,
       "rate limit per client at each instance of the first service; 0/s disables the limit",
-      PerSecond{}, PerSecond{1'000'000'000}, " | | | 10/s");
+      PerSecond{}, PerSecond{1'000'000'000}, " | | | 10/s")
+        .known_as("rate_limit");
     p("burst", burst, "burst size of the rate limit", 1, 1'000'000, "2 | 10");
     p("use", use,
       "target worker utilization of the autoscaler, which runs between one and all of a service's "
       "instances and replaces lost instances; 0% disables autoscaling",
-      Probability{}, Probability::percent(100), "0% | 0% | 0% | 50%");
+      Probability{}, Probability::percent(100), "0% | 0% | 0% | 50%")
+        .known_as("target_utilization");
     p("boots_in", boots_in, "startup time of an instance that the autoscaler adds", Duration{},
-      3'600_s, "0s | 30s");
+      3'600_s, "0s | 30s")
+        .known_as("startup_time");
     p("idempotency_keys", idempotency_keys,
       "whether writes carry idempotency keys, which make a retry safe after an error or a timeout",
       "false | true");

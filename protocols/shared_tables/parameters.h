@@ -43,7 +43,8 @@ struct Parameters {
     p("copies", copies,
       "number of replicas of each row, at most the number of servers; a write waits for all "
       "replicas, and a read waits for one",
-      1, 100, "1 | 2 | 3");
+      1, 100, "1 | 2 | 3")
+        .known_as("replicas");
     p("federated", federated,
       "whether each table has its own servers; requires at least three servers", "false | true");
     p("index", index,
@@ -51,7 +52,8 @@ struct Parameters {
       "to every shard; with `global`, the index is partitioned by value and updated "
       "asynchronously, so a query is sent to one server",
       Index::kLocal, Index::kGlobal, "local | global");
-    p("takes", takes, "CPU time per subrequest", Duration{}, 3'600_s, "0s | 1ms");
+    p("takes", takes, "CPU time per subrequest", Duration{}, 3'600_s, "0s | 1ms")
+        .known_as("service_time");
     p("stalls", stalls, "fraction of subrequests that stall", Probability{},
       Probability::percent(100), "0% | 1%");
     p("stall", stall, "additional CPU time of a stalled subrequest", Duration{}, 3'600_s, "10ms");
@@ -59,7 +61,8 @@ struct Parameters {
       "timeout after which a read tries the next replica, or an index update is retried", 1_ms,
       3'600_s, "50ms | 200ms");
     p("patience", patience,
-      "maximum queueing delay; a server drops subrequests that would wait longer", 1_ms, 3'600_s);
+      "maximum queueing delay; a server drops subrequests that would wait longer", 1_ms, 3'600_s)
+        .known_as("max_queue_time");
   }
 };
 

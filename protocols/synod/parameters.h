@@ -26,7 +26,7 @@ struct Parameters {
     p("heartbeat", heartbeat,
       "interval between the distinguished proposer's heartbeats, and between retries of undecided "
       "slots",
-      1_ms, kHour, "20ms | 50ms | 50ms | 50ms | 90ms");
+      1_ms, kHour, "20ms | 50ms | 50ms | 50ms | 90ms").known_as("heartbeat_interval");
     p("fast", fast, "whether each instance starts with a fast round (Lamport 2006)",
       "false | false | true");
     p("alpha", alpha,

@@ -24,7 +24,7 @@ struct Parameters {
       1_ms, kHour, "150ms..300ms | 150ms..300ms | 100ms..150ms | 100ms..200ms | 200ms..1s");
     p("heartbeat", heartbeat,
       "interval between heartbeats, and between retries of unanswered requests", 1_ms, kHour,
-      "20ms | 50ms | 50ms | 50ms | 90ms");
+      "20ms | 50ms | 50ms | 50ms | 90ms").known_as("heartbeat_interval");
     p("max_entries", max_entries, "maximum number of operations per message", 1U, 256U,
       "1 | 4 | 16 | 16 | 64 | 64 | 64 | 64 | 64 | 256");
     p("checkpoint_entries", checkpoint_entries,

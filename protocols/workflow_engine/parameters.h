@@ -38,13 +38,15 @@ struct Parameters {
       1_ms, 86'400_s, "10ms..1s | 1s..2s");
     p("limit", limit,
       "maximum number of events in a history, after which the flow continues as a new run", kLeast,
-      1'000'000U, "11 | 30 | 51200");
+      1'000'000U, "11 | 30 | 51200")
+        .known_as("history_limit");
     p("wait", wait, "duration of a durable timer before each flow's pivot step", Duration{},
       Duration(86'400'000'000'000 * 365), "0s | 1s");
     p("deploy", deploy,
       "time at which new code is deployed to the workers; the new code runs steps sequentially "
       "instead of in parallel; 0s disables the deployment",
-      Duration{}, 86'400_s, "0s | 5s");
+      Duration{}, 86'400_s, "0s | 5s")
+        .known_as("deploy_at");
   }
 
   CodeSettings code() const { return {limit, wait > Duration{}}; }

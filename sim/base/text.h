@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "sim/base/describe.h"
+#include "sim/base/text_outline.h"
 
 namespace seedbed {
 
@@ -57,7 +58,8 @@ concept Formattable = std::same_as<T, NodeId> || std::same_as<T, Time> ||
 /// a shorter way to say the same.
 class TextWriter {
  public:
-  explicit TextWriter(std::string& out) : out_(out) {}
+  explicit TextWriter(std::string& out, TextOutline* outline = nullptr)
+      : out_(out), outline_(outline) {}
 
   template <class T>
   TextWriter& operator()(std::string_view name, const T& value) {
@@ -65,7 +67,7 @@ class TextWriter {
     first_ = false;
     out_ += name;
     out_ += '=';
-    return write(value), *this;
+    return write_part(TextPart::Kind::kField, name, value), *this;
   }
 
   template <class T>
@@ -96,7 +98,7 @@ class TextWriter {
       out_ += fmt::format("\"{}\"", std::string_view(value));
     } else if constexpr (Describable<T>) {
       out_ += '{';
-      TextWriter inner(out_);
+      TextWriter inner(out_, outline_);
       visit_fields(value, inner);
       out_ += '}';
     } else if constexpr (Sequence<T>) {
@@ -105,9 +107,9 @@ class TextWriter {
                            value.first;
                            value.second;
                          }) {
-      write(value.first);
+      write_part(TextPart::Kind::kKey, "", value.first);
       out_ += ':';
-      write(value.second);
+      write_part(TextPart::Kind::kValue, "", value.second);
     } else if constexpr (requires { *value; }) {
       if (value) {
         write(*value);
@@ -123,18 +125,25 @@ class TextWriter {
 
  private:
   template <class T>
+  void write_part(TextPart::Kind kind, std::string_view name, const T& value) {
+    if (outline_ != nullptr) outline_->open(kind, name, out_.size());
+    write(value);
+    if (outline_ != nullptr) outline_->close(out_.size());
+  }
+  template <class T>
   void write_sequence(const T& items) {
     out_ += '[';
     bool first = true;
     for (const auto& item : items) {
       if (!first) out_ += ' ';
       first = false;
-      write(item);
+      write_part(TextPart::Kind::kItem, "", item);
     }
     out_ += ']';
   }
 
   std::string& out_;
+  TextOutline* outline_;
   bool first_ = true;
 };
 

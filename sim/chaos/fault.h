@@ -64,6 +64,8 @@ struct FaultRecord {
   /// ring, the pairs that it cuts. What is drawn while it is under way (flap, bit_rot, ...) is not
   /// in it.
   std::shared_ptr<const Fault> exact;
+  /// For a fault that acts on messages or on disk operations: how many it applied to.
+  std::optional<std::uint64_t> touched = {};
 };
 
 /// A fault that has begun, and what it takes to end it.

@@ -12,6 +12,7 @@
 #include "sim/base/ids.h"
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
+#include "sim/world/direction.h"
 #include "sim/world/latency.h"
 
 namespace seedbed {
@@ -123,6 +124,7 @@ struct Fault {
   bool everything = true;                // heal
   std::optional<Range<Duration>> lasts;  // `for:`; without it until the end of the run
   std::optional<Latency> lasts_law;      // that, by a law; `lasts` is its mean
+  Direction direction = Direction::kAny;  // It narrows `only`.
 };
 
 /// The role of a process that came back from a crash with nothing, and asks the others what it
@@ -149,6 +151,7 @@ struct ChaosEntry {
   std::string ends_after;  // Its faults end early when this condition holds.
   /// `gap:`. The first fault begins at `from`, and `every` counts from the end of the previous one.
   bool alternates = false;
+  bool is_generated = false;  // A swarm drew it, so it may well affect no node.
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

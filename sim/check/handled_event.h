@@ -101,8 +101,8 @@ struct HandledEvent {
   [[gnu::cold, gnu::noinline]] void fail_with_state(std::string_view problem) const {
     std::string state;
     process.text(state);
-    report.fail(fmt::format("a server {}", problem), {n},
-                fmt::format("{} {} (its state: {})", to_text(n), problem, state));
+    report.fail(fmt::format("a server {}", problem), {n}, fmt::format("{} {}", to_text(n), problem),
+                std::move(state));
   }
   [[gnu::cold]] void fail_to_send(std::string_view name, NodeId to, bool sent) const {
     fail(fmt::format("{} is {}", name, sent ? "sent without a reason" : "not sent"),

@@ -12,8 +12,7 @@
 //   ... .invariant<ElectionSafety>("at most one leader per term")   // sim/protocol/builder.h
 //
 // An invariant passes only if it calls `report.examined()`, which it does wherever it compares
-// something. Otherwise the result lists it as not checked, with `kVacuousIf` as the reason. Without
-// `kVacuousIf`, every call counts as an examination, and the result says so beside the pass.
+// something. Otherwise the result lists it as not checked, with `kVacuousIf` as the reason.
 //
 // These members are optional:
 //
@@ -61,7 +60,7 @@ struct FaultRecord;
 /// What an invariant has examined so far in a run.
 struct Coverage {
   bool examined = false;
-  bool assumed = false;         // It has no `kVacuousIf`, so `examined` only says that it ran.
+  bool assumed = false;         // Its watch reports no coverage, so `examined` is an assumption.
   std::string_view vacuous_if;  // The reason to report if it examined nothing.
   std::string skipped;          // Why it cannot pass, whatever it examined; "" if it can.
 };
@@ -75,10 +74,13 @@ class Report {
     std::string message;
     std::string shape;
     std::vector<NodeId> nodes;
+    std::string state = {};  // The state of the failing process, if it explains the failure.
   };
 
-  void fail(std::string shape, std::vector<NodeId> nodes, std::string message) {
-    findings_.push_back({asked_, std::move(message), std::move(shape), std::move(nodes)});
+  void fail(std::string shape, std::vector<NodeId> nodes, std::string message,
+            std::string state = "") {
+    findings_.push_back(
+        {asked_, std::move(message), std::move(shape), std::move(nodes), std::move(state)});
   }
   /// Names a field that `why` should follow; call it next to `fail`. The message's own "slot 5",
   /// "term=3" and identifiers such as "c1#7" are followed without this call.
@@ -264,7 +266,7 @@ class Watch final : public WatchBase {
     for_each([&]<class I>(I& invariant, std::size_t i) {
       if constexpr (requires(const Servers<P>& servers) { invariant.at_end(servers, report); }) {
         if (!asked_[i]) return;
-        begin<I>(coverage_[i], report);
+        report.asks(I::kName, &coverage_[i]);
         invariant.at_end(Servers<P>(world), report);
       }
     });
@@ -306,7 +308,7 @@ class Watch final : public WatchBase {
     for_each([&]<class I>(I& invariant, std::size_t i) {
       if constexpr (requires { &I::when_settled; }) {
         if (!asked_[i]) return;
-        begin<I>(coverage_[i], report);
+        report.asks(I::kName, &coverage_[i]);
         invariant.when_settled(Servers<P>(world), report);
       }
     });
@@ -339,7 +341,7 @@ class Watch final : public WatchBase {
     if constexpr (kReportsCoverage<I>) {
       return {false, false, I::kVacuousIf, {}};
     } else {
-      return {false, true, "no event was relevant to it", {}};
+      return {false, false, "it never called `report.examined()`", {}};
     }
   }
   template <class Parameters>
@@ -357,11 +359,6 @@ class Watch final : public WatchBase {
     std::size_t i = 0;
     std::apply([&](auto&... invariants) { (visit(invariants, i++), ...); }, invariants_);
   }
-  template <class I>
-  static void begin(Coverage& coverage, Report& report) {
-    report.asks(I::kName, &coverage);
-    if constexpr (!kReportsCoverage<I>) coverage.examined = true;
-  }
   template <std::size_t... Is>
   void ask_all(const Touched& touched, const P& process, Report& report,
                std::index_sequence<Is...>) {
@@ -376,7 +373,7 @@ class Watch final : public WatchBase {
       if constexpr (requires { invariant.concerned(touched.node, process); }) {
         if (!invariant.concerned(touched.node, process)) return;
       }
-      begin<I>(coverage, report);
+      report.asks(I::kName, &coverage);
       invariant.after(Servers<P>(touched.world, touched.service), touched.node, process, report);
     }
   }

@@ -29,6 +29,7 @@ namespace seedbed {
 
 struct Workload;
 struct WorkloadConfig;
+struct ServerStatus;
 namespace calls {
 class Meter;
 class ServiceGraph;
@@ -131,6 +132,13 @@ struct TopicInfo {
   std::string_view see;    // "scenarios/saga/trip.yaml: what can be seen there"
 };
 
+/// A released name that scenarios may still use for some of the messages of another name.
+struct MessageAlias {
+  std::string_view name;
+  std::string_view message;
+  Direction direction = Direction::kAny;
+};
+
 struct ClientPlan;
 
 /// What is known before the first node boots.
@@ -163,6 +171,8 @@ struct NetworkServers {
   bool (*knows_role)(std::span<const Value> parameters, std::string_view role);
   /// Why a run without a workload has shown nothing of the servers, or "".
   std::string (*idle)(const World& world);
+  /// What has become of each server so far (sim/protocol/server_status.h).
+  std::vector<ServerStatus> (*status)(const World& world) = nullptr;
 };
 
 /// This machine, or what the scenario names, cannot do what a protocol needs: what() says why.
@@ -270,6 +280,7 @@ struct Protocol {
   /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
+  std::span<const MessageAlias> message_aliases = {};
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -328,7 +339,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 24;
+constexpr unsigned kPluginAbi = 25;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/run/availability_check.h"
 #include "sim/run/liveness.h"
+#include "sim/run/server_checks.h"
 #include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
 #include "sim/workload/workload.h"
@@ -66,28 +67,6 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
     return because(run.stopped_early() ? why_stopped(run) : coverage.vacuous_if);
   if (coverage.assumed) check.note = "it ran, but does not report what it examined";
   return check;
-}
-
-/// Why a run of real servers must not pass although no check has failed, or "". A server that does
-/// not start again after a crash hides what it has lost.
-std::string why_unproven(const Run& run, const std::vector<Operation>& operations) {
-  const Scenario& scenario = run.scenario();
-  const NetworkServers* const servers = scenario.protocol->network_servers;
-  if (servers == nullptr || run.stopped_early()) return "";
-  if (!scenario.workload) return servers->idle(run.world());
-  if (run.world().history().count(Completion::kOk) == 0) return "no operation was acknowledged";
-  const auto is_permanent = [](const FaultRecord& fault) {
-    return fault.info->harm != Harm::kNone && !fault.on.empty();
-  };
-  if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
-  std::size_t final_reads = 0;
-  for (const Operation& op : operations) {
-    if (op.invoked_at < scenario.final_reads_at()) continue;
-    if (op.completion == Completion::kOk) return "";
-    ++final_reads;
-  }
-  if (final_reads == 0 || !scenario.workload->listed.empty()) return "";
-  return "no final read succeeded: the servers did not recover, or need a longer `settle`";
 }
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
@@ -174,12 +153,6 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   }
   if (scenario.workload) add_workload_outcomes(run, outcomes);
   outcomes.push_back(progress_outcome(run, operations));
-  const CheckResult* const progress = std::get_if<CheckResult>(&outcomes.back());
-  if (const std::string why = why_unproven(run, operations); !why.empty()) {
-    if (progress == nullptr || progress->verdict == Verdict::kPass) {
-      outcomes.back() = undecided("progress", "run", why);
-    }
-  }
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
   }
@@ -196,6 +169,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(std::move(check));
   }
   if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
+  if (scenario.protocol->network_servers != nullptr) add_server_outcomes(run, operations, outcomes);
   return outcomes;
 }
 

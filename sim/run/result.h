@@ -14,6 +14,7 @@
 #include "sim/check/verdict/verdict.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/stable_latency.h"
+#include "sim/protocol/server_status.h"
 #include "sim/run/curve.h"
 #include "sim/workload/service_meter.h"
 #include "sim/world/world.h"
@@ -96,6 +97,7 @@ struct Result {
   std::vector<NotChecked> not_checked;  // no name is both here and in `checks`
   std::vector<calls::ServiceLoad> services;  // empty unless the workload is `calls`
   std::optional<MaelstromFigures> maelstrom;  // only of that protocol, if it had operations
+  std::vector<ServerStatus> servers;  // Empty unless the nodes are real servers.
 };
 
 class Run;

@@ -401,6 +401,12 @@ void Run::found(Report::Finding finding) {
                            std::move(finding.message),
                            std::move(finding.shape),
                            {{}, report_.take_subjects(finding.invariant)}});
+    Violation& violation = violations_.back();
+    violation.is_message_storm = violation.shape.starts_with(kMessageStorm);
+    if (!finding.state.empty()) {
+      violation.problem = violation.message;
+      violation.message += fmt::format(" (its state: {})", world_.names().rewritten(finding.state));
+    }
   }
   if (scenario_->on_violation != OnViolation::kStop) return;
   // A scenario that expects several violations runs on until it has seen them all.

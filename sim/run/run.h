@@ -19,8 +19,10 @@
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
+#include "sim/run/extension.h"
 #include "sim/run/handled_types.h"
 #include "sim/run/scenario.h"
+#include "sim/run/server_traffic.h"
 #include "sim/run/storm.h"
 #include "sim/run/temporal.h"
 #include "sim/workload/service_meter.h"
@@ -60,6 +62,10 @@ class Run {
   /// For scripts, which act from outside between two steps.
   World& world() { return world_; }
   const Injector& chaos() const { return chaos_; }
+  /// How much longer than planned the run has become; scenario() includes that time.
+  const Extension& extension() const { return extension_; }
+  /// One entry per server for plugins and real programs; empty for the built-in models.
+  const std::vector<ServerTraffic>& traffic() const { return traffic_; }
   /// In the order in which they were found.
   const std::vector<Violation>& violations() const { return violations_; }
   /// What one of the protocol's invariants has examined.
@@ -99,7 +105,7 @@ class Run {
   void identify_invariants(StateHasher& h) const;
 
  private:
-  enum Action : std::uint32_t { kHeal, kEnd, kNextStep, kHoldClients, kInstantEnds };
+  enum Action : std::uint32_t { kHeal, kEnd, kNextStep, kHoldClients, kInstantEnds, kClientsStop };
   static constexpr std::size_t kMostViolations = 100;
 
   void add_servers();
@@ -123,6 +129,8 @@ class Run {
   void tell_changes(const Step& step);
   void fire_triggers(const Step& step);
   void tell_faults();
+  void stop_or_extend_clients();
+  bool extends_settling();
   void end();
   void found_all(std::vector<Report::Finding> findings);
   void found(Report::Finding finding);
@@ -147,6 +155,8 @@ class Run {
   std::size_t steps_taken_ = 0;
   bool instant_ended_ = false;
   Cloned<HandledTypes> handled_types_;
+  Extension extension_;
+  std::vector<ServerTraffic> traffic_;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -110,6 +110,9 @@ struct Scenario {
   ExhaustBounds exhaust;       // For `exhaust`; no run depends on it.
   /// If set, these steps are all that happens, and nothing is left to timing.
   std::optional<std::vector<ScheduleStep>> schedule;
+  bool allows_lost_writes = false;  // Otherwise the loss of an acknowledged write fails a check.
+  /// `recovery` is checked even without `calm`. The reader sets this for plugins and real programs.
+  bool always_checks_recovery = false;
 
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }

@@ -37,9 +37,10 @@ struct ExhaustBounds {
 struct ScheduleStep {
   Stepper::Action action = Stepper::Action::kDeliver;
   NodeId node;
-  NodeId from = {};       // Only for a message.
-  std::string what = {};  // The message or the timer as a trace prints it, or only its name.
-  std::uint32_t nth = 0;  // Among the waiting events that match.
+  NodeId from = {};        // Only for a message.
+  std::string what = {};   // The message or the timer as a trace prints it, or only its name.
+  std::uint32_t nth = 0;   // Among the waiting events that match.
+  std::uint32_t kept = 0;  // For a crash: how many of the unsynced writes reach the disk.
 };
 
 /// Step i of a schedule, counted from 1, happens at i times this.

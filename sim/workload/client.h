@@ -31,7 +31,8 @@ namespace seedbed {
 /// `Attempt` is the client's own state for each operation in flight. `Messages` are the responses
 /// and timers that it handles, other than NextOperation and GiveUp.
 template <class Derived, class Attempt, class... Messages>
-class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminate, Messages...> {
+class ClientDriver
+    : public Process<Derived, NextOperation, GiveUp, Indeterminate, Extend, Messages...> {
  public:
   /// `number` is the client's zero-based index.
   ClientDriver(std::shared_ptr<const ClientPlan> plan, std::uint32_t number)
@@ -52,6 +53,10 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   void on(Context& ctx, const GiveUp& m) { complete(ctx, m.sequence, Completion::kInfo); }
   void on(Context& ctx, const Indeterminate& m) {
     if (open_.find(m.sequence) != nullptr) derived().on(ctx, GiveUp{m.sequence});
+  }
+  void on(Context& ctx, const Extend& extension) {
+    plan_ = plan_->extended(extension);
+    if (ctx.cancel(read_back_)) await_read_back(ctx);
   }
 
   // A client may hide these defaults with its own members.
@@ -119,7 +124,10 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   Open finish(Context& ctx, std::uint64_t sequence, Completion completion, Result result) {
     Open open = open_.take(sequence);
     ctx.cancel(open.ask_again);
-    ctx.cancel(open.give_up);
+    if (!ctx.cancel(open.give_up)) open_.note_timeout(sequence);
+    for (auto late = open_.take_late_responses(); late > 0; --late) {
+      ctx.history().note_late_response(ctx.true_now());
+    }
     ctx.history().complete(ctx.true_now(), open.operation, completion, std::move(result));
     return open;
   }
@@ -137,7 +145,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
 
   /// Schedules the timer ReadBack for the final reads.
   void await_read_back(Context& ctx) const {
-    ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
+    read_back_ = ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
   }
   /// Returns the timeout of a final read that only one server can respond to.
   Duration read_back_timeout() const {
@@ -151,6 +159,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   OpenOperations<Open> open_;
 
  private:
+  mutable TimerId read_back_;
+
   Derived& derived() { return static_cast<Derived&>(*this); }
   /// In an open loop, the next operation starts on schedule, regardless of responses.
   void await_arrival(Context& ctx) {

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 
+#include "sim/base/time.h"
+
 namespace seedbed {
 
 struct NextOperation {
@@ -22,6 +24,13 @@ struct GiveUp {
 struct ReadBack {
   static constexpr auto kName = "ReadBack";
   constexpr void describe(auto&) const {}
+};
+/// Tells a client that the run was extended (sim/run/extension.h).
+struct Extend {
+  static constexpr auto kName = "Extend";
+  Duration by;                // The end of the operations and the final reads are this much later.
+  bool reduces_load = false;  // From now on the client sends a fraction of its load.
+  constexpr void describe(auto& d) const { d("by", by)("reduces_load", reduces_load); }
 };
 
 }  // namespace seedbed

@@ -139,6 +139,8 @@ struct MaelstromConfig {
   bool unique_values = false;
   /// Whether a broadcast read may list a value twice, which Maelstrom does not detect.
   bool allows_duplicates = false;
+  /// With a `rate`, each operation starts on schedule even if the client still awaits a response.
+  bool open_loop = false;
 };
 
 struct WorkloadConfig {

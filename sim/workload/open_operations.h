@@ -29,8 +29,21 @@ class OpenOperations {
   }
   Open* find(std::uint64_t sequence) {
     const std::uint64_t at = sequence - first_;
-    return at < items_.size() && items_[at] ? &*items_[at] : nullptr;
+    if (at < items_.size() && items_[at]) return &*items_[at];
+    if (sequence < timed_out_.size() && timed_out_[sequence]) {
+      timed_out_[sequence] = false;
+      ++late_;
+    }
+    return nullptr;
   }
+  /// Marks an operation that has ended by its timeout. Looking for it means that a response is
+  /// late.
+  void note_timeout(std::uint64_t sequence) {
+    if (sequence >= timed_out_.size()) timed_out_.resize(sequence + 1);
+    timed_out_[sequence] = true;
+  }
+  /// Returns the number of late responses since the last call.
+  std::uint64_t take_late_responses() { return std::exchange(late_, 0); }
   /// Returns an operation, which must be open.
   Open& at(std::uint64_t sequence) {
     Open* const open = find(sequence);
@@ -65,8 +78,10 @@ class OpenOperations {
   }
 
   std::vector<std::optional<Open>> items_;
-  std::uint64_t first_ = 0;  // The sequence number of the first item.
-  std::size_t ended_ = 0;    // The number of leading items that have ended.
+  std::uint64_t first_ = 0;      // The sequence number of the first item.
+  std::size_t ended_ = 0;        // The number of leading items that have ended.
+  std::vector<bool> timed_out_;  // Indexed by sequence number.
+  std::uint64_t late_ = 0;
 };
 
 }  // namespace seedbed

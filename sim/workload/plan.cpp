@@ -71,6 +71,18 @@ std::shared_ptr<const ClientPlan> ClientPlan::make(const WorkloadConfig& config,
   return plan;
 }
 
+std::shared_ptr<const ClientPlan> ClientPlan::extended(const Extend& extension) const {
+  constexpr std::int64_t kReduction = 10;
+  auto plan = std::make_shared<ClientPlan>(*this);
+  plan->until = until + extension.by;
+  plan->read_back_at = read_back_at + extension.by;
+  if (extension.reduces_load) {
+    plan->slowdown = kReduction;
+    plan->config.think = std::max(config.think, config.timeout);
+  }
+  return plan;
+}
+
 std::uint64_t ClientPlan::quota(std::uint32_t client) const {
   if (is_listed()) return listed[client].size();
   if (!config.operations) return ~std::uint64_t{0};
@@ -84,6 +96,7 @@ Duration ClientPlan::wait(Time now, std::uint32_t client, std::uint64_t sequence
   const bool first = sequence == 0 && config.arrivals == Arrivals::kEven;
   if (first) share = share * (std::int64_t{client} + 1) / config.clients;  // they take turns
   if (config.busiest > 1) share = share_of(client, share);
+  share = share * slowdown;
   return config.rates.empty() ? share : at_changing_rate(now, share);
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/base/rng.h"
+#include "sim/workload/client_timers.h"
 #include "sim/workload/config.h"
 #include "sim/world/latency.h"
 
@@ -26,10 +27,14 @@ struct ClientPlan {
   std::vector<std::uint64_t> key_bounds;     // cumulative share of each key, of 2^64
   std::vector<std::vector<ListedOperation>> listed;  // of each client, by time; empty: drawn
   bool has_adapters = false;  // Requests go to the service kAdapterService of the client's node.
+  std::int64_t slowdown = 1;  // The waits of an open loop are multiplied by this.
 
   static std::shared_ptr<const ClientPlan> make(const WorkloadConfig& config, std::uint64_t seed,
                                                 Time until, Time read_back_at,
                                                 bool has_adapters = false);
+
+  /// Returns the plan with which a client continues after the run was extended.
+  std::shared_ptr<const ClientPlan> extended(const Extend& extension) const;
 
   bool is_listed() const { return !listed.empty(); }
   bool open_loop() const { return is_listed() || config.rate_millihertz.has_value(); }

@@ -14,6 +14,7 @@
 #include "sim/base/time.h"
 #include "sim/world/bursts.h"
 #include "sim/world/decision.h"
+#include "sim/world/direction.h"
 #include "sim/world/faults/fault_points.h"
 #include "sim/world/latency.h"
 
@@ -48,6 +49,7 @@ struct LinkConfig {
   std::optional<Probability> duplicate;
   std::optional<Reorder> reorder;
   std::optional<Probability> corrupt;
+  Direction direction = Direction::kAny;  // It narrows `only`.
 
   bool joins(NodeId a, NodeId b, std::uint64_t name_hash) const {
     return (only == 0 || only == name_hash) && joins(a, b);

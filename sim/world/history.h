@@ -86,6 +86,9 @@ class History {
   /// Records that the service responded with an error instead of a result. A refused
   /// compare-and-set and a mismatch both complete with kFail; only this call tells them apart.
   void note_refusal(OperationId id) { refusals_.append(id); }
+  /// Records that a response arrived after its operation had timed out.
+  void note_late_response(Time now) { late_responses_.append(now); }
+  const SharedLog<Time>& late_responses() const { return late_responses_; }
   /// Sets how long clients wait. An operation that ends that late without success has timed out.
   void set_timeout(Duration timeout) { timeout_ = timeout; }
   /// Later completions happen in this event of the run.
@@ -185,6 +188,7 @@ class History {
   SharedLog<std::string> answered_;  // beside returns_
   SharedLog<Change> changes_;        // what was noted
   SharedLog<OperationId> refusals_;
+  SharedLog<Time> late_responses_;
   std::optional<Duration> timeout_;
   FlatMap<std::uint32_t, Client> clients_;
   std::map<std::string_view, SideRequests> side_requests_;

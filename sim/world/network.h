@@ -54,6 +54,7 @@ struct Overlay {
   bool spares_clients = true;
   std::uint64_t rate = 0;  // kBandwidth: bits per second of the uplinks of `nodes`, at most
   std::uint64_t left = 0;  // kHold, kReplay: how many more messages it takes
+  Direction direction = Direction::kAny;
 };
 
 /// Nodes fall into classes, and messages between some pairs of classes are cut. Class 0 is
@@ -111,6 +112,8 @@ class Network {
   std::uint32_t add_overlay(Overlay overlay);
   /// Ends a cut or an overlay by the id that adding it gave.
   void remove(std::uint32_t id);
+  /// How many messages the overlay with this id has applied to, also after its removal.
+  std::uint64_t touched_by(std::uint32_t id) const { return id < touched_.size() ? touched_[id] : 0; }
   /// Some nodes deceive others: no message is merely one that arrives.
   void expect_traitors() {
     trusts_ = false;
@@ -172,6 +175,7 @@ class Network {
   bool routed_;  // not complete: messages travel hop by hop
   std::vector<Cut> cuts_;
   std::vector<Overlay> overlays_;
+  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of an overlay.
   std::vector<std::uint16_t> place_of_;  // by server, from 0: in which region it is
   std::uint32_t last_id_ = 0;
   bool unlimited_ = true;

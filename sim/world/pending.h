@@ -17,6 +17,7 @@ template <class T>
 class Pending {
  public:
   bool empty() const { return head_ == items_.size(); }
+  std::size_t size() const { return items_.size() - head_; }
   void push(T value) { items_.push_back(std::move(value)); }
   /// The oldest; there must be one.
   const T& front() const { return items_[head_]; }

@@ -60,6 +60,8 @@ class ProcessBase {
   virtual std::uint64_t epoch() const { return 0; }
   /// The described state, for people.
   virtual void text(std::string& out) const = 0;
+  /// The same text with its structure. The outline stays empty if the process has no `describe`.
+  virtual void outlined_text(std::string& out, TextOutline& /*outline*/) const { text(out); }
   /// The same, field by field.
   virtual void fields(FieldSink& /*sink*/) const {}
   /// Fields for temporal properties that the process cannot know itself, such as its lag behind
@@ -161,6 +163,15 @@ class Process : public ProcessBase {
     if constexpr (requires(TextWriter & w) { self.describe(w); }) {
       TextWriter writer(out);
       self.describe(writer);
+    }
+  }
+  void outlined_text(std::string& out, TextOutline& outline) const override {
+    const auto& self = static_cast<const Derived&>(*this);
+    if constexpr (requires(TextWriter & w) { self.describe(w); }) {
+      TextWriter writer(out, &outline);
+      self.describe(writer);
+    } else {
+      text(out);
     }
   }
   void fields(FieldSink& sink) const override {

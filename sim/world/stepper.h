@@ -36,7 +36,8 @@ class Stepper {
   struct Choice {
     Action action = Action::kDeliver;
     NodeId node;
-    std::size_t place = 0;  // Of the waiting event; a crash has none.
+    std::size_t place = 0;   // Of the waiting event; a crash has none.
+    std::uint32_t kept = 0;  // For a crash: how many of the unsynced writes reach the disk.
   };
 
   /// Keeps only the seed and the size of a sector.
@@ -48,6 +49,10 @@ class Stepper {
   static std::vector<Waiting> waiting(const World& world);
   /// Makes the chosen event the next one, or loses it. The caller carries out a crash.
   static void begin(World& world, const Choice& choice);
+  /// The number of writes of which a crash may leave any prefix on the node's disk.
+  static std::size_t tearable_writes(const World& world, NodeId n);
+  /// Makes the first `count` of those writes durable. A crash must follow.
+  static void tear(World& world, NodeId n, std::size_t count);
   /// Makes the timers wait that clients have set without a delay.
   static void hold_client_timers(World& world);
   /// Schedules an action after all events of this instant, including those that they cause.

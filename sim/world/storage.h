@@ -288,6 +288,9 @@ class Storage {
     gathers_ = 1 - gathers_;
     in_flight_ = true;
   }
+  /// How long the latest sync takes, or took.
+  Duration sync_time() const { return sync_time_; }
+  void note_sync_time(Duration time) { sync_time_ = time; }
   /// Writes of the batch under way that are not durable yet.
   std::size_t syncing_writes() const { return syncing().writes.size(); }
   std::uint64_t syncing_bytes() const { return syncing().bytes; }
@@ -362,6 +365,7 @@ class Storage {
   bool counts_bytes_ = false;
   std::uint32_t sector_ = 512;
   std::uint64_t sync_key_ = 0;
+  Duration sync_time_;
 };
 
 /// What a process finds on its disk when it starts.

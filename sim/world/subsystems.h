@@ -92,6 +92,7 @@ class CpuScheduler {
   NodeCores* cores_of(NodeId n) {
     return n.value <= node_cores_.size() ? node_cores_[n.value - 1].get() : nullptr;
   }
+  const NodeCores* cores_of(NodeId n) const { return const_cast<CpuScheduler*>(this)->cores_of(n); }
 
  private:
   void begin_work(World& w, NodeId id, NodeCores::Work work);
@@ -105,9 +106,11 @@ class CpuScheduler {
 class DiskController {
  public:
   std::uint32_t add_fault(DiskFault fault) { return faults_.add(std::move(fault)); }
+  std::uint64_t touched_by(std::uint32_t id) const { return faults_.touched_by(id); }
   void remove_fault(World& w, std::uint32_t id);
   static DiskMoment moment(const World& w, const Site& at);
   DiskCondition condition(const World& w, const Site& at) const {
+    faults_.touch(at.id);
     return condition_of(faults_, moment(w, at));
   }
   static void open_storage(const World& w, const Site& at);

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -65,6 +66,16 @@ struct Step {
   const Service* ran = nullptr;  // until the next event; null where no process may have changed
 };
 
+/// How long new work would wait for each of a node's resources.
+struct Backlog {
+  Duration cpu;
+  Duration disk;
+  Duration uplink;
+};
+
+/// Constructs a process as it is before its boot.
+using ProcessFactory = std::function<std::unique_ptr<ProcessBase>()>;
+
 class World {
  public:
   /// `spares` are servers that the world begins without, and that may join it.
@@ -73,6 +84,9 @@ class World {
   /// Adds the next node, with one service for each prototype; it boots after `delay`, but for
   /// the spares: those come right after the servers, before everybody else.
   NodeId add_node(std::vector<std::shared_ptr<const ProcessBase>> services, Duration delay = {});
+  /// Services with this prototype boot as a new process from `factory` instead of as a copy, so
+  /// that no two incarnations share what the prototype holds through a pointer.
+  void construct_afresh(const ProcessBase& prototype, ProcessFactory factory);
 
   /// Takes the earliest event and lets it happen; false when there is none. What it did is written
   /// where it is wanted: handed on in 16 bytes at a time it would be read before it is written.
@@ -120,6 +134,7 @@ class World {
   std::uint32_t incarnation(NodeId n) const { return node(n).incarnation; }
   /// When its processor is through with what it has handled so far.
   Time busy_until(NodeId n) const { return node(n).busy_until; }
+  Backlog backlog(NodeId n) const;
   /// Null while the node is down.
   const ProcessBase* process(NodeId n, ServiceId s = {}) const {
     return service(node(n), s).process;
@@ -211,6 +226,8 @@ class World {
   /// Until the id that this returns is passed to `remove_disk_fault`.
   std::uint32_t add_disk_fault(DiskFault fault) { return disks_.add_fault(std::move(fault)); }
   void remove_disk_fault(std::uint32_t id) { disks_.remove_fault(*this, id); }
+  /// How many disk operations that fault has applied to, also after its removal.
+  std::uint64_t touched_by_disk_fault(std::uint32_t id) const { return disks_.touched_by(id); }
   /// The last `count` durable entries of each log are gone when the node boots again: a bad sector.
   /// Only while it is down. Returns how many there were.
   std::uint64_t lose_tail(NodeId n, std::uint64_t count);
@@ -220,6 +237,8 @@ class World {
   void release_messages(std::uint32_t overlay) { links_.release(*this, overlay); }
   /// Begins the calm phase: from now on the configuration is `calmed`.
   void calm_down();
+  /// From now on messages cost no CPU time, and disks and uplinks have unlimited bandwidth.
+  void lift_capacity_limits();
   /// A slow sync, an uplink's backlog or a stalled stream can outlast the fault that caused it. The
   /// last of them so far ends at this time.
   Time backlog_until() const { return backlog_until_; }
@@ -240,6 +259,11 @@ class World {
   template <Described T>
   void inject(NodeId n, ServiceId service, T tag) {
     arm(site(n, node(n), service), {}, pool_.make(std::move(tag)));
+  }
+  /// Lets the node's first service handle the tag now, without an event. Only if up.
+  template <Described T>
+  void tell(NodeId n, T tag) {
+    handle_at_once(n, pool_.make(std::move(tag)));
   }
   const DiskConfig& disk_config() const { return config_.disk; }
   /// Invariants say what they read, so that `exhaust` knows what their verdict depends on.
@@ -312,6 +336,7 @@ class World {
   void happen(const Scheduler<Event>::Due& due, Node& n, PayloadHeader* payload, Step& step);
   void wake(NodeId id, Node& n, std::uint32_t incarnation, Step& step);
   std::uint32_t number_of(std::shared_ptr<const ProcessBase> prototype);
+  void handle_at_once(NodeId id, Payload tag);
   void stop(NodeId id, Node& n);
   void boot(NodeId n, std::uint32_t after);
   bool start(const Site& at);
@@ -332,6 +357,7 @@ class World {
   Services services_;
   std::vector<std::shared_ptr<const ProcessBase>> prototypes_;
   std::vector<const ProcessType*> types_;  // beside them
+  std::vector<std::pair<const ProcessBase*, ProcessFactory>> factories_;  // By prototype.
   std::vector<std::string_view> roles_{""};
   Lookahead objects_ahead_{6};
   Lookahead processes_ahead_{3};

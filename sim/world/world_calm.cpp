@@ -45,4 +45,23 @@ void World::calm_down() {
   }
 }
 
+void World::lift_capacity_limits() {
+  config_.cpu.per_message = config_.cpu.sign = config_.cpu.verify = {};
+  config_.disk.bandwidth = 0;
+  config_.network.bandwidth = 0;
+  network_.reconfigure(config_.network);
+}
+
+Backlog World::backlog(NodeId id) const {
+  const Node& n = node(id);
+  Backlog backlog{std::max(n.busy_until - now(), {}), {}, std::max(n.uplink_free - now(), {})};
+  if (n.has_mail()) {
+    backlog.cpu += config_.cpu.per_message * static_cast<std::int64_t>(n.inbox->size());
+  }
+  if (const NodeCores* const cores = cpus_.cores_of(id)) backlog.cpu += cores->backlog(now());
+  if (const Service& first = service(n, {}); first.dirty())
+    backlog.disk = first.storage->sync_time();
+  return backlog;
+}
+
 }  // namespace seedbed

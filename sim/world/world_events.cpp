@@ -62,6 +62,10 @@ NodeId World::add_node(std::vector<std::shared_ptr<const ProcessBase>> services,
   return id;
 }
 
+void World::construct_afresh(const ProcessBase& prototype, ProcessFactory factory) {
+  factories_.emplace_back(&prototype, std::move(factory));
+}
+
 std::uint32_t World::number_of(std::shared_ptr<const ProcessBase> prototype) {
   constexpr std::ptrdiff_t kRecent = 8;  // a million like nodes share theirs
   const auto known = std::find(prototypes_.end() - std::min(kRecent, std::ssize(prototypes_)),
@@ -228,7 +232,10 @@ void World::boot(NodeId id, std::uint32_t after) {
 /// False if its node went down over it.
 bool World::start(const Site& at) {
   if (disks_.fails_to_boot(*this, at)) return false;
-  services_.start(at.service, *prototypes_[at.service.prototype]);
+  const ProcessBase* const prototype = prototypes_[at.service.prototype].get();
+  const auto factory =
+      std::ranges::find(factories_, prototype, &decltype(factories_)::value_type::first);
+  services_.start(at.service, factory == factories_.end() ? *prototype : *factory->second());
   if (records_exchanges_) forget_exchange();
   Context ctx(*this, at);
   at.service.process->boot(ctx, Recovered(at.service.storage.get()));
@@ -440,9 +447,11 @@ void DiskController::begin_sync(World& w, const Site& at) const {
   Duration takes = pick(hash_on(storage.sync_key(), when), w.config_.disk.sync);
   if (w.config_.disk.bandwidth != 0) takes += writing_time(storage.syncing_bytes(), w.config_.disk);
   if (!faults_.empty()) {
+    faults_.touch(at.id);
     takes += slowness(faults_, moment(w, at));
     w.note_backlog(w.now() + takes);
   }
+  storage.note_sync_time(takes);
   w.scheduler_.at(w.now() + takes, 0,
                   {.head = {Event::Kind::kSync, at.service_id},
                    .node = at.id,

@@ -57,17 +57,20 @@ void World::restart(NodeId id) {
   scheduler_.at(now(), 0, {.head = Event::Kind::kBoot, .node = id});
 }
 
+void World::handle_at_once(NodeId id, Payload tag) {
+  const Site at = site(id, node(id), {});
+  Context ctx(*this, at);
+  at.service.process->handle(ctx, {}, pool_.header(tag));
+  pool_.release(tag);
+  note_role(at, at.service.process->role());
+}
+
 void World::terminate(NodeId id) {
   Node& n = node(id);
   if (n.state != Node::State::kUp) return;
   if (prototype(id).handles(kPayloadType<Terminate>)) {
     // This is no event of its own, which would wait behind the mail of a paused or busy node.
-    const Site at = site(id, n, {});
-    Context ctx(*this, at);
-    const Payload order = pool_.make(Terminate{});
-    at.service.process->handle(ctx, {}, pool_.header(order));
-    pool_.release(order);
-    note_role(at, at.service.process->role());
+    tell(id, Terminate{});
     while (n.is_paused()) resume(id);
     return;
   }

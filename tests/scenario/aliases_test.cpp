@@ -47,24 +47,30 @@ TEST(Aliases, EachKeyAliasNamesAKeyAndCollidesWithNone) {
   }
 }
 
-TEST(Aliases, EachParameterAliasNamesAParameterAndCollidesWithNone) {
-  for (const KeyAlias& alias : parameter_aliases()) {
-    const Protocol* protocol = find_protocol(alias.scope);
-    ASSERT_NE(protocol, nullptr) << alias.scope;
-    EXPECT_EQ(std::ranges::count(protocol->parameters, alias.released, &Parameter::name), 1)
-        << alias.scope << " has no parameter " << alias.released;
-    EXPECT_EQ(std::ranges::count(protocol->parameters, alias.standard, &Parameter::name), 0)
-        << alias.scope << " already has the parameter " << alias.standard;
+TEST(Aliases, NoProtocolUsesAParameterNameTwice) {
+  for (const Protocol* protocol : all_protocols()) {
+    std::set<std::string_view> seen;
+    for (const Parameter& p : protocol->parameters) {
+      EXPECT_TRUE(seen.insert(p.name).second) << protocol->name << " " << p.name;
+      EXPECT_TRUE(p.standard_name.empty() || seen.insert(p.standard_name).second)
+          << protocol->name << " " << p.standard_name;
+    }
   }
 }
 
+TEST(Aliases, ACopyOfAProtocolKeepsItsParameterNames) {
+  static Protocol copy = *find_protocol("event_log");
+  copy.name = "copy_of_event_log";
+  ASSERT_TRUE(add_protocol(copy));
+  EXPECT_EQ(Aliases(copy.name).path("with.min_insync_replicas", Spelling::kReleased),
+            "with.in_sync");
+}
+
 TEST(Aliases, NoNameAppearsTwiceInAScope) {
-  for (const auto table : {key_aliases(), parameter_aliases()}) {
-    std::set<std::pair<std::string_view, std::string_view>> seen;
-    for (const KeyAlias& alias : table) {
-      EXPECT_TRUE(seen.emplace(alias.scope, alias.released).second) << alias.released;
-      EXPECT_TRUE(seen.emplace(alias.scope, alias.standard).second) << alias.standard;
-    }
+  std::set<std::pair<std::string_view, std::string_view>> seen;
+  for (const KeyAlias& alias : key_aliases()) {
+    EXPECT_TRUE(seen.emplace(alias.scope, alias.released).second) << alias.released;
+    EXPECT_TRUE(seen.emplace(alias.scope, alias.standard).second) << alias.standard;
   }
 }
 

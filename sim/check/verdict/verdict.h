@@ -31,6 +31,9 @@ struct Violation {
   std::string message;        // what was expected, what was seen
   std::string shape;          // the way of failing, without ids, numbers or times
   Subjects subjects = {};
+  /// If `message` ends with the state of the failing process, this is the part before that state.
+  std::string problem = {};
+  bool is_message_storm = false;
 
   /// The same way of failing has the same fingerprint, whatever the seed.
   std::uint64_t fingerprint() const;

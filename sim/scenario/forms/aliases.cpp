@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/protocol/protocol.h"
+
 namespace seedbed {
 
 namespace {
@@ -25,9 +27,13 @@ bool keys_are_paths(std::string_view scope) {
 }  // namespace
 
 std::string_view Aliases::name(std::string_view scope, std::string_view key, Spelling to) const {
-  const bool is_parameter = scope == "with";
-  if (is_parameter) scope = protocol_;
-  for (const KeyAlias& alias : is_parameter ? parameter_aliases() : key_aliases()) {
+  if (const Protocol* protocol = scope == "with" ? find_protocol(protocol_) : nullptr) {
+    for (const Parameter& p : protocol->parameters) {
+      if (p.standard_name.empty() || (key != p.name && key != p.standard_name)) continue;
+      return to == Spelling::kReleased ? p.name : p.standard_name;
+    }
+  }
+  for (const KeyAlias& alias : key_aliases()) {
     if (alias.scope != scope || (key != alias.released && key != alias.standard)) continue;
     return to == Spelling::kReleased ? alias.released : alias.standard;
   }

@@ -3,7 +3,8 @@
 // Every key has a released name, which is used in C++, JSON output, databases, digests and the
 // names of random streams. Some keys also have a standard name, which the documentation and the
 // scenarios use. Both are accepted as input: the YAML tree and all key paths are converted to
-// released names before anything reads them. The names are listed in alias_table.cpp.
+// released names before anything reads them. alias_table.cpp lists those of keys, and a
+// parameter declares its own with `known_as`.
 //
 //   const Aliases aliases("event_log");
 //   aliases.path("with.min_insync_replicas", Spelling::kReleased);   // "with.in_sync"
@@ -24,13 +25,12 @@
 namespace seedbed {
 
 struct KeyAlias {
-  std::string_view scope;  // For a parameter, the name of its protocol.
+  std::string_view scope;
   std::string_view released;
   std::string_view standard;
 };
 
 std::span<const KeyAlias> key_aliases();
-std::span<const KeyAlias> parameter_aliases();
 
 enum class Spelling : bool { kReleased, kStandard };
 

@@ -21,6 +21,7 @@ class ActiveFaults {
  public:
   std::uint32_t add(Fault fault) {
     fault.id = ++last_;
+    touched_.resize(last_ + std::size_t{1});
     faults_.push_back(std::move(fault));
     return last_;
   }
@@ -42,6 +43,12 @@ class ActiveFaults {
       if (std::ranges::find(fault.nodes, n) != fault.nodes.end()) visit(fault);
     }
   }
+  /// Counts one operation of this node for each fault on it.
+  void touch(NodeId n) const {
+    each_on(n, [&](const Fault& fault) { ++touched_[fault.id]; });
+  }
+  /// How many operations were counted for this fault, also after its removal.
+  std::uint64_t touched_by(std::uint32_t id) const { return touched_.at(id); }
   bool any_on(NodeId n) const {
     bool any = false;
     each_on(n, [&](const Fault&) { any = true; });
@@ -51,6 +58,7 @@ class ActiveFaults {
  private:
   std::vector<Fault> faults_;
   std::uint32_t last_ = 0;
+  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of a fault.
 };
 
 }  // namespace seedbed

@@ -1,0 +1,10 @@
+// Selects messages by whether a client sends or receives them.
+#pragma once
+
+#include <cstdint>
+
+namespace seedbed {
+
+enum class Direction : std::uint8_t { kAny, kFromClient, kToClient };
+
+}  // namespace seedbed
