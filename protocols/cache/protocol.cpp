@@ -196,20 +196,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.lease + p.timeout * 20 + std::min(p.takes * 1'000, 10_s) + world.disk.restart;
 }
 
-/// The database sheds no load, so an overload can outlast its cause. This is an excuse only if the
-/// clients' requests exceeded its capacity, and it has really been that busy.
-std::string cannot_recover(const World& world) {
-  const Database* const database = Servers<Database>(world)[kDatabaseId];
-  if (database == nullptr || !world.calm_since()) return "";
-  const Parameters& p = database->parameters();
-  const auto is_early = [&](const Operation& op) { return op.invoked_at < *world.calm_since(); };
-  const std::int64_t requests = std::ranges::count_if(world.history().operations(), is_early);
-  const auto served = static_cast<std::int64_t>(database->loads() + database->log().size());
-  const Duration capacity = (*world.calm_since() - Time{}) * world.config().cpu.cores;
-  const bool is_overloaded = p.takes * requests > capacity && p.takes * served > capacity;
-  return is_overloaded ? "the clients overloaded the database" : "";
-}
-
 /// An application that crashes may not have invalidated its last write, so eventual consistency
 /// requires entries to expire.
 std::string_view promises(std::span<const Value> values) {
@@ -268,7 +254,6 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .promises = promises,
     .needs_every_server = true,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
 };

@@ -12,7 +12,6 @@
 #include "protocols/paxos/state_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
-#include "sim/world/request_window.h"
 
 namespace seedbed::paxos {
 
@@ -193,33 +192,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return std::min(*bound, timeout.max * 8 + learning + world.disk.restart) + next_repeat;
 }
 
-/// Whether snapshots take more than half of the disk's bandwidth at the load of the recovery phase.
-/// A snapshot holds every response since its client's oldest open request, so its size is the
-/// request rate times the longest latency. Acceptances queue behind it, and with only `alpha` open
-/// slots the leader cannot make up for that with larger batches.
-bool snapshots_saturate_disk(const World& world, const Parameters& parameters) {
-  const Int128 bandwidth = world.config().disk.bandwidth;
-  if (bandwidth == 0 || parameters.snapshot_entries == 0) return false;
-  const Time since = world.calm_since().value_or(Time{});
-  Time last = since;
-  Duration latency;
-  Int128 requests = 0;
-  for (const Operation& op : world.history().operations()) {
-    if (op.invoked_at < since) continue;
-    ++requests;
-    last = std::max(last, op.invoked_at);
-    latency = std::max(latency, std::min(op.returned_at, world.now()) - op.invoked_at);
-  }
-  if (last == since) return false;
-  Digester record;
-  kv::Record{}.describe(record);
-  const std::int64_t period = (last - since).count();
-  const Int128 snapshot_bits = requests * latency.count() * record.bytes() * 8 / period;
-  const Int128 bits_per_second = snapshot_bits * requests * (1_s).count() / period /
-                                 std::max(parameters.snapshot_entries, parameters.alpha / 2);
-  return 2 * bits_per_second > bandwidth;
-}
-
 /// A member that lags behind may need the acceptors of any slot that it does not know to be chosen,
 /// so those must have kept both of their quorums. A replica without a vote may never get one while
 /// a member is down.
@@ -240,7 +212,6 @@ std::string cannot_recover(const World& world) {
     }
   }
   if (informed == nullptr) return "no replica is up";
-  const Parameters& parameters = informed->parameters();
   Slot open = informed->chosen() + 1;
   for (const NodeId n : informed->configurations().back().members & up) {
     open = std::min(open, replicas[n]->chosen() + 1);
@@ -253,10 +224,7 @@ std::string cannot_recover(const World& world) {
     return fmt::format("only {} of the {} acceptors of slot {} can vote", usable.size(),
                        members.size(), first);
   }
-  if (parameters.alpha == 0) return "";
-  const bool is_overloaded =
-      exceeds_window(world, parameters.alpha) || snapshots_saturate_disk(world, parameters);
-  return is_overloaded ? "alpha allows too few open slots for the load" : "";
+  return "";
 }
 
 /// Of any configuration that somebody knows.

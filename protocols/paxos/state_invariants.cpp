@@ -255,10 +255,6 @@ void CaughtUp::check_member(const Observed& member, const Replica& leader) {
   const World& world = member.world();
   const Replica& r = member.process;
   member.require(r.leader_ == leader.self(), "does not follow the leader");
-  // A replica learns `max_entries` decrees per round trip, which a long log may leave no time for.
-  const auto trips = static_cast<std::int64_t>(leader.log().size() / r.parameters().max_entries);
-  const Time calm = std::max(world.calm_since().value_or(Time{}), world.backlog_until());
-  if (slowest_message(world.config()) * 4 * trips > world.now() - calm) return;
   member.require(r.chosen() == leader.chosen(), "has not learned all chosen values");
   member.require(r.chosen() != leader.chosen() || r.store_.image() == leader.store_.image(),
                  "has a store that differs from the leader's");

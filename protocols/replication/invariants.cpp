@@ -97,13 +97,6 @@ void ReplicasAgree::at_end(const Servers<Server>& servers, Report& report) {
       if (s == nullptr || s == leader || s->epoch() != leader->epoch()) continue;
       report.examined();
       if (s->commit() >= leader->commit()) continue;
-      // Requests that waited on a slow link may have reached the leader only just now.
-      const Time backlog = servers.world().backlog_until();
-      const Duration drain = leader->parameters().heartbeat * kMinHeartbeats;
-      if (backlog > Time{} && servers.world().now() < backlog + drain) {
-        return report.skip(
-            "the run was too short: a disk or link had a backlog until near its end");
-      }
       report.fail(
           "a replica has not caught up", {NodeId{i}},
           fmt::format("at the end of the run, {} has committed up to entry {}, but its leader {} "

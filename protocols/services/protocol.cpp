@@ -147,39 +147,6 @@ bool clocks_spoil_tokens(const World& world, Duration token_life) {
   return token_life > Duration{} && fastest - slowest >= token_life / 2;
 }
 
-/// A caller that has no means of avoiding a lost instance keeps sending it a fraction of its calls,
-/// each of which holds a pool slot until it times out. By Little's law, they hold rate × fraction ×
-/// timeout slots on average. Up to half of the pool, that leaves room for most of the other calls.
-bool lost_instances_fill_pool(const World& world, const Instance& caller) {
-  const Parameters& p = caller.parameters();
-  const bool ignores_load = p.balance == traffic::Balance::kRandom ||
-                            p.balance == traffic::Balance::kRoundRobin ||
-                            (p.balance == traffic::Balance::kLeastRequests && p.choices == 1);
-  bool is_any_down = false;
-  for (std::uint32_t n = 1; n <= caller.graph().instances(); ++n) is_any_down |= !world.is_up({n});
-  if (!ignores_load || !is_any_down) return false;
-  const auto& operations = world.history().operations();
-  const auto is_late = [&](const Operation& op) { return op.invoked_at > *world.calm_since(); };
-  const std::int64_t requests = std::ranges::count_if(operations, is_late);
-  if (requests == 0) return false;
-  const ServiceGraph& graph = caller.graph();
-  const calls::Service& service = graph[caller.service_number()];
-  const Duration between_calls = (operations.back().invoked_at - *world.calm_since()) *
-                                 service.instances / (requests * service.fan_out);
-  return std::ranges::any_of(caller.callees(), [&](const Instance::Callee& callee) {
-    if (callee.policy.ejection || callee.policy.connections > 0) return false;
-    std::int64_t called = 0;
-    std::int64_t lost = 0;
-    for (std::uint32_t i = 0; i < callee.instances; ++i) {
-      if (std::ranges::count(callee.gone, i) > 0) continue;
-      ++called;
-      if (!world.is_up({graph.first_of(callee.service).value + i})) ++lost;
-    }
-    return lost > 0 &&
-           callee.policy.timeout * lost * 2 / called / callee.policy.pool > between_calls;
-  });
-}
-
 /// Callers avoid a lost instance, unless a ring keeps sending them there. The autoscaler replaces
 /// it, but that takes longer than the recovery time.
 std::string cannot_recover(const World& world) {
@@ -195,10 +162,6 @@ std::string cannot_recover(const World& world) {
   const ServiceGraph& graph = first->graph();
   std::vector<std::uint32_t> lost(graph.size());
   for (NodeId n{1}; n.value <= graph.instances(); ++n.value) {
-    const Instance* const instance = Servers<Instance>(world)[n];
-    if (instance != nullptr && lost_instances_fill_pool(world, *instance)) {
-      return "calls to a permanently lost instance hold more than half of a caller's pool";
-    }
     if (world.is_up(n)) continue;
     const std::uint32_t service = graph.service_of(n);
     if (is_pinned || ++lost[service] * 3 > graph[service].instances) {

@@ -147,12 +147,6 @@ void Settled::at_end(const Servers<Server>& servers, Report& report) {
     }
   }
   if (is_rebalancing(servers, report)) return;
-  const World& world = servers.world();
-  const Duration retry =
-      servers[kCoordinator]->parameters().heartbeat * (Parameters::kBeatsBetweenMoves + 2);
-  if (world.calm_since() && world.backlog_until() + retry > world.now()) {
-    return report.skip("a slow disk or link was still busy shortly before the end of the run");
-  }
   const std::vector<NodeId>& owners = servers[kCoordinator]->owners();
   const std::vector<Range>& ranges = servers[kCoordinator]->configuration().ranges.all;
   for (std::size_t i = 0; i < owners.size(); ++i) {

@@ -85,11 +85,6 @@ void IndexAgrees::at_end(const Servers<Server>& servers, Report& report) {
   }
   const Server& any = *servers[{1}];
   if (any.parameters().index != Index::kGlobal) return report.skip("there is no global index");
-  const Time backlog = servers.world().backlog_until();
-  const Duration drain = (any.parameters().retry + any.parameters().patience) * 2 + 1_s;
-  if (backlog > Time{} && servers.world().now() < backlog + drain) {
-    return report.skip("the run was too short: a disk or link had a backlog until near its end");
-  }
   const auto knows = [&](NodeId index, const Row& row) {
     const Row* const known = servers[index]->index().find(row.id);
     return known != nullptr && known->version >= row.version;

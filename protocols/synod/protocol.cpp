@@ -11,7 +11,6 @@
 #include "protocols/synod/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/world/leader_timeouts.h"
-#include "sim/world/request_window.h"
 
 namespace seedbed::synod {
 
@@ -167,9 +166,7 @@ std::string cannot_recover(const World& world) {
     return fmt::format("the acceptors of slot {} have lost their majority",
                        std::max<Slot>(first, 1));
   }
-  // Each slot takes both phases, but requests wait for one, so bursts need less room.
-  if (informed->alpha() == 0 || !exceeds_window(world, informed->alpha() * 2 / 3)) return "";
-  return "alpha allows too few open slots for the load";
+  return "";
 }
 
 /// An acceptor cannot know that its disk is a new one, or that a sync lied.

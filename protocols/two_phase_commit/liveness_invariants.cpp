@@ -31,11 +31,6 @@ bool has_been_quiet(const World& world, Duration period, Report& report) {
   const auto began_before = [since](const Operation& op) { return op.invoked_at < since; };
   since += kRetrySpacing * std::ranges::count_if(operations, began_before);
   for (const Operation& op : operations) since = std::max(since, op.invoked_at);
-  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
-    if (!world.is_up(n) || world.busy_until(n) < world.now()) continue;
-    report.skip("a server was still processing its message backlog");
-    return false;
-  }
   if (world.now() - since >= period) return true;
   report.skip("the settling period was too short for the last transactions to finish");
   return false;

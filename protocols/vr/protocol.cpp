@@ -139,29 +139,20 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 }
 
 /// The group needs a majority, and all of its replicas until each has begun its first life.
-/// With small messages, `recovery` allows ten timeouts for the transfer of a log.
 std::string cannot_recover(const World& world) {
   const Servers<Replica> replicas(world);
   const std::uint32_t members = world.initial_servers();
   std::uint32_t up = 0;
   bool is_meeting = false;
-  Parameters parameters;
   for (const NodeId n : ServerSet::first(members)) {
     if (replicas[n] == nullptr) continue;
     ++up;
-    parameters = replicas[n]->parameters();
     is_meeting |= replicas[n]->status() == Status::kNew;
   }
   if (up * 2 <= members) return fmt::format("only {} of {} replicas are up", up, members);
   if (up < members && is_meeting)
     return "a replica was lost before the group finished its initial handshake";
-  const Time calm = world.calm_since().value_or(world.now());
-  const auto is_early = [&](const Operation& op) { return op.invoked_at < calm; };
-  const auto trips = std::ranges::count_if(world.history().operations(), is_early) /
-                     parameters.max_entries;
-  const Duration transfer = slowest_message(world.config()) * 2 * trips;
-  if (parameters.max_entries >= 16 || transfer < parameters.view_change_timeout.max * 10) return "";
-  return "the log is too long to be transferred at max_entries per round trip";
+  return "";
 }
 
 /// That there was an earlier life is the one thing that a disk is asked to remember. (An empty or a

@@ -202,13 +202,9 @@ void CaughtUp::when_settled(const Servers<Replica>& servers, Report& report) con
   const Parameters& parameters = primary->parameters();
   const Duration message = slowest_message(world.config());
   if (world.now() - last_request_ < (parameters.heartbeat + message) * 4) return;
-  // A replica fetches `max_entries` operations per round trip, which a long log may not allow for.
-  const auto trips = static_cast<std::int64_t>(primary->log().size() / parameters.max_entries);
-  const Time calm = std::max(world.calm_since().value_or(Time{}), world.backlog_until());
-  const bool had_time = message * 4 * trips < world.now() - calm;
   for (const NodeId n : members) {
     const Replica* r = servers[n];
-    if (r == nullptr || (r != primary && !had_time)) continue;
+    if (r == nullptr) continue;
     const Observed member{servers, n, *r, report};
     member.require(r->status() == Status::kNormal && r->view() == primary->view(),
                    "has not joined the primary's view");

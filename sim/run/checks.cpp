@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/run/availability_check.h"
 #include "sim/run/liveness.h"
+#include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
 #include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
@@ -51,6 +52,9 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   CheckResult check = as_found(run, info.name);
   if (check.verdict == Verdict::kFail) return check;
   if (const auto why = reason_to_omit(run.scenario(), info); !why.empty()) return because(why);
+  if (info.kind == InvariantKind::kLiveness && run.scenario().calm == run.extension().calm) {
+    return because("the scenario has no recovery phase (`calm`)");
+  }
   if (info.kind == InvariantKind::kLiveness) {
     if (run.stopped_early() || run.measured())
       return because(run.measured() ? kMeasured : why_stopped(run));
@@ -70,7 +74,13 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
 }
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
-  if (!run.scenario().progress) return unchecked("progress", "run", "`progress: off` is set");
+  if (!run.scenario().progress) {
+    const bool is_swarm = std::ranges::any_of(run.scenario().chaos, &ChaosEntry::is_generated);
+    return unchecked("progress", "run",
+                     is_swarm
+                         ? "a swarm's random faults may stop the service for any length of time"
+                         : "`progress: off` is set");
+  }
   if (run.measured()) return unchecked("progress", "run", kMeasured);
   if (run.stopped_early()) return undecided("progress", "run", why_stopped(run));
   return check_progress(run, operations);
@@ -79,11 +89,14 @@ CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& oper
 CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& operations) {
   const auto because = [](std::string_view why) { return unchecked("recovery", "run", why); };
   const Scenario& scenario = run.scenario();
-  if (scenario.protocol->recovery == nullptr && scenario.calm == Duration{}) {
-    return because("the protocol declares no recovery time");
-  }
+  const bool is_due = scenario.protocol->recovery != nullptr || scenario.calm > Duration{};
   if (!scenario.workload) return because("there is no workload");
-  if (!is_selected(scenario, "recovery")) return because(kNotListed);
+  if (!checks_recovery(scenario)) {
+    if (is_due) return because(kNotListed);
+    return because(scenario.always_checks_recovery ? "the scenario expects a different violation"
+                                                   : "the protocol declares no recovery time");
+  }
+  if (!is_due && !had_fault(run)) return because("there was no fault");
   if (run.measured()) return because(kMeasured);
   if (run.stopped_early()) return because(why_stopped(run));
   return check_recovery(run, operations);
@@ -182,14 +195,28 @@ void date_by_reply(Violation& violation, const std::vector<Operation>& operation
   }
 }
 
+/// Whether the check first failed in the same event as an expected one. One bug often breaks
+/// several invariants at once, and a later release may add another.
+bool accompanies_an_expected_violation(const Run& run, const CheckResult& check) {
+  const std::vector<Violation>& found = run.violations();
+  const auto own = std::ranges::find(found, check.name, &Violation::check);
+  return own != found.end() && std::ranges::any_of(found, [&](const Violation& other) {
+           return other.event == own->event && run.scenario().expects_violation_of(other.check);
+         });
+}
+
+bool is_expected(const Run& run, const CheckResult& check) {
+  return run.scenario().expects_violation_of(check.name) ||
+         accompanies_an_expected_violation(run, check);
+}
+
 /// Unexpected violations come first, so that an expected one cannot hide them.
 std::optional<Violation> first_violation_of(const Run& run,
                                             const std::vector<CheckResult>& checks) {
   const Scenario& scenario = run.scenario();
   const auto rank = [&](const CheckResult& check) {
     const bool at_end = check.kind == "history" || check.kind == "run";
-    return std::tuple(scenario.expects_violation_of(check.name),
-                      check.name != scenario.expect_violates,
+    return std::tuple(is_expected(run, check), check.name != scenario.expect_violates,
                       at_end ? run.world().events() : check.violations.front().event);
   };
   const CheckResult* first = nullptr;
@@ -201,11 +228,14 @@ std::optional<Violation> first_violation_of(const Run& run,
   return first->violations.front();
 }
 
-bool is_as_expected(const Scenario& scenario, const Result& result) {
+bool is_as_expected(const Run& run, const Result& result) {
+  const Scenario& scenario = run.scenario();
   if (scenario.expect_violates.empty()) return result.verdict == Verdict::kPass;
   std::vector<std::string> failed;
   for (const CheckResult& check : result.checks) {
-    if (check.verdict == Verdict::kFail) failed.push_back(check.name);
+    if (check.verdict != Verdict::kFail) continue;
+    if (!is_expected(run, check)) return false;
+    if (scenario.expects_violation_of(check.name)) failed.push_back(check.name);
   }
   return std::ranges::is_permutation(failed, scenario.expected_violations());
 }
@@ -236,7 +266,7 @@ void add_checks(const Run& run, const std::vector<Operation>& operations, Result
     for (Violation& violation : check.violations) date_by_reply(violation, operations);
   }
   result.first_violation = first_violation_of(run, result.checks);
-  result.as_expected = is_as_expected(run.scenario(), result);
+  result.as_expected = is_as_expected(run, result);
 }
 
 }  // namespace seedbed

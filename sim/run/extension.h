@@ -6,7 +6,6 @@
 // Overload thus lengthens the bound, but never removes it.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "sim/base/time.h"
@@ -20,19 +19,20 @@ struct Scenario;
 struct Extension {
   Duration calm;    // Added to the scenario's recovery phase.
   Duration settle;  // Added to its settling phase.
-  /// If set, `recovery` examines the operations that begin from then on, whatever the protocol's
-  /// recovery time is.
-  std::optional<Time> recovered_at = {};
-  std::string overload = {};  // The evidence of overload, or "".
-  /// When the load was reduced, because it exceeds the servers' capacity even without faults.
-  std::optional<Time> relieved_at = {};
+  /// `recovery` examines no operation that began earlier, whatever the protocol's recovery time is.
+  Time examined_from = {};
+  /// The service was seen to work again before its recovery time had passed.
+  bool recovered_early = false;
+  std::string overload = {};  // The first evidence of overload, or "".
+  bool is_relieved = false;   // The load was reduced, because it exceeds the servers' capacity.
 };
 
 /// Whether the run decides, when its clients are due to stop, if they should continue.
 bool may_extend_recovery(const Scenario& scenario);
 /// Call this when the clients are due to stop. They continue if `calm` has grown in the result.
 Extension extend_recovery(const Run& run);
-/// Returns how much longer to wait for liveness invariants that do not hold yet, which may be zero.
+/// Call this when the run is due to end. Returns how much longer it would wait for an invariant
+/// about the final state that does not hold yet, which may be zero.
 Duration extra_settling(const Run& run);
 
 }  // namespace seedbed

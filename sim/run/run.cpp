@@ -83,6 +83,9 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
   }
   world_.schedule_action(Time{} + scenario_->duration, kHeal);
   world_.schedule_action(scenario_->end(), kEnd);
+  if (scenario_->calm > Duration{} && may_extend_recovery(*scenario_)) {
+    world_.schedule_action(scenario_->clients_stop(), kClientsStop);
+  }
   chaos_.start(world_);
   if (scenario_->schedule) begin_schedule();
 }
@@ -306,8 +309,11 @@ bool Run::measured() const {
 void Run::act(std::uint32_t action) {
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kHeal) chaos_.heal(world_);
+  if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
+    stop_or_extend_clients();
+  }
   if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
-  if (action == kEnd) end();
+  if (action == kEnd && !is_stale_end() && !extends_settling()) end();
   if (action > kEnd && scenario_->schedule) act_on_schedule(action);
 }
 
@@ -324,12 +330,7 @@ void Run::end() {
   for (Cloned<MeasureBase>& measure : measures_) {
     if (!measure->value()) measure->end(world_);
   }
-  if (!scenario_->schedule || is_at_rest(world_)) {
-    for (Cloned<WatchBase>& watch : watches_) watch->end(world_, report_);
-  }
-  if (scenario_->calm > Duration{} && why_not_settled(*this).empty()) {
-    for (Cloned<WatchBase>& watch : watches_) watch->settled(world_, report_);
-  }
+  check_final_state(watches_, report_);
   if (!report_.empty()) found_all(report_.take());
   if (temporal_) {
     temporal_->end(world_, report_);
@@ -378,14 +379,21 @@ SEEDBED_HOT void Run::finish_exchange(const Step& step) {
   if (handled_types_ && handled && step.node.value <= world_.servers()) {
     handled_types_->add(*world_.payloads().header(handled).type);
   }
+  if (step.node.value - 1 < traffic_.size()) count_traffic(world_, step.node, traffic_);
   world_.forget_exchange();
 }
 
 void Run::found_all(std::vector<Report::Finding> findings) {
+  const bool was_over = over_;
+  const bool is_expected = std::ranges::any_of(findings, [this](const Report::Finding& finding) {
+    return scenario_->expects_violation_of(finding.invariant);
+  });
   for (Report::Finding& finding : findings) {
     finding.message = world_.names().rewritten(std::move(finding.message));
     found(std::move(finding));
   }
+  // Other checks that the expected bug breaks in the same event do not cut the run short.
+  if (is_expected && !was_over) over_ = over_ && has_all_expected_violations();
 }
 
 void Run::found(Report::Finding finding) {
@@ -410,8 +418,13 @@ void Run::found(Report::Finding finding) {
   }
   if (scenario_->on_violation != OnViolation::kStop) return;
   // A scenario that expects several violations runs on until it has seen them all.
-  over_ |= !scenario_->expects_violation_of(finding.invariant) ||
-           std::ranges::all_of(scenario_->expected_violations(), has_failed);
+  over_ |= !scenario_->expects_violation_of(finding.invariant) || has_all_expected_violations();
+}
+
+bool Run::has_all_expected_violations() const {
+  return std::ranges::all_of(scenario_->expected_violations(), [this](const std::string& check) {
+    return std::ranges::find(violations_, check, &Violation::check) != violations_.end();
+  });
 }
 
 }  // namespace seedbed

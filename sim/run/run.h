@@ -62,7 +62,7 @@ class Run {
   /// For scripts, which act from outside between two steps.
   World& world() { return world_; }
   const Injector& chaos() const { return chaos_; }
-  /// How much longer than planned the run has become; scenario() includes that time.
+  /// How much longer than planned the run has become. scenario() includes its `calm`.
   const Extension& extension() const { return extension_; }
   /// One entry per server for plugins and real programs; empty for the built-in models.
   const std::vector<ServerTraffic>& traffic() const { return traffic_; }
@@ -91,7 +91,10 @@ class Run {
   /// The fault that would become this one of `chaos().records()` does not happen.
   void leave_out_fault(std::size_t record) { chaos_.leave_out(record); }
   /// It is over at `at`, and judged by what happened until then.
-  void end_at(Time at) { world_.schedule_action(at, kEnd); }
+  void end_at(Time at) {
+    cut_off_at_ = std::min(cut_off_at_, at);
+    world_.schedule_action(at, kEnd);
+  }
 
   // --- runs with a schedule (run_schedule.cpp)
 
@@ -130,7 +133,10 @@ class Run {
   void fire_triggers(const Step& step);
   void tell_faults();
   void stop_or_extend_clients();
+  bool is_stale_end() const;
   bool extends_settling();
+  void check_final_state(std::vector<Cloned<WatchBase>>& watches, Report& report) const;
+  bool has_all_expected_violations() const;
   void end();
   void found_all(std::vector<Report::Finding> findings);
   void found(Report::Finding finding);
@@ -156,6 +162,7 @@ class Run {
   bool instant_ended_ = false;
   Cloned<HandledTypes> handled_types_;
   Extension extension_;
+  Time cut_off_at_ = Time::never();
   std::vector<ServerTraffic> traffic_;
 };
 

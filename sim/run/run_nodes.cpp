@@ -9,9 +9,9 @@
 namespace seedbed {
 
 /// Tells a server's process all that it must know before it boots.
-static std::shared_ptr<const ProcessBase> deployed(std::unique_ptr<ProcessBase> process,
-                                                   const Protocol& protocol,
-                                                   const Deployment& deployment) {
+static std::unique_ptr<ProcessBase> deployed(std::unique_ptr<ProcessBase> process,
+                                             const Protocol& protocol,
+                                             const Deployment& deployment) {
   const WorkloadConfig* const workload = deployment.workload;
   if (protocol.use_workflow != nullptr && workload != nullptr && workload->workflow.workflow) {
     protocol.use_workflow(*process, workload->workflow.workflow);
@@ -24,27 +24,42 @@ static std::shared_ptr<const ProcessBase> deployed(std::unique_ptr<ProcessBase> 
   return process;
 }
 
-/// Creates one process of each class, with the scenario's mutant in place of its base class.
-static std::vector<std::unique_ptr<ProcessBase>> make_servers(const Scenario& scenario) {
+using Make = decltype(Protocol::make);
+
+/// Returns the factory of each class, with the scenario's mutant in place of its base class.
+static std::vector<Make> makers_of_servers(const Scenario& scenario) {
   const Protocol& protocol = *scenario.protocol;
-  auto processes = protocol.make_each(scenario.parameters);
+  std::vector<Make> makers;
+  for (const NodeClass& node_class : protocol.node_classes) makers.push_back(node_class.make);
+  makers.push_back(protocol.make);
   const auto mutant = std::ranges::find(protocol.mutants, scenario.mutant, &MutantInfo::name);
-  if (mutant == protocol.mutants.end()) return processes;
+  if (mutant == protocol.mutants.end()) return makers;
+  const auto type_of = [&](Make make) { return &make(scenario.parameters)->type(); };
   bool is_used = false;
-  for (std::unique_ptr<ProcessBase>& process : processes) {
-    auto mutated = mutant->make(scenario.parameters);
-    if (processes.size() > 1 && &mutated->type() != &process->type()) continue;
-    process = std::move(mutated);
+  for (Make& make : makers) {
+    if (makers.size() > 1 && type_of(mutant->make) != type_of(make)) continue;
+    make = mutant->make;
     is_used = true;
   }
   SEEDBED_ASSERT(is_used, "the mutant {} derives from none of the classes of {}", mutant->name,
                  protocol.name);
-  return processes;
+  return makers;
 }
 
-static Deployment deployment_of(const Scenario& scenario) {
+/// A deployment may take time in proportion to the cluster, so a large cluster shares one. The
+/// hosts of real programs keep the state of the whole run in theirs.
+static bool is_constructed_at_each_boot(const Scenario& scenario) {
+  constexpr std::uint32_t kMostDeployedAgain = 64;
+  const Protocol& protocol = *scenario.protocol;
+  const bool is_deployed = protocol.deploy != nullptr || protocol.use_groups != nullptr;
+  return !protocol.real_programs && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
+}
+
+static Deployment deployment_of(const Scenario& scenario,
+                                std::span<const std::uint32_t> groups = {}) {
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
+  deployment.groups = groups;
   if (scenario.workload) {
     deployment.clients = scenario.workload->clients;
     deployment.service = scenario.workload->kind->service;
@@ -57,12 +72,15 @@ void Run::add_servers() {
   const Scenario& scenario = *scenario_;
   const Protocol& protocol = *scenario.protocol;
   world_.set_names(scenario.node_names());
-  const std::vector<std::uint32_t> groups = scenario.group_sizes();
-  Deployment deployment = deployment_of(scenario);
-  deployment.groups = groups;
+  const auto groups = std::make_shared<const std::vector<std::uint32_t>>(scenario.group_sizes());
+  const Deployment deployment = deployment_of(scenario, *groups);
   std::vector<std::shared_ptr<const ProcessBase>> servers;
-  for (auto& process : make_servers(scenario)) {
-    servers.push_back(deployed(std::move(process), protocol, deployment));
+  for (const Make make : makers_of_servers(scenario)) {
+    servers.push_back(deployed(make(scenario.parameters), protocol, deployment));
+    if (!is_constructed_at_each_boot(scenario)) continue;
+    world_.construct_afresh(*servers.back(), [make, shared = scenario_, groups] {
+      return deployed(make(shared->parameters), *shared->protocol, deployment_of(*shared, *groups));
+    });
   }
   for (const TraitorInfo& traitor : protocol.traitors) {
     world_.add_deceiver(traitor.name,
@@ -97,6 +115,10 @@ void Run::add_workload() {
   const NetworkServers* const servers = scenario_->protocol->network_servers;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
                                      scenario_->final_reads_at(), servers != nullptr);
+  if (scenario_->always_checks_recovery && servers == nullptr && !plan->is_listed()) {
+    traffic_.resize(world_.servers());
+    world_.record_exchanges();
+  }
   const auto own = scenario_->protocol->client;
   const auto make = own != nullptr ? own : config.kind->client;
   for (std::uint32_t i = 0; i < config.clients; ++i) {

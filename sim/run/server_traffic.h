@@ -2,22 +2,32 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
+#include "sim/check/verdict/verdict.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
 
-/// All counts begin when the server boots, except for `has_ever_sent`.
+class Run;
+
 struct ServerTraffic {
   std::uint32_t incarnation = 0;
-  std::uint64_t from_clients = 0;
-  std::uint64_t from_servers = 0;
-  std::uint64_t sent = 0;
   bool has_ever_sent = false;
+  bool has_sent = false;           // In this incarnation.
+  std::uint64_t from_clients = 0;  // Received in this incarnation, and since it last sent.
+  std::uint64_t from_servers = 0;
 };
 
 /// Adds the exchange of the last event, which happened on `server`, to that server's entry.
 void count_traffic(const World& world, NodeId server, std::vector<ServerTraffic>& traffic);
+
+/// Describes a server that receives messages but has stopped sending any, or returns "". That is no
+/// violation, because a passive replica may behave so by design.
+std::string describe_silent_server(const Run& run);
+/// Finds a server that has stopped, although no fault removed it or damaged its disk.
+std::optional<Violation> find_down_server(const Run& run, const std::string& check);
 
 }  // namespace seedbed

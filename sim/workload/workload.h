@@ -136,6 +136,8 @@ struct Workload {
   /// If set, its scripted operations start sagas. Returns why the step with this zero-based index
   /// cannot be refused, or "".
   std::string (*refusal_error)(const WorkloadConfig& config, std::int64_t step) = nullptr;
+  /// If one function covers both kinds of operation: whether this one only reads.
+  bool (*only_reads)(const Operation& op) = nullptr;
 };
 
 /// Returns the value of each of `config.kind->parameters`: the scenario's, or else the default.

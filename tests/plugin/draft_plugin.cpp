@@ -139,8 +139,10 @@ struct Server : Process<Server, kv::Request, Prepare, Promise, Accept, Accepted,
 
 struct OneValuePerBallot {
   static constexpr std::string_view kName = "one_value_per_ballot";
+  static constexpr std::string_view kVacuousIf = "no server had a value";
   void after(const Servers<Server>&, NodeId n, const Server& server, Report& report) {
     for (const auto& [key, slot] : server.durable.slots) {
+      report.examined();
       if (seen.try_emplace({key, slot.accepted}, slot.value).first->second == slot.value) continue;
       report.fail("two values under one ballot", {n},
                   fmt::format("{} accepted a second value under {}", n, slot.accepted));

@@ -57,7 +57,9 @@ struct CacheLags {
   static constexpr std::string_view kName = "cache_lags";
   void after(const Servers<Proxy>& proxies, NodeId n, const Proxy& proxy, Report& report) {
     const Store* const store = Servers<Store>(proxies.world())[kStore];
-    if (store == nullptr || proxy.cached <= store->sum) return;
+    if (store == nullptr) return;
+    report.examined();
+    if (proxy.cached <= store->sum) return;
     report.fail("cache ahead", {n}, "a proxy's cache is ahead of the store");
   }
 };

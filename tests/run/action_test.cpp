@@ -50,8 +50,8 @@ TEST(Actions, OneThatNobodyTakesUpIsNoProgress) {
   for (const ChaosPlan& idle :
        {ChaosPlan{ask(1_s, 1, {.nodes = {}, .role = ""})}, ChaosPlan{ask(1_s, 0, role("awake"))}}) {
     const Result result = run_with(idle);
-    EXPECT_EQ(result.verdict, Verdict::kFail);
-    EXPECT_EQ(progress(result).violations.at(0).shape, "a fault hit nobody");
+    EXPECT_EQ(result.verdict, Verdict::kUnknown);
+    EXPECT_TRUE(progress(result).note.starts_with("these faults affected no node"));
   }
 }
 

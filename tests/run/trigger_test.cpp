@@ -51,7 +51,7 @@ TEST(Trigger, WhatNeverHappensIsNoPass) {
   ASSERT_TRUE(result.scenario);
   seedbed::Run run(std::make_shared<const Scenario>(*result.scenario));
   run.to_end();
-  EXPECT_EQ(judge(run).verdict, Verdict::kFail) << "a listed fault hit nobody";
+  EXPECT_EQ(judge(run).verdict, Verdict::kUnknown) << "a listed fault hit nobody";
 }
 
 TEST(Trigger, AConditionThatNamesNothingIsRefusedInItsPlace) {

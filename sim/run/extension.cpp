@@ -1,0 +1,182 @@
+#include "sim/run/extension.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/protocol/server_status.h"
+#include "sim/run/recovery.h"
+#include "sim/workload/workload.h"
+
+namespace seedbed {
+
+namespace {
+
+constexpr std::size_t kFewestToDecide = 10;
+constexpr std::size_t kRecentOperations = 30;
+/// How long a run waits for a protocol that promises no recovery time, or for enough operations.
+constexpr Duration kLongestWait = 40_s;
+
+/// How long a backlog may take to drain. At worst, a replica catches up on all operations so far,
+/// one per round trip.
+Duration longest_drain(const Run& run) {
+  const WorldConfig& world = run.world().config();
+  const Duration round_trip =
+      world.network.latency.quantile(Probability::percent(90)) * 2 + world.disk.sync.max;
+  const Scenario& scenario = run.scenario();
+  const Duration planned = scenario.duration + scenario.calm - run.extension().calm;
+  const Int128 operations = Int128{run.world().history().invocations()} * planned.count() /
+                            std::max<std::int64_t>((scenario.duration + scenario.calm).count(), 1);
+  return kLongestWait + round_trip * 2 * static_cast<std::int64_t>(operations);
+}
+
+/// Says how the run shows that the servers work, but too slowly for their load; or returns "".
+std::string evidence_of_overload(const Run& run, Time since) {
+  const World& world = run.world();
+  const Duration long_wait = run.scenario().workload->timeout / 20;
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    if (!world.is_up(n)) continue;
+    const Backlog backlog = world.backlog(n);
+    for (const auto& [resource, wait] :
+         {std::pair{"disk", backlog.disk}, {"CPU", backlog.cpu}, {"uplink", backlog.uplink}}) {
+      if (wait < long_wait) continue;
+      return fmt::format("the {} of {} had a backlog of {}", resource, world.names()(n),
+                         to_text(1_ms * (wait.count() / (1_ms).count())));
+    }
+  }
+  const SharedLog<Time>& late = world.history().late_responses();
+  if (late.empty() || late[late.last_index()] < since) return "";
+  return "responses arrived after their timeouts";
+}
+
+/// Whether requests time out even without faults, at the load of clients that retry as often as
+/// they may. If so, an overload sustains itself through no fault of the protocol.
+bool lacks_capacity(const Run& run) {
+  Scenario twin = undisturbed(run.scenario());
+  WorkloadConfig& workload = *twin.workload;
+  twin.world = calmed(twin.world);
+  twin.calm = workload.timeout * 4;
+  if (workload.rate_millihertz && !workload.kind->asks_once) {
+    constexpr std::int64_t kMostAttempts = 10;
+    const auto attempts = static_cast<std::uint64_t>(std::clamp<std::int64_t>(
+        workload.timeout.count() / workload.retry_after().count(), 1, kMostAttempts));
+    const std::uint64_t usual =
+        workload.rates.empty() ? *workload.rate_millihertz : workload.rates.back().millihertz;
+    workload.rates = {{{}, usual}, {twin.duration, usual * attempts}};
+    workload.rate_millihertz = usual * attempts;
+  }
+  Run loaded(std::make_shared<const Scenario>(twin));
+  loaded.to(twin.clients_stop());
+  const auto is_slow = [&](const Operation& op) {
+    const Time ended = std::min(op.returned_at, loaded.world().now());
+    return op.invoked_at >= Time{} + twin.duration && ended - op.invoked_at > workload.timeout / 2;
+  };
+  return std::ranges::any_of(loaded.world().history().operations(), is_slow);
+}
+
+/// Whether each real server that ever served has served since then, or was removed.
+bool have_all_served(const Run& run, Time since) {
+  const NetworkServers* const servers = run.scenario().protocol->network_servers;
+  if (servers == nullptr || servers->status == nullptr) return true;
+  return std::ranges::all_of(servers->status(run.world()), [&](const ServerStatus& server) {
+    return server.is_removed || (server.is_running && server.last_served.value_or(since) >= since);
+  });
+}
+
+/// The latest operations after the faults, none of which is still in flight.
+RecoveryWindow recent_operations(const std::vector<Operation>& operations, Time faults_end) {
+  const auto open = std::ranges::find_if(operations, [&](const Operation& op) {
+    return op.invoked_at > faults_end && op.returned_at == Time::never();
+  });
+  const auto ended = static_cast<std::size_t>(open - operations.begin());
+  if (ended == 0) return {faults_end, faults_end, faults_end};
+  const Time from =
+      ended > kRecentOperations ? operations[ended - kRecentOperations - 1].invoked_at : faults_end;
+  const Time last =
+      open == operations.end() ? operations.back().invoked_at : open->invoked_at - Duration(1);
+  return {faults_end, std::max(from, faults_end), last};
+}
+
+bool is_conclusive(const RecoveryEvidence& evidence) {
+  return evidence.operations >= kFewestToDecide && (evidence.violation || evidence.doubt.empty());
+}
+
+/// Whether an operation of the window has used up half of its time, and may well time out.
+bool has_slow_operation(const Run& run, const std::vector<Operation>& operations, Time from) {
+  const Time overdue = run.world().now() - run.scenario().workload->timeout / 2;
+  return std::ranges::any_of(operations, [&](const Operation& op) {
+    return op.returned_at == Time::never() && op.invoked_at > from && op.invoked_at < overdue;
+  });
+}
+
+/// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
+void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension& extension) {
+  const Protocol& protocol = *run.scenario().protocol;
+  const std::string overload = protocol.real_programs ? "" : evidence_of_overload(run, window.from);
+  const bool is_overloaded = !overload.empty() || !extension.overload.empty();
+  const Duration so_far = window.from - window.faults_end;
+  if (is_overloaded) {
+    if (extension.calm > longest_drain(run) * (extension.is_relieved ? 4 : 1)) return;
+  } else if (protocol.recovery != nullptr || so_far >= kLongestWait) {
+    return;
+  }
+  if (extension.overload.empty() && is_overloaded) {
+    extension.overload = overload;
+    extension.is_relieved = lacks_capacity(run);
+  }
+  const Duration wait = std::max(extension.calm, 2_s);
+  extension.examined_from = run.world().now() + wait;
+  extension.calm += 1_s;
+}
+
+}  // namespace
+
+bool may_extend_recovery(const Scenario& scenario) {
+  if (!checks_recovery(scenario) || scenario.schedule) return false;
+  if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
+  return scenario.calm > Duration{} || scenario.always_checks_recovery;
+}
+
+Extension extend_recovery(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  Extension extension = run.extension();
+  const bool has_own_phase = scenario.calm > extension.calm;
+  if ((!has_own_phase && !had_fault(run)) || !why_no_recovery(run).empty()) return extension;
+  const std::vector<Operation> operations = run.world().history().operations();
+  const RecoveryWindow window = recovery_window(run);
+  const RecoveryEvidence evidence = examine_recovery(run, operations, window);
+  const bool all_served = have_all_served(run, window.faults_end);
+
+  if (is_conclusive(evidence) && evidence.violation) {
+    lengthen_the_bound(run, window, extension);
+    return extension;
+  }
+  const bool may_fail = evidence.violation || has_slow_operation(run, operations, window.from);
+  if (is_conclusive(evidence) && all_served && !may_fail) return extension;
+  if (!has_own_phase && all_served && !is_conclusive(evidence)) {
+    const RecoveryEvidence recent =
+        examine_recovery(run, operations, recent_operations(operations, window.faults_end));
+    extension.recovered_early = is_conclusive(recent) && !recent.violation;
+    if (extension.recovered_early) return extension;
+  }
+  // Nothing is decided yet. Steps grow, because each one reads the whole history.
+  if (window.last - window.from < kLongestWait) {
+    extension.calm += std::max(1_s, 1_s * (extension.calm.count() / (4_s).count()));
+  }
+  return extension;
+}
+
+Duration extra_settling(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const bool had_backlog = run.world().backlog_until() > scenario.clients_stop();
+  if (scenario.schedule || (scenario.calm == run.extension().calm && !had_backlog)) return {};
+  const Duration so_far = run.extension().settle;
+  const bool has_backlog = run.world().backlog_until() + kLongestWait > run.world().now();
+  if (so_far > longest_drain(run) && !(had_backlog && has_backlog && so_far < kLongestWait * 16)) {
+    return {};
+  }
+  return std::max(1_s, so_far);
+}
+
+}  // namespace seedbed

@@ -1,0 +1,69 @@
+#include "sim/run/server_traffic.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/run/recovery.h"
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+namespace {
+
+constexpr std::uint64_t kEnoughUnanswered = 10;
+
+/// Whether a fault has given the server a reason to stop taking part.
+bool is_harmed(const Run& run, NodeId server) {
+  return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
+    return fault.info->harm != Harm::kNone && std::ranges::count(fault.on, server) > 0;
+  });
+}
+
+}  // namespace
+
+void count_traffic(const World& world, NodeId server, std::vector<ServerTraffic>& traffic) {
+  ServerTraffic& own = traffic[server.value - 1];
+  if (own.incarnation != world.incarnation(server)) {
+    own = {world.incarnation(server), own.has_ever_sent};
+  }
+  const Exchange& exchange = world.exchange();
+  if (exchange.sender && exchange.sender != server) {
+    ++(exchange.sender.value > world.servers() ? own.from_clients : own.from_servers);
+  }
+  const auto leaves = [&](const Exchange::Sent& sent) { return sent.to != server; };
+  if (std::ranges::any_of(exchange.sent, leaves)) own = {own.incarnation, true, true};
+}
+
+std::string describe_silent_server(const Run& run) {
+  if (run.traffic().empty() || !why_no_recovery(run).empty()) return "";
+  for (NodeId n{1}; n.value <= run.traffic().size(); ++n.value) {
+    const ServerTraffic& own = run.traffic()[n.value - 1];
+    const bool ignores_clients = own.from_clients >= (own.has_sent ? kEnoughUnanswered : 1);
+    const bool fell_silent =
+        own.has_ever_sent && !own.has_sent && own.from_servers >= kEnoughUnanswered;
+    if (!run.world().is_up(n) || is_harmed(run, n) || !(ignores_clients || fell_silent)) continue;
+    const std::uint64_t received = own.from_clients + own.from_servers;
+    return fmt::format("{} takes no part: it has received {} message{} since it {}, and sent none",
+                       run.world().names()(n), received, received == 1 ? "" : "s",
+                       own.has_sent ? "last responded" : "booted");
+  }
+  return "";
+}
+
+std::optional<Violation> find_down_server(const Run& run, const std::string& check) {
+  const World& world = run.world();
+  // A server that a disk error has brought down restarts by itself.
+  if (world.now() - end_of_faults(run) <= world.config().disk.restart) return std::nullopt;
+  for (NodeId n{1}; n.value <= run.traffic().size(); ++n.value) {
+    if (world.is_up(n) || world.is_spare(n) || is_harmed(run, n)) continue;
+    return Violation{check,
+                     world.now(),
+                     world.events(),
+                     {n},
+                     fmt::format("{} has stopped, although no fault removed it", world.names()(n)),
+                     "a server has stopped"};
+  }
+  return std::nullopt;
+}
+
+}  // namespace seedbed

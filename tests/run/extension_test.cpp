@@ -1,0 +1,208 @@
+// Runs that extend themselves until `recovery` is decided, and the verdicts on plugins.
+#include "sim/run/extension.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+
+#include "sim/interfaces/kv_store.h"
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+#include "sim/world/context.h"
+#include "tests/support/scenarios.h"
+
+namespace seedbed {
+namespace {
+
+using ::testing::HasSubstr;
+
+/// How the server behaves once it has restarted.
+enum class Aftermath : std::uint8_t {
+  kServes,
+  kRefusesWrites,
+  kHalts,
+  kSleeps,  // It ignores requests for 20 s.
+  kStorms,  // Each request costs more than it can afford, for ever.
+};
+
+struct Woke {};
+
+/// One server with a durable log, which spends 1 ms on each request.
+template <Aftermath aftermath>
+struct Logger : Process<Logger<aftermath>, kv::Request, Woke> {
+  void start(Context& ctx, const Recovered& durable) {
+    const auto log = durable.log<kv::Request>();
+    for (auto i = log.first_index(); i <= log.last_index(); ++i) store.apply(log[i]);
+    is_affected = !log.empty();
+    if (is_affected && aftermath == Aftermath::kHalts) ctx.halt();
+    if (is_affected && aftermath == Aftermath::kSleeps) ctx.after(20_s, Woke{});
+  }
+  void on(Context&, const Woke&) { is_affected = false; }
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (is_affected && aftermath == Aftermath::kSleeps) return;
+    if (is_affected && aftermath == Aftermath::kRefusesWrites &&
+        m.command.function != kv::Function::kRead) {
+      return ctx.reply(from, kv::Reply{m.id, kv::Outcome::kRefused});
+    }
+    ctx.work(is_affected && aftermath == Aftermath::kStorms ? 100_ms : 1_ms);
+    ctx.append(m);
+    if (const auto reply = store.apply(m)) ctx.reply(from, *reply);
+  }
+  bool is_affected = false;
+  kv::Store store;
+};
+
+std::optional<Duration> two_seconds(std::span<const Value>, const WorldConfig&, bool) {
+  return 2_s;
+}
+
+template <class Server, bool declares_recovery = false>
+constinit const Protocol kPlugin = {.name = "plugin",
+                                    .workload = "kv",
+                                    .recovery = declares_recovery ? two_seconds : nullptr,
+                                    .make = kMake<Server>};
+
+/// The scenario is read as one of Raft, and then given the protocol.
+Result run_plugin(const Protocol& protocol, const std::string& rest, std::uint32_t nodes = 1) {
+  const ReadResult read = read_scenario("plugin.yaml",
+                                        "protocol: raft\nduration: 3s\nsettle: 3s\n"
+                                        "workload: { kind: kv, clients: 3, rate: 20/s }\n" +
+                                            rest,
+                                        std::vector<Setting>{{"nodes", std::to_string(nodes)}});
+  for (const ScenarioError& error : read.errors) ADD_FAILURE() << error.text();
+  auto scenario = std::make_shared<Scenario>(read.scenario.value());
+  scenario->protocol = &protocol;
+  scenario->parameters.clear();
+  scenario->always_checks_recovery = true;
+  seedbed::Run run(scenario);
+  run.to_end();
+  return judge(run);
+}
+
+const CheckResult& check_named(const Result& result, std::string_view name) {
+  const auto found = std::ranges::find(result.checks, name, &CheckResult::name);
+  if (found == result.checks.end()) throw std::runtime_error("it was not checked");
+  return *found;
+}
+
+constexpr auto kLateCrash = "chaos: [{ at: 2900ms, crash: n1, for: 50ms }]\n";
+constexpr auto kEarlyCrash = "chaos: [{ at: 500ms, crash: n1, for: 50ms }]\n";
+using Healthy = Logger<Aftermath::kServes>;
+
+TEST(Extension, IsNotNeededIfTheServiceHasVisiblyRecovered) {
+  const Result result = run_plugin(kPlugin<Healthy>, kEarlyCrash);
+  EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kPass);
+  EXPECT_EQ(result.simulated, Time{} + 6_s);
+}
+
+TEST(Extension, EndsAsSoonAsTheServiceWorksAgain) {
+  const Result result = run_plugin(kPlugin<Healthy>, kLateCrash);
+  EXPECT_EQ(result.verdict, Verdict::kPass) << testing::failures(result);
+  EXPECT_THAT(check_named(result, "recovery").note, HasSubstr("the clients continued"));
+  EXPECT_GT(result.simulated, Time{} + 6_s);
+  EXPECT_LE(result.simulated, Time{} + 8_s);
+}
+
+TEST(Extension, FindsAServiceThatStopsAcceptingWritesWhateverIsListed) {
+  for (const std::string check : {"", "check: [linearizable]"}) {
+    const Result result =
+        run_plugin(kPlugin<Logger<Aftermath::kRefusesWrites>>, kLateCrash + check);
+    EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kFail) << check;
+  }
+}
+
+TEST(Extension, FindsAServerThatNeverRestarts) {
+  const Result result = run_plugin(kPlugin<Logger<Aftermath::kHalts>>, kLateCrash);
+  EXPECT_THAT(check_named(result, "progress").violations.at(0).message,
+              HasSubstr("n1 has stopped"));
+}
+
+TEST(Extension, WaitsForASlowServiceUnlessItPromisedToBeFaster) {
+  using Sleeper = Logger<Aftermath::kSleeps>;
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Sleeper>, kLateCrash), "recovery").verdict,
+            Verdict::kPass);
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Sleeper, true>, kLateCrash), "recovery").verdict,
+            Verdict::kFail);
+}
+
+TEST(Overload, LengthensTheBoundAndIsReported) {
+  const Result result = run_plugin(kPlugin<Healthy, true>, "calm: 5s\ncpu: { per_message: 80ms }");
+  const CheckResult& recovery = check_named(result, "recovery");
+  EXPECT_EQ(recovery.verdict, Verdict::kPass) << testing::failures(result);
+  EXPECT_THAT(recovery.note, HasSubstr("overloaded (the CPU of n1 had a backlog"));
+  EXPECT_THAT(recovery.note, HasSubstr("a lower load"));
+}
+
+TEST(Overload, DoesNotExcuseAnOutage) {
+  const Result result =
+      run_plugin(kPlugin<Logger<Aftermath::kRefusesWrites>, true>,
+                 std::string(kEarlyCrash) + "calm: 5s\ncpu: { per_message: 80ms }");
+  EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kFail);
+}
+
+TEST(Overload, ThatAFaultStartsAndTheSystemSustainsFails) {
+  const Result result =
+      run_plugin(kPlugin<Logger<Aftermath::kStorms>, true>, std::string(kEarlyCrash) + "calm: 5s");
+  EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kFail);
+}
+
+/// n1 serves alone. The others redirect clients to it, or ignore them.
+template <bool redirects>
+struct Member : Process<Member<redirects>, kv::Request> {
+  void start(Context&, const Recovered&) {}
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (ctx.self() == NodeId{1}) {
+      if (const auto reply = store.apply(m)) ctx.reply(from, *reply);
+    } else if (redirects) {
+      ctx.reply(from, kv::Reply{.id = m.id, .outcome = kv::Outcome::kRedirected, .hint = {1}});
+    }
+  }
+  kv::Store store;
+};
+
+TEST(ServerTraffic, AMemberThatTakesNoPartIsNoPass) {
+  EXPECT_EQ(run_plugin(kPlugin<Member<true>>, "", 3).verdict, Verdict::kPass);
+  const Result result = run_plugin(kPlugin<Member<false>>, "", 3);
+  EXPECT_EQ(result.verdict, Verdict::kUnknown);
+  EXPECT_THAT(check_named(result, "progress").note, HasSubstr("takes no part"));
+}
+
+/// It neither replicates nor writes to disk.
+struct Pointer : Process<Pointer, kv::Request> {
+  void start(Context&, const Recovered&) {}
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) const {
+    if (const auto reply = store->apply(m)) ctx.reply(from, *reply);
+  }
+  std::shared_ptr<kv::Store> store = std::make_shared<kv::Store>();
+};
+
+TEST(Incarnations, ShareNothingThroughAPointer) {
+  EXPECT_EQ(run_plugin(kPlugin<Pointer>, "").verdict, Verdict::kPass);
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Pointer>, "", 3), "linearizable").verdict,
+            Verdict::kFail);
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Pointer>, kLateCrash), "linearizable").verdict,
+            Verdict::kFail);
+}
+
+TEST(Availability, CountsAMismatchAsServed) {
+  const Result result = run_plugin(kPlugin<Healthy>, "availability: 100%");
+  EXPECT_GT(result.outcomes.rejected, 0U);
+  EXPECT_EQ(check_named(result, "availability").verdict, Verdict::kPass);
+}
+
+TEST(Expect, AcceptsOtherViolationsInTheSameEvent) {
+  const auto run = [](const std::string& other) {
+    return run_plugin(kPlugin<Healthy>,
+                      "on_violation: continue\nexpect: { violates: own }\n"
+                      "check: [{ name: other, always: time < " +
+                          other + " }, { name: own, always: time < 1s }]");
+  };
+  EXPECT_TRUE(run("1s").as_expected);
+  EXPECT_EQ(run("1s").first_violation.value().check, "own");
+  EXPECT_FALSE(run("2s").as_expected);
+}
+
+}  // namespace
+}  // namespace seedbed
