@@ -130,15 +130,8 @@ void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension&
   extension.calm += 1_s;
 }
 
-}  // namespace
-
-bool may_extend_recovery(const Scenario& scenario) {
-  if (!checks_recovery(scenario) || scenario.schedule) return false;
-  if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
-  return scenario.calm > Duration{} || scenario.always_checks_recovery;
-}
-
-Extension extend_recovery(const Run& run) {
+/// Extends the run if its operations do not show yet whether the service has recovered.
+Extension await_recovery(const Run& run) {
   const Scenario& scenario = run.scenario();
   Extension extension = run.extension();
   const bool has_own_phase = scenario.calm > extension.calm;
@@ -164,6 +157,35 @@ Extension extend_recovery(const Run& run) {
   if (window.last - window.from < kLongestWait) {
     extension.calm += std::max(1_s, 1_s * (extension.calm.count() / (4_s).count()));
   }
+  return extension;
+}
+
+/// Clients stay with a server that works, so they may never notice one that does not.
+void try_quiet_servers(const Run& run, Extension& extension) {
+  constexpr std::size_t kMostRounds = 4;
+  const WorkloadConfig& workload = *run.scenario().workload;
+  const std::size_t before = extension.tried.size();
+  if (before >= kMostRounds * workload.clients) return;
+  for (NodeId n{1}; n.value <= run.traffic().size(); ++n.value) {
+    const ServerTraffic& traffic = run.traffic()[n.value - 1];
+    if (traffic.has_sent || traffic.from_clients > 0 || !run.world().is_up(n)) continue;
+    if (std::ranges::count(extension.tried, n) == 0) extension.tried.push_back(n);
+    if (extension.tried.size() == before + workload.clients) break;
+  }
+  if (extension.tried.size() > before) extension.calm += workload.timeout * 2;
+}
+
+}  // namespace
+
+bool may_extend_recovery(const Scenario& scenario) {
+  if (!checks_recovery(scenario) || scenario.schedule) return false;
+  if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
+  return scenario.calm > Duration{} || scenario.always_checks_recovery;
+}
+
+Extension extend_recovery(const Run& run) {
+  Extension extension = await_recovery(run);
+  if (extension.calm == run.extension().calm) try_quiet_servers(run, extension);
   return extension;
 }
 

@@ -7,7 +7,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "sim/base/ids.h"
 #include "sim/base/time.h"
 
 namespace seedbed {
@@ -25,6 +27,8 @@ struct Extension {
   bool recovered_early = false;
   std::string overload = {};  // The first evidence of overload, or "".
   bool is_relieved = false;   // The load was reduced, because it exceeds the servers' capacity.
+  /// The servers that had sent nothing since their boot, and that a client was then told to try.
+  std::vector<NodeId> tried = {};
 };
 
 /// Whether the run decides, when its clients are due to stop, if they should continue.

@@ -95,6 +95,12 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
       check.violations.back().subjects.operations = {failed[0]->id};
     }
   }
+  // Only faults can excuse a kind of operation that never succeeds, and `recovery` sees to those.
+  if (check.verdict == Verdict::kPass && scenario.workload && !had_fault(run)) {
+    if (auto kind = find_kind_without_success(run, operations)) {
+      fail(kind->at, std::move(kind->shape), std::move(kind->message));
+    }
+  }
   if (auto down = find_down_server(run, check.name)) {
     check.verdict = Verdict::kFail;
     check.violations.push_back(std::move(*down));

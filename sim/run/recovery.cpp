@@ -128,34 +128,44 @@ std::optional<Violation> require_half(const Run& run, const RecoveryWindow& wind
       fmt::format("of {} later requests only {} succeeded", late.size(), succeeded));
 }
 
-/// Rejections count as responses, but a service that rejects all operations of one kind, such as
-/// its writes, has not recovered.
-void require_each_kind(const Run& run, const RecoveryWindow& window, const Operations& late,
-                       RecoveryEvidence& evidence) {
+/// Returns the kind of operation with the most attempts and no success, or zero attempts. A
+/// mismatch of a compare-and-set is no failed attempt.
+std::pair<std::string, std::size_t> worst_kind(const Run& run, const Operations& operations) {
   const Workload& workload = *run.scenario().workload->kind;
-  std::map<std::string, Operations> kinds;
-  for (const Operation* op : late) {
+  std::map<std::pair<std::string_view, bool>, Operations> kinds;
+  for (const Operation* op : operations) {
     const bool is_rejected = metrics::outcome_of(*op) == metrics::Outcome::kRejected;
     if (is_rejected && (op->asked.empty() || op->function == workload.may_be_rejected)) continue;
     if (std::ranges::count(run.scenario().protocol->unsupported, op->function) > 0) continue;
     const bool writes = workload.only_reads != nullptr && !workload.only_reads(*op);
-    kinds[fmt::format("`{}` request{}", op->function, writes ? " that writes" : "")].push_back(op);
+    kinds[{op->function, writes}].push_back(op);
   }
-  const bool all_failed = late.size() >= kEnoughOperations && successes(late) == 0;
-  if (all_failed && run.scenario().calm > Duration{}) {
+  std::pair<std::string, std::size_t> worst;
+  for (const auto& [kind, attempts] : kinds) {
+    if (successes(attempts) > 0 || attempts.size() <= worst.second) continue;
+    worst = {fmt::format("`{}` request{}", kind.first, kind.second ? " that writes" : ""),
+             attempts.size()};
+  }
+  return worst;
+}
+
+/// Rejections count as responses, but a service that rejects all operations of one kind, such as
+/// its writes, has not recovered.
+void require_each_kind(const Run& run, const RecoveryWindow& window, const Operations& late,
+                       RecoveryEvidence& evidence) {
+  if (late.size() >= kEnoughOperations && successes(late) == 0 &&
+      run.scenario().calm > Duration{}) {
     evidence.violation =
         not_recovered(run, window, "the service rejects everything",
                       fmt::format("it rejected every later request ({} in total)", late.size()));
     return;
   }
-  for (const auto& [kind, attempts] : kinds) {
-    if (successes(attempts) > 0) continue;
-    evidence.doubt = fmt::format("no later {} succeeded ({} attempted)", kind, attempts.size());
-    if (attempts.size() < kEnoughOfOneKind) continue;
-    evidence.violation =
-        not_recovered(run, window, fmt::format("no {} succeeds", kind), evidence.doubt);
-    return;
-  }
+  const auto [kind, attempts] = worst_kind(run, late);
+  if (attempts == 0) return;
+  evidence.doubt = fmt::format("no later {} succeeded ({} attempted)", kind, attempts);
+  if (attempts < kEnoughOfOneKind) return;
+  evidence.violation =
+      not_recovered(run, window, fmt::format("no {} succeeds", kind), evidence.doubt);
 }
 
 /// How many requests of the window succeed without the faults and without peaks in the load; zero
@@ -226,6 +236,19 @@ RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& 
                                                : require_half(run, window, late, early);
   if (!evidence.violation) require_each_kind(run, window, late, evidence);
   return evidence;
+}
+
+std::optional<Violation> find_kind_without_success(const Run& run,
+                                                   const std::vector<Operation>& operations) {
+  const RecoveryWindow whole_run{{}, Time{} - 1_ns, run.world().now()};
+  const auto [kind, attempts] = worst_kind(run, owed_a_response(run, operations, whole_run));
+  if (attempts < kEnoughOfOneKind) return std::nullopt;
+  return Violation{"progress",
+                   run.world().now(),
+                   run.world().events(),
+                   {},
+                   fmt::format("no {} succeeded ({} attempted)", kind, attempts),
+                   fmt::format("no {} succeeds", kind)};
 }
 
 CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations) {

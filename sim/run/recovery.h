@@ -43,6 +43,10 @@ struct RecoveryEvidence {
 RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& operations,
                                   const RecoveryWindow& window);
 
+/// Describes a kind of operation that was attempted often in the whole run and never succeeded.
+std::optional<Violation> find_kind_without_success(const Run& run,
+                                                   const std::vector<Operation>& operations);
+
 /// Whether some fault took effect.
 bool had_fault(const Run& run);
 /// Whether a fault has removed some node permanently.

@@ -93,7 +93,7 @@ class Run {
   /// It is over at `at`, and judged by what happened until then.
   void end_at(Time at) {
     cut_off_at_ = std::min(cut_off_at_, at);
-    world_.schedule_action(at, kEnd);
+    world_.schedule_action(std::max(at, world_.now()), kEnd);
   }
 
   // --- runs with a schedule (run_schedule.cpp)

@@ -18,13 +18,17 @@ void Run::stop_or_extend_clients() {
     if (world_.is_up(client)) clients.push_back(client);
   }
   const Extension before = std::exchange(extension_, extend_recovery(*this));
-  const Extend extend{extension_.calm - before.calm, extension_.is_relieved && !before.is_relieved};
+  Extend extend{extension_.calm - before.calm, extension_.is_relieved && !before.is_relieved};
   if (extend.by == Duration{}) return;
   const auto longer = std::make_shared<Scenario>(*scenario_);
   longer->calm += extend.by;
   scenario_ = longer;
   if (extend.reduces_load) world_.lift_capacity_limits();
-  for (const NodeId client : clients) world_.tell(client, extend);
+  std::size_t next = before.tried.size();
+  for (const NodeId client : clients) {
+    extend.try_server = next < extension_.tried.size() ? extension_.tried[next++] : kNobody;
+    world_.tell(client, extend);
+  }
   world_.schedule_action(scenario_->clients_stop(), kClientsStop);
   world_.schedule_action(scenario_->end(), kEnd);
 }

@@ -35,6 +35,7 @@ class BroadcastClient
   using ClientDriver::on;
 
   void prepare(Context& ctx);
+  void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx);
   void on(Context& ctx, const broadcast::Reply& m);
   void on(Context& ctx, const AskAgain& m);

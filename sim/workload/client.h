@@ -57,10 +57,13 @@ class ClientDriver
   void on(Context& ctx, const Extend& extension) {
     plan_ = plan_->extended(extension);
     if (ctx.cancel(read_back_)) await_read_back(ctx);
+    if (extension.try_server) derived().prefer(extension.try_server);
   }
 
   // A client may hide these defaults with its own members.
   void prepare(Context&) {}
+  /// A client that stays with a server that works hides this, and changes to the given one.
+  void prefer(NodeId /*server*/) {}
   /// The index of the next arrival in an open loop, which determines its time.
   std::uint64_t next_arrival() const { return next_sequence_; }
   /// Whether the final reads end the other operations even if the client's clock made them early.

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "sim/base/ids.h"
 #include "sim/base/time.h"
 
 namespace seedbed {
@@ -30,7 +31,10 @@ struct Extend {
   static constexpr auto kName = "Extend";
   Duration by;                // The end of the operations and the final reads are this much later.
   bool reduces_load = false;  // From now on the client sends a fraction of its load.
-  constexpr void describe(auto& d) const { d("by", by)("reduces_load", reduces_load); }
+  NodeId try_server = {};     // If set, the client sends its next request there.
+  constexpr void describe(auto& d) const {
+    d("by", by)("reduces_load", reduces_load)("try_server", try_server);
+  }
 };
 
 }  // namespace seedbed

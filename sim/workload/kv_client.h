@@ -44,6 +44,10 @@ class KvClient
   using ClientDriver::on;
 
   void prepare(Context& ctx);
+  void prefer(NodeId server) {
+    server_ = server;
+    write_server_ = kNobody;
+  }
   void issue(Context& ctx);
   void on(Context& ctx, const Envelope& from, const kv::Reply& m);
   void on(Context& ctx, const kv::SessionOpened& m);

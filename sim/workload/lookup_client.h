@@ -33,6 +33,7 @@ class LookupClient
   static constexpr bool kStopsAtReadBack = true;
 
   void prepare(Context& ctx);
+  void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx);
   void on(Context& ctx, const Envelope& from, const lookup::Reply& m);
   void on(Context& ctx, const AskAgain& m);

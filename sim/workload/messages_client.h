@@ -31,6 +31,7 @@ class MessagesClient : public ClientDriver<MessagesClient, MessagesAttempt, mess
   using ClientDriver::on;
 
   void prepare(Context& ctx);
+  void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx);
   void on(Context& ctx, const Envelope& from, const messages::Published& m);
   void on(Context& ctx, const messages::Told& m);

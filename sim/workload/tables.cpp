@@ -4,6 +4,7 @@
 
 #include <limits>
 
+#include "sim/workload/lost_writes.h"
 #include "sim/workload/values_client.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"
@@ -153,6 +154,7 @@ constinit const Workload kTablesWorkload = {
     .fields = tables::kTablesFields,
     .asks_once = true,
     .swarm = tables::kTablesDraws,
+    .find_lost_write = find_lost_row,
 };
 
 }  // namespace seedbed

@@ -53,6 +53,7 @@ class TxnClient : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain
   using ClientDriver::on;
 
   void prepare(Context& ctx);
+  void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx);
   void on(Context& ctx, const Envelope& from, const tx::Reply& m);
   void on(Context& ctx, const AskAgain& m);

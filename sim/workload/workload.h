@@ -22,6 +22,7 @@
 namespace seedbed {
 
 struct ClientPlan;
+struct LostWriteSearch;
 struct Operation;
 namespace ops {
 class History;
@@ -138,6 +139,9 @@ struct Workload {
   std::string (*refusal_error)(const WorkloadConfig& config, std::int64_t step) = nullptr;
   /// If one function covers both kinds of operation: whether this one only reads.
   bool (*only_reads)(const Operation& op) = nullptr;
+  /// For a workload whose checks cannot see a lost write (sim/workload/lost_writes.h).
+  LostWriteSearch (*find_lost_write)(const WorkloadConfig& config,
+                                     std::span<const Operation> operations, Time settled) = nullptr;
 };
 
 /// Returns the value of each of `config.kind->parameters`: the scenario's, or else the default.
