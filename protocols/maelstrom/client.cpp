@@ -111,14 +111,25 @@ void Client::schedule(Context& ctx, Duration think) {
     ctx.after(plan_->wait(now, number_, sequence_), NextOperation{});
   } else if (final_rounds_ == 0) {
     const bool paced = plan_->open_loop() && plan_->may_start(now, number_, sequence_);
-    const Time due = paced ? shared(ctx).generator.reserve(*plan_, turn(ctx)) : now + think;
-    ctx.after(std::min(due, std::max(plan_->until, now)) - now, NextOperation{});
+    due_ = paced ? shared(ctx).generator.reserve(*plan_, turn(ctx)) : now + think;
+    await_turn(ctx);
   } else if (is(kLogWorkload)) {
     ctx.after(positions_.empty() ? Duration{} : ctx.rng().between(kBetweenFinalPolls),
               NextOperation{});
   } else if (plan_->config.all_read_back && final_rounds_ == 1) {
     ctx.after((plan_->read_back_at - plan_->until) / 2, ReadBack{});
   }
+}
+
+void Client::await_turn(Context& ctx) {
+  const Duration wait = std::min(due_, plan_->until) - ctx.true_now();
+  idle_ = ctx.after(std::max(wait, Duration{}), NextOperation{});
+}
+
+/// A client that already waits for the final reads resumes its operations.
+void Client::on(Context& ctx, const Extend& extension) {
+  plan_ = plan_->extended(extension);
+  if (ctx.cancel(idle_)) await_turn(ctx);
 }
 
 void Client::on(Context& ctx, const NextOperation&) {
@@ -138,7 +149,7 @@ void Client::on(Context& ctx, const NextOperation&) {
   } else if (plan_->may_start(ctx.true_now(), number_, sequence_)) {
     begin(ctx, shared(ctx).generator.next(*plan_, turn(ctx)), kNobody, timeout);
   } else {
-    ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
+    idle_ = ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
   }
 }
 

@@ -24,7 +24,7 @@ struct AwaitServers {
   Duration waited;
 };
 
-class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadBack, Line> {
+class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadBack, Extend, Line> {
  public:
   /// `number` is the client's zero-based index.
   Client(std::shared_ptr<const ClientPlan> plan, std::uint32_t number)
@@ -35,6 +35,7 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
   void on(Context& ctx, const NextOperation&);
   void on(Context& ctx, const GiveUp&) { finish_unknown(ctx); }
   void on(Context& ctx, const ReadBack&);
+  void on(Context& ctx, const Extend& extension);
   void on(Context& ctx, const Line& line);
 
  private:
@@ -58,6 +59,7 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
 
   // When to do what.
   void schedule(Context& ctx, Duration think);
+  void await_turn(Context& ctx);
   void queue_final_reads(Context& ctx);
   void queue_probes(Context& ctx, kv::Key key);
   std::optional<Call> next_final_poll(Context& ctx) const;
@@ -88,6 +90,8 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
   std::uint64_t sequence_ = 0;  // The number of operations begun.
   std::optional<Open> open_;
   std::deque<Queued> queued_;
+  Time due_;      // When the next generated operation begins, unless the clients stop earlier.
+  TimerId idle_;  // The wait for that operation, or for the final reads.
   std::uint32_t final_rounds_ = 0;  // The number of rounds of final reads begun.
   Offsets positions_;               // The next offset to poll in each assigned partition.
 };

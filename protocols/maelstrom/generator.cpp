@@ -50,7 +50,7 @@ Time Generator::reserve(const ClientPlan& plan, const Turn& turn) {
     return due;
   }
   const std::uint64_t bits = hash_of(plan.seed, hash_text("stagger"), turn.client, turn.sequence);
-  const Duration gap = plan.interval.draw(bits) / config.clients;
+  const Duration gap = plan.interval.draw(bits) * plan.slowdown / config.clients;
   slot = due + (config.rates.empty() ? gap : plan.at_changing_rate(due, gap));
   return due;
 }

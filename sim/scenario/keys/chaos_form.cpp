@@ -34,6 +34,7 @@ struct Timing {
   std::optional<Duration> until;
   std::string id;
   std::optional<Kept> keep;
+  bool is_optional = false;
 };
 template <class F>
 void fields(F& f, Timing& timing) {
@@ -55,6 +56,8 @@ void fields(F& f, Timing& timing) {
   f("id", timing.id, "name of the entry; its random choices depend only on this name", NameForm{});
   f("keep", timing.keep, "quorum of servers that the fault must leave running",
     ChoiceForm<Kept>{kKept});
+  f("optional", timing.is_optional,
+    "whether the run can pass even if this entry affects no node or message (default: false)");
 }
 
 /// The `every` of a flap is its own.
@@ -128,6 +131,7 @@ struct EntryForm {
       read_fault(reader, *who, out.one_of.emplace_back());
     }
     out.id = timing.id;
+    out.is_generated = timing.is_optional;
     out.keeps_majority = timing.keep == Kept::kMajority;
     out.keeps_two_thirds = timing.keep == Kept::kTwoThirds;
     if (timing.at) {

@@ -316,6 +316,12 @@ void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   if (!has("mix")) w.mix = {{500'000'000}, {166'666'667}, {333'333'333}, {}};
 }
 
+/// Swarms of earlier releases wrote `progress: off` and this prefix instead of `optional: true`.
+void recognize_swarm_entries(Scenario& s) {
+  if (s.progress) return;
+  for (ChaosEntry& entry : s.chaos) entry.is_generated |= entry.id.starts_with("swarm-");
+}
+
 void check_times(const Cursor& root, const Scenario& s) {
   if (!root.errors().clean("duration")) return;
   const Time end = Time{} + s.duration;
@@ -419,6 +425,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);
+  recognize_swarm_entries(draft.scenario);
   check_times(root, draft.scenario);
   read_triggers(root, draft.scenario);
   check_steadiness(root, draft.scenario);
