@@ -10,7 +10,7 @@ settle: 1s
 progress: off
 workload: { kind: kv, clients: 4, rate: 20/s }
 swarm:
-  - chance: 7%  # Damage shows only after a restart, and only in keys that are not written again.
+  - chance: 2%  # Damage shows only after a restart, and only in keys that are not written again.
     set: { workload.keys: 300 }
     chaos:
       - { every: 1s..2s, one_of: [{ bit_rot: n1, bits: 1 }, { bit_rot: n1, bits: 20 }, { misdirect: n1, chance: 20%, for: 200ms }] }

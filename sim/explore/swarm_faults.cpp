@@ -174,7 +174,10 @@ class FaultDrawer {
   void add_losses() {
     using namespace faults;
     if (nodes_ == 1) return;  // Nothing would be left to check.
-    const std::uint32_t chance = protocol_.survives_losses() && nodes_ >= 3 ? 14 : 2;
+    // A minority of all servers may be the majority of one group or service.
+    const bool has_groups = !scenario_.groups.empty() || protocol_.offers("calls");
+    const std::uint32_t if_tolerated = has_groups ? 7 : 14;
+    const std::uint32_t chance = protocol_.survives_losses() && nodes_ >= 3 ? if_tolerated : 2;
     rng_ = draws_.of("gone");
     if (const FaultInfo* kind = pick_allowed({&kKill, &kKill, &kLeave}); kind && percent(chance)) {
       add(*kind, once(), {{kind->name, nodes_ >= 3 && percent(50) ? "minority" : one_victim()}});

@@ -145,8 +145,20 @@ CheckOutcome slo_outcome(const Run& run) {
   return check_slo(run);
 }
 
+/// Says why no final read succeeded, if the protocol does not promise to serve any after the
+/// faults.
+std::string why_no_final_reads(const Run& run, const std::vector<Operation>& operations) {
+  const auto is_final = [&](const Operation& op) {
+    return op.completion == Completion::kOk && op.invoked_at >= run.scenario().final_reads_at();
+  };
+  if (run.scenario().calm == Duration{} || std::ranges::any_of(operations, is_final)) return "";
+  const std::string why = why_no_recovery(run);
+  return why.empty() ? "" : "no final read succeeded, because " + why;
+}
+
 /// The checks that are neither listed nor a default are not part of the run.
-void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
+void add_workload_outcomes(const Run& run, const std::vector<Operation>& operations,
+                           std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
   WorkloadChecks checks(run);
   std::vector<std::size_t> evaluated;
@@ -161,6 +173,11 @@ void add_workload_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
     } else {
       evaluated.push_back(outcomes.size());
       outcomes.push_back(checks.evaluate(check));
+      const CheckResult* const result = std::get_if<CheckResult>(&outcomes.back());
+      if (result == nullptr || result->verdict != Verdict::kUnknown) continue;
+      if (const std::string why = why_no_final_reads(run, operations); !why.empty()) {
+        outcomes.back() = unchecked(check.name, "history", why);
+      }
     }
   }
   // Real servers that are misconfigured leave nothing to examine, which must not look like success.
@@ -201,7 +218,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                   fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
                               text_of(step, scenario.node_names()))));
   }
-  if (scenario.workload) add_workload_outcomes(run, outcomes);
+  if (scenario.workload) add_workload_outcomes(run, operations, outcomes);
   if (checks_lost_writes(scenario)) outcomes.push_back(lost_writes_outcome(run, operations));
   outcomes.push_back(progress_outcome(run, operations));
   if (scenario.workload || scenario.protocol->recovery != nullptr) {

@@ -123,7 +123,7 @@ void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension&
   }
   if (extension.overload.empty() && is_overloaded) {
     extension.overload = overload;
-    extension.is_relieved = lacks_capacity(run);
+    extension.is_relieved = extension.is_relieved || lacks_capacity(run);
   }
   const Duration wait = std::max(extension.calm, 2_s);
   extension.examined_from = run.world().now() + wait;
@@ -135,7 +135,16 @@ Extension await_recovery(const Run& run) {
   const Scenario& scenario = run.scenario();
   Extension extension = run.extension();
   const bool has_own_phase = scenario.calm > extension.calm;
-  if ((!has_own_phase && !had_fault(run)) || !why_no_recovery(run).empty()) return extension;
+  if (!has_own_phase && !had_fault(run)) return extension;
+  if (!why_no_recovery(run).empty()) {
+    // The protocol's timeouts may be too short for this network, which is then made faster.
+    const std::optional<Duration> bound = recovery_time_if_relieved(run);
+    if (!bound || extension.is_relieved) return extension;
+    extension.is_relieved = true;
+    extension.examined_from = run.world().now() + *bound;
+    extension.calm += *bound;
+    return extension;
+  }
   const std::vector<Operation> operations = run.world().history().operations();
   const RecoveryWindow window = recovery_window(run);
   const RecoveryEvidence evidence = examine_recovery(run, operations, window);

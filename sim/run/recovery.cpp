@@ -185,7 +185,11 @@ std::string note_on_extension(const Run& run, const RecoveryWindow& window) {
   if (!extension.overload.empty()) {
     return fmt::format("the servers were overloaded ({}), so they got {} to recover{}",
                        extension.overload, to_text(window.from - window.faults_end),
-                       extension.is_relieved ? " and a lower load" : "");
+                       extension.is_relieved ? ", a lower load, and faster hardware" : "");
+  }
+  if (extension.is_relieved) {
+    return "only with a faster network and disks, because the protocol's timeouts are too short "
+           "for those of the scenario";
   }
   if (extension.calm == Duration{}) return "";
   return fmt::format("the clients continued for {} more to show it", to_text(extension.calm));

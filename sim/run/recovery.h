@@ -28,6 +28,8 @@ struct RecoveryWindow {
 bool checks_recovery(const Scenario& scenario);
 /// Why the protocol does not promise to recover from this run's faults at all, or "".
 std::string why_no_recovery(const Run& run);
+/// The recovery time that the protocol would promise with a fast network and fast disks, if any.
+std::optional<Duration> recovery_time_if_relieved(const Run& run);
 /// The window of the run so far. `why_no_recovery` must be empty.
 RecoveryWindow recovery_window(const Run& run);
 

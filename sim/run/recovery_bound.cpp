@@ -8,6 +8,7 @@
 #include "sim/run/recovery.h"
 #include "sim/workload/service_graph.h"
 #include "sim/workload/workload.h"
+#include "sim/world/relief.h"
 
 namespace seedbed {
 
@@ -34,9 +35,10 @@ bool had_action(const Run& run) {
 
 std::optional<Duration> recovery_time(const Run& run) {
   const Scenario& scenario = run.scenario();
-  const bool is_calm = has_calm_phase(scenario);
-  return recovery_time(scenario, is_calm ? calmed(scenario.world) : scenario.world,
-                       had_action(run));
+  const WorldConfig world = has_calm_phase(scenario) ? calmed(scenario.world) : scenario.world;
+  const std::optional<Duration> bound = recovery_time(scenario, world, had_action(run));
+  if (bound || !run.extension().is_relieved) return bound;
+  return recovery_time(scenario, relieved(world), had_action(run));
 }
 
 /// Those of the initial servers that are gone, or have lost what they had written.
@@ -136,6 +138,11 @@ Time end_of_faults(const Run& run) {
 std::string why_no_recovery(const Run& run) {
   if (std::string why = too_many_lost(run); !why.empty()) return why;
   return recovery_time(run) ? "" : "the protocol guarantees no recovery time with these settings";
+}
+
+std::optional<Duration> recovery_time_if_relieved(const Run& run) {
+  if (!too_many_lost(run).empty()) return std::nullopt;
+  return recovery_time(run.scenario(), relieved(calmed(run.scenario().world)), had_action(run));
 }
 
 RecoveryWindow recovery_window(const Run& run) {

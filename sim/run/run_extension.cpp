@@ -18,12 +18,14 @@ void Run::stop_or_extend_clients() {
     if (world_.is_up(client)) clients.push_back(client);
   }
   const Extension before = std::exchange(extension_, extend_recovery(*this));
-  Extend extend{extension_.calm - before.calm, extension_.is_relieved && !before.is_relieved};
+  const bool relieves = extension_.is_relieved && !before.is_relieved;
+  const bool reduces_load = extension_.is_relieved && extension_.overload != before.overload;
+  Extend extend{extension_.calm - before.calm, reduces_load};
   if (extend.by == Duration{}) return;
   const auto longer = std::make_shared<Scenario>(*scenario_);
   longer->calm += extend.by;
   scenario_ = longer;
-  if (extend.reduces_load) world_.lift_capacity_limits();
+  if (relieves) world_.lift_capacity_limits();
   std::size_t next = before.tried.size();
   for (const NodeId client : clients) {
     extend.try_server = next < extension_.tried.size() ? extension_.tried[next++] : kNobody;

@@ -30,7 +30,7 @@ LostWriteSearch find_lost_transfer(const WorkloadConfig& config,
 /// A final document that is a sequence must be as long as the edits leave it.
 LostWriteSearch find_lost_edit(const WorkloadConfig& config, std::span<const Operation> operations,
                                Time settled);
-/// The final reads must find every block that was put.
+/// The final reads must find the blocks that were put.
 LostWriteSearch find_lost_block(const WorkloadConfig& config, std::span<const Operation> operations,
                                 Time settled);
 /// Rows are never deleted, so a row that its client has read must not disappear.

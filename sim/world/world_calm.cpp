@@ -1,5 +1,6 @@
 // The recovery phase of a run, in which the network is reliable enough for liveness. It corresponds
 // to the time after the "global stabilization time" of Dwork, Lynch and Stockmeyer 1988.
+#include "sim/world/relief.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -45,10 +46,19 @@ void World::calm_down() {
   }
 }
 
+WorldConfig relieved(WorldConfig config) {
+  constexpr Range<Duration> kFast{100_us, 1_ms};
+  config.cpu.per_message = config.cpu.sign = config.cpu.verify = {};
+  config.disk.bandwidth = 0;
+  config.network.bandwidth = 0;
+  if (config.disk.sync.max > kFast.max) config.disk.sync = kFast;
+  Latency& latency = config.network.latency;
+  if (latency.draw(~std::uint64_t{0}) > kFast.max) latency = Latency::uniform(kFast);
+  return config;
+}
+
 void World::lift_capacity_limits() {
-  config_.cpu.per_message = config_.cpu.sign = config_.cpu.verify = {};
-  config_.disk.bandwidth = 0;
-  config_.network.bandwidth = 0;
+  config_ = relieved(std::move(config_));
   network_.reconfigure(config_.network);
 }
 
