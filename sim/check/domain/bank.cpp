@@ -79,7 +79,7 @@ CheckReport check_bank(const Recorded& recorded, const CheckOptions& options) {
                              static_cast<std::int64_t>(sum), static_cast<std::int64_t>(*total)),
                  {i});
   }
-  if (reads == 0) findings.undecided("the accounts were never read");
+  if (reads == 0) findings.never_read("the accounts were never read");
   return std::move(findings).report();
 }
 

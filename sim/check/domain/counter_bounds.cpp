@@ -1,11 +1,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <set>
 #include <vector>
 
 #include "sim/check/domain/domain_checks.h"
+#include "sim/check/domain/final_reads.h"
 #include "sim/check/domain/findings.h"
 #include "sim/check/linearizability/encode.h"
 
@@ -92,18 +94,47 @@ std::set<std::int64_t> final_sums(const Recorded& recorded, std::int64_t initial
   return sums;
 }
 
+/// Maelstrom records the whole body of the response, and Seedbed the pair [request response].
+std::array<Value, 2> request_and_echo(const Recorded& recorded, const RecordedOp& op) {
+  const auto aside = recorded.asides.find(op.completed);
+  if (op.value.is_map() && aside != recorded.asides.end()) {
+    const Value* echo = op.value.get("echo");
+    return {aside->second.value, echo != nullptr ? *echo : Value()};
+  }
+  if (!op.value.is_list() || op.value.items().size() != 2) {
+    detail::refuse_value(op, "expected [request response], or a map with :echo, for :echo");
+  }
+  return {op.value.items()[0], op.value.items()[1]};
+}
+
+/// Returns the position from which the level checks reads, and notes if there is no such read.
+std::uint64_t first_checked(const Recorded& recorded, std::string_view level, Findings& findings) {
+  if (level != "settled" && level != "maelstrom") return 0;
+  const std::uint64_t changed = findings.last_change();
+  if (level == "settled" || recorded.settled != 0) return changed;
+  const std::uint64_t from = std::max(changed, before_last_reads(recorded));
+  const auto is_final = [&](const RecordedOp& op) {
+    return op.is("read") && op.ok() && !op.value.is_nil() && op.invoked >= from;
+  };
+  if (std::ranges::none_of(recorded.operations, is_final)) findings.no_final_read(from);
+  return from;
+}
+
 }  // namespace
 
 CheckReport check_echo(const Recorded& recorded, const CheckOptions& /*options*/) {
   Findings findings(recorded);
+  const bool is_of_maelstrom = std::ranges::any_of(
+      recorded.operations, [](const RecordedOp& op) { return op.ok() && op.value.is_map(); });
   for (std::uint32_t i = 0; i < recorded.operations.size(); ++i) {
     const RecordedOp& op = recorded.operations[i];
     if (!op.is("echo")) detail::refuse_function(op, "echo", ":echo");
-    if (!op.ok()) continue;
-    const auto pair = op.value.items();
-    if (!op.value.is_list() || pair.size() != 2) {
-      detail::refuse_value(op, "expected [request response] for :echo");
+    if (!op.ok() && is_of_maelstrom) {
+      findings.add("no-answer",
+                   fmt::format("the request {} got no echo", to_text(op.value, 40)), {i});
     }
+    if (!op.ok()) continue;
+    const std::array<Value, 2> pair = request_and_echo(recorded, op);
     if (pair[0] == pair[1]) continue;
     findings.add("another-answer",
                  fmt::format("the request was {}, but the response was {}", to_text(pair[0], 40),
@@ -120,9 +151,10 @@ CheckReport check_counter(const Recorded& recorded, const CheckOptions& options)
   std::int64_t upper = lower;
   Extremes<std::less<>> lowest;
   Extremes<std::greater<>> highest;
-  const std::uint64_t judged_from = options.level == "settled" ? findings.last_change() : 0;
+  const std::uint64_t judged_from = first_checked(recorded, options.level, findings);
+  const bool only_final = options.level == "settled" || options.level == "maelstrom";
   const std::set<std::int64_t> sums =
-      options.level == "settled" ? final_sums(recorded, lower) : std::set<std::int64_t>();
+      only_final ? final_sums(recorded, lower) : std::set<std::int64_t>();
   bool was_read = false;
   for (const End& end : ends_of(recorded)) {
     const RecordedOp& op = recorded.operations[end.index];
@@ -158,7 +190,7 @@ CheckReport check_counter(const Recorded& recorded, const CheckOptions& options)
         fmt::format("a read returned {}, expected a value from {} to {}", seen, least, most),
         {end.index});
   }
-  if (!was_read) findings.undecided("the counter was never read, so nothing was checked");
+  if (!was_read) findings.never_read("the counter was never read, so nothing was checked");
   return std::move(findings).report();
 }
 

@@ -11,7 +11,7 @@ namespace {
 using history::Recorded;
 
 constexpr std::span<const std::string_view> kJepsen = kOperationFormats;
-constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settled"};
+constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settled", "maelstrom"};
 constexpr std::string_view kSetLevels[] = {"elements", "linearizable", "jepsen"};
 constexpr std::string_view kSetFullLevels[] = {"elements", "linearizable", "jepsen", "settled"};
 constexpr std::string_view kQueueLevels[] = {"delivery", "linearizable", "jepsen"};
@@ -41,7 +41,8 @@ CheckReport judge_either(const CheckInput& input, const CheckOptions& options) {
 constexpr HistoryCheck kChecks[] = {
     {"echo",
      "An echo service: each :echo v must return [v v], the request and an identical response. "
-     "Anomaly: another-answer.",
+     "Anomaly: another-answer. In Maelstrom's histories it returns a map with v under :echo, and "
+     "every request must succeed (no-answer).",
      "Kingsbury, Maelstrom: workload/echo.clj",
      {},
      kJepsen,
@@ -50,8 +51,9 @@ constexpr HistoryCheck kChecks[] = {
      "A counter with :add n, :increment, :decrement and :read v. Level `bounds`: each read lies "
      "between the lowest and highest value that the counter could have had during the read. Level "
      "`settled`: checks only final reads, which began after the last change and after any settling "
-     "period that the history records. Level `linearizable`: searches for a linearization, and "
-     "also accepts :add-and-get [n v].",
+     "period that the history records. Level `maelstrom`: the same, but if it records none, the "
+     "final reads are those that end the history, at most one for each process. Level "
+     "`linearizable`: searches for a linearization, and also accepts :add-and-get [n v].",
      kJepsenSource, kCounterLevels, kJepsen, judge_either<domain::check_counter, encode_counter>},
     {"set",
      "A set with :add v and :read. Level `elements`: the last read contains every acknowledged "

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/check/domain/final_reads.h"
 #include "sim/check/history/check_rows.h"
 #include "sim/check/history/picture.h"
 #include "sim/check/linearizability/judge_parts.h"
@@ -46,6 +47,17 @@ void Findings::summarize(std::string_view anomaly, std::uint64_t total, std::str
 
 void Findings::undecided(std::string message) { undecided_ = std::move(message); }
 
+void Findings::never_read(std::string otherwise) {
+  undecided(why_unread(recorded_, 0, "", std::move(otherwise)));
+}
+
+void Findings::no_final_read(std::uint64_t changed, std::string_view nothing) {
+  const std::string_view period =
+      recorded_.settled > changed ? " after the settling period" : " after the last change";
+  undecided(why_unread(recorded_, std::max(changed, recorded_.settled), period,
+                       fmt::format("{}{}", nothing, period)));
+}
+
 std::uint64_t Findings::last_change() {
   std::uint64_t last = 0;
   std::uint64_t last_read = 0;
@@ -56,11 +68,7 @@ std::uint64_t Findings::last_change() {
       last_read = std::max(last_read, op.invoked);
     }
   }
-  if (last_read <= last) {
-    undecided("no read began after the last change");
-  } else if (last_read <= recorded_.settled) {
-    undecided("no read began after the settling period");
-  }
+  if (last_read <= std::max(last, recorded_.settled)) no_final_read(last);
   return std::max(last, recorded_.settled);
 }
 

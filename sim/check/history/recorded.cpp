@@ -154,7 +154,8 @@ class Pairing {
     Process nobody;
     const std::int64_t number = process == nullptr ? --unnamed_ : recorded_.processes->of(*process);
     Process& p = process == nullptr ? nobody : processes_[number];
-    if (p.open == kNone) {
+    const bool was_invoked = p.open != kNone;
+    if (!was_invoked) {
       p.open = recorded_.operations.size();
       if (process != nullptr) uninvoked_.push_back(p.open);
       begin(map, number, process == nullptr ? position_ - 1 : p.last_position + 1);
@@ -174,6 +175,9 @@ class Pairing {
     const bool says = value != nullptr && !value->is_nil();
     const bool ok = completion == Completion::kOk;
     if (ok && value == nullptr) want_value(map);
+    if (ok && says && value->is_map() && op.is("echo") && was_invoked) {
+      recorded_.asides[position_].value = op.value;
+    }
     if (ok ? says || (value != nullptr && !has_argument(op)) : says && op.value.is_nil()) {
       op.value = kept(map, "value");
     } else if (says && !(*value == op.value)) {

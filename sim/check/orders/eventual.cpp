@@ -53,10 +53,13 @@ class LateReads {
       if (found.verdict == Verdict::kFail) return found;
       if (found.verdict == Verdict::kUnknown) worst = std::move(found);
     }
-    if (all == 0) return {Verdict::kUnknown, "", "no read began after all writes had completed"};
+    if (all == 0) {
+      return {Verdict::kUnknown, "", "no successful read began after all writes had completed"};
+    }
     if (unread == 0) return worst;
     return {Verdict::kUnknown, "",
-            fmt::format("{} of the {} written keys had no read after all writes had completed",
+            fmt::format("{} of the {} written keys had no successful read after all writes had "
+                        "completed",
                         unread, changed)};
   }
 

@@ -10,6 +10,7 @@
 #include "sim/check/transactions/dependencies.h"
 #include "sim/check/transactions/graph.h"
 #include "sim/check/transactions/initial_values.h"
+#include "sim/check/transactions/missed_write.h"
 #include "sim/check/transactions/order_search.h"
 #include "sim/check/transactions/saturation.h"
 #include "sim/check/transactions/witness.h"
@@ -64,6 +65,7 @@ class Judge {
 
 void Judge::weak(Dependencies& d) {
   const bool adya = lists() && rules_.axioms == Axioms::kReadCommitted;
+  const Id initial = d.nodes;  // saturate() adds this node for the initial state.
   if (!adya && !saturate(history_, facts_, rules_.axioms, budget_.bytes, d)) {
     undecided_ = "too many sessions for the memory limit";
     return;
@@ -79,6 +81,7 @@ void Judge::weak(Dependencies& d) {
     constexpr std::string_view kTypes[] = {"non-monotonic-read", "fractured-read",
                                            "causality-violation"};
     a.type = kTypes[static_cast<std::size_t>(rules_.axioms)];
+    explain_missed_write(history_, d, initial, a);
   }
   fail(std::move(a));
 }

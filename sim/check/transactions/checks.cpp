@@ -70,7 +70,9 @@ History read_transactions(const CheckInput& in, const CheckOptions& options, Mod
 /// "G-single-item: rw wr": the kinds of its edges, sorted.
 std::string shape_of(const txn::Anomaly& a) {
   std::vector<std::string_view> kinds;
-  for (const txn::Step& s : a.cycle) kinds.push_back(name_of(s.edge));
+  for (const txn::Step& s : a.found_as.empty() ? a.cycle : a.found_as) {
+    kinds.push_back(name_of(s.edge));
+  }
   std::sort(kinds.begin(), kinds.end());
   return fmt::format("{}{}{}", a.type, kinds.empty() ? "" : ": ", fmt::join(kinds, " "));
 }

@@ -46,6 +46,8 @@ struct Anomaly {
   /// Where two writes make a cycle whichever comes first: `cycle` is one way round, and this is the
   /// other.
   std::vector<Step> otherwise{};
+  /// The cycle that was found, if `cycle` is a clearer one. It determines the violation's shape.
+  std::vector<Step> found_as{};
 };
 
 /// A read of what another transaction left, or the initial value.

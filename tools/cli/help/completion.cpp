@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <set>
 
-#include "sim/check/history/check_report.h"
+#include "sim/check/history/maelstrom.h"
 #include "sim/host/installed.h"
 #include "sim/host/scenario_source.h"
 #include "sim/scenario/forms/aliases.h"
@@ -110,12 +110,16 @@ Candidates models(const Typed&) {
   for (const HistoryCheck* check : history_checks()) {
     offers.push_back({std::string(check->name), std::string(check->about)});
   }
+  for (const MaelstromWorkload& workload : maelstrom_workloads()) {
+    if (workload.name == workload.check) continue;
+    offers.push_back({std::string(workload.name), "A workload of Maelstrom."});
+  }
   return offers;
 }
 
 Candidates levels(const Typed& typed) {
   Candidates offers;
-  const HistoryCheck* check = find_history_check(value_of(typed, "--model"));
+  const HistoryCheck* check = find_model(value_of(typed, "--model"));
   if (check == nullptr) return offers;
   for (const std::string_view level : check->levels) offers.push_back({std::string(level), ""});
   return offers;
