@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
+#include "sim/host/installed.h"
 #include "sim/run/plugin.h"
 
 namespace seedbed::host {
@@ -54,9 +55,7 @@ void add_files_in(std::vector<std::string> words, std::vector<std::string>& path
   }
 }
 
-}  // namespace
-
-std::vector<NamedFile> files_named_by(const Scenario& scenario) {
+std::vector<std::string> paths_named_by(const Scenario& scenario) {
   std::vector<std::string> paths = scenario.data_files;
   const Protocol& protocol = *scenario.protocol;
   if (std::string plugin = plugin_of(protocol); !plugin.empty()) paths.push_back(std::move(plugin));
@@ -65,6 +64,31 @@ std::vector<NamedFile> files_named_by(const Scenario& scenario) {
     if (kind != ValueKind::kCommand && kind != ValueKind::kTextMap) continue;
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
   }
+  return paths;
+}
+
+}  // namespace
+
+std::vector<std::string> inputs_of(const Scenario& scenario) {
+  std::vector<std::string> paths = paths_named_by(scenario);
+  paths.push_back(scenario.file);
+  for (const std::string& plugin : loaded_plugins()) paths.push_back(plugin);
+  return paths;
+}
+
+std::vector<std::string> inputs_of(const std::vector<SweptScenario>& scenarios,
+                                   const std::vector<std::string>& plugins) {
+  std::vector<std::string> paths = plugins;
+  for (const SweptScenario& scenario : scenarios) {
+    paths.push_back(installed_or_here(scenario.file));
+    if (!scenario.files) continue;
+    for (const NamedFile& file : *scenario.files) paths.push_back(file.path);
+  }
+  return paths;
+}
+
+std::vector<NamedFile> files_named_by(const Scenario& scenario) {
+  const std::vector<std::string> paths = paths_named_by(scenario);
   std::vector<NamedFile> files;
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back({path, hash_of_file(path)});

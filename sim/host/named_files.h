@@ -14,6 +14,12 @@ namespace seedbed::host {
 /// Returns the scenario's data files, its plugin, and the program and other files in its command.
 std::vector<NamedFile> files_named_by(const Scenario& scenario);
 
+/// Returns the paths of the scenario's file, of the files that it names and of all loaded plugins.
+std::vector<std::string> inputs_of(const Scenario& scenario);
+/// Returns the same for all scenarios of a sweep, and the plugins that it was started with.
+std::vector<std::string> inputs_of(const std::vector<SweptScenario>& scenarios,
+                                   const std::vector<std::string>& plugins);
+
 /// Hashes are cached, so each file is read once.
 std::uint64_t hash_of_file(const std::string& path);
 

@@ -126,11 +126,13 @@ class Loaded {
 
 }  // namespace
 
-Swept run_sweep(const SweepOptions& options, Listener& listener) {
+Swept run_sweep(const SweepOptions& options, Listener& listener,
+                const std::function<void(const SweepHeader&)>& on_loaded) {
   const Loaded loaded(options);
   SweepHeader header{kVersion, 0, options.swarm, seeds_of(options), {}, loaded.described()};
   header.plugins = options.scenario.plugins;
   header.like = options.scenario.like;
+  if (on_loaded) on_loaded(header);
   const unsigned jobs = jobs_of(options.jobs);
   Workers workers(
       jobs, limits_of(options.scenario, jobs),

@@ -4,6 +4,8 @@
 //   const Swept swept = run_sweep({.files = {"raft.yaml"}, .seeds = "1..1000"}, silent);
 #pragma once
 
+#include <functional>
+
 #include "sim/host/stored_runs.h"
 
 namespace seedbed::host {
@@ -14,7 +16,9 @@ struct Swept {
   Completed completed;
 };
 
-/// Throws BadInput for invalid options or scenarios.
-Swept run_sweep(const SweepOptions& options, Listener& listener);
+/// Throws BadInput for invalid options or scenarios. `on_loaded` is called once the scenarios are
+/// read, before anything runs or is written.
+Swept run_sweep(const SweepOptions& options, Listener& listener,
+                const std::function<void(const SweepHeader&)>& on_loaded = {});
 
 }  // namespace seedbed::host

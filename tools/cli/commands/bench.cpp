@@ -34,6 +34,24 @@ struct BenchOptions : ComparisonOptions, ResultOptions {
   std::string csv;  // a file
 };
 
+struct BenchFiles {
+  Output csv;
+  Output summary;
+  Output report;
+};
+
+BenchFiles open_bench_files(const BenchOptions& options, const std::vector<BenchRow>& rows) {
+  std::set<std::string> inputs;
+  for (const BenchRow& row : rows) {
+    for (std::string& path : inputs_of(*row.scenario)) inputs.insert(std::move(path));
+  }
+  Outputs outputs(std::vector<std::string>(inputs.begin(), inputs.end()));
+  outputs.open("--out", options.out, FileKind::kDatabase);
+  return {outputs.open("--csv", options.csv, FileKind::kCsv),
+          outputs.open("--summary", options.summary, FileKind::kSummary),
+          outputs.open("--report", options.report, FileKind::kReport)};
+}
+
 std::uint64_t trials_of(const BenchOptions& options, const BenchRow& row) {
   return row.scenario->published ? options.trials.value_or(row.scenario->published->trials) : 0;
 }
@@ -181,7 +199,8 @@ int exit_code_of(const std::vector<BenchRow>& rows) {
   return code;
 }
 
-int run_trials_and_report(const BenchOptions& options, std::vector<BenchRow>& rows) {
+int run_trials_and_report(const BenchOptions& options, const BenchFiles& files,
+                          std::vector<BenchRow>& rows) {
   for (BenchRow& row : rows) {
     if (row.scenario->published) run_trials_of(options, row);
   }
@@ -193,9 +212,9 @@ int run_trials_and_report(const BenchOptions& options, std::vector<BenchRow>& ro
   } else {
     print_wrapped(stdout, bench_text(rows, screen_width(stdout)));
   }
-  if (!options.csv.empty()) write_file(options.csv, bench_csv(rows));
-  if (!options.summary.empty()) write_file(options.summary, comparison_markdown(rows));
-  if (!options.report.empty()) write_file(options.report, comparison_page(rows));
+  if (files.csv) files.csv.write(bench_csv(rows));
+  if (files.summary) files.summary.write(comparison_markdown(rows));
+  if (files.report) files.report.write(comparison_page(rows));
   return interrupted() ? kInterrupted : exit_code_of(rows);
 }
 
@@ -223,11 +242,12 @@ static int bench(const BenchOptions& options) {
   for (BenchRow& row : rows) {
     row.scenario->published ? refuse_for_trials(options, row) : surveyed.push_back(&row);
   }
+  const BenchFiles files = open_bench_files(options, rows);
   if (!surveyed.empty()) run_surveys(options, surveyed);
-  if (surveyed.size() == rows.size()) return run_trials_and_report(options, rows);
+  if (surveyed.size() == rows.size()) return run_trials_and_report(options, files, rows);
   Workplace place;
   const Outcome outcome = run_apart(limits_of(options.scenario, 1), place, [&] {
-    return cli::exit_code_of([&] { return run_trials_and_report(options, rows); });
+    return cli::exit_code_of([&] { return run_trials_and_report(options, files, rows); });
   });
   if (!outcome.exit_code) throw RunAborted(aborted_trial(options, rows, outcome.death));
   return *outcome.exit_code;

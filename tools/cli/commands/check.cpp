@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/history/check_report.h"
+#include "sim/check/history/maelstrom.h"
 #include "sim/check/history/recorded.h"
 #include "sim/host/input/history_file.h"
 #include "sim/report/check_page.h"
@@ -47,29 +48,29 @@ using Json = nlohmann::ordered_json;
 }
 
 /// What is asked for, or what the history is plainly of.
-Recognised model_of(const CheckHistoryOptions& options, std::string_view text) {
-  Recognised model{find_history_check(options.model)};
-  if (options.model.empty()) {
-    const std::string_view format =
-        options.format.empty() ? history::guess_format(text) : std::string_view(options.format);
-    model = recognise({text, format});
-    if (!options.level.empty()) model.levels.clear();
-  }
-  if (model.check != nullptr) return model;
+ModelChoice model_of(const CheckHistoryOptions& options, std::string_view text) {
+  const std::string_view format =
+      options.format.empty() ? history::guess_format(text) : std::string_view(options.format);
+  ModelChoice choice = choose_model(options.model, options.level, {text, format});
+  if (!options.level.empty()) choice.model.levels.clear();
+  if (choice.model.check != nullptr) return choice;
   std::vector<std::string_view> names;
   for (const HistoryCheck* c : history_checks()) names.push_back(c->name);
+  for (const MaelstromWorkload& workload : maelstrom_workloads()) {
+    if (workload.name != workload.check) names.push_back(workload.name);
+  }
   refuse("--model", options.model, names);
 }
 
-std::string level_of(const CheckHistoryOptions& options, const HistoryCheck& check) {
-  if (options.level.empty()) {
+std::string level_of(const std::string& level, const HistoryCheck& check) {
+  if (level.empty()) {
     return check.levels.empty() ? "" : std::string(check.levels.front());
   }
   if (check.levels.empty()) {
     throw BadInput(fmt::format("--level: the check {} has no levels", check.name));
   }
-  if (has_level(check, options.level)) return options.level;
-  refuse(fmt::format("--level for {}", check.name), options.level,
+  if (has_level(check, level)) return level;
+  refuse(fmt::format("--level for {}", check.name), level,
          {check.levels.begin(), check.levels.end()});
 }
 
@@ -182,13 +183,20 @@ void print(const CheckReport& report, const HistoryCheck& check, std::string_vie
   for (const auto& [name, note] : report.notes) fmt::print("  {}: {}\n", label_of(name), note);
 }
 
-CheckOptions check_options(const CheckHistoryOptions& options, const HistoryCheck& check) {
+CheckOptions check_options(const CheckHistoryOptions& options, const ModelChoice& choice) {
   CheckOptions o;
-  o.level = level_of(options, check);
+  o.level = level_of(choice.level, *choice.model.check);
   o.level_left_out = options.level.empty();
   o.init = options.init;
   o.session_per_line = options.session_per_line;
-  o.independent = options.independent;
+  o.independent = options.independent || choice.independent;
+  // Unlike linearizability, other levels can hold for each key and still fail for all together.
+  if (choice.independent && !options.independent && o.level != "linearizable") {
+    throw BadInput(
+        fmt::format("--level {}: every value in this history is [key value]; add --independent to "
+                    "check each key separately",
+                    o.level));
+  }
   const auto budget = parse_duration(options.budget);
   if (!budget.value) throw BadInput(fmt::format("--budget: {}", budget.error));
   const auto memory = parse_size(options.memory);
@@ -206,30 +214,38 @@ CheckOptions check_options(const CheckHistoryOptions& options, const HistoryChec
 static int check(const CheckHistoryOptions& options) {
   const auto [name, part] = file_and_part(options.file);
   const HistoryFile file(name);
-  const Recognised model = model_of(options, file.text());
+  const Output page =
+      Outputs(std::vector{name}).open("--report", options.report, FileKind::kReport);
+  const ModelChoice choice = model_of(options, file.text());
+  const Recognised& model = choice.model;
   const HistoryCheck& check = *model.check;
-  CheckOptions o = check_options(options, check);
+  CheckOptions o = check_options(options, choice);
   if (!o.init) o.init = model.init;
   const std::string_view format = format_of(options, check, file.text());
   const auto begin = std::chrono::steady_clock::now();
   CheckReport report;
   try {
     report = judge_levels(check, {file.text(), format, part}, o, model.levels);
+    if (choice.is_of_maelstrom && part.empty()) require_successes({file.text(), format}, report);
   } catch (const history::BadHistory& e) {
     const history::Place place = history::place_of(file.text(), e.offset());
     throw BadInput(fmt::format("{}:{}:{}: {}", name, place.line, place.column, e.what()));
   }
   if (report.level.empty()) report.level = o.level;
+  if (choice.independent && !options.independent) {
+    report.notes.emplace_back("independent",
+                              "each value is [key value]; keys are checked separately");
+  }
   const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - begin;
-  if (!options.report.empty()) {
+  if (page) {
     // The page shows the labels that the terminal shows.
     CheckReport labelled = report;
     for (WitnessOp& op : labelled.witness) op.role = std::string(label_of(op.role));
     for (auto& note : labelled.notes) note.first = std::string(label_of(note.first));
-    write_file(options.report, check_page({options.file,
-                                           {file.text(), format},
-                                           report,
-                                           json_of(labelled, check, file.text(), wall.count())}));
+    page.write(check_page({options.file,
+                           {file.text(), format},
+                           report,
+                           json_of(labelled, check, file.text(), wall.count())}));
   }
   if (options.json) {
     fmt::print("{}\n", json_of(report, check, file.text(), wall.count()));
@@ -249,8 +265,8 @@ void add_check_command(CLI::App& app, int& exit_code) {
                    "reads stdin")
       ->required();
   command->add_option("--model", options.model,
-                      "model to check against; see 'seedbed list checks' (default: detected, if "
-                      "Seedbed recorded the history)");
+                      "model to check against, from 'seedbed list checks', or a Maelstrom workload "
+                      "such as lin-kv (default: detected, if the history is unambiguous)");
   command->add_option("--level", options.level,
                       "consistency or isolation level, if the model has several");
   command->add_option("--format", options.format,

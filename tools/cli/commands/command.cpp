@@ -114,6 +114,15 @@ std::shared_ptr<const Scenario> load(const ScenarioOptions& options,
   return load_scenario(options, console, drawn);
 }
 
+void open_logs(Outputs& outputs, const std::string& folder, const Scenario& scenario) {
+  if (!outputs.open("--logs", folder, FileKind::kFolder)) return;
+  const NodeNames names = scenario.node_names();
+  for (NodeId n{1}; n.value <= scenario.servers(); ++n.value) {
+    const std::filesystem::path log = std::filesystem::path(folder) / (names(n) + ".log");
+    outputs.open("--logs", log.string(), FileKind::kNodeLog);
+  }
+}
+
 Outcome run_within_limits(const ScenarioOptions& options,
                           const std::function<int(Workplace& place, bool repeated)>& body) {
   return run_repeating(limits_of(options, 1), [&](Workplace& place, bool repeated) {

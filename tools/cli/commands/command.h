@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "sim/host/limits.h"
+#include "sim/host/named_files.h"
 #include "sim/host/stored_runs.h"
+#include "tools/cli/commands/outputs.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/terminal.h"
 
@@ -90,6 +92,9 @@ class Console : public Listener {
 /// Calls load_scenario, and prints its notes.
 std::shared_ptr<const Scenario> load(const ScenarioOptions& options,
                                      std::vector<std::string>* drawn = nullptr);
+
+/// Opens the folder of `--logs` and each server's log in it.
+void open_logs(Outputs& outputs, const std::string& folder, const Scenario& scenario);
 
 /// Returns the result of `body`. If that throws, prints the exception and returns its exit code.
 int exit_code_of(const std::function<int()>& body);

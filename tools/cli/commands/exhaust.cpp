@@ -132,12 +132,13 @@ static int exhaust_command(const ExhaustOptions& options) {
   load_plugins(given.plugins);
   const ScenarioSource source(given);
   const auto scenario = source.read();
+  const Output out = Outputs(inputs_of(*scenario)).open("--out", options.out, FileKind::kScenario);
   const ExhaustResult result = search(*scenario, options);
   ExhaustExtras extras{static_cast<double>(std::clock()) / CLOCKS_PER_SEC, "", ""};
   if (result.violation) {
-    extras.document = document_for(source, result, options.out);
+    extras.document = document_for(source, result, out.is_file() ? options.out : "");
     extras.file = options.out;
-    if (!options.out.empty()) write_file(options.out, extras.document);
+    if (out) out.write(extras.document);
   }
   if (options.json) {
     fmt::print("{}", exhaust_json(result, extras));

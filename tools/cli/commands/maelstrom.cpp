@@ -25,6 +25,7 @@ struct MaelstromTestOptions : MaelstromOptions {
   std::string store = "store";
   std::string scenario;
   std::string logs;
+  std::string report;
   std::vector<std::string> passed_on;  // Options for `run` or `sweep`.
 };
 
@@ -56,28 +57,70 @@ std::string scenario_text(const MaelstromTestOptions& options) {
 }
 
 /// Named after the scenario and the seed, so that another test cannot break this one's commands.
-std::filesystem::path make_test_directory(const MaelstromTestOptions& options,
-                                          const std::string& scenario) {
-  const std::filesystem::path store = options.store;
-  const std::filesystem::path test =
-      fmt::format("{}/{:08x}", options.workload, hash_of(hash_text(scenario), options.seed) >> 32);
+std::filesystem::path name_in_store(const MaelstromTestOptions& options,
+                                    const std::string& scenario) {
+  return fmt::format("{}/{:08x}", options.workload,
+                     hash_of(hash_text(scenario), options.seed) >> 32);
+}
+
+/// The link is only a convenience, so it does not matter if the file system has none.
+void link_as_latest(const std::filesystem::path& store, const std::filesystem::path& test) {
   std::error_code failed;
-  std::filesystem::create_directories(store / test, failed);
-  if (failed) {
-    throw BadInput(fmt::format("{}: {}; choose another directory with --store",
-                               shown((store / test).string()), failed.message()));
-  }
-  // The link is only a convenience, so it does not matter if the file system has none.
   const std::filesystem::path latest = store / "latest";
   if (std::filesystem::is_symlink(latest, failed)) std::filesystem::remove(latest, failed);
   std::filesystem::create_directory_symlink(test, latest, failed);
-  return store / test;
+}
+
+struct TestFiles {
+  std::string scenario;
+  std::string logs;
+};
+
+/// Writes the scenario, but only once all outputs of the run or the sweep have been accepted.
+TestFiles write_scenario(const MaelstromTestOptions& options, const std::string& text) {
+  const std::filesystem::path test = name_in_store(options, text);
+  const std::filesystem::path directory = options.store / test;
+  TestFiles files{options.scenario, options.logs};
+  const bool stores_logs = files.logs.empty() && options.seeds.empty();
+  const bool uses_store = files.scenario.empty() || stores_logs;
+  if (files.scenario.empty()) files.scenario = (directory / "scenario.yaml").string();
+  if (stores_logs) files.logs = (directory / "node-logs").string();
+
+  // If the scenario is invalid, the run reports why, with the line of the file.
+  ReadResult read = read_scenario(files.scenario, text, {});
+  std::vector<std::string> inputs;
+  if (read.scenario) {
+    read.scenario->file.clear();  // Here it is an output.
+    inputs = inputs_of(*read.scenario);
+  }
+  inputs.insert(inputs.end(), {options.bin, options.nodes_file});
+  Outputs outputs(std::move(inputs));
+  const Output store =
+      outputs.open("--store", uses_store ? directory.string() : "", FileKind::kFolder);
+  if (read.scenario) open_logs(outputs, files.logs, *read.scenario);
+  // Earlier releases did not mark the scenario as generated.
+  std::error_code none;
+  const bool is_there = std::filesystem::is_regular_file(files.scenario, none) &&
+                        read_text_file(files.scenario, kMostBytes).text == text;
+  const Output scenario = outputs.open("--scenario", files.scenario,
+                                       is_there ? FileKind::kExtended : FileKind::kScenario);
+  if (!scenario.is_file()) {
+    throw BadInput(fmt::format("--scenario {}: expected a regular file", shown(files.scenario)));
+  }
+  outputs.open("--report", options.report, FileKind::kReport);
+  if (store) {
+    store.create_folder();
+    link_as_latest(options.store, test);
+  }
+  if (!is_there) scenario.write(text);
+  return files;
 }
 
 int run_command(std::vector<std::string> words, const MaelstromTestOptions& options,
                 const std::string& file) {
   words.insert(words.begin(), "seedbed");
   words.insert(words.end(), options.passed_on.begin(), options.passed_on.end());
+  if (!options.report.empty()) words.push_back("--report=" + options.report);
   words.push_back(file.starts_with('-') ? "./" + file : file);
   std::vector<char*> argv;
   argv.reserve(words.size());
@@ -87,14 +130,7 @@ int run_command(std::vector<std::string> words, const MaelstromTestOptions& opti
 
 int maelstrom_test(const MaelstromTestOptions& options) {
   const std::string text = scenario_text(options);
-  std::string file = options.scenario;
-  std::string logs = options.logs;
-  if (file.empty() || (logs.empty() && options.seeds.empty())) {
-    const std::filesystem::path directory = make_test_directory(options, text);
-    if (file.empty()) file = (directory / "scenario.yaml").string();
-    if (logs.empty()) logs = (directory / "node-logs").string();
-  }
-  write_file(file, text);
+  const auto [file, logs] = write_scenario(options, text);
   if (!options.nemesis.empty() && text.find("\nchaos:") == std::string::npos) {
     print_wrapped(stderr, "note: --nemesis has no effect, because there is only one node\n");
   }
@@ -183,7 +219,7 @@ void add_output_options(CLI::App& test, MaelstromTestOptions& o) {
   pass_flag("--verify", "repeat the run in a fresh process and compare the digests")
       ->excludes(seeds);
   pass_flag("--json", kJsonHelp);
-  pass_value("--report", "write an HTML report")->type_name("FILE");
+  add_value(test, "--report", o.report, "write an HTML report")->type_name("FILE");
   pass_value("--jobs", std::string("with --seeds: ") + kJobsHelp)->needs(seeds)->type_name("UINT");
   add_value(test, "--store", o.store, "directory for the scenarios and logs of all tests")
       ->type_name("DIR");

@@ -62,9 +62,25 @@ std::string missing_of(ResultStore& store, const MergeOptions& options) {
   return fmt::format("{}{}seeds {}", named, named.empty() ? "" : "; ", seeds);
 }
 
+/// The report replays runs, so it also reads the files that the databases name.
+std::vector<std::string> inputs_of_merge(const MergeOptions& options) {
+  std::vector<std::string> paths = options.plugins;
+  for (const std::string& database : options.inputs) {
+    paths.push_back(database);
+    const std::optional<ResultStore> store = ResultStore::open(database);
+    if (!store) continue;
+    const auto named = inputs_of(store->header().scenarios, store->header().plugins);
+    paths.insert(paths.end(), named.begin(), named.end());
+  }
+  return paths;
+}
+
 }  // namespace
 
 static int merge(const MergeOptions& options) {
+  Outputs outputs(inputs_of_merge(options));
+  outputs.open("", options.out, FileKind::kDatabase);
+  const ResultFiles files = open_results(outputs, options);
   ResultStore store = merge_results(options.out, options.inputs);
   SweepSummary summary(store.header().scenarios);
   store.each([&](const RunRow& row) { summary.add(row); });
@@ -78,7 +94,7 @@ static int merge(const MergeOptions& options) {
   report.missing = missing_of(store, options);
   report.gaps = store.exercised().gaps();
   if (!report.missing.empty()) summary.leave_open();
-  return write_results(options, report, store);
+  return write_results(options, files, report, store);
 }
 
 void add_merge_command(CLI::App& app, int& exit_code) {

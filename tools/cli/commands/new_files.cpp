@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/host/scenario_source.h"
+#include "tools/cli/commands/outputs.h"
 #include "tools/cli/help/templates.h"
 #include "tools/cli/text/terminal.h"
 
@@ -20,23 +21,21 @@ std::vector<NewFile> templates_in(std::string_view folder) {
 }
 
 std::string write_new(const fs::path& folder, const std::vector<NewFile>& files) {
-  std::error_code failed;
+  Outputs outputs;
+  std::vector<std::pair<Output, Output>> opened;  // Each file with its folder.
   for (const NewFile& file : files) {
     const fs::path path = folder / file.path;
-    if (fs::exists(fs::symlink_status(path, failed))) {
-      throw BadInput(
-          fmt::format("{}: already exists; no files were written", shown(path.string())));
-    }
+    Output parent = outputs.open("", path.parent_path().string(), FileKind::kFolder);
+    opened.emplace_back(std::move(parent), outputs.open("", path.string(), FileKind::kNew));
   }
   std::string text;
-  for (const NewFile& file : files) {
-    const fs::path path = folder / file.path;
-    fs::create_directories(path.parent_path(), failed);
-    if (failed) {
-      throw BadInput(fmt::format("{}: cannot create directory: {}",
-                                 shown(path.parent_path().string()), failed.message()));
-    }
-    write_file(path.string(), file.text);
+  std::error_code failed;
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const NewFile& file = files[i];
+    const auto& [parent, output] = opened[i];
+    const fs::path path = output.path();
+    if (parent) parent.create_folder();
+    output.write(file.text);
     text += fmt::format("wrote {}\n", path.string());
     if (!file.text.starts_with("#!")) continue;
     fs::permissions(path, fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec,

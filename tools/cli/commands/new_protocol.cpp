@@ -109,26 +109,27 @@ std::optional<fs::path> tree_around() {
 }
 
 /// Adds a row to the list of protocols, which is the last table of the page.
-void list_on_page(const fs::path& page, const std::string& name) {
-  std::string text = read_text_file(page.string(), std::size_t{1} << 20).text;
+void list_on_page(const Output& page, const std::string& name) {
+  std::string text = read_text_file(page.path(), std::size_t{1} << 20).text;
   const std::size_t last = text.rfind("\n| [`");
   if (last == text.npos)
-    throw BadInput(fmt::format("{}: cannot find the table of protocols", page.string()));
+    throw BadInput(fmt::format("{}: cannot find the table of protocols", page.path()));
   text.insert(text.find('\n', last + 1) + 1,
               fmt::format("| [`{0}`]({0}/README.md) | the first server holds the store; the others "
                           "forward client requests to it | `kv` |\n",
                           name));
-  write_file(page.string(), text);
+  page.write(text);
 }
 
 std::string write_into_tree(const fs::path& root, const std::string& name) {
   if (is_among(kCppNames, name)) {
     throw BadInput(fmt::format("new protocol: '{}' cannot be used as a C++ namespace", name));
   }
-  const fs::path page = root / "protocols/README.md";
+  const Output page =
+      Outputs().open("", (root / "protocols/README.md").string(), FileKind::kExtended);
   std::string text = write_new(root, files_of("protocol/tree/", name));
   list_on_page(page, name);
-  text += fmt::format("added it to {}\n", page.string());
+  text += fmt::format("added it to {}\n", page.path());
   return text + fmt::format(
                     "\nFrom the repository root, run the protocol and its mutant:\n"
                     "  tools/seedbed run scenarios/{0}/crashes.yaml\n"

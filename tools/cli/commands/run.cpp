@@ -56,6 +56,26 @@ struct RunOptions {
   LogOptions logs;
 };
 
+struct RunFiles {
+  Output history;
+  Output trace;  // of --trace or --spans
+  Output report;
+};
+
+RunFiles open_run_files(Outputs& outputs, const RunOptions& options, const Scenario& scenario) {
+  if (outputs.open("--data", options.data.directory, FileKind::kEmptyFolder)) {
+    const NodeNames names = scenario.node_names();
+    for (NodeId n{1}; n.value <= scenario.servers(); ++n.value) {
+      outputs.open("--data", options.data.directory + '/' + names(n), FileKind::kNew);
+    }
+  }
+  open_logs(outputs, options.logs.directory, scenario);
+  return {outputs.open("--history", options.history, FileKind::kHistory),
+          options.spans.empty() ? outputs.open("--trace", options.trace, FileKind::kTrace)
+                                : outputs.open("--spans", options.spans, FileKind::kTrace),
+          outputs.open("--report", options.report, FileKind::kReport)};
+}
+
 double seconds_since(std::chrono::steady_clock::time_point start) {
   return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
 }
@@ -161,21 +181,22 @@ void run_copying_data(const DataOptions& options, Run& run, RunCosts& costs) {
 }
 
 /// Runs it to its end, and writes --trace or --spans meanwhile.
-void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool repeated) {
+void run_observed(const RunOptions& options, const Output& to, Run& run, RunCosts& costs,
+                  bool repeated) {
   const bool may_crash = !loaded_plugins().empty() || options.break_at;
   const auto flush = may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull;
   // The process that ran this before has written to stdout all that there is.
-  const auto wanted = [&](std::string_view to) { return !to.empty() && !(repeated && to == "-"); };
-  std::optional<OutputFile> file;
+  const bool wanted = to && !(repeated && to.is_stdout());
+  std::unique_ptr<OutputFile> file;
   const auto write = [&](std::string_view text) { file->write(text); };
   std::optional<TextTrace> trace;
   std::optional<SpanFile> spans;
-  if (wanted(options.trace)) {
-    file.emplace(options.trace, flush);
+  if (wanted && options.spans.empty()) {
+    file = to.stream(flush);
     run.observers().add(trace.emplace(run.world().names(), write));
-  } else if (wanted(options.spans)) {
+  } else if (wanted) {
     const Probability sampled = share_of(options.sampled, "--sampled");
-    file.emplace(options.spans, flush);
+    file = to.stream(flush);
     run.observers().add(spans.emplace(run, sampled, write).observer());
   }
   std::optional<Breakpoint> breakpoint;
@@ -195,11 +216,12 @@ void run_observed(const RunOptions& options, Run& run, RunCosts& costs, bool rep
 struct LoadedRun {
   std::shared_ptr<const Scenario> scenario;
   std::vector<std::string> drawn;  // what swarm drew for it
+  RunFiles files;
 };
 
 /// `repeated`: the run ended another process, and now stops before that. No copies of it are made.
 int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& place, bool repeated) {
-  const auto& [scenario, drawn] = loaded;
+  const auto& [scenario, drawn, files] = loaded;
   const Time from = time_of(options.from, "--from", Time{});
   const Time until = time_of(options.until, "--until", Time::never());
   if (from >= until) throw BadInput("--until: must be later than --from");
@@ -212,22 +234,20 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_all_states(simulation, *options.state_after);
   const std::vector<NodeId> nodes = nodes_of(options.nodes, simulation);
-  run_observed(options, simulation, costs, repeated);
+  run_observed(options, files.trace, simulation, costs, repeated);
   if (options.digest_only) return print_digest(simulation, options);
   const auto judging = std::chrono::steady_clock::now();
   Result result = judge(simulation);
   costs.check_wall_s = seconds_since(judging);
-  if (!options.history.empty()) {
-    write_file(options.history, recorded_history(simulation));
-  }
+  if (files.history) files.history.write(recorded_history(simulation));
   const std::string again = repeat_command(options.scenario, result.seed);
   const bool broke_down = repeated || breakdown_of(simulation) != nullptr;
-  if (!options.report.empty()) {
+  if (files.report) {
     const auto ran = std::make_shared<const Scenario>(simulation.scenario());
-    write_file(options.report,
-               run_page({ran, simulation, result, result_json(simulation, result, costs, drawn),
-                         again, options.scenario.file, from, until, nodes,
-                         broke_down ? WhyBudget{0, 0} : WhyBudget{}}));
+    files.report.write(
+        run_page({ran, simulation, result, result_json(simulation, result, costs, drawn), again,
+                  options.scenario.file, from, until, nodes,
+                  broke_down ? WhyBudget{0, 0} : WhyBudget{}}));
   }
   // Where a limit stops a run differs from one process to the next.
   const auto& ended = simulation.scenario().breakdown;
@@ -277,19 +297,25 @@ int tell_death(const RunOptions& options, const LoadedRun& loaded, const Death& 
   return kNotAsExpected;
 }
 
-}  // namespace
-
-static int run(const RunOptions& options) {
-  LoadedRun loaded;
-  loaded.scenario = load(options.scenario, &loaded.drawn);
+int run_loaded(const RunOptions& options, const LoadedRun& loaded) {
   if (options.in_process || options.break_at) {
     Workplace place;
-    return run_here(options, loaded, place, false);
+    return cli::exit_code_of([&] { return run_here(options, loaded, place, false); });
   }
   const Outcome outcome = run_within_limits(options.scenario, [&](Workplace& place, bool repeated) {
     return run_here(options, loaded, place, repeated);
   });
   return outcome.exit_code ? *outcome.exit_code : tell_death(options, loaded, outcome.death);
+}
+
+}  // namespace
+
+static int run(const RunOptions& options) {
+  LoadedRun loaded;
+  loaded.scenario = load(options.scenario, &loaded.drawn);
+  Outputs outputs(inputs_of(*loaded.scenario));
+  loaded.files = open_run_files(outputs, options, *loaded.scenario);
+  return outputs.keep_on_bad_input([&] { return run_loaded(options, loaded); });
 }
 
 void add_run_command(CLI::App& app, int& exit_code) {

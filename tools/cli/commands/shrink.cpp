@@ -7,6 +7,7 @@
 
 #include "sim/base/command_line.h"
 #include "sim/base/text.h"
+#include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
@@ -161,7 +162,8 @@ struct Shrinking {
   Shrunk shrunk;
 };
 
-void report(const ShrinkOptions& options, const Shrinking& s, const std::string& document) {
+void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
+            const std::string& document) {
   const bool has_end = can_be_written_down(s.failure);
   const auto before = has_end ? size_of(s.start) : ReproductionSize{};
   const auto after = has_end ? size_of(s.shrunk.found) : ReproductionSize{};
@@ -175,17 +177,17 @@ void report(const ShrinkOptions& options, const Shrinking& s, const std::string&
               {"runs", s.shrunk.runs},
               {"wall_s", s.shrunk.seconds},
               {"cut_short", s.shrunk.cut_short},
-              {"file", options.out.empty() ? Json(nullptr) : Json(options.out)}};
-    if (options.out.empty()) json["document"] = document;
+              {"file", !out ? Json(nullptr) : Json(options.out)}};
+    if (!out) json["document"] = document;
     fmt::print("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
     return;
   }
-  if (options.out.empty()) fmt::print("{}", document);
+  if (!out) fmt::print("{}", document);
   fmt::print(stderr, "{}: {}\n", s.failure.check, s.failure.message);
   if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
   fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
              s.shrunk.cut_short ? "; the budget expired, so a smaller scenario may exist" : "");
-  if (!options.out.empty()) {
+  if (out.is_file()) {
     fmt::print(stderr, "{}: reproduces the failure in a fresh process\n", options.out);
   }
 }
@@ -197,6 +199,10 @@ static int shrink(const ShrinkOptions& options) {
   const std::shared_ptr<Scenario> origin = scenario_of(s.start);
   if (origin == nullptr) throw std::runtime_error("cannot reload the scenario");
   origin->world.seed = s.start.seed;
+  std::vector<std::string> inputs = inputs_of(*origin);
+  inputs.push_back(installed_or_here(options.scenario.file));
+  const Output out = Outputs(std::move(inputs))
+                         .open("--out", options.out == "-" ? "" : options.out, FileKind::kScenario);
   const Pool pool{jobs_of(options.jobs), limits_of(options.scenario, jobs_of(options.jobs))};
   s.failure = outcome_of(origin, pool);
   if (!s.failure.fingerprint) {
@@ -209,13 +215,13 @@ static int shrink(const ShrinkOptions& options) {
   s.shrunk = shrink_failure(s.start, s.failure, pool, budget_of(options, *origin), &console);
   Reproduction& found = s.shrunk.found;
   describe(found, *origin, s.shrunk.failure);
-  move_to(options.out, *origin, found);
+  move_to(out.is_file() ? options.out : "", *origin, found);
   if (YamlNode* plugin = found.root.find("plugin")) {
     plugin->text = std::filesystem::proximate(plugin->text, folder_of(found.file)).string();
   }
   const std::string document = document_of(found);
-  if (!options.out.empty()) {
-    write_file(options.out, document);
+  if (out) out.write(document);
+  if (out.is_file()) {
     const auto again = fingerprint_in_fresh_process(options.out, options, found.seed);
     const bool same = again == fmt::format("{:016x}", *s.failure.fingerprint);
     if (!same && s.failure.ending != Ending::kFail && s.failure.ending != Ending::kCrash) {
@@ -234,7 +240,7 @@ static int shrink(const ShrinkOptions& options) {
                       again.value_or("none")));
     }
   }
-  report(options, s, document);
+  report(options, out, s, document);
   return interrupted() ? kInterrupted : kAsExpected;
 }
 

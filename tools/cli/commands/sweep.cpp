@@ -14,7 +14,12 @@ struct SweepCommandOptions : SweepOptions, ResultOptions {};
 
 static int sweep(const SweepCommandOptions& options) {
   Console console;
-  auto [store, summary, completed] = run_sweep(options, console);
+  ResultFiles files;
+  auto [store, summary, completed] = run_sweep(options, console, [&](const SweepHeader& header) {
+    Outputs outputs(inputs_of(header.scenarios, header.plugins));
+    outputs.open("--out", options.out, FileKind::kDatabase);
+    files = open_results(outputs, options);
+  });
   SweepReport report{&store.header(), &summary, options.scenario.plugins, options.out};
   report.total = completed.total;
   report.bounded = store.header().seeds.last != kMostSeed;
@@ -23,7 +28,7 @@ static int sweep(const SweepCommandOptions& options) {
   report.interrupted = interrupted();
   report.budgeted = !options.budget.empty();
   report.gaps = store.exercised().gaps();
-  return write_results(options, report, store);
+  return write_results(options, files, report, store);
 }
 
 void add_sweep_command(CLI::App& app, int& exit_code) {

@@ -10,25 +10,38 @@
 
 namespace seedbed::cli {
 
-int write_results(const ResultOptions& options, const SweepReport& report, ResultStore& store) {
+ResultFiles open_results(Outputs& outputs, const ResultOptions& options) {
+  ResultFiles files;
+  files.junit = outputs.open("--junit", options.junit, FileKind::kJunit);
+  files.report = outputs.open("--report", options.report, FileKind::kReport);
+  const char* step = std::getenv("GITHUB_STEP_SUMMARY");
+  if (step != nullptr && (options.summary.empty() || options.summary == step)) {
+    files.step_summary = outputs.open("GITHUB_STEP_SUMMARY", step, FileKind::kExtended);
+  } else {
+    files.summary = outputs.open("--summary", options.summary, FileKind::kSummary);
+  }
+  return files;
+}
+
+int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
+                  ResultStore& store) {
   std::exception_ptr unwritten;
-  const auto save = [&](const std::string& path, const std::string& text, std::ios::openmode mode) {
+  const auto save = [&](const Output& file, const std::string& text, std::ios::openmode mode) {
     try {
-      write_file(path, text, mode);
+      file.write(text, mode);
     } catch (const std::runtime_error&) {
       if (!unwritten) unwritten = std::current_exception();
     }
   };
-  if (!options.junit.empty()) save(options.junit, sweep_junit(report), {});
-  if (!options.summary.empty()) save(options.summary, sweep_markdown(report), {});
-  const char* step = std::getenv("GITHUB_STEP_SUMMARY");
-  if (step != nullptr && *step != '\0' && options.summary.empty()) {
-    save(step, markdown_to_add(step, report), std::ios::app);
+  if (files.junit) save(files.junit, sweep_junit(report), {});
+  if (files.summary) save(files.summary, sweep_markdown(report), {});
+  if (const Output& step = files.step_summary) {
+    save(step, markdown_to_add(step.is_file() ? step.path() : "", report), std::ios::app);
   }
   fmt::print("{}", options.json ? sweep_json(report) + '\n' : sweep_text(report));
   // The HTML report comes last, because it replays some seeds.
   Console console;
-  if (!options.report.empty()) save(options.report, sweep_page(report, store, console), {});
+  if (files.report) save(files.report, sweep_page(report, store, console), {});
   if (unwritten) std::rethrow_exception(unwritten);
   return exit_code_of(report);
 }

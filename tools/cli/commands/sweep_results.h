@@ -6,8 +6,18 @@
 
 namespace seedbed::cli {
 
+struct ResultFiles {
+  Output junit;
+  Output summary;
+  Output step_summary;  // The page of a GitHub Actions step, which other commands write too.
+  Output report;
+};
+
+ResultFiles open_results(Outputs& outputs, const ResultOptions& options);
+
 /// Prints the result and writes the files. If one cannot be written, it still writes the others
 /// before throwing, because they may hold hours of work.
-int write_results(const ResultOptions& options, const SweepReport& report, ResultStore& store);
+int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
+                  ResultStore& store);
 
 }  // namespace seedbed::cli

@@ -122,7 +122,7 @@ class WindowWriter {
   OutputFile& file_;
 };
 
-void write_window(const TraceOptions& options, Run& run) {
+void write_window(const TraceOptions& options, const Output& out, Run& run) {
   const MessageLog::Window window = {.from = time_of(options.from, "--from", Time{}),
                                      .until = time_of(options.until, "--until", Time::never()),
                                      .nodes = nodes_of(options.nodes, run)};
@@ -135,9 +135,9 @@ void write_window(const TraceOptions& options, Run& run) {
         protocol.name));
   }
   const bool may_crash = !loaded_plugins().empty();
-  OutputFile file(options.out,
-                  may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull);
-  WindowWriter writer(run, window, file);
+  const auto file =
+      out.stream(may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull);
+  WindowWriter writer(run, window, *file);
   if (format != nullptr) {
     writer.write(*format);
   } else if (options.format == "otlp") {
@@ -147,25 +147,28 @@ void write_window(const TraceOptions& options, Run& run) {
   } else {
     writer.write_text();
   }
-  file.close();
+  file->close();
 }
 
 }  // namespace
 
 static int trace(const TraceOptions& options) {
   const auto scenario = load(options.scenario);
+  Outputs outputs(inputs_of(*scenario));
+  const Output out = outputs.open("--out", options.out, FileKind::kTrace);
   const auto body = [&](Workplace& place, bool repeated) {
     Run& run = place.begin(scenario);
-    if (repeated && options.out == "-") {
+    if (repeated && out.is_stdout()) {
       run.to_end();  // The first process has already printed the output.
     } else {
-      write_window(options, run);
+      write_window(options, out, run);
     }
     const Violation* breakdown = breakdown_of(run);
     if (breakdown != nullptr) throw RunAborted(breakdown_text(*breakdown));
     return kAsExpected;
   };
-  return exit_code_or_throw(run_within_limits(options.scenario, body));
+  return outputs.keep_on_bad_input(
+      [&] { return exit_code_or_throw(run_within_limits(options.scenario, body)); });
 }
 
 void add_trace_command(CLI::App& app, int& exit_code) {

@@ -30,8 +30,13 @@ struct CommandText {
 /// Returns the program itself, then its commands, each followed by its subcommands.
 std::vector<CommandText> command_texts(const CLI::App& app);
 
-/// seedbed man FOLDER: writes seedbed.1, seedbed-run.1 and so on.
-void write_man_pages(const std::vector<CommandText>& commands, const std::string& folder);
+struct ManPage {
+  std::string file;  // "seedbed-run.1"
+  std::string text;
+};
+
+/// Returns the pages that `seedbed man FOLDER` writes, one for each command.
+std::vector<ManPage> man_pages(const std::vector<CommandText>& commands);
 
 /// seedbed complete WORD...: returns the completions for the last word, one per line, each followed
 /// by a tab and a description. Returns nothing if a file name is expected.

@@ -2,8 +2,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <filesystem>
-
 #include "sim/host/scenario_source.h"
 #include "tools/cli/help/command_texts.h"
 #include "tools/cli/help/man_texts.h"
@@ -121,8 +119,8 @@ The command was interrupted.
 
 }  // namespace
 
-void write_man_pages(const std::vector<CommandText>& commands, const std::string& folder) {
-  std::filesystem::create_directories(folder);
+std::vector<ManPage> man_pages(const std::vector<CommandText>& commands) {
+  std::vector<ManPage> pages;
   for (const CommandText& command : commands) {
     const bool whole = command.name == "seedbed";
     const std::string about = command.about.substr(0, command.about.find('\n'));
@@ -137,8 +135,9 @@ void write_man_pages(const std::vector<CommandText>& commands, const std::string
     page += kExitStatus;
     page += examples_section(text);
     if (!whole) page += ".SH SEE ALSO\n.BR seedbed (1)\n";
-    write_file(fmt::format("{}/{}.1", folder, page_name(command)), page);
+    pages.push_back({page_name(command) + ".1", std::move(page)});
   }
+  return pages;
 }
 
 }  // namespace seedbed::cli
