@@ -125,7 +125,10 @@ TEST_F(Check, IndependentKeysAreJudgedOneByOne) {
   EXPECT_EQ(no_pair.code, 2);
   EXPECT_THAT(no_pair.err, HasSubstr("7.edn:1:1: with --independent, expected a value of the form "
                                      "[key value], got 7"));
-  const Outcome none = seedbed("check " + of_y + " --model cas-register");
+  EXPECT_EQ(seedbed("check " + of_y + " --model cas-register").code, 0) << "the pairs are evident";
+  const Outcome none =
+      seedbed("check --model cas-register " +
+              write("8.edn", "{:process 0 :type :ok :f :write :value 8}") + "'#y'");
   EXPECT_EQ(none.code, 2);
   EXPECT_THAT(none.err, HasSubstr("cas-register has no keys"));
   // The first of two values counts; found by fuzzing.

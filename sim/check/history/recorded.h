@@ -54,7 +54,7 @@ struct RecordedOp {
 
 /// What a completion says that its operation does not have; nil where it says nothing.
 struct Aside {
-  Value value;          // of one that is not ok, where the invocation had another
+  Value value;          // of one that is not ok, if the invocation differs; an echo's request
   Value rebalance_log;  // of a consumer in a group
 };
 
