@@ -40,9 +40,13 @@ void Adapter::enqueue(Context& ctx, const Adapted<M>& m, const std::string& body
                           cluster_.name_of(m.server), body),
       .timeout = m.timeout,
       .expires = ctx.now() + m.timeout,
-      .is_final = m.is_final};
-  maelstrom::read_object(
-      body, [&](const history::Value& read) { request.msg_id = read.get("msg_id")->integer(); });
+      .is_final = m.is_final,
+      .server = m.server,
+      .type = ""};
+  maelstrom::read_object(body, [&](const history::Value& read) {
+    request.msg_id = read.get("msg_id")->integer();
+    request.type = maelstrom::json_of(*read.get("type"));
+  });
   waiting_.push_back(std::move(request));
   on(ctx, NextRequest{});
 }
@@ -76,6 +80,7 @@ void Adapter::on(Context& ctx, const NextRequest&) {
   current_ = std::move(waiting_.front());
   waiting_.pop_front();
   was_asked_ = true;
+  if (!std::exchange(current_->was_sent, true)) record_request(ctx, *current_);
   stuck_ = ctx.after(current_->timeout, AdapterStuck{});
   ProgramNode(ctx)->give(current_->line + '\n');
   run(ctx);
@@ -116,6 +121,9 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
   maelstrom::Answer answer = maelstrom::answer_to(ctx.self(), service_, kSession, body);
   Request request = *std::exchange(current_, std::nullopt);
   ctx.cancel(stuck_);
+  if (!is_failure(body) || maelstrom::error_in(body) == maelstrom::kOtherValue) {
+    record_service(ctx, request);
+  }
   // The checks depend on the final reads, which a stale connection must not spoil.
   if (request.is_final && is_failure(body) && ctx.now() + kBetweenFinalReads < request.expires) {
     waiting_.push_back(std::move(request));
@@ -134,11 +142,28 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
   if (!waiting_.empty()) ctx.after({}, NextRequest{});
 }
 
-void Adapter::on_exit(Context& ctx, int, const std::string& end) {
-  const std::string message =
-      fmt::format("the adapter of {} {}", cluster_.name_of(ctx.self()), end);
+void Adapter::on_exit(Context& ctx, int status) {
+  const std::string message = fmt::format("the adapter of {} {}{}", cluster_.name_of(ctx.self()),
+                                          exit_text(status), quoted_log(log_tail(ctx)));
   if (!was_asked_) throw CannotRun(message);
   throw AssertionFailed("adapter: ended by itself", message);
+}
+
+// --- The journal
+
+void Adapter::record_request(Context& ctx, const Request& request) {
+  ServerRecord& record = server_journal(ctx).of(request.server);
+  ++record.requests;
+  record.unserved.push_back({ctx.true_now(), record.served_types.contains(request.type)});
+}
+
+void Adapter::record_service(Context& ctx, const Request& request) {
+  ServerRecord& record = server_journal(ctx).of(request.server);
+  ++record.served;
+  if (!record.first_served) record.first_served = ctx.true_now();
+  record.last_served = ctx.true_now();
+  record.served_types.insert(request.type);
+  record.unserved.clear();
 }
 
 }  // namespace seedbed::servers

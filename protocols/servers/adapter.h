@@ -44,13 +44,18 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
     Duration timeout;
     Time expires;  // The client gives up at this time.
     bool is_final = false;
+    NodeId server;
+    std::string type;
+    bool was_sent = false;
   };
 
   template <class M>
   void enqueue(Context& ctx, const Adapted<M>& m, const std::string& body);
   void on_output(Context& ctx, const std::string& line) override;
   void on_response(Context& ctx, const history::Value& body);
-  void on_exit(Context& ctx, int status, const std::string& end) override;
+  void on_exit(Context& ctx, int status) override;
+  static void record_request(Context& ctx, const Request& request);
+  static void record_service(Context& ctx, const Request& request);
 
   std::string_view service_;
   std::deque<Request> waiting_;

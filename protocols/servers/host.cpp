@@ -1,8 +1,10 @@
 #include "protocols/servers/host.h"
 
 #include <fmt/format.h>
+#include <sys/wait.h>
 
 #include <algorithm>
+#include <csignal>
 
 #include "protocols/servers/launch.h"
 #include "sim/base/text_encoding.h"
@@ -19,6 +21,22 @@ std::string printable(std::string_view text) {
     text.remove_prefix(std::max<std::size_t>(size, 1));
   }
   return out;
+}
+
+std::string death_by(int signal) {
+  constexpr std::pair<int, std::string_view> kNames[] = {
+      {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},
+      {SIGILL, "SIGILL"},   {SIGFPE, "SIGFPE"},   {SIGTRAP, "SIGTRAP"},
+      {SIGKILL, "SIGKILL"}, {SIGTERM, "SIGTERM"}, {SIGPIPE, "SIGPIPE"}};
+  for (const auto& [number, name] : kNames) {
+    if (number == signal) return fmt::format("died of {}", name);
+  }
+  return fmt::format("died of signal {}", signal);
+}
+
+std::string exit_text(int status) {
+  return WIFSIGNALED(status) ? death_by(WTERMSIG(status))
+                             : fmt::format("exited with code {}", WEXITSTATUS(status));
 }
 
 void Host::deploy(const Deployment& deployment) {
@@ -77,33 +95,34 @@ void Host::attend(Context& ctx) {
     ctx.after({}, Said{printable(line)});
     on_log(ctx, line);
   }
-  if (!node->doubts().empty()) diary_->doubts.insert(node->doubts());
-  if (!node->refused().empty()) diary_->refused.insert(node->refused());
+  if (!node->doubts().empty()) server_journal(ctx).doubts.insert(node->doubts());
+  if (!node->refused().empty()) server_journal(ctx).refused.insert(node->refused());
+  on_incidents(ctx, node->incidents());
   node.schedule(wake_, Wake{});
   for (const std::string& line : node->take_lines()) on_output(ctx, line);
   // A script that succeeds may leave a daemon behind.
   const int status = node->ended().value_or(0);
   if (!is_running_ || (node->alive() && status == 0)) return;
-  const std::string end = node->end() + log_tail(ctx);
   kill(ctx);
-  on_exit(ctx, status, end);
+  on_exit(ctx, status);
 }
 
-std::string Host::log_tail(Context& ctx) {
-  constexpr std::size_t kLines = 8;
+std::vector<std::string> Host::log_tail(Context& ctx) {
+  constexpr std::size_t kLines = 12;
   constexpr std::size_t kColumns = 400;
   const auto& tail = ProgramNode(ctx)->log_tail();
-  std::string text = tail.empty() ? "" : "; its log ends with:";
+  std::vector<std::string> lines;
   for (std::size_t i = tail.size() - std::min(kLines, tail.size()); i < tail.size(); ++i) {
-    text += "\n    " + printable(std::string_view(tail[i]).substr(0, kColumns));
+    lines.push_back(printable(std::string_view(tail[i]).substr(0, kColumns)));
   }
-  return text;
+  return lines;
 }
 
 // --- The network
 
 void Host::send_segments(Context& ctx) {
   for (external::Segment& out : ProgramNode(ctx)->take_segments()) {
+    on_segment(ctx, out);
     if (out.kind != external::Segment::kDatagram) {
       tcp_.send(ctx, out);
     } else if (const auto peer = cluster_.find(out.to.ip)) {

@@ -2,10 +2,8 @@
 // network. The process models the kernel, so it lives on when the program is killed or exits.
 #pragma once
 
-#include <map>
-#include <memory>
-#include <set>
 #include <string>
+#include <vector>
 
 #include "protocols/maelstrom/wire.h"
 #include "protocols/servers/cluster.h"
@@ -13,6 +11,7 @@
 #include "protocols/servers/tcp.h"
 #include "sim/protocol/program_node.h"
 #include "sim/protocol/protocol.h"
+#include "sim/protocol/server_journal.h"
 
 namespace seedbed::servers {
 
@@ -20,22 +19,10 @@ using maelstrom::Said;
 /// The program's next timer is due.
 struct Wake {};
 
-/// Observations for the notes of a run, which outlive crashes. No event depends on them.
-struct Diary {
-  struct Exits {
-    std::uint64_t count = 0;
-    std::string last;  // When and how it ended, and the end of its log.
-  };
-  std::map<std::string, Exits> exits;  // By the name of the server.
-  std::set<std::string> doubts;        // Reasons why a replay may differ.
-  std::set<std::string> refused;       // Connections that were refused.
-};
-
 class Host {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void deploy(const Deployment& deployment);
-  const Diary& diary() const { return *diary_; }
 
   void on(Context& ctx, const Envelope&, const ip::Segment& segment);
   void on(Context& ctx, const Envelope&, const ip::Datagram& datagram);
@@ -58,19 +45,20 @@ class Host {
   void kill(Context& ctx);
   /// Lets the program run until it is idle.
   void run(Context& ctx);
-  /// Returns the last lines of the program's log, each on an indented line, or "".
-  static std::string log_tail(Context& ctx);
+  /// Returns the last lines of the program's log.
+  static std::vector<std::string> log_tail(Context& ctx);
 
+  virtual void on_incidents(Context&, const external::Incidents&) {}
+  virtual void on_segment(Context&, const external::Segment&) {}
   virtual void on_log(Context&, std::string_view /*line*/) {}
   virtual void on_output(Context&, const std::string& /*line*/) {}
-  /// The program has ended by itself; `end` says how. What was left of it has been killed.
-  virtual void on_exit(Context& ctx, int status, const std::string& end) = 0;
+  /// The program has ended by itself with this waitpid status. What was left of it has been killed.
+  virtual void on_exit(Context& ctx, int status) = 0;
 
   Parameters parameters_;
   Cluster cluster_;
   Tcp tcp_;
   bool is_running_ = false;
-  std::shared_ptr<Diary> diary_ = std::make_shared<Diary>();
 
  private:
   template <class Step>
@@ -85,6 +73,11 @@ class Host {
 template <class Derived, class... More>
 using HostProcess = Process<Derived, ip::Segment, ip::Datagram, Retransmit, AckDue, Wake,
                             ProgramSynced, SyncFailed, Said, More...>;
+
+/// "died of SIGSEGV".
+std::string death_by(int signal);
+/// Describes a waitpid status: "exited with code 1".
+std::string exit_text(int status);
 
 /// Returns the start of a program's text as valid UTF-8.
 std::string printable(std::string_view text);

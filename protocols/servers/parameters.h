@@ -2,10 +2,21 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/base/parameters.h"
 
 namespace seedbed::servers {
+
+enum class Exits : std::uint8_t { kAllow, kForbid };
+constexpr std::string_view name_of(Exits exits) {
+  return exits == Exits::kAllow ? "allow" : "forbid";
+}
+
+enum class Serving : std::uint8_t { kAll, kAny };
+constexpr std::string_view name_of(Serving serving) {
+  return serving == Serving::kAll ? "all" : "any";
+}
 
 struct Parameters {
   CommandLine command;
@@ -22,6 +33,8 @@ struct Parameters {
   std::uint32_t processors = 1;
   bool shuffle = false;
   std::uint32_t memory = 2'048;
+  Exits exits = Exits::kAllow;
+  Serving serving = Serving::kAll;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -54,6 +67,13 @@ struct Parameters {
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
     p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
+    p("exits", exits,
+      "whether a server may exit by itself; with `forbid`, every exit fails the check `no_crash`",
+      Exits::kAllow, Exits::kForbid, kNotDrawn);
+    p("serving", serving,
+      "which servers must serve clients after the faults: `all`, or `any` if some correctly "
+      "refuse requests, as followers may",
+      Serving::kAll, Serving::kAny, kNotDrawn);
   }
 };
 

@@ -7,6 +7,7 @@
 
 #include "protocols/servers/adapter.h"
 #include "protocols/servers/server.h"
+#include "sim/protocol/server_status.h"
 
 namespace seedbed::servers {
 
@@ -73,47 +74,63 @@ bool knows_role(std::span<const Value> values, std::string_view role) {
   });
 }
 
-/// Merges the diaries of the servers, which share one, and of the adapters.
-Diary diary_of(const World& world) {
-  Diary all;
-  for (NodeId n{1}; n.value <= world.nodes(); ++n.value) {
-    const bool is_server = n.value <= world.servers();
-    const ProcessBase& process = world.prototype(n, is_server ? ServiceId{} : kAdapterService);
-    if (&process.type() != (is_server ? &Server::kType : &Adapter::kType)) continue;
-    const Diary& diary = is_server ? static_cast<const Server&>(process).diary()
-                                   : static_cast<const Adapter&>(process).diary();
-    all.exits.insert(diary.exits.begin(), diary.exits.end());
-    all.doubts.insert(diary.doubts.begin(), diary.doubts.end());
-    all.refused.insert(diary.refused.begin(), diary.refused.end());
-  }
-  return all;
-}
-
 std::vector<std::string> notes(const World& world) {
-  const Diary diary = diary_of(world);
+  const ServerJournal journal = server_journal(world);
   std::vector<std::string> all = {std::string(kReplaysExactly)};
-  if (!diary.doubts.empty()) {
+  if (!journal.doubts.empty()) {
     all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                         fmt::join(diary.doubts, "; "));
+                         fmt::join(journal.doubts, "; "));
   }
-  if (!diary.refused.empty()) {
+  if (!journal.refused.empty()) {
     all.push_back(fmt::format("refused connections to {}; programs can reach only the nodes",
-                              fmt::join(diary.refused, ", ")));
+                              fmt::join(journal.refused, ", ")));
   }
-  for (const auto& [name, exits] : diary.exits) {
-    all.push_back(fmt::format("the server on {} exited {}; {}", name,
-                              exits.count == 1 ? "once" : fmt::format("{} times", exits.count),
-                              exits.last));
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    const ServerRecord& record = journal.of(n);
+    if (record.exits.empty()) continue;
+    const ServerExit& last = record.exits.back();
+    const std::size_t count = record.exits.size();
+    all.push_back(fmt::format("the server on {} exited {}; at {} it {}{}", world.names()(n),
+                              count == 1 ? "once" : fmt::format("{} times", count),
+                              to_text(last.at), last.how, quoted_log(last.log)));
   }
   return all;
 }
 
 std::string idle(const World& world) {
-  if (diary_of(world).exits.size() >= world.initial_servers()) return "every server has exited";
+  const auto has_exits = [](const ServerRecord& record) { return !record.exits.empty(); };
+  if (std::ranges::count_if(server_journal(world).servers, has_exits) >= world.initial_servers()) {
+    return "every server has exited";
+  }
   return world.messages().delivered == 0 ? "the servers exchanged no packets" : "";
 }
 
-constexpr NetworkServers kNetworkServers = {make_adapter, warmup, knows_role, idle};
+/// Once the faults have ended, only the spares and the removed nodes are down.
+std::vector<ServerStatus> status(const World& world) {
+  const ServerJournal journal = server_journal(world);
+  std::vector<ServerStatus> all;
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    const ServerRecord& record = journal.of(n);
+    all.push_back({.node = n,
+                   .is_running = world.process(n) != nullptr && world.process(n)->role() != kDown,
+                   .is_removed = !world.is_up(n),
+                   .starts = record.starts,
+                   .exits = record.exits.size(),
+                   .fatal_signals = record.fatal_signals.size(),
+                   .requests = record.requests,
+                   .served = record.served,
+                   .first_served = record.first_served,
+                   .last_served = record.last_served,
+                   .declined_calls = {record.declined_calls.begin(), record.declined_calls.end()},
+                   .outside_paths = {record.outside_paths.begin(), record.outside_paths.end()}});
+    if (record.exits.empty()) continue;
+    all.back().last_exit = record.exits.back().how;
+    all.back().log = record.exits.back().log;
+  }
+  return all;
+}
+
+constexpr NetworkServers kNetworkServers = {make_adapter, warmup, knows_role, idle, status};
 
 }  // namespace
 

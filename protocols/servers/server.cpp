@@ -4,6 +4,8 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <csignal>
+#include <span>
 
 namespace seedbed::servers {
 
@@ -34,6 +36,11 @@ void Server::on(Context& ctx, const Terminate&) {
 void Server::on(Context& ctx, const Relaunch&) {
   if (is_running_) return;
   role_ = {};
+  ServerJournal& journal = server_journal(ctx);
+  journal.forbids_exits = parameters_.exits == Exits::kForbid;
+  journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
+  ++journal.of(ctx.self()).starts;
+  journal.of(ctx.self()).started_at = ctx.true_now();
   launch(ctx);
 }
 
@@ -46,17 +53,72 @@ void Server::on_log(Context& ctx, std::string_view line) {
   }
 }
 
-void Server::on_exit(Context& ctx, int status, const std::string& end) {
+ServerExit Server::exit_now(Context& ctx, std::string how) {
+  const ServerRecord& record = server_journal(ctx).of(ctx.self());
+  return {.at = ctx.true_now(),
+          .started_at = record.started_at,
+          .start = record.starts,
+          .how = std::move(how),
+          .log = log_tail(ctx)};
+}
+
+void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  constexpr std::size_t kMostPaths = 16;
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  for (const auto& [signal, is_child] : incidents.fatal_signals) {
+    record.fatal_signals.push_back(
+        exit_now(ctx, (is_child ? "had a child process that " : "") + death_by(signal)));
+    record.fatal_signals.back().is_abort = signal == SIGABRT;
+  }
+  record.declined_calls.insert(incidents.declined_calls.begin(), incidents.declined_calls.end());
+  for (const std::string& path : incidents.outside_paths) {
+    if (record.outside_paths.size() < kMostPaths) record.outside_paths.insert(printable(path));
+  }
+}
+
+void Server::on_segment(Context& ctx, const external::Segment& segment) {
+  const auto peer = cluster_.find(segment.to.ip);
+  if (!peer) return;
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  if (peer->node.value > cluster_.servers) {
+    if (!segment.bytes.empty()) record.last_response = ctx.true_now();
+  } else if (segment.kind == external::Segment::kOpen || !segment.bytes.empty()) {
+    record.has_called_peers = true;
+  }
+}
+
+/// A server may exit until a peer is up. So one that has called a peer counts only if all servers
+/// fail to start, and any other one only after the warm-up.
+bool Server::cannot_start(Context& ctx) const {
+  constexpr std::uint64_t kEnoughStarts = 3;
+  const Duration start_time = std::max(parameters_.warmup, 1_s);
+  const auto has_never_started = [&](const ServerRecord& record) {
+    const auto is_early = [&](const ServerExit& e) { return e.at - e.started_at <= start_time; };
+    return record.starts >= kEnoughStarts && record.exits.size() == record.starts &&
+           std::ranges::all_of(record.exits, is_early) && !record.last_response &&
+           record.fatal_signals.empty();
+  };
+  const ServerJournal& journal = server_journal(ctx);
+  const ServerRecord& own = journal.of(ctx.self());
+  if (!has_never_started(own) || own.exits.front().at > Time{} + parameters_.warmup) return false;
+  return std::ranges::all_of(std::span(journal.servers).first(cluster_.nodes), has_never_started) ||
+         (!own.has_called_peers && ctx.true_now() >= Time{} + parameters_.warmup);
+}
+
+void Server::on_exit(Context& ctx, int status) {
+  ctx.count("server_exits");
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  record.exits.push_back(exit_now(ctx, exit_text(status)));
   // These are the shell's codes for a program that is missing or not executable.
   const bool is_missing =
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
-  if (is_missing && ctx.true_now() <= Time{} + parameters_.warmup) {
-    throw CannotRun(fmt::format("the server on {} {}", cluster_.name_of(ctx.self()), end));
+  if ((is_missing && ctx.true_now() <= Time{} + parameters_.warmup) || cannot_start(ctx)) {
+    const ServerExit& last = record.exits.back();
+    throw CannotRun(fmt::format(
+        "the server on {} cannot start: it {}{}{}{}", cluster_.name_of(ctx.self()), last.how,
+        record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
+        declined_text(record), quoted_log(last.log)));
   }
-  ctx.count("server_exits");
-  Diary::Exits& exits = diary_->exits[cluster_.name_of(ctx.self())];
-  ++exits.count;
-  exits.last = fmt::format("at {} it {}", to_text(ctx.true_now()), end);
   ctx.after(parameters_.restart, Relaunch{});
 }
 

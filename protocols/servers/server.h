@@ -39,7 +39,12 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>
 
  private:
   void on_log(Context& ctx, std::string_view line) override;
-  void on_exit(Context& ctx, int status, const std::string& end) override;
+  void on_incidents(Context& ctx, const external::Incidents& incidents) override;
+  void on_segment(Context& ctx, const external::Segment& segment) override;
+  void on_exit(Context& ctx, int status) override;
+  /// Describes an end at the present time.
+  static ServerExit exit_now(Context& ctx, std::string how);
+  bool cannot_start(Context& ctx) const;
 
   /// Each is a part of a log line, and the role that it announces.
   std::vector<std::pair<std::string, std::string_view>> announcements_;

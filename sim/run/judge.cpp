@@ -6,6 +6,7 @@
 #include "sim/run/notes.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "sim/run/server_checks.h"
 
 namespace seedbed {
 
@@ -77,6 +78,7 @@ Result judge(const Run& run) {
   }
   if (run.meter() != nullptr) add_readings(run.meter()->read(world), result);
   result.fault_points = fault_points_of(run);
+  result.servers = server_statuses(run);
   add_checks(run, operations, result);
   return result;
 }

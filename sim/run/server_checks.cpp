@@ -1,24 +1,208 @@
 #include "sim/run/server_checks.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <optional>
 #include <string>
+
+#include "sim/base/text.h"
+#include "sim/protocol/server_journal.h"
+#include "sim/run/write_audit.h"
 
 namespace seedbed {
 
 namespace {
 
-/// Why a run of real servers must not pass although no check has failed, or "". A server that does
-/// not start again after a crash hides what it has lost.
-std::string why_unproven(const Run& run, const std::vector<Operation>& operations) {
-  const Scenario& scenario = run.scenario();
-  const NetworkServers* const servers = scenario.protocol->network_servers;
-  if (servers == nullptr || run.stopped_early()) return "";
-  if (!scenario.workload) return servers->idle(run.world());
-  if (run.world().history().count(Completion::kOk) == 0) return "no operation was acknowledged";
+/// Whether a fault has done this harm to the node, at `until` or earlier.
+bool has_suffered(const Run& run, NodeId node, Harm harm, Time until = Time::never()) {
+  return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
+    return fault.info->harm == harm && fault.at <= until && std::ranges::count(fault.on, node) > 0;
+  });
+}
+
+/// Evaluates the checks of real servers on a run that is over.
+class ServerChecks {
+ public:
+  explicit ServerChecks(const Run& run)
+      : run_(run), journal_(server_journal(run.world())), statuses_(server_statuses(run)) {
+    for (const FaultRecord& fault : run.chaos().records()) {
+      if (fault.on.empty()) continue;
+      const Time end = std::min(fault.until.value_or(fault.at), Time{} + run.scenario().duration);
+      faults_end_ = std::max(faults_end_, end);
+    }
+  }
+
+  CheckResult no_crash() const;
+  CheckOutcome running() const;
+  CheckOutcome serving(const std::vector<Operation>& operations) const;
+  CheckOutcome durability() const;
+  CheckResult containment() const;
+
+ private:
+  static CheckResult passed(const ServerCheck& check) {
+    return {std::string(check.name), "run", Verdict::kPass, "", {}};
+  }
+  static NotChecked skipped(const ServerCheck& check, std::string why) {
+    return {std::string(check.name), "run", std::move(why)};
+  }
+  static void doubt(CheckResult& check, const std::string& why) {
+    check.verdict = worse(check.verdict, Verdict::kUnknown);
+    check.note += (check.note.empty() ? "" : "; ") + why;
+  }
+  void fail(CheckResult& check, Time at, std::vector<NodeId> nodes, std::string shape,
+            std::string message) const {
+    check.verdict = Verdict::kFail;
+    check.violations.push_back({check.name, at, run_.world().events(), std::move(nodes),
+                                std::move(message), std::move(shape)});
+  }
+  std::string name(NodeId node) const { return run_.world().names()(node); }
+  /// A correct server may refuse to work with damaged data.
+  bool has_damaged_data(NodeId node, Time until = Time::never()) const {
+    return has_suffered(run_, node, Harm::kDamaged, until) ||
+           has_suffered(run_, node, Harm::kForgets, until);
+  }
+  bool is_lost(const ServerStatus& server) const {
+    return server.is_removed || has_damaged_data(server.node);
+  }
+  bool has_bad_disk(NodeId node, Time at) const;
+  bool keeps_exiting(const ServerRecord& record) const;
+  bool has_stopped_serving(const ServerRecord& record) const;
+  void examine_service(NodeId node, CheckResult& check) const;
+  std::string why_nothing_was_shown(const std::vector<Operation>& operations) const;
+
+  const Run& run_;
+  ServerJournal journal_;
+  std::vector<ServerStatus> statuses_;
+  Time faults_end_;
+};
+
+constexpr std::string_view kEndedEarly = "the run stopped before its end";
+
+// --- no_crash
+
+/// A sync that began during a fault may fail after its end.
+bool ServerChecks::has_bad_disk(NodeId node, Time at) const {
+  constexpr Duration kLastSync = 1_s;
+  return has_damaged_data(node, at) ||
+         std::ranges::any_of(run_.chaos().records(), [&](const FaultRecord& fault) {
+           return (fault.info == &faults::kDiskError || fault.info == &faults::kDiskFull) &&
+                  std::ranges::count(fault.on, node) > 0 && fault.at <= at &&
+                  at <= fault.until.value_or(at) + kLastSync;
+         });
+}
+
+CheckResult ServerChecks::no_crash() const {
+  CheckResult check = passed(kNoCrashCheck);
+  for (const ServerStatus& server : statuses_) {
+    const ServerRecord& record = journal_.of(server.node);
+    // Stopping is the safe response to a failed sync, and PostgreSQL, for one, does so by abort().
+    const auto signal = std::ranges::find_if(record.fatal_signals, [&](const ServerExit& end) {
+      return !end.is_abort || !has_bad_disk(server.node, end.at);
+    });
+    const bool has_signal = signal != record.fatal_signals.end();
+    if (!has_signal && (!journal_.forbids_exits || record.exits.empty())) continue;
+    const ServerExit& end = has_signal ? *signal : record.exits.front();
+    fail(check, end.at, {server.node}, "a server " + end.how,
+         fmt::format("the server on {} {}{}{}{}", name(server.node), end.how,
+                     has_signal ? "" : ", which `exits: forbid` rules out", declined_text(record),
+                     quoted_log(end.log)));
+  }
+  std::ranges::stable_sort(check.violations, {}, &Violation::at);
+  return check;
+}
+
+// --- running
+
+/// Whether the server is up only because it was just started again: its two previous starts ended
+/// in exits without serving, and it has not yet outlived them.
+bool ServerChecks::keeps_exiting(const ServerRecord& record) const {
+  if (record.exits.size() < 2) return false;
+  const ServerExit& last = record.exits.back();
+  const ServerExit& earlier = record.exits[record.exits.size() - 2];
+  if (earlier.start + 2 != record.starts || last.started_at < faults_end_) return false;
+  if (record.last_served && *record.last_served >= earlier.started_at) return false;
+  const Duration lifetime = std::max(last.at - last.started_at, earlier.at - earlier.started_at);
+  return run_.world().now() - record.started_at <= lifetime * 2;
+}
+
+CheckOutcome ServerChecks::running() const {
+  if (run_.stopped_early() || run_.measured())
+    return skipped(kRunningCheck, std::string(kEndedEarly));
+  CheckResult check = passed(kRunningCheck);
+  bool has_examined = false;
+  for (const ServerStatus& server : statuses_) {
+    const ServerRecord& record = journal_.of(server.node);
+    const bool has_failed = record.has_exited() || keeps_exiting(record);
+    if (server.is_removed || (has_failed && has_damaged_data(server.node))) continue;
+    has_examined = true;
+    if (has_failed && record.exits.back().at >= faults_end_) {
+      const ServerExit& last = record.exits.back();
+      fail(check, last.at, {server.node}, "a server is not running at the end",
+           fmt::format("the server on {} {}: it {} ({} of its {} starts ended in an exit){}{}",
+                       name(server.node),
+                       record.has_exited() ? "is not running at the end" : "keeps exiting",
+                       last.how, record.exits.size(), record.starts, declined_text(record),
+                       quoted_log(last.log)));
+    } else if (!server.is_running) {
+      doubt(check, fmt::format("the run ended before {} was started again; lengthen `settle`",
+                               name(server.node)));
+    }
+  }
+  if (has_examined) return check;
+  return skipped(kRunningCheck, "faults removed every server, or damaged its data");
+}
+
+// --- serving
+
+/// Whether the requests after the faults show that the server does not serve. After a success, a
+/// few failures are normal, and so are those of a type that it never serves, such as a read-only
+/// replica's writes.
+bool ServerChecks::has_stopped_serving(const ServerRecord& record) const {
+  constexpr std::size_t kManyFailures = 10;
+  const bool has_served = record.last_served && *record.last_served >= faults_end_;
+  std::vector<Time> failures;
+  for (const UnservedRequest& request : record.unserved) {
+    if (request.sent_at < faults_end_ || (has_served && !request.is_familiar)) continue;
+    failures.push_back(request.sent_at);
+  }
+  if (failures.empty()) return false;
+  return !has_served || failures.size() >= kManyFailures ||
+         failures.back() - failures.front() >= run_.scenario().workload->timeout;
+}
+
+void ServerChecks::examine_service(NodeId node, CheckResult& check) const {
+  constexpr std::string_view kAdvice = " (if that is correct, set `with: { serving: any }`)";
+  const Scenario& scenario = run_.scenario();
+  const ServerRecord& record = journal_.of(node);
+  if (!record.last_served) {
+    return doubt(check, fmt::format("{} served none of its requests ({} in total){}", name(node),
+                                    record.requests, record.last_response ? kAdvice : ""));
+  }
+  if (!has_stopped_serving(record)) return;
+  const Time since = std::max(faults_end_, *record.last_served);
+  const Time last_request = record.unserved.back().sent_at;
+  const bool responds = record.last_response && *record.last_response >= last_request;
+  const auto bound = scenario.protocol->recovery(scenario.parameters, scenario.world, false);
+  const std::string finding =
+      fmt::format("{} has served no request since {}, although clients called it until {}",
+                  name(node), to_text(*record.last_served), to_text(last_request));
+  if (responds || !bound || last_request - since < *bound) {
+    return doubt(check, finding + std::string(responds ? kAdvice : ""));
+  }
+  fail(check, last_request, {node}, "a server does not serve any more",
+       fmt::format("{}; it had {} without faults to recover", finding, to_text(*bound)));
+}
+
+/// A server that does not serve after a crash hides what it has lost.
+std::string ServerChecks::why_nothing_was_shown(const std::vector<Operation>& operations) const {
+  const Scenario& scenario = run_.scenario();
+  if (run_.world().history().count(Completion::kOk) == 0) return "no operation was acknowledged";
   const auto is_permanent = [](const FaultRecord& fault) {
     return fault.info->harm != Harm::kNone && !fault.on.empty();
   };
-  if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
+  if (std::ranges::any_of(run_.chaos().records(), is_permanent)) return "";
   std::size_t final_reads = 0;
   for (const Operation& op : operations) {
     if (op.invoked_at < scenario.final_reads_at()) continue;
@@ -29,18 +213,127 @@ std::string why_unproven(const Run& run, const std::vector<Operation>& operation
   return "no final read succeeded: the servers did not recover, or need a longer `settle`";
 }
 
+CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) const {
+  if (run_.stopped_early() || run_.measured())
+    return skipped(kServingCheck, std::string(kEndedEarly));
+  CheckResult check = passed(kServingCheck);
+  if (!run_.scenario().workload) {
+    const std::string why = run_.scenario().protocol->network_servers->idle(run_.world());
+    if (why.empty()) return skipped(kServingCheck, "there is no workload");
+    doubt(check, why);
+    return check;
+  }
+  const auto serves = [&](const ServerStatus& server) {
+    return server.last_served && *server.last_served >= faults_end_ &&
+           !has_stopped_serving(journal_.of(server.node));
+  };
+  const bool any_serves = std::ranges::any_of(statuses_, serves);
+  const bool has_loss = std::ranges::any_of(statuses_, [&](const ServerStatus& server) {
+    return is_lost(server) && !run_.world().is_spare(server.node);
+  });
+  std::vector<std::string> uncalled;
+  for (const ServerStatus& server : statuses_) {
+    if (is_lost(server)) continue;
+    if (server.requests == 0) {
+      uncalled.push_back(name(server.node));
+    } else if (any_serves ? journal_.needs_all_to_serve : !has_loss) {
+      examine_service(server.node, check);
+    }
+  }
+  if (const std::string why = why_nothing_was_shown(operations); !why.empty()) doubt(check, why);
+  if (check.verdict != Verdict::kPass) return check;
+  if (!any_serves) {
+    return skipped(kServingCheck, has_loss ? "the servers may need one that is permanently lost"
+                                           : "no client called a server after the last fault");
+  }
+  if (!uncalled.empty()) check.note = fmt::format("no client called {}", fmt::join(uncalled, ", "));
+  return check;
+}
+
+// --- durability and containment
+
+CheckOutcome ServerChecks::durability() const {
+  if (run_.scenario().allows_lost_writes) {
+    return skipped(kDurabilityCheck, "`lost_writes: allow` is set");
+  }
+  if (run_.stopped_early()) return skipped(kDurabilityCheck, std::string(kEndedEarly));
+  const metrics::WriteCounts writes = audit_writes(run_);
+  if (writes.unverified == writes.acknowledged) {
+    return skipped(kDurabilityCheck, writes.acknowledged == 0
+                                         ? "no write was acknowledged"
+                                         : "the final reads show nothing about the writes");
+  }
+  CheckResult check = passed(kDurabilityCheck);
+  if (writes.lost == 0) return check;
+  fail(check, run_.world().now(), {}, "acknowledged writes are lost",
+       fmt::format("the final reads lack {} of the {} acknowledged writes (if the system may lose "
+                   "writes, set `lost_writes: allow`)",
+                   writes.lost, writes.acknowledged));
+  return check;
+}
+
+CheckResult ServerChecks::containment() const {
+  CheckResult check = passed(kContainmentCheck);
+  for (const ServerStatus& server : statuses_) {
+    if (server.outside_paths.empty()) continue;
+    doubt(check, fmt::format("{} changed {}{}", name(server.node), server.outside_paths.front(),
+                             server.outside_paths.size() == 1 ? "" : " and other paths"));
+  }
+  if (check.verdict == Verdict::kPass) return check;
+  doubt(check, "no fault reaches files outside the node's disk, so keep all data in /data");
+  return check;
+}
+
+/// One bug often fails a second check. That is omitted unless the scenario asks for it, so that a
+/// scenario that expects the first violation does not have to list its consequences.
+CheckOutcome unless_implied(const Scenario& scenario, CheckOutcome outcome,
+                            const std::vector<CheckOutcome>& others, auto implies) {
+  const CheckResult* const check = std::get_if<CheckResult>(&outcome);
+  if (check == nullptr || check->verdict != Verdict::kFail) return outcome;
+  if (scenario.names(check->name) || scenario.expects_violation_of(check->name)) return outcome;
+  for (const CheckOutcome& other : others) {
+    const CheckResult* const cause = std::get_if<CheckResult>(&other);
+    if (cause == nullptr || cause->verdict != Verdict::kFail || !implies(*cause)) continue;
+    return NotChecked{check->name, check->kind,
+                      fmt::format("`{}` has already failed", cause->name)};
+  }
+  return outcome;
+}
+
 }  // namespace
+
+std::vector<ServerStatus> server_statuses(const Run& run) {
+  const NetworkServers* const servers = run.scenario().protocol->network_servers;
+  if (servers == nullptr || servers->status == nullptr) return {};
+  std::vector<ServerStatus> all = servers->status(run.world());
+  // A run may end while a fault keeps a node down, which only its faults tell from a removal.
+  for (ServerStatus& server : all) {
+    server.is_removed =
+        run.world().is_spare(server.node) || has_suffered(run, server.node, Harm::kGone);
+  }
+  return all;
+}
 
 void add_server_outcomes(const Run& run, const std::vector<Operation>& operations,
                          std::vector<CheckOutcome>& outcomes) {
-  const std::string why = why_unproven(run, operations);
-  if (why.empty()) return;
-  for (CheckOutcome& outcome : outcomes) {
-    if (std::visit([](const auto& o) { return o.name; }, outcome) != "progress") continue;
-    const CheckResult* const progress = std::get_if<CheckResult>(&outcome);
-    if (progress != nullptr && progress->verdict != Verdict::kPass) return;
-    outcome = CheckResult{"progress", "run", Verdict::kUnknown, why, {}};
+  const Scenario& scenario = run.scenario();
+  const ServerChecks checks(run);
+  // A dead server explains a lack of progress, so it is reported first.
+  const auto progress = std::ranges::find_if(outcomes, [](const CheckOutcome& outcome) {
+    return std::visit([](const auto& o) { return o.name == "progress"; }, outcome);
+  });
+  outcomes.insert(progress, {checks.no_crash(), checks.running()});
+  outcomes.push_back(
+      unless_implied(scenario, checks.serving(operations), outcomes, [](const CheckResult& other) {
+        return other.name == "progress" || other.name == "recovery" ||
+               other.name == kRunningCheck.name;
+      }));
+  if (scenario.workload) {
+    outcomes.push_back(
+        unless_implied(scenario, checks.durability(), outcomes,
+                       [](const CheckResult& other) { return other.kind == "history"; }));
   }
+  outcomes.emplace_back(checks.containment());
 }
 
 }  // namespace seedbed

@@ -1,6 +1,8 @@
-// The checks that apply only to real servers.
+// The checks that apply only to real servers. Every run of them has these checks, whatever its
+// scenario lists under `check:`.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "sim/run/result.h"
@@ -9,7 +11,40 @@
 
 namespace seedbed {
 
-/// Appends to the outcomes of all other checks, and may turn a pass among them into `unknown`.
+struct ServerCheck {
+  std::string_view name, about;
+};
+
+inline constexpr ServerCheck kNoCrashCheck = {
+    "no_crash",
+    "No process of a real server dies of SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE or SIGTRAP. A "
+    "server may abort while its disk fails, or after a fault has damaged its data. With `with: { "
+    "exits: forbid }`, any other exit fails the check too."};
+inline constexpr ServerCheck kRunningCheck = {
+    "running",
+    "At the end of the run, every real server is running and does not keep exiting, unless a fault "
+    "has removed it or damaged its data."};
+inline constexpr ServerCheck kServingCheck = {
+    "serving",
+    "Every real server that clients call serves requests after the last fault. The check fails if "
+    "one that had served is still silent after `with.recovery`. The verdict is unknown if one "
+    "never served, only refuses requests, or had less time. With `with: { serving: any }`, one "
+    "server that serves is enough."};
+inline constexpr ServerCheck kDurabilityCheck = {
+    "durability",
+    "The final reads from real servers show no loss of an acknowledged write, whichever "
+    "consistency model is checked. `lost_writes: allow` turns the check off."};
+inline constexpr ServerCheck kContainmentCheck = {
+    "containment",
+    "A real server changes only the files of its own node, such as those in /data. Other files are "
+    "shared and survive every fault, so a change to them makes the verdict unknown."};
+inline constexpr ServerCheck kServerChecks[] = {kNoCrashCheck, kRunningCheck, kServingCheck,
+                                                kDurabilityCheck, kContainmentCheck};
+
+/// Returns one entry per server, or none if the nodes are not real servers.
+std::vector<ServerStatus> server_statuses(const Run& run);
+
+/// Adds to the outcomes of all other checks.
 void add_server_outcomes(const Run& run, const std::vector<Operation>& operations,
                          std::vector<CheckOutcome>& outcomes);
 

@@ -29,6 +29,22 @@ constexpr Choice<OnViolation> kOnViolation[] = {
 constexpr Choice<bool> kAutomatic[] = {
     {"auto", true, "the protocol's recovery time, plus time for about 30 requests"}};
 
+constexpr Choice<bool> kLostWrites[] = {
+    {"forbid", false, "the loss of an acknowledged write fails the check `durability`"},
+    {"allow", true, "`durability` is not checked"},
+};
+
+struct LostWritesForm {
+  const Protocol* protocol;
+  void read(const Cursor& at, bool& is_allowed) const {
+    if (protocol != nullptr && protocol->network_servers == nullptr) {
+      return at.key_error("applies only to real servers (`protocol: servers`)");
+    }
+    ChoiceForm<bool>{kLostWrites}.read(at, is_allowed);
+  }
+  Shape shape() const { return ChoiceForm<bool>{kLostWrites}.shape(); }
+};
+
 struct CalmForm {
   void read(const Cursor& at, Draft& draft) const {
     draft.calm_is_auto = at.node().is_scalar() && at.node().text == kAutomatic[0].name;
@@ -118,6 +134,9 @@ void verdict_fields(F& f, Draft& d) {
     ProgressForm{});
   f("availability", s.availability,
     "fraction of all operations that must succeed, which the check `availability` verifies");
+  f("lost_writes", s.allows_lost_writes,
+    "whether real servers may lose acknowledged writes (default: forbid)",
+    LostWritesForm{s.protocol});
   f("slo", s.slo,
     "service level objectives, which each run must meet and by which `bench` ranks settings",
     SloForm{});

@@ -11,6 +11,7 @@
 #include "sim/check/history/check_report.h"
 #include "sim/host/installed.h"
 #include "sim/host/scenario_source.h"
+#include "sim/run/server_checks.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/help/topics.h"
@@ -46,6 +47,11 @@ const std::vector<CheckInfo>& general_checks() {
        "verdict is unknown if an objective cannot be measured. A swarm omits this check.",
        "Beyer et al. 2016, Site Reliability Engineering, chapter 4"},
       {"assert", "No assertion in the protocol's code failed. Always enabled.", ""},
+      {kNoCrashCheck.name, kNoCrashCheck.about, ""},
+      {kRunningCheck.name, kRunningCheck.about, ""},
+      {kServingCheck.name, kServingCheck.about, ""},
+      {kDurabilityCheck.name, kDurabilityCheck.about, ""},
+      {kContainmentCheck.name, kContainmentCheck.about, ""},
       {"always",
        "A temporal property, declared under `check:` with a name: { name: one-leader, always: "
        "count(role == leader) <= 1 }. The condition must hold after every event. A condition can "

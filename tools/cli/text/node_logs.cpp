@@ -4,10 +4,12 @@
 
 #include <filesystem>
 #include <functional>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "sim/host/errors.h"
 #include "sim/host/format.h"
+#include "sim/interfaces/packets.h"
 
 namespace seedbed::cli {
 
@@ -51,9 +53,19 @@ NodeLogs::NodeLogs(const World& world, LogOptions options)
     throw host::BadInput(
         fmt::format("--logs: {}: {}", host::shown(options_.directory), failed.message()));
   }
-  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+  // Only the clients of network servers run programs.
+  const bool has_adapters = world.prototype(NodeId{1}).handles(kPayloadType<ip::Segment>);
+  for (NodeId n{1}; n.value <= (has_adapters ? world.nodes() : world.servers()); ++n.value) {
     files_.emplace_back((directory / (world.names()(n) + ".log")).string(),
-                        OutputFile::Flush::kWhenFull);
+                        OutputFile::Flush::kEachLine);
+  }
+}
+
+NodeLogs::~NodeLogs() {
+  try {
+    log_queued_lines();
+  } catch (...) {
+    return;  // The exception that ended the run is the one to report.
   }
 }
 
@@ -69,12 +81,15 @@ void NodeLogs::on_event(std::uint64_t, Time now, const Event& event, const Paylo
   print_message(now, "recv", event.from, event.node, *payload);
 }
 
+void NodeLogs::log_queued_lines() {
+  if (std::exchange(is_closed_, true) || !world_.names().of_programs) return;
+  peek_at_due_events(world_, [this](const Event& event, const PayloadHeader* payload) {
+    log_if_said(world_.now(), event.node, payload);
+  });
+}
+
 void NodeLogs::close() {
-  if (world_.names().of_programs) {
-    peek_at_due_events(world_, [this](const Event& event, const PayloadHeader* payload) {
-      log_if_said(world_.now(), event.node, payload);
-    });
-  }
+  log_queued_lines();
   for (OutputFile& file : files_) file.close();
 }
 

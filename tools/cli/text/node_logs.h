@@ -29,6 +29,10 @@ class NodeLogs : public Observer {
  public:
   /// Creates the directory and the files. Throws as fail_to_write does.
   NodeLogs(const World& world, LogOptions options);
+  /// Adds the queued lines if an exception ended the run, as when a server cannot start.
+  ~NodeLogs() override;
+  NodeLogs(const NodeLogs&) = delete;
+  NodeLogs& operator=(const NodeLogs&) = delete;
 
   void on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
                bool cut) override;
@@ -40,13 +44,15 @@ class NodeLogs : public Observer {
   void close();
 
  private:
+  void log_queued_lines();
   void log_if_said(Time now, NodeId node, const PayloadHeader* payload);
   void print_message(Time now, std::string_view verb, NodeId from, NodeId to,
                      const PayloadHeader& message) const;
 
   const World& world_;
   LogOptions options_;
-  std::deque<OutputFile> files_;  // One per server, or none.
+  std::deque<OutputFile> files_;  // One per server and adapter, or none.
+  bool is_closed_ = false;
 };
 
 }  // namespace seedbed::cli

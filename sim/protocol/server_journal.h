@@ -1,0 +1,90 @@
+// What happened to each real server during a run. The servers and adapters write it, and the checks
+// read it. It is part of the world, so it survives a lost disk, and a copy of a run has its own.
+#pragma once
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/world/context.h"
+
+namespace seedbed {
+
+/// The end of a server, or of one of its processes, that no fault caused.
+struct ServerExit {
+  Time at;
+  Time started_at;
+  std::uint64_t start = 0;       // The number of the server's start that it followed, from 1.
+  bool is_abort = false;         // The signal was SIGABRT, with which a program stops itself.
+  std::string how;               // "died of SIGSEGV".
+  std::vector<std::string> log;  // The last lines of the log.
+};
+
+/// A request that the server has not served.
+struct UnservedRequest {
+  Time sent_at;
+  bool is_familiar = false;  // The server has served a request of the same type before.
+};
+
+struct ServerRecord {
+  std::uint64_t starts = 0;
+  Time started_at;
+  std::vector<ServerExit> exits;
+  std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
+  std::uint64_t requests = 0;
+  std::uint64_t served = 0;
+  std::optional<Time> first_served, last_served;
+  std::optional<Time> last_response;      // When it last sent any data to a client.
+  bool has_called_peers = false;          // It has tried to reach another node.
+  std::set<std::string> served_types;     // The types of the requests that it has served.
+  std::vector<UnservedRequest> unserved;  // All requests since `last_served`.
+  std::set<std::string> declined_calls, outside_paths;
+
+  /// Whether the latest start has ended in an exit.
+  bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
+};
+
+struct ServerJournal {
+  std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
+  bool forbids_exits = false;
+  bool needs_all_to_serve = true;
+  std::set<std::string> doubts;   // Reasons why a replay may differ.
+  std::set<std::string> refused;  // Connections that were refused.
+
+  ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
+  const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }
+};
+
+/// Both require a run of real servers.
+inline ServerJournal& server_journal(Context& ctx) {
+  auto& journal = ctx.history().shared<ServerJournal>();
+  journal.servers.resize(ctx.most_servers());
+  return journal;
+}
+inline ServerJournal server_journal(const World& world) {
+  History history = world.history();
+  auto journal = std::move(history.shared<ServerJournal>());
+  journal.servers.resize(world.servers());
+  return journal;
+}
+
+/// Returns a remark on the system calls that were refused, which may explain an exit, or "".
+inline std::string declined_text(const ServerRecord& record) {
+  if (record.declined_calls.empty()) return "";
+  return fmt::format(" (it tried system calls that are not simulated: {})",
+                     fmt::join(record.declined_calls, ", "));
+}
+
+/// Returns "; its log ends with:" and one indented line for each of `log`, or "" if that is empty.
+inline std::string quoted_log(const std::vector<std::string>& log) {
+  std::string text = log.empty() ? "" : "; its log ends with:";
+  for (const std::string& line : log) text += "\n    " + line;
+  return text;
+}
+
+}  // namespace seedbed
