@@ -41,6 +41,12 @@ CREATE TABLE stragglers (
   usual_us INTEGER NOT NULL, PRIMARY KEY (scenario, seed)) WITHOUT ROWID;
 )";
 
+constexpr const char* kDetailsSchema = R"(
+CREATE TABLE details (
+  scenario TEXT NOT NULL, seed INTEGER NOT NULL, record TEXT NOT NULL,
+  PRIMARY KEY (scenario, seed)) WITHOUT ROWID;
+)";
+
 constexpr const char* kFiguresSchema = R"(
 CREATE TABLE figures (
   scenario TEXT NOT NULL, seed INTEGER NOT NULL, numbers TEXT NOT NULL,
@@ -60,6 +66,14 @@ std::uint64_t as_unsigned(std::int64_t n) { return static_cast<std::uint64_t>(n)
 
 void bind_text_or_null(Statement& statement, int parameter, const std::string& text) {
   if (!text.empty()) statement.bind(parameter, text);
+}
+
+/// Earlier releases stored the details of a failure only in its message.
+RunDetails details_in_old_message(std::string_view message) {
+  RunDetails details;
+  details.has_other_violations = message.ends_with(" (another expected violation is missing)");
+  details.is_message_storm = message.starts_with("message storm");
+  return details;
 }
 
 /// Files are compared by their contents, for their paths may differ from machine to machine.
@@ -130,6 +144,7 @@ std::optional<ResultStore> ResultStore::open(const std::string& path) {
     empty = false;
     ours |= tables.text(0) == "sweep";
     store.extended_ |= tables.text(0) == "coverage";
+    store.has_details_ |= tables.text(0) == "details";
   }
   if (empty) return std::nullopt;
   if (!ours || store.value_of("format") != kFormat) {
@@ -210,6 +225,17 @@ void ResultStore::read_files() {
 void ResultStore::begin_writing() {
   if (!db_.in_transaction()) db_.run("BEGIN IMMEDIATE");
   if (!std::exchange(extended_, true)) db_.run(kExtension);
+  if (!std::exchange(has_details_, true)) db_.run(kDetailsSchema);
+}
+
+/// A failure always gets a row, which tells it from one that an earlier release stored.
+void ResultStore::add_details(const RunRow& row) {
+  if (row.details == RunDetails{} && !is_failure(row.ending)) return;
+  if (!insert_details_) {
+    insert_details_ = std::make_unique<Statement>(db_, "INSERT INTO details VALUES (?, ?, ?)");
+  }
+  insert_details_->bind(1, header_.scenarios[row.job.scenario].name);
+  insert_details_->bind(2, as_signed(row.job.seed)).bind(3, record_of(row.details)).run();
 }
 
 std::int64_t ResultStore::coverage_id(const std::string& coverage) {
@@ -255,6 +281,7 @@ bool ResultStore::add(const RunRow& row) {
     figures.bind(1, header_.scenarios[row.job.scenario].name).bind(2, as_signed(row.job.seed));
     figures.bind(3, row.figures).run();
   }
+  if (added) add_details(row);
   if (added) add_exercised(row.exercised);
   return added;
 }
@@ -311,8 +338,11 @@ std::vector<Job> ResultStore::done() {
 std::string ResultStore::select_runs() const {
   return fmt::format(
       "SELECT scenario, seed, verdict, digest, fingerprint, check_name, message, settings, events, "
-      "simulated_ns, ok, fail, info, wall_us, {}, {} ",
+      "simulated_ns, ok, fail, info, wall_us, {}, {}, {} ",
       extended_ ? "(SELECT checks FROM coverage WHERE id = runs.coverage)" : "''",
+      has_details_ ? "(SELECT record FROM details d WHERE d.scenario = runs.scenario AND "
+                     "d.seed = runs.seed)"
+                   : "NULL",
       header_.compares ? "numbers FROM runs JOIN figures USING (scenario, seed)" : "'' FROM runs");
 }
 
@@ -332,7 +362,8 @@ RunRow ResultStore::row_at(const Statement& s) const {
   row.info = as_unsigned(s.integer(12));
   row.wall_us = as_unsigned(s.integer(13));
   row.coverage = s.text(14);
-  row.figures = s.text(15);
+  row.details = s.is_null(15) ? details_in_old_message(row.message) : parse_details(s.text(15));
+  row.figures = s.text(16);
   return row;
 }
 

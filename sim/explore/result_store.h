@@ -75,6 +75,7 @@ class ResultStore {
   void read_header();
   void read_files();
   void begin_writing();
+  void add_details(const RunRow& row);
   std::int64_t coverage_id(const std::string& coverage);
   std::string value_of(std::string_view key);
   std::uint32_t scenario_named(const std::string& name) const;
@@ -84,7 +85,8 @@ class ResultStore {
   Database db_;
   SweepHeader header_;
   Exercised exercised_;
-  std::unique_ptr<Statement> insert_;
+  std::unique_ptr<Statement> insert_, insert_details_;
+  bool has_details_ = false;  // Earlier releases did not create the table `details`.
   bool extended_ = false;  // it has the tables that the first release did not have
   std::pair<std::string, std::int64_t> last_coverage_;  // and its id: most runs have the same
 };

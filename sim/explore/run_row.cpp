@@ -7,7 +7,6 @@
 
 #include "sim/check/verdict/verdict.h"
 #include "sim/explore/coverage.h"
-#include "sim/run/storm.h"
 
 namespace seedbed {
 
@@ -25,7 +24,7 @@ Ending ending_of(Verdict verdict) {
 /// What goes over the pipe ahead of the texts.
 struct Fixed {
   std::uint64_t seed, digest, fingerprint, events, ok, fail, info, wall_us;
-  std::uint64_t figures, coverage, exercised;  // bytes of text
+  std::uint64_t figures, coverage, exercised, details;  // bytes of text
   std::int64_t simulated_ns;
   std::uint32_t scenario, check, message, settings;  // the last three: bytes of text
   std::uint8_t ending, has_digest, has_fingerprint, padding[5];
@@ -61,6 +60,7 @@ RunRow row_of(Job job, const Result& result) {
   row.fail = result.fail;
   row.info = result.info;
   row.coverage = coverage_of(result);
+  row.details = details_of(result);
   if (result.first_violation) {
     row.fingerprint = result.first_violation->fingerprint();
     row.check = result.first_violation->check;
@@ -83,7 +83,7 @@ RunRow row_of(Job job, const Result& result) {
   return row;
 }
 
-bool is_storm(const RunRow& row) { return row.message.starts_with(kMessageStorm); }
+bool is_storm(const RunRow& row) { return row.details.is_message_storm; }
 
 RunRow row_without_end(Job job, Ending ending, std::string_view shape, std::string message) {
   RunRow row;
@@ -116,6 +116,8 @@ std::string encode(const RunRow& row) {
   fixed.figures = row.figures.size();
   fixed.coverage = row.coverage.size();
   fixed.exercised = row.exercised.size();
+  const std::string details = record_of(row.details);
+  fixed.details = details.size();
   std::string bytes(sizeof fixed, '\0');
   std::memcpy(bytes.data(), &fixed, sizeof fixed);
   bytes += shortened(row.check);
@@ -124,6 +126,7 @@ std::string encode(const RunRow& row) {
   bytes += row.figures;
   bytes += row.coverage;
   bytes += row.exercised;
+  bytes += details;
   return bytes;
 }
 
@@ -133,7 +136,8 @@ std::optional<RunRow> decode(std::string_view bytes) {
   std::memcpy(&fixed, bytes.data(), sizeof fixed);
   bytes.remove_prefix(sizeof fixed);
   const std::uint64_t texts = std::uint64_t{fixed.check} + fixed.message + fixed.settings;
-  const bool whole = texts + fixed.figures + fixed.coverage + fixed.exercised == bytes.size();
+  const std::uint64_t records = fixed.figures + fixed.coverage + fixed.exercised;
+  const bool whole = texts + records + fixed.details == bytes.size();
   if (!whole || fixed.ending >= kEndings.size()) return std::nullopt;
   RunRow row;
   row.job = {fixed.seed, fixed.scenario};
@@ -145,7 +149,8 @@ std::optional<RunRow> decode(std::string_view bytes) {
   row.settings = bytes.substr(fixed.check + fixed.message, fixed.settings);
   row.figures = bytes.substr(texts, fixed.figures);
   row.coverage = bytes.substr(texts + fixed.figures, fixed.coverage);
-  row.exercised = bytes.substr(texts + fixed.figures + fixed.coverage);
+  row.exercised = bytes.substr(texts + fixed.figures + fixed.coverage, fixed.exercised);
+  row.details = parse_details(bytes.substr(texts + records));
   row.events = fixed.events;
   row.simulated_ns = fixed.simulated_ns;
   row.ok = fixed.ok;

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/explore/run_details.h"
 #include "sim/explore/sweep_plan.h"
 #include "sim/run/result.h"
 
@@ -40,6 +41,7 @@ struct RunRow {
   std::string coverage;  // which checks it evaluated: coverage.h
   /// Of a swarm run: exercised.h. A store keeps the union of these records, and not each one.
   std::string exercised;
+  RunDetails details;
 
   bool operator==(const RunRow&) const = default;
 };

@@ -28,11 +28,46 @@ Tally& Tally::operator+=(const Tally& other) {
 }
 
 SweepSummary::SweepSummary(std::vector<SweptScenario> scenarios)
-    : scenarios_(std::move(scenarios)), tallies_(scenarios_.size()), coverage_(scenarios_.size()) {}
+    : scenarios_(std::move(scenarios)),
+      tallies_(scenarios_.size()),
+      coverage_(scenarios_.size()),
+      details_(scenarios_.size()) {}
 
 bool SweepSummary::is_expected(const RunRow& row) const {
   const std::string& wanted = scenarios_[row.job.scenario].expect_violates;
   return row.ending == Ending::kFail && !wanted.empty() && row.check == wanted;
+}
+
+/// A run that is undecided only because some faults affected no node passes as soon as other runs
+/// have applied these faults.
+void SweepSummary::add_details(const RunRow& row) {
+  Details& all = details_[row.job.scenario];
+  const std::vector<ServerTally>& servers = row.details.servers;
+  for (std::size_t i = 0; i < servers.size(); ++i) {
+    if (i == all.servers.size()) all.servers.push_back({.name = servers[i].name});
+    all.servers[i] += servers[i];
+  }
+  if (row.ending == Ending::kUnknown) {
+    Undecided& same = all.undecided[row.details.idle_entries];
+    if (++same.count == 1 || row.job < same.first.job) same.first = row;
+  }
+  const std::set<std::uint64_t>& applied = row.details.applied_entries;
+  all.applied_entries.insert(applied.begin(), applied.end());
+  std::erase_if(all.undecided, [&](const auto& entry) {
+    const auto& [idle, runs] = entry;
+    if (idle.empty() || !std::ranges::includes(all.applied_entries, idle)) return false;
+    tallies_[row.job.scenario].unknown -= runs.count;
+    tallies_[row.job.scenario].pass += runs.count;
+    return true;
+  });
+}
+
+const RunRow* SweepSummary::first_undecided(std::uint32_t scenario) const {
+  const RunRow* first = nullptr;
+  for (const auto& [idle, runs] : details_[scenario].undecided) {
+    if (first == nullptr || runs.first.job < first->job) first = &runs.first;
+  }
+  return first;
 }
 
 void SweepSummary::add(const RunRow& row) {
@@ -44,10 +79,11 @@ void SweepSummary::add(const RunRow& row) {
   tally.crash += row.ending == Ending::kCrash;
   tally.timeout += row.ending == Ending::kTimeout;
   tally.memory += row.ending == Ending::kMemory;
+  add_details(row);
   if (!is_failure(row.ending)) return;
   ++tally.fail;
   tally.expected += is_expected(row);
-  tally.partly += row.message.ends_with(kPartlyAsExpected);
+  tally.partly += is_expected(row) && row.details.has_other_violations;
 
   FailureGroup& group = groups_[row.fingerprint.value_or(0)];
   if (++group.count == 1 || cost_of(row) < cost_of(group.cheapest)) group.cheapest = row;

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,6 +85,12 @@ class SweepSummary {
   /// In how many runs each check was evaluated: of one scenario, and of all.
   std::vector<CheckCoverage> checks(std::uint32_t scenario) const;
   std::vector<CheckCoverage> checks() const;
+  /// One entry for each real server of the scenario.
+  const std::vector<ServerTally>& servers(std::uint32_t scenario) const {
+    return details_[scenario].servers;
+  }
+  /// The scenario's undecided run with the lowest seed, or null.
+  const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
   bool is_expected(const RunRow& row) const;
   /// Those that should not be first, then by how many.
@@ -95,9 +102,22 @@ class SweepSummary {
   Verdict verdict() const;
 
  private:
+  struct Undecided {
+    std::uint64_t count = 0;
+    RunRow first;
+  };
+  struct Details {
+    std::vector<ServerTally> servers;
+    std::set<std::uint64_t> applied_entries;
+    /// By their idle entries. Runs that are undecided for another reason have none.
+    std::map<std::set<std::uint64_t>, Undecided> undecided;
+  };
+  void add_details(const RunRow& row);
+
   std::vector<SweptScenario> scenarios_;
   std::vector<Tally> tallies_;
   std::vector<SweepCoverage> coverage_;  // by scenario
+  std::vector<Details> details_;         // by scenario
   std::vector<Straggler> stragglers_;
   std::map<std::uint64_t, FailureGroup> groups_;  // by fingerprint
   bool open_ = false;

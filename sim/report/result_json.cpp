@@ -137,6 +137,28 @@ Json maelstrom_json(const MaelstromFigures& f, std::uint64_t ok) {
 
 Json text_or_null(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
+Json servers_json(const std::vector<ServerStatus>& servers, const NodeNames& name) {
+  const auto time = [](std::optional<Time> t) { return t ? Json(seconds(*t)) : Json(nullptr); };
+  Json list = Json::array();
+  for (const ServerStatus& s : servers) {
+    list.push_back({{"node", name(s.node)},
+                    {"running", s.is_running},
+                    {"removed", s.is_removed},
+                    {"starts", s.starts},
+                    {"exits", s.exits},
+                    {"fatal_signals", s.fatal_signals},
+                    {"requests", s.requests},
+                    {"served", s.served},
+                    {"first_served_s", time(s.first_served)},
+                    {"last_served_s", time(s.last_served)},
+                    {"last_exit", text_or_null(s.last_exit)},
+                    {"log", s.log},
+                    {"declined_calls", s.declined_calls},
+                    {"outside_paths", s.outside_paths}});
+  }
+  return list;
+}
+
 }  // namespace
 
 std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
@@ -185,6 +207,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
   json["metrics"] = Json::object();
   for (const auto& [metric, value] : r.metrics) json["metrics"][metric] = value;
   if (!r.services.empty()) json["services"] = services_json(r.services);
+  if (!r.servers.empty()) json["servers"] = servers_json(r.servers, name);
   if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;
   json["fault_points"] = Json::array();

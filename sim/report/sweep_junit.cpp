@@ -93,6 +93,10 @@ std::string properties_of(const SweepReport& report, std::uint32_t scenario) {
     add("evaluated." + check.name, std::to_string(check.evaluated));
     if (!check.reason.empty()) add("not_evaluated_because." + check.name, check.reason);
   }
+  for (const ServerTally& server : report.summary->servers(scenario)) {
+    add("exits." + server.name, std::to_string(server.exits));
+    add("fatal_signals." + server.name, std::to_string(server.fatal_signals));
+  }
   return text;
 }
 
@@ -107,7 +111,11 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
   std::string inside;
   if (verdict_of(report, scenario) == Verdict::kUnknown) {
     ++suite.skipped;
-    inside = outcome("skipped", "", "undecided", "");
+    const RunRow* const row = summary.first_undecided(scenario);
+    inside = outcome("skipped", "", "undecided",
+                     row == nullptr ? ""
+                                    : fmt::format("\n{}: {}\n{}\n", row->check, row->message,
+                                                  command_of(report, *row)));
   } else if (summary.verdict(scenario) == Verdict::kFail && suite.tests == 0) {
     ++suite.failures;
     inside = outcome("failure", "expect", "no seed violated it", "");
@@ -134,7 +142,8 @@ std::string sweep_junit(const SweepReport& report) {
         "    <system-out>{}</system-out>\n  </testsuite>\n",
         xml(report.summary->scenarios()[i].name), suite.tests, suite.failures, suite.errors,
         suite.skipped, properties_of(report, i), suite.cases,
-        xml(checks_text(report.summary->checks(i)) + extent_text(report, i)));
+        xml(checks_text(report.summary->checks(i)) + servers_text(report.summary->servers(i)) +
+            extent_text(report, i)));
   }
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"seedbed sweep\" tests=\"{}\" "

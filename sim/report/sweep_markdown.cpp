@@ -69,6 +69,23 @@ std::string checks_markdown(const SweepSummary& summary, std::size_t most) {
          first_lines(rows, most, "| ");
 }
 
+std::string servers_markdown(const SweepSummary& summary, std::size_t most) {
+  std::vector<std::string> rows;
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
+    for (const ServerTally& s : summary.servers(i)) {
+      rows.push_back(fmt::format("| {} | {} | {} of {} | {} | {} | {} |\n",
+                                 markdown_cell(summary.scenarios()[i].name), markdown_cell(s.name),
+                                 grouped(s.served), grouped(s.requests), grouped(s.exits),
+                                 grouped(s.fatal_signals), grouped(s.runs_down)));
+    }
+  }
+  if (rows.empty()) return "";
+  return "\n| scenario | server | requests served | exits | fatal signals | runs that left it down "
+         "|\n"
+         "|---|---|--:|--:|--:|--:|\n" +
+         first_lines(rows, most, "| ");
+}
+
 std::string gaps_markdown(const SweepReport& report, std::size_t most) {
   std::vector<std::string> rows;
   for (const ProtocolGaps& gaps : report.gaps) {
@@ -85,7 +102,7 @@ std::string gaps_markdown(const SweepReport& report, std::size_t most) {
 
 std::string page(const SweepReport& report, std::size_t most) {
   const SweepSummary& summary = *report.summary;
-  const std::size_t part = most / 7;  // Six lists, plus the surrounding text.
+  const std::size_t part = most / 8;  // Seven lists, plus the surrounding text.
   std::vector<std::string> scenarios;
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
     const Tally& t = summary.tallies()[i];
@@ -107,14 +124,15 @@ std::string page(const SweepReport& report, std::size_t most) {
         fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
                     group->unexpected == 0 ? " (as expected)" : "", first.fingerprint.value_or(0),
                     grouped(group->count), first.job.seed, group->cheapest.job.seed,
-                    markdown_cell(first.message)));
+                    markdown_cell(group->cheapest.message)));
     commands.push_back(command_of(report, group->cheapest) + "\n");
   }
   if (!groups.empty()) {
     const std::string like = like_command(report, *summary.groups()[0]);
     if (!like.empty()) commands.push_back("# More seeds with the same settings:\n" + like + "\n");
   }
-  const std::string checks = checks_markdown(summary, part) + gaps_markdown(report, part);
+  const std::string checks = checks_markdown(summary, part) + servers_markdown(summary, part) +
+                             gaps_markdown(report, part);
   if (groups.empty()) return text + checks;
   return fmt::format(
       "{}\n"

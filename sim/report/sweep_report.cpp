@@ -54,6 +54,28 @@ Json checks_json(const std::vector<CheckCoverage>& checks) {
   return list;
 }
 
+Json server_tallies_json(const std::vector<ServerTally>& servers) {
+  Json list = Json::array();
+  for (const ServerTally& s : servers) {
+    list.push_back({{"node", s.name},
+                    {"runs", s.runs},
+                    {"runs_down_at_end", s.runs_down},
+                    {"exits", s.exits},
+                    {"fatal_signals", s.fatal_signals},
+                    {"requests", s.requests},
+                    {"served", s.served}});
+  }
+  return list;
+}
+
+Json undecided_json(const SweepReport& report, const RunRow* row) {
+  if (row == nullptr) return nullptr;
+  return {{"seed", row->job.seed},
+          {"check", row->check},
+          {"message", row->message},
+          {"command", command_of(report, *row)}};
+}
+
 Json stragglers_json(const SweepReport& report) {
   Json list = Json::array();
   for (const Straggler& s : report.summary->stragglers()) {
@@ -165,6 +187,20 @@ std::string checks_text(const std::vector<CheckCoverage>& checks) {
   return fmt::format("checked in every run: {}\n{}", fmt::join(always, ", "), others);
 }
 
+std::string servers_text(const std::vector<ServerTally>& servers) {
+  std::string text;
+  for (const ServerTally& s : servers) {
+    text += fmt::format("server {}: served {} of {}; {}", s.name, grouped(s.served),
+                        count_of(s.requests, "request"), count_of(s.exits, "exit"));
+    if (s.fatal_signals > 0) text += "; " + count_of(s.fatal_signals, "fatal signal");
+    if (s.runs_down > 0) {
+      text += fmt::format("; down after {} of {}", grouped(s.runs_down), count_of(s.runs, "run"));
+    }
+    text += '\n';
+  }
+  return text;
+}
+
 std::string sweep_json(const SweepReport& report) {
   const Tally total = report.summary->total();
   Json json{{"runs", total.runs},
@@ -197,7 +233,9 @@ std::string sweep_json(const SweepReport& report) {
          {"unknown", t.unknown},
          {"expect_violates", s.expect_violates.empty() ? Json(nullptr) : Json(s.expect_violates)},
          {"verdict", name_of(verdict_of(report, i))},
-         {"checks", checks_json(report.summary->checks(i))}});
+         {"checks", checks_json(report.summary->checks(i))},
+         {"servers", server_tallies_json(report.summary->servers(i))},
+         {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
   json["checks"] = checks_json(report.summary->checks());
   json["not_exercised"] = gaps_json(report);
@@ -220,6 +258,7 @@ std::string sweep_json(const SweepReport& report) {
                                  {{"scenario", scenario_of(report, group->cheapest).name},
                                   {"seed", group->cheapest.job.seed},
                                   {"events", group->cheapest.events},
+                                  {"message", group->cheapest.message},
                                   {"command", command_of(report, group->cheapest)},
                                   {"like_command", like.empty() ? Json(nullptr) : Json(like)}}},
                                 {"command", command_of(report, first)}});

@@ -55,6 +55,8 @@ std::string extent_text(const SweepReport& report, std::optional<std::uint32_t> 
 std::string straggler_text(const SweepReport& report, const Straggler& straggler);
 /// A line for all checks that every run evaluated, and one for each other check.
 std::string checks_text(const std::vector<CheckCoverage>& checks);
+/// A line for each real server: "server n1: served 90 of 96 requests; 2 exits".
+std::string servers_text(const std::vector<ServerTally>& servers);
 
 std::string sweep_json(const SweepReport& report);
 /// JUnit's XML: a suite for each scenario, a case for each way in which its seeds failed.

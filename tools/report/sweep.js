@@ -129,7 +129,7 @@ function failure(group, i) {
         ` ${plural(group.count, "seed")}${group.expected ? ", as expected" : ""}, fingerprint ${group.fingerprint}`,
       ),
     ),
-    element("p", { class: "message" }, more.run ? readMessage(more.run, group) : group.message),
+    element("p", { class: "message" }, more.run ? readMessage(more.run, group) : cheapest.message),
     element(
       "p",
       { class: "dim" },
@@ -152,7 +152,7 @@ function failure(group, i) {
 function readMessage(run, group) {
   const check = run.result.checks.find(({ name }) => name === group.check);
   const violation = check?.violations[0];
-  return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.message;
+  return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.cheapest.message;
 }
 
 const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...gaps()];

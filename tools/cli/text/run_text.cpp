@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/run/write_audit.h"
 #include "tools/cli/text/impact_text.h"
+#include "tools/cli/text/table.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
 
@@ -40,6 +41,25 @@ std::string service_table(const std::vector<calls::ServiceLoad>& services) {
                         s.worker_utilization * 100, s.mean_queue, grouped(s.max_queue));
   }
   return text;
+}
+
+std::string server_table(const World& world, const std::vector<ServerStatus>& servers) {
+  if (servers.empty()) return "";
+  const auto time = [](std::optional<Time> t) {
+    return t ? fmt::format("{:.3f}s", static_cast<double>(t->count()) / 1e9) : "-";
+  };
+  std::vector<std::vector<std::string>> lines = {
+      {"server", "at the end", "starts", "exits", "requests", "served", "first", "last"}};
+  for (const ServerStatus& s : servers) {
+    const char* const state = s.is_running             ? "running"
+                              : world.is_spare(s.node) ? "spare"
+                              : s.is_removed           ? "removed"
+                                                       : "down";
+    lines.push_back({world.names()(s.node), state, grouped(s.starts), grouped(s.exits),
+                     grouped(s.requests), grouped(s.served), time(s.first_served),
+                     time(s.last_served)});
+  }
+  return '\n' + table(lines);
 }
 
 /// The labels are the keys of Maelstrom's results.
@@ -168,9 +188,10 @@ std::string render(const Run& run, const Result& result, const RunCosts& costs,
   text += '\n' + render_checks(run, result);
   const Impact impact = impact_of(run);
   text += impact_tables(run, impact) + service_table(result.services);
+  text += server_table(run.world(), result.servers);
   text += '\n' + figures(run, result, impact, costs);
   for (const std::string& note : result.notes) {
-    text += styled(Style::kDim, "  note        " + note) + '\n';
+    text += styled(Style::kDim, "  note        " + shown(note)) + '\n';
   }
   text += '\n' + render_summary(run, result) + '\n';
   text += styled(Style::kDim, fmt::format("replay: {}", command)) + '\n';

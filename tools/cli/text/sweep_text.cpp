@@ -39,8 +39,34 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
   return fmt::format("{}{}\n  {}\n{}\n  {}\n",
                      styled(group.unexpected > 0 ? Style::kRed : Style::kGreen, title),
                      group.unexpected > 0 ? "" : "  (as expected)", where,
-                     wrapped("  " + first.message, screen_width(stdout)),
+                     wrapped("  " + group.cheapest.message, screen_width(stdout)),
                      styled(Style::kDim, command_of(report, group.cheapest)));
+}
+
+std::string undecided_text(const SweepReport& report) {
+  std::string text;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    const RunRow* const row = report.summary->first_undecided(i);
+    if (row == nullptr || report.summary->verdict(i) == Verdict::kPass) continue;
+    const std::string title =
+        fmt::format("undecided  {}", count_of(report.summary->tallies()[i].unknown, "seed"));
+    text += fmt::format(
+        "{}\n  first seed {}{}\n{}\n  {}\n\n", styled(Style::kYellow, title), row->job.seed,
+        of_scenario(report, *row),
+        wrapped(shown(fmt::format("  {}: {}", row->check, row->message)), screen_width(stdout)),
+        styled(Style::kDim, command_of(report, *row)));
+  }
+  return text;
+}
+
+std::string server_lines(const SweepSummary& summary) {
+  std::string text;
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
+    if (summary.servers(i).empty()) continue;
+    if (summary.scenarios().size() > 1) text += summary.scenarios()[i].name + ":\n";
+    text += servers_text(summary.servers(i));
+  }
+  return wrapped(shown(text), screen_width(stdout));
 }
 
 /// Suggests --like for the first group, if that is an unexpected failure.
@@ -109,7 +135,7 @@ std::string sweep_text(const SweepReport& report) {
   const SweepSummary& summary = *report.summary;
   std::string text;
   for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
-  text += like_text(report);
+  text += like_text(report) + undecided_text(report);
   for (const Straggler& straggler : summary.stragglers()) {
     text += fmt::format("{}\n  {}\n\n", styled(Style::kYellow, straggler_text(report, straggler)),
                         styled(Style::kDim, command_of(report, straggler.job)));
@@ -121,7 +147,7 @@ std::string sweep_text(const SweepReport& report) {
                         scenarios[i].name, counts_text(summary.tallies()[i]));
   }
   text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
-  text += gaps_text(report);
+  text += server_lines(summary) + gaps_text(report);
   text += counts_text(summary.total());
   if (report.here > 0) {
     text += fmt::format("; ran {} in {} ({:.0f} runs/s)", count_of(report.here, "seed"),

@@ -1,0 +1,92 @@
+#include "sim/explore/run_details.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "sim/base/hash.h"
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+ServerTally& ServerTally::operator+=(const ServerTally& other) {
+  runs += other.runs;
+  runs_down += other.runs_down;
+  exits += other.exits;
+  fatal_signals += other.fatal_signals;
+  requests += other.requests;
+  served += other.served;
+  return *this;
+}
+
+RunDetails details_of(const Result& result) {
+  RunDetails details;
+  if (result.first_violation) {
+    details.has_other_violations = !result.as_expected;
+    details.is_message_storm = result.first_violation->is_message_storm;
+  }
+  for (const ServerStatus& server : result.servers) {
+    details.servers.push_back({.name = node_name(server.node, server.node.value),
+                               .runs = 1,
+                               .runs_down = server.is_running || server.is_removed ? 0U : 1U,
+                               .exits = server.exits,
+                               .fatal_signals = server.fatal_signals,
+                               .requests = server.requests,
+                               .served = server.served});
+  }
+  return details;
+}
+
+void add_chaos_entries(RunDetails& details, const Run& run, const Result& result) {
+  const ChaosPlan& plan = run.scenario().chaos;
+  std::set<std::uint64_t> idle;
+  for (std::size_t i = 0; i < plan.size(); ++i) {
+    if (plan[i].is_generated) continue;
+    (run.chaos().took_effect(i) ? details.applied_entries : idle).insert(hash_text(plan[i].text));
+  }
+  // Of several entries with the same text, all must take effect.
+  for (const std::uint64_t entry : idle) details.applied_entries.erase(entry);
+  const auto is_excusable = [](const CheckResult& check) {
+    return check.verdict == Verdict::kPass || check.name == "progress";
+  };
+  const auto never_lied = [](const Traitor& traitor) {
+    return traitor.how.way == Betrayal::Way::kLies && !traitor.has_lied;
+  };
+  if (result.verdict == Verdict::kUnknown && std::ranges::all_of(result.checks, is_excusable) &&
+      std::ranges::none_of(run.world().traitors(), never_lied)) {
+    details.idle_entries = std::move(idle);
+  }
+}
+
+std::string record_of(const RunDetails& details) {
+  std::string record;
+  if (details.has_other_violations) record += "other_violations\n";
+  if (details.is_message_storm) record += "message_storm\n";
+  for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
+  for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
+  for (const ServerTally& s : details.servers) {
+    record += fmt::format("server {} {} {} {} {} {} {}\n", s.name, s.runs, s.runs_down, s.exits,
+                          s.fatal_signals, s.requests, s.served);
+  }
+  return record;
+}
+
+RunDetails parse_details(std::string_view record) {
+  RunDetails details;
+  if (record.empty()) return details;
+  std::istringstream in{std::string(record)};
+  for (std::string key, rest; in >> key; std::getline(in, rest)) {
+    std::uint64_t entry = 0;
+    details.has_other_violations |= key == "other_violations";
+    details.is_message_storm |= key == "message_storm";
+    if (key == "applied" && in >> entry) details.applied_entries.insert(entry);
+    if (key == "idle" && in >> entry) details.idle_entries.insert(entry);
+    if (key != "server") continue;
+    ServerTally& s = details.servers.emplace_back();
+    in >> s.name >> s.runs >> s.runs_down >> s.exits >> s.fatal_signals >> s.requests >> s.served;
+  }
+  return details;
+}
+
+}  // namespace seedbed
