@@ -9,6 +9,7 @@
 #include <sstream>
 #include <vector>
 
+#include "sim/chaos/fault.h"
 #include "sim/host/format.h"
 
 namespace seedbed::host {
@@ -23,15 +24,32 @@ double collision_probability(const ExhaustResult& result) {
   return std::min(1.0, std::ldexp(count * count * static_cast<double>(result.renamings), -65));
 }
 
+/// The faults that no order of events imitates. A new fault is among them until it is listed here.
+std::vector<std::string_view> unexplored_faults() {
+  using namespace faults;
+  constexpr const FaultInfo* kImitated[] = {
+      &kCrash,     &kKill, &kPause,   &kSlow,     &kIsolate,   &kPartition, &kOneWay,
+      &kCut,       &kFlap, &kSwizzle, &kLoss,     &kDelay,     &kDuplicate, &kReorder,
+      &kBandwidth, &kHold, &kReplay,  &kDiskSlow, &kTornWrite, &kHeal};
+  std::vector<std::string_view> names;
+  for (const FaultInfo* fault : all_faults()) {
+    if (std::ranges::count(kImitated, fault) == 0) names.push_back(fault->name);
+  }
+  return names;
+}
+
 std::vector<std::string> exclusions(const ExhaustResult& result) {
   std::vector<std::string> lines = {
       "the passage of time: clocks stand still, so leases do not expire",
       "other random draws than those of the seed",
       "delays of messages to oneself, and of timers without a delay",
-      "damaged data, fault points and administrative actions"};
+      result.tears_writes ? "torn files: a crash keeps a file's sync whole or not at all"
+                          : "torn writes, which are outside the protocol's fault model",
+      "crashes of clients, fault points and administrative actions",
+      fmt::format("the faults {}", fmt::join(unexplored_faults(), ", "))};
   // If any message may be lost, a node that is down is no different from one that is not chosen.
   if (result.scenario->exhaust.losses != ExhaustBounds::kAny) {
-    lines.emplace_back("nodes that stay down after a crash");
+    lines.emplace_back("nodes that stay down, and partitions beyond the lost messages");
   }
   if (!result.ignored.empty()) {
     lines.push_back(fmt::format("the scenario's `{}`", fmt::join(result.ignored, "`, `")));
@@ -39,7 +57,8 @@ std::vector<std::string> exclusions(const ExhaustResult& result) {
   return lines;
 }
 
-std::string bounds_text(const Scenario& scenario) {
+std::string bounds_text(const ExhaustResult& result) {
+  const Scenario& scenario = *result.scenario;
   const ExhaustBounds& bounds = scenario.exhaust;
   std::vector<std::string> parts = {count_of(scenario.nodes, "server")};
   std::vector<std::string_view> unbounded;
@@ -59,6 +78,7 @@ std::string bounds_text(const Scenario& scenario) {
   add(bounds.losses.value_or(0), "loss", "losses");
   std::string text = fmt::format("{}", fmt::join(parts, ", "));
   if (!unbounded.empty()) text += fmt::format(", any number of {}", fmt::join(unbounded, " and "));
+  if (result.tears_writes && bounds.crashes > 0) text += "; a crash may tear writes";
   if (!bounds.timers.empty()) {
     text += fmt::format("; only these timers fire: {}", fmt::join(bounds.timers, ", "));
   }
@@ -112,7 +132,7 @@ std::string steps_text(const ExhaustResult& result) {
       const bool is_joined = i == 0 || &step != &result.steps[i].front();
       if (is_joined && step.action == Stepper::Action::kSync) continue;
       parts.push_back(text_of(step, result.scenario->node_names()) +
-                      (is_joined ? " before its disk syncs" : ""));
+                      (is_joined && step.kept == 0 ? " before its disk syncs" : ""));
     }
     if (parts.empty()) continue;
     out += labelled(fmt::format("{:>4}", i), 6, fmt::format("{}", fmt::join(parts, "; ")));
@@ -170,6 +190,7 @@ std::string exhaust_headline(const ExhaustResult& result) {
   };
   switch (result.end) {
     case ExhaustEnd::kComplete:
+      if (!result.gaps.empty()) return "no violation within the bounds, but " + result.gaps[0];
       if (result.undecided.empty()) return "no violation within the bounds";
       return fmt::format("no violation within the bounds, but not checked: {}",
                          fmt::join(result.undecided, ", "));
@@ -195,11 +216,12 @@ std::string exhaust_details(const ExhaustResult& result) {
     }
   };
   const ExhaustProgress& progress = result.progress;
-  add("  bounds", {bounds_text(*result.scenario)});
+  add("  bounds", {bounds_text(result)});
   add("  explored", {fmt::format("{}, {}, depth {}", count_of(progress.states, "state"),
                                  count_of(progress.transitions, "transition"), progress.depth)});
   add("  reductions", {reductions_text(result)});
   if (result.violation) return out;
+  add("  not a pass", result.gaps);
   add("  checked", {fmt::format("{}", fmt::join(result.checked, ", "))});
   add("  not checked", not_checked_lines(result));
   add("  not covered", exclusions(result));
@@ -227,6 +249,7 @@ std::string exhaust_json(const ExhaustResult& result, const ExhaustExtras& extra
                             {"as_expected", result.as_expected},
                             {"end", kEnds[static_cast<std::size_t>(result.end)]},
                             {"bounds", bounds_json(scenario.exhaust)},
+                            {"torn_writes", result.tears_writes},
                             {"depth", result.progress.depth},
                             {"states", result.progress.states},
                             {"unexpanded", result.progress.unexpanded},
@@ -239,6 +262,7 @@ std::string exhaust_json(const ExhaustResult& result, const ExhaustExtras& extra
                             {"interchangeable", interchangeable},
                             {"checked", result.checked},
                             {"not_checked", not_checked},
+                            {"gaps", result.gaps},
                             {"not_covered", exclusions(result)},
                             {"counterexample", counterexample_json(result, extras)}};
   return json.dump(2, ' ', false, ExhaustJson::error_handler_t::replace) + '\n';

@@ -4,11 +4,18 @@
 
 namespace seedbed {
 
+/// Returns when the step with this index is prepared. An entry of `chaos` fires before the other
+/// actions of its instant, so the writes that a crash keeps must reach the disk just before that.
+static Time time_to_prepare(const std::vector<ScheduleStep>& steps, std::size_t index) {
+  const Time at = Time{} + kStepInterval * static_cast<std::int64_t>(index + 1);
+  return index < steps.size() && steps[index].kept > 0 ? at - 1_ns : at;
+}
+
 void Run::begin_schedule() {
   Stepper::freeze_clocks(world_);
   // This comes after the boots, and before the timers that they set.
   if (world_.nodes() > world_.servers()) world_.schedule_action(world_.now(), kHoldClients);
-  world_.schedule_action(world_.now() + kStepInterval, kNextStep);
+  world_.schedule_action(time_to_prepare(*scenario_->schedule, 0), kNextStep);
 }
 
 void Run::act_on_schedule(std::uint32_t action) {
@@ -20,13 +27,17 @@ void Run::act_on_schedule(std::uint32_t action) {
   if (!choice) return end();
   ++steps_taken_;
   prepare(*choice);
-  world_.schedule_action(world_.now() + kStepInterval, kNextStep);
+  world_.schedule_action(time_to_prepare(steps, steps_taken_), kNextStep);
 }
 
 /// A crash is an entry of `chaos`, so that invariants and reports see it as they see any fault.
 void Run::prepare(const Stepper::Choice& choice) {
   const bool is_crash = choice.action == Stepper::Action::kCrash;
-  if (!is_crash) Stepper::begin(world_, choice);
+  if (is_crash) {
+    Stepper::tear(world_, choice.node, choice.kept);
+  } else {
+    Stepper::begin(world_, choice);
+  }
   if (choice.node.value > world_.servers()) {
     world_.schedule_action(world_.now(), kHoldClients);
   } else if (scenario_->protocol->draws_may_repeat) {

@@ -65,6 +65,7 @@ ChaosEntry crash_of(NodeId n, Time at) {
 void set_schedule(Scenario& scenario, std::vector<ScheduleStep> steps) {
   scenario.chaos.clear();
   scenario.triggers.clear();
+  scenario.always_checks_recovery = false;
   Time at;
   for (const ScheduleStep& step : steps) {
     at = at + kStepInterval;
@@ -74,14 +75,17 @@ void set_schedule(Scenario& scenario, std::vector<ScheduleStep> steps) {
 }
 
 std::optional<Stepper::Choice> choice_for(const World& world, const ScheduleStep& step) {
-  if (step.action == Stepper::Action::kCrash) return Stepper::Choice{step.action, step.node};
+  if (step.action == Stepper::Action::kCrash) {
+    if (step.kept > Stepper::tearable_writes(world, step.node)) return std::nullopt;
+    return Stepper::Choice{.action = step.action, .node = step.node, .kept = step.kept};
+  }
   const std::vector<std::size_t> places = places_matching(world, step);
   if (step.nth >= places.size()) return std::nullopt;
   return Stepper::Choice{step.action, step.node, places[step.nth]};
 }
 
 ScheduleStep step_for(const World& world, const Stepper::Choice& choice) {
-  ScheduleStep step{choice.action, choice.node};
+  ScheduleStep step{.action = choice.action, .node = choice.node, .kept = choice.kept};
   if (choice.action == Stepper::Action::kCrash) return step;
   const std::vector<Stepper::Waiting> waiting = Stepper::waiting(world);
   const Event& event = std::ranges::find(waiting, choice.place, &Stepper::Waiting::place)->event;
@@ -118,7 +122,10 @@ std::string text_of(const ScheduleStep& step, const NodeNames& names) {
       return fmt::format("{} does not receive from {}: {}", node, from, step.what);
     case Stepper::Action::kFire: return fmt::format("{} fires {}", node, step.what);
     case Stepper::Action::kSync: return fmt::format("{} syncs its disk", node);
-    case Stepper::Action::kCrash: return fmt::format("{} crashes and restarts", node);
+    case Stepper::Action::kCrash:
+      if (step.kept == 0) return fmt::format("{} crashes and restarts", node);
+      return fmt::format("{} crashes during a sync and restarts with {} of its writes", node,
+                         step.kept == 1 ? "the first" : fmt::format("the first {}", step.kept));
   }
   return "";
 }

@@ -65,6 +65,17 @@ void Stepper::begin(World& world, const Choice& choice) {
   world.scheduler_.put_back(entry);
 }
 
+// The writes that gather behind a sync have not been issued yet, as in Storage::tear.
+std::size_t Stepper::tearable_writes(const World& world, NodeId n) {
+  const Storage* const storage = world.service(world.node(n), {}).storage.get();
+  return storage == nullptr ? 0 : storage->syncing_writes();
+}
+
+void Stepper::tear(World& world, NodeId n, std::size_t count) {
+  SEEDBED_ASSERT(count <= tearable_writes(world, n), "fewer than {} writes are in flight", count);
+  if (count > 0) world.service(world.node(n), {}).storage->apply(count);
+}
+
 void Stepper::hold_client_timers(World& world) {
   const auto is_due = [&](const Event& event, Time due) {
     return event.kind() == Event::Kind::kTimer && event.node.value > world.servers() &&

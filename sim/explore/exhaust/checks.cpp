@@ -1,5 +1,6 @@
 #include "sim/explore/exhaust/checks.h"
 
+#include <algorithm>
 #include <optional>
 #include <variant>
 
@@ -18,7 +19,11 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   add_invariants();
   entries_.push_back({"assert", "always", ""});
   if (scenario.workload) add_history_checks();
-  for (const char* name : {"progress", "recovery"}) entries_.push_back({name, "run", kRestsOnTime});
+  entries_.push_back({.name = "progress",
+                      .kind = "run",
+                      .reason = kRestsOnTime,
+                      .is_undecided = scenario.steady.has_value()});
+  entries_.push_back({"recovery", "run", kRestsOnTime});
   const auto add_requested = [&](const std::string& name, const char* kind) {
     entries_.push_back({name, kind, kRestsOnTime, nullptr, nullptr, true, true});
   };
@@ -26,6 +31,10 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   if (!scenario.slo.empty()) add_requested("slo", "run");
   for (const temporal::Property& property : scenario.properties) {
     add_requested(property.name, "temporal");
+  }
+  for (const std::string& name : scenario.checks.value_or(std::vector<std::string>{})) {
+    if (std::ranges::count(entries_, name, &Entry::name) > 0) continue;
+    entries_.push_back({name, "run", "`exhaust` does not evaluate it"});
   }
 }
 
@@ -138,12 +147,10 @@ void Checks::report(ExhaustResult& result) const {
       result.verdict = worse(result.verdict, Verdict::kUnknown);
     }
   }
-  // Bounds so small that only assertions ran say nothing about the protocol's guarantees.
+  // A search in which only assertions ran says nothing about the protocol's guarantees.
   const auto is_assert = [](const std::string& name) { return name == "assert"; };
-  if (result.verdict != Verdict::kPass || !std::ranges::all_of(result.checked, is_assert)) return;
-  for (const InvariantInfo& invariant : scenario_.protocol->invariants) {
-    if (invariant.kind != InvariantKind::kTheorem) continue;
-    result.undecided.emplace_back(invariant.name);
+  if (result.end == ExhaustEnd::kComplete && std::ranges::all_of(result.checked, is_assert)) {
+    result.gaps.emplace_back("no invariant and no history check examined anything");
     result.verdict = Verdict::kUnknown;
   }
 }

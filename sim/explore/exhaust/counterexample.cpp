@@ -18,7 +18,10 @@ std::string line_of(const ScheduleStep& step, const NodeNames& names) {
   using Action = Stepper::Action;
   const std::string node = names(step.node);
   if (step.action == Action::kSync) return fmt::format("{{ sync: {} }}", node);
-  if (step.action == Action::kCrash) return fmt::format("{{ crash: {} }}", node);
+  if (step.action == Action::kCrash) {
+    const std::string kept = step.kept == 0 ? "" : fmt::format(", kept: {}", step.kept);
+    return fmt::format("{{ crash: {}{} }}", node, kept);
+  }
   const std::string what = text_to_line(step.what);
   const std::string nth = step.nth == 0 ? "" : fmt::format(", nth: {}", step.nth);
   if (step.action == Action::kFire) {

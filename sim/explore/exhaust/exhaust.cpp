@@ -7,6 +7,8 @@
 #include <set>
 #include <utility>
 
+#include "sim/explore/exhaust/gaps.h"
+#include "sim/explore/exhaust/independence.h"
 #include "sim/explore/exhaust/search.h"
 #include "sim/explore/exhaust/symmetry.h"
 
@@ -47,6 +49,14 @@ ExhaustBounds resolved_bounds(const Scenario& scenario) {
     throw CannotRun("exhaust.duplicates: `any` requires `losses: any`; give a number instead");
   }
   return bounds;
+}
+
+/// A scenario that sets `disk.torn` asks for torn writes even outside the fault model.
+bool tears_writes(const Scenario& scenario) {
+  const Protocol& protocol = *scenario.protocol;
+  return scenario.world.disk.torn.ppb > 0 ||
+         (protocol.tolerates(faults::kTornWrite) &&
+          std::ranges::count(protocol.weather_beyond_its_model, "disk.torn") == 0);
 }
 
 /// The scenario with an empty schedule, and without anything that depends on time.
@@ -110,7 +120,7 @@ std::vector<std::vector<ScheduleStep>> steps_of(const Model& model,
 void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
                  const ExhaustLimits& limits, ExhaustResult& result) {
   const ExhaustBounds& bounds = booted.scenario().exhaust;
-  Model model(booted, symmetry.renamings(), checks);
+  Model model(booted, symmetry.renamings(), checks, result.tears_writes);
   Search search(model, bounds, limits);
   try {
     result.end = search.run();
@@ -126,6 +136,7 @@ void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
   if (result.end != ExhaustEnd::kComplete) return;
   try {
     audit(model, bounds, search, limits.audits);
+    result.gaps = gaps_of(model, search.activity(), symmetry.groups());
   } catch (const ViolatingPath&) {
     Model::refuse_identity("only one of them leads to a violation");
   }
@@ -175,10 +186,12 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits) {
   ExhaustResult result;
   result.scenario = std::make_shared<const Scenario>(without_timing(scenario, checks));
   result.ignored = ignored_keys(scenario);
+  result.tears_writes = tears_writes(scenario);
   Run booted(result.scenario);
   booted.finish_instant();
   if (booted.violations().empty()) {
     require_known_timers(booted);
+    require_independent_copies(result.scenario);
     checks.note_coverage(booted);
     search_all(booted, checks, limits, result);
   } else {
@@ -186,7 +199,7 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits) {
     result.steps.emplace_back();
   }
   if (result.end == ExhaustEnd::kViolation) confirm(result);
-  if (result.end != ExhaustEnd::kComplete) {
+  if (result.end != ExhaustEnd::kComplete || !result.gaps.empty()) {
     result.verdict = result.violation ? Verdict::kFail : Verdict::kUnknown;
   }
   checks.report(result);

@@ -53,6 +53,7 @@ struct ExhaustResult {
   /// What was explored: the scenario without its timing and faults, with every bound set. After a
   /// violation, it has the schedule, and expects the checks that fail in it.
   std::shared_ptr<const Scenario> scenario;
+  bool tears_writes = false;  // A crash may keep any prefix of the writes that are being synced.
   ExhaustProgress progress;
   std::uint64_t executed = 0;      // The transitions that ran the protocol's code.
   std::uint64_t fingerprints = 0;  // The number of 64-bit hashes that had to be distinct.
@@ -64,6 +65,8 @@ struct ExhaustResult {
   std::vector<NotChecked> not_checked;
   std::vector<std::string> undecided;  // Those of `not_checked` that make the verdict unknown.
   std::vector<std::string> ignored;    // The keys of the scenario that had no effect.
+  /// Why a complete search without a violation is not a pass: "no write succeeds in any schedule".
+  std::vector<std::string> gaps;
 
   std::optional<Violation> violation;  // As the ordinary run reports it.
   /// The counterexample. A step is an event with the syncs and crashes that follow it at once; the

@@ -18,18 +18,24 @@ Stepper::Action action_for(Event::Kind kind) {
   return kind == Event::Kind::kSync ? Stepper::Action::kSync : Stepper::Action::kCrash;
 }
 
+std::string_view tag_of(const Run& run, const Event& timer) {
+  return run.world().payloads().header(timer.payload).type->name;
+}
+
 bool may_fire(const Run& run, const Event& timer) {
   const std::vector<std::string>& names = run.scenario().exhaust.timers;
   return names.empty() || is_next_operation(run.world(), timer) ||
-         std::ranges::count(names, run.world().payloads().header(timer.payload).type->name) > 0;
+         std::ranges::count(names, tag_of(run, timer)) > 0;
 }
 
 }  // namespace
 
-Model::Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks)
+Model::Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks, bool tears_writes)
     : booted_(booted),
       renamings_(std::move(renamings)),
       checks_(checks),
+      tears_writes_(tears_writes),
+      operations_(booted.scenario()),
       checkpoints_(renamings_.size()) {}
 
 // --- parts
@@ -46,10 +52,11 @@ std::pair<Id, bool> Model::intern(Parts& parts, Hash hash) {
   return {id, true};
 }
 
-Id Model::intern_event(const std::vector<EventKey>& keys, bool is_operation) {
+Id Model::intern_event(const std::vector<EventKey>& keys, bool is_operation,
+                       std::string_view timer) {
   const auto [id, is_new] = intern(event_parts_, [&](std::size_t r) { return keys[r].hash(); });
   if (is_new) {
-    events_.push_back({keys[0].node, keys[0].from, is_operation});
+    events_.push_back({keys[0].node, keys[0].from, is_operation, timer});
     event_keys_.insert(event_keys_.end(), keys.begin(), keys.end());
   }
   return id;
@@ -61,7 +68,7 @@ Id Model::intern_message(const Run& run, const Event& message) {
   }
   std::vector<EventKey> keys;
   for (const Renaming& names : renamings_) keys.push_back(Probe(run, names).key_of(message));
-  return intern_event(keys, false);
+  return intern_event(keys);
 }
 
 Id Model::intern_node(const Run& run, NodeId n) {
@@ -77,21 +84,32 @@ Id Model::intern_node(const Run& run, NodeId n) {
     if (is_final_read(run.world(), event)) continue;
     info.is_at_rest = false;
     for (std::size_t r = 0; r < keys.size(); ++r) keys[r] = views[r].pending[i].key;
-    const Id pending = intern_event(keys, is_next_operation(run.world(), event));
     if (event.kind() == Event::Kind::kSync) {
-      info.sync = pending;
-    } else if (may_fire(run, event) && std::ranges::count(info.timers, pending) == 0) {
-      info.timers.push_back(pending);
+      info.sync = intern_event(keys);
+      continue;
+    }
+    const Id timer = intern_event(keys, is_next_operation(run.world(), event), tag_of(run, event));
+    if (may_fire(run, event) && std::ranges::count(info.timers, timer) == 0) {
+      info.timers.push_back(timer);
     }
   }
-  if (is_server(n) && run.world().is_up(n)) {
-    for (std::size_t r = 0; r < keys.size(); ++r) {
-      keys[r] = {Event::Kind::kBoot, {renamings_[r][n.value]}};
-    }
-    info.crash = intern_event(keys, false);
-  }
+  if (is_server(n) && run.world().is_up(n)) info.crashes = intern_crashes(run, n);
   nodes_.push_back(std::move(info));
   return id;
+}
+
+/// Each prefix of the writes is an event of its own, so the caches and reductions tell them apart.
+std::vector<Id> Model::intern_crashes(const Run& run, NodeId n) {
+  const std::size_t writes = tears_writes_ ? Stepper::tearable_writes(run.world(), n) : 0;
+  std::vector<Id> crashes;
+  std::vector<EventKey> keys(renamings_.size());
+  for (std::size_t kept = 0; kept <= writes; ++kept) {
+    for (std::size_t r = 0; r < keys.size(); ++r) {
+      keys[r] = {.kind = Event::Kind::kBoot, .node = {renamings_[r][n.value]}, .content = kept};
+    }
+    crashes.push_back(intern_event(keys));
+  }
+  return crashes;
 }
 
 Id Model::intern_invariants(const Run& run) {
@@ -100,7 +118,10 @@ Id Model::intern_invariants(const Run& run) {
 }
 
 std::pair<Id, bool> Model::intern_history(const Run& run) {
-  return intern(history_parts_, [&](std::size_t r) { return Probe(run, renamings_[r]).history(); });
+  const auto hash = [&](std::size_t r) { return Probe(run, renamings_[r]).history(); };
+  const auto [id, is_new] = intern(history_parts_, hash);
+  if (is_new) succeeded_.push_back(operations_.note(run.world().history()));
+  return {id, is_new};
 }
 
 State Model::observe(const Run& run) {
@@ -288,7 +309,13 @@ bool Model::fails_at_rest(const State& state, const PathSource& path) {
 
 Stepper::Choice Model::choice_for(const Run& run, Move move, std::size_t renaming) const {
   const EventKey& key = event_keys_[move.event * renamings_.size() + renaming];
-  if (move.action == Stepper::Action::kCrash) return {move.action, key.node};
+  if (move.action == Stepper::Action::kCrash) {
+    if (key.content <= Stepper::tearable_writes(run.world(), key.node)) {
+      return {move.action, key.node, 0, static_cast<std::uint32_t>(key.content)};
+    }
+    if (renaming != 0) refuse_renaming(renaming, events_[move.event].node);
+    refuse_identity("they have different unsynced writes");
+  }
   const auto place = run.over() ? std::nullopt : Probe(run, renamings_[0]).find(key);
   if (place) return {move.action, key.node, *place};
   if (renaming != 0) refuse_renaming(renaming, events_[move.event].node);
@@ -351,7 +378,8 @@ void Model::refuse_identity(std::string_view difference) {
   throw CannotRun(fmt::format(
       "exhaust has no verdict, because two states with the same identity behave differently: {}.\n"
       "Check that each `identity` member lists every field, that the protocol has no static "
-      "variables, and that invariants read only processes, disks and the history.",
+      "variables and changes nothing through a pointer, and that invariants read only processes, "
+      "disks and the history.",
       difference));
 }
 
@@ -362,9 +390,10 @@ std::uint64_t Model::fingerprints() const {
 
 std::uint64_t Model::bytes() const {
   const auto of = [](const auto& items) { return items.capacity() * sizeof(items[0]); };
-  constexpr std::uint64_t kAllocation = 32;  // For the timers of a node.
+  constexpr std::uint64_t kAllocation = 64;  // For the timers and crashes of a node.
   std::uint64_t bytes = own_effects_.bytes() + effects_.bytes() + verified_.bytes() + of(events_) +
-                        of(event_keys_) + of(nodes_) + nodes_.size() * kAllocation + of(sent_);
+                        of(event_keys_) + of(nodes_) + nodes_.size() * kAllocation + of(sent_) +
+                        of(succeeded_);
   for (const Parts* parts : {&event_parts_, &node_parts_, &invariant_parts_, &history_parts_}) {
     bytes += parts->ids.bytes() + of(parts->hashes);
   }

@@ -16,10 +16,12 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "sim/explore/exhaust/checks.h"
 #include "sim/explore/exhaust/fingerprint_table.h"
+#include "sim/explore/exhaust/operation_tally.h"
 #include "sim/explore/exhaust/probe.h"
 
 namespace seedbed::exhaustive {
@@ -72,15 +74,16 @@ class Model {
     NodeId node;
     NodeId from;
     bool is_operation = false;  // It starts a client's operation, which is not a timeout.
+    std::string_view timer;     // Its name, if it is a timer.
   };
   struct NodeInfo {
     std::vector<Id> timers;  // Those that may fire.
     Id sync = kNoId;
-    Id crash = kNoId;  // Only for a server that is up.
+    std::vector<Id> crashes;  // By the number of writes kept. Only a server that is up has any.
     bool is_at_rest = true;
   };
 
-  Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks);
+  Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks, bool tears_writes);
 
   std::uint32_t nodes() const { return booted_.world().nodes(); }
   bool is_server(NodeId n) const { return n.value <= booted_.world().servers(); }
@@ -91,6 +94,9 @@ class Model {
   std::span<const Id> sent_by(const Effect& effect) const {
     return std::span(sent_).subspan(effect.first_sent, effect.sent);
   }
+  /// The operations of all histories so far.
+  const OperationTally& operations() const { return operations_; }
+  OperationTally::Kinds succeeded_in(Id history) const { return succeeded_[history]; }
 
   /// The state of a run, without an allowance.
   State observe(const Run& run);
@@ -135,9 +141,11 @@ class Model {
 
   template <class Hash>
   std::pair<Id, bool> intern(Parts& parts, Hash hash);
-  Id intern_event(const std::vector<EventKey>& keys, bool is_operation);
+  Id intern_event(const std::vector<EventKey>& keys, bool is_operation = false,
+                  std::string_view timer = {});
   Id intern_message(const Run& run, const Event& message);
   Id intern_node(const Run& run, NodeId n);
+  std::vector<Id> intern_crashes(const Run& run, NodeId n);
   Id intern_invariants(const Run& run);
   std::pair<Id, bool> intern_history(const Run& run);
   std::uint64_t hash(const Parts& parts, Id id, std::size_t renaming) const {
@@ -162,6 +170,9 @@ class Model {
   const Run& booted_;
   std::vector<Renaming> renamings_;
   Checks& checks_;
+  bool tears_writes_;
+  OperationTally operations_;
+  std::vector<OperationTally::Kinds> succeeded_;  // For each history.
   Parts event_parts_, node_parts_, invariant_parts_, history_parts_;
   std::vector<EventInfo> events_;
   std::vector<EventKey> event_keys_;  // For each event, under each renaming.

@@ -22,8 +22,8 @@ struct EventKey {
   Event::Kind kind = Event::Kind::kBoot;
   NodeId node;
   NodeId from = {};
-  std::uint64_t content = 0;
-  std::uint32_t rank = 0;  // As in StateHasher::Timer.
+  std::uint64_t content = 0;  // For a crash: how many of the unsynced writes it keeps.
+  std::uint32_t rank = 0;     // As in StateHasher::Timer.
 
   bool operator==(const EventKey&) const = default;
   std::uint64_t hash() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <memory>
 
 namespace seedbed::exhaustive {
 
@@ -129,8 +130,10 @@ void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, st
     chosen = next.state;
     moves.assign(next.moves.begin(), next.moves.end());
   };
+  const auto scenario = std::make_shared<const Scenario>(model.booted().scenario());
   for (std::uint32_t walk = 0; walk < walks; ++walk) {
-    Run run = model.booted();
+    Run run(scenario);  // A copy could share state with the runs that it is to be compared with.
+    run.finish_instant();
     path.clear();
     offered = 0;
     successors.each_initial(choose);

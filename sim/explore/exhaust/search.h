@@ -21,6 +21,7 @@ class Search {
 
   ExhaustEnd run();
   ExhaustProgress progress() const;
+  const Activity& activity() const { return successors_.activity(); }
   bool has_visited(const State& state) const {
     return visited_.find(model_.fingerprint(state)) != nullptr;
   }

@@ -58,7 +58,7 @@ void Successors::each(const State& state, const Visit& visit) {
       }
     }
     if (node().sync != kNoId) take(state, {node().sync, Action::kSync}, others, true);
-    if (node().crash != kNoId) take(state, {node().crash, Action::kCrash}, others, true);
+    crashes(state, i, false, others, true);
   }
 }
 
@@ -73,6 +73,29 @@ void Successors::deliveries(const State& state, NodeId n, NodeMask slow) {
     // Without a bound on losses, a lost message is one that is never delivered.
     if (bounds_.losses != ExhaustBounds::kAny) take(state, {message, Action::kLose}, slow, true);
   }
+}
+
+void Successors::crashes(const State& state, std::uint32_t index, bool joined, NodeMask slow,
+                         bool is_silent) {
+  if (state.left.crashes == 0) return;
+  const auto node = [&]() -> const Model::NodeInfo& { return model_.node(state.nodes[index]); };
+  for (std::size_t kept = 0; kept < node().crashes.size(); ++kept) {
+    take(state, {node().crashes[kept], Action::kCrash, joined}, slow, is_silent);
+  }
+}
+
+void Successors::note(Move move, const Effect& effect, bool changes_node) {
+  if (move.action == Action::kLose) return void(activity_.loss = true);
+  if (move.action == Action::kCrash) return void(activity_.crash = true);
+  const Model::EventInfo& event = model_.event(move.event);
+  activity_.duplicate |= move.action == Action::kDuplicate;
+  if (move.action == Action::kFire) {
+    activity_.timeout |= !event.is_operation;
+    if (!bounds_.timers.empty()) activity_.timers.insert(event.timer);
+  }
+  if (event.from) activity_.addressed |= mask_of(event.node);
+  if (effect.sent > 0 || (event.from && changes_node)) activity_.active |= mask_of(event.node);
+  if (!model_.is_server(event.node)) activity_.succeeded |= model_.succeeded_in(effect.shared);
 }
 
 bool Successors::spend(Allowance& left, Move move, bool is_operation) {
@@ -97,6 +120,7 @@ void Successors::take(const State& from, Move move, NodeMask slow, bool is_silen
     moves_.push_back(move);
     throw ViolatingPath{path_()};
   }
+  note(move, effect, effect.node != node);
   const bool is_idle = effect.node == node && effect.shared == from.*shared && effect.sent == 0;
   if (is_idle && event.from && skips_idle_deliveries_) return;
 
@@ -125,11 +149,11 @@ void Successors::add_message(State& state, Id message) const {
 void Successors::finish_step(const State& state, NodeMask slow, bool is_silent) {
   for (std::uint32_t i = 0; i < model_.nodes() && moves_.size() < kMostMovesInStep; ++i) {
     const Id sync = model_.node(state.nodes[i]).sync;
-    const Id crash = model_.node(state.nodes[i]).crash;
     if (sync == kNoId || (slow >> i & 1) != 0) continue;
     take(state, {sync, Action::kSync, true}, slow, is_silent);
-    if (crash != kNoId) take(state, {crash, Action::kCrash, true}, slow, is_silent);
+    crashes(state, i, true, slow, is_silent);
     if (state.left.slow_syncs == 0) return;
+    activity_.slow_sync = true;
     State waits = state;
     spend_one(waits.left.slow_syncs);
     return finish_step(waits, slow | NodeMask{1} << i, is_silent);

@@ -1,7 +1,8 @@
 // The steps that the bounds allow from a state.
 //
 // A step is one event at one node, with the fate of each sync that it starts: the sync completes at
-// once, the node crashes first, or the sync is slow and completes in a later step.
+// once, the node crashes first and keeps some prefix of the writes, or the sync is slow and
+// completes in a later step.
 //
 //   Successors successors(model, bounds, [&] { return path_to_state; });
 //   successors.each(state, [&](const Successor& next) { ... });
@@ -9,12 +10,27 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "sim/explore/exhaust/model.h"
 
 namespace seedbed::exhaustive {
+
+/// A set of nodes, in which bit i stands for the node with id i + 1.
+using NodeMask = std::uint32_t;
+constexpr NodeMask mask_of(NodeId n) { return NodeMask{1} << (n.value - 1); }
+
+/// What has happened in any of the steps so far.
+struct Activity {
+  NodeMask addressed = 0;  // The nodes to which a message was delivered.
+  NodeMask active = 0;     // The nodes that sent a message, or that a message changed.
+  OperationTally::Kinds succeeded = 0;
+  bool timeout = false, crash = false, duplicate = false, loss = false, slow_sync = false;
+  std::set<std::string_view> timers;  // Those of `exhaust.timers` that fired.
+};
 
 struct Successor {
   const State& state;
@@ -44,11 +60,12 @@ class Successors {
   void each(const State& state, const Visit& visit);
   /// Evaluates the invariants of the end, if the successor that is being visited is at rest.
   void check_rest(const State& state);
+  const Activity& activity() const { return activity_; }
 
  private:
-  using NodeMask = std::uint32_t;
-
   void deliveries(const State& state, NodeId n, NodeMask slow);
+  void crashes(const State& state, std::uint32_t index, bool joined, NodeMask slow, bool is_silent);
+  void note(Move move, const Effect& effect, bool changes_node);
   void take(const State& from, Move move, NodeMask slow, bool is_silent);
   void finish_step(const State& state, NodeMask slow, bool is_silent);
   void add_message(State& state, Id message) const;
@@ -60,6 +77,7 @@ class Successors {
   bool skips_idle_deliveries_;
   const Visit* visit_ = nullptr;
   std::vector<Move> moves_;  // Of the step so far.
+  Activity activity_;
 };
 
 }  // namespace seedbed::exhaustive

@@ -28,7 +28,7 @@ struct BoundForm {
 struct ScheduleStepDraft {
   std::optional<std::string> deliver, duplicate, lose, fire;
   std::optional<NodeId> sync, crash, from, to, node;
-  std::optional<std::uint32_t> nth;
+  std::optional<std::uint32_t> nth, kept;
 };
 
 struct ScheduleStepForm {
@@ -53,6 +53,9 @@ struct ScheduleStepForm {
     f("node", d.node, "node that has set the timer", node);
     f("nth", d.nth, "zero-based index among the pending messages or timers that match",
       IntegerForm{0, 1'000'000});
+    f("kept", d.kept,
+      "number of the writes being synced that reach the disk before the crash (default: 0)",
+      IntegerForm{0, 1'000'000});
   }
 
   void read(const Cursor& at, ScheduleStep& out) const {
@@ -71,6 +74,7 @@ struct ScheduleStepForm {
     expect("to", d.to.has_value(), is_message, "receiver");
     expect("node", d.node.has_value(), d.fire.has_value(), "node with a timer");
     if (d.nth) expect("nth", true, is_message || d.fire, "message or timer to select");
+    if (d.kept) expect("kept", true, d.crash.has_value(), "crash");
     if (d.crash && who->certain && d.crash->value > who->nodes) {
       at.nearest("crash").error(fmt::format("expected a server from n1 to n{}", who->nodes));
     }
@@ -84,6 +88,7 @@ struct ScheduleStepForm {
     if (d.crash) out = {Action::kCrash, *d.crash};
     out.from = d.from.value_or(kNobody);
     out.nth = d.nth.value_or(0);
+    out.kept = d.kept.value_or(0);
   }
 
   Shape shape() const {
