@@ -120,7 +120,8 @@ Concrete write_down(std::shared_ptr<const Scenario> scenario) {
   run.observe(&fates);
   run.to_end();
   return {faults_of(run),    operations_of(run), fates.latency(),
-          fates.decisions(), fates.cut(),        run.world().now()};
+          fates.decisions(), fates.cut(),        run.world().now(),
+          run.scenario().calm, run.scenario().settle};
 }
 
 }  // namespace seedbed

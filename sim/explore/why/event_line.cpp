@@ -19,6 +19,20 @@ std::string rounded(Duration d) {
   return to_text(Duration((d.count() + unit / 2) / unit * unit));
 }
 
+std::string remark_on(const Decision& decision) {
+  if (decision.kind == Decision::Kind::kDelay) {
+    return fmt::format(" (scripted delay of {})", rounded(decision.by));
+  }
+  return decision.kind == Decision::Kind::kDuplicate ? " (scripted duplicate)" : " (scripted)";
+}
+
+/// Returns how many unsynced writes a crash of the scenario's `schedule` kept.
+std::uint32_t writes_kept_by(const Record& record, const FaultRecord& fault) {
+  const auto& steps = record.scenario().schedule;
+  const auto number = static_cast<std::size_t>(fault.at.count() / kStepInterval.count());
+  return steps && number >= 1 && number <= steps->size() ? (*steps)[number - 1].kept : 0;
+}
+
 /// Returns a message's text without its name.
 std::string content_of(const std::string& text) {
   const std::size_t blank = text.find(' ');
@@ -50,19 +64,17 @@ std::string short_name(const Record::Handler& handler) {
   return handler.text.substr(0, handler.text.find(' '));
 }
 
-std::string scripted(const Record& record, std::size_t message) {
+const Decision* scripted(const Record& record, std::size_t message) {
   const Decisions& decisions = record.scenario().world.network.decisions;
-  if (decisions == nullptr || message == Record::kNone) return "";
+  if (decisions == nullptr || message == Record::kNone) return nullptr;
   const MessageKey& key = record.sent(message).key;
   for (auto at = std::ranges::lower_bound(*decisions, key, {}, &Decision::key);
        at != decisions->end() && at->key == key; ++at) {
-    const Decision& d = *at;
-    if (d.message != record.messages()[message].name) continue;
-    if (d.kind == Decision::Kind::kLose) return "scripted";
-    if (d.kind == Decision::Kind::kDelay) return "scripted delay of " + rounded(d.by);
-    if (d.kind == Decision::Kind::kDuplicate) return "scripted duplicate";
+    if (at->message == record.messages()[message].name && at->kind != Decision::Kind::kKeep) {
+      return &*at;
+    }
   }
-  return "";
+  return nullptr;
 }
 
 std::vector<std::string> sent_by(const Record& record, std::size_t handler) {
@@ -94,8 +106,8 @@ StoryLine line_of_handler(const Record& record, std::size_t h) {
   const Record::Message& m = record.messages()[handler.message];
   line.message = message_of(record, handler.message);
   line.what += " from " + record.name(m.from);
-  if (const std::string how = scripted(record, handler.message); !how.empty()) {
-    line.what += " (" + how + ")";
+  if (const Decision* decision = scripted(record, handler.message)) {
+    line.what += remark_on(*decision);
   } else if (m.duplicated && m.arrived != handler.at) {
     line.what += " (duplicate)";
   }
@@ -106,7 +118,9 @@ StoryLine line_of_loss(const Record& record, std::size_t message) {
   const Record::Message& m = record.messages()[message];
   StoryLine line{.event = record.sent(message).event, .at = m.sent, .node = m.from};
   line.what = receivers_of(record, m, true) + " is lost";
-  if (scripted(record, message) == "scripted") line.what += " (scripted)";
+  const Decision* const decision = scripted(record, message);
+  if (decision != nullptr && decision->kind == Decision::Kind::kLose)
+    line.what += remark_on(*decision);
   line.content = content_of(m.text);
   line.message = message_of(record, message);
   return line;
@@ -122,6 +136,9 @@ StoryLine line_of_fault(const Record& record, std::size_t f) {
   }
   if (!fault.detail.empty()) line.what += " " + fault.detail;
   if (fault.until) line.what += " for " + rounded(*fault.until - fault.at);
+  if (const std::uint32_t kept = writes_kept_by(record, fault); kept > 0) {
+    line.notes.push_back(fmt::format("the disk keeps {} of the writes being synced", kept));
+  }
   return line;
 }
 

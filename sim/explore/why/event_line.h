@@ -42,8 +42,9 @@ struct StoryLine {
 std::string short_name(const Record::Handler& handler);
 /// Whether the message never reached a handler.
 inline bool is_lost(const Record::Message& m) { return m.lost || m.cut; }
-/// Returns what the scenario's `decisions` say about the message, or "".
-std::string scripted(const Record& record, std::size_t message);
+/// Returns the entry of the scenario's `decisions` that loses, delays or duplicates the message, or
+/// null.
+const Decision* scripted(const Record& record, std::size_t message);
 /// Describes the messages that a handler sent, with one text for all receivers of a broadcast.
 std::vector<std::string> sent_by(const Record& record, std::size_t handler);
 

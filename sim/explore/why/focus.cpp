@@ -77,8 +77,7 @@ Focus::Focus(const Record& record, const Violation& violation, std::vector<Opera
       to_reply_(record.handlers().size(), false) {
   follow_operations();
 
-  const std::string_view message = violation.message;
-  const std::string_view sentence = message.substr(0, message.find("(its state:"));
+  const std::string& sentence = violation.problem.empty() ? violation.message : violation.problem;
   if (operations_.empty() || !operations_[0].asked.empty()) add_named_in(sentence);
   // A history check speaks of what clients saw, not of the servers' fields.
   if (!operations_.empty()) {

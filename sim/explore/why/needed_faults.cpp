@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/explore/delta_debugging.h"
+#include "sim/explore/why/record.h"
 #include "sim/run/result.h"
 
 namespace seedbed {
@@ -42,7 +43,7 @@ bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario>
 // would appear to be needed.
 NeededFaults needed_faults(const Run& failed, const Violation& violation,
                            const std::function<void(std::size_t done)>& before_run) {
-  const auto scenario = std::make_shared<const Scenario>(failed.scenario());
+  const std::shared_ptr<const Scenario> scenario = initial_scenario(failed);
   FaultIndexes all;
   for (std::size_t i = 0; i < failed.chaos().records().size(); ++i) {
     if (!failed.chaos().records()[i].on.empty()) all.push_back(i);

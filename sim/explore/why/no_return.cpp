@@ -57,7 +57,8 @@ class Search {
     while (found.count < count) {
       if (found.count >= kMinReplays && recurs_.spent() - before > most) break;
       if (found.count >= count / 3 && found.failed % found.count == 0) break;  // All or none.
-      Run other = from;
+      if (!past_.has_independent_copies()) recurs_.charge(past_.distance(event + 1));
+      Run other = past_.has_independent_copies() ? from : past_.before(event + 1);
       other.redraw(hash_of(salt, found.count));
       found.failed += recurs_.in(std::move(other));
       ++found.count;
@@ -110,6 +111,7 @@ class Search {
 }  // namespace
 
 NoReturn no_return(const Past& past, Recurrence& recurs, std::uint64_t last, std::uint64_t budget) {
+  if (!past.has_independent_copies() && last * kReplaysPerEvent > budget) return {};
   return Search(past, recurs, last, budget).run();
 }
 

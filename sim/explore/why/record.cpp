@@ -7,16 +7,20 @@
 
 namespace seedbed {
 
-std::string state_of(const Run& run, NodeId server) {
+DescribedState state_of(const Run& run, NodeId server) {
   const ProcessBase* const process = run.world().process(server);
-  if (process == nullptr || run.scenario().protocol->real_programs) return "";
-  std::string text;
-  process->text(text);
-  text = run.world().names().rewritten_content(std::move(text));
-  const std::string_view role = process->role();
-  if (role.empty() || text.starts_with("role=")) return text;
-  return "role=" + std::string(role) + " " + text;
+  if (process == nullptr || run.scenario().protocol->real_programs) return {};
+  return {*process, run.world().names()};
 }
+
+std::shared_ptr<Scenario> initial_scenario(const Run& run) {
+  auto scenario = std::make_shared<Scenario>(run.scenario());
+  scenario->calm = scenario->calm - run.extension().calm;
+  scenario->settle = scenario->settle - run.extension().settle;
+  return scenario;
+}
+
+std::shared_ptr<Scenario> Record::scenario_to_replay() const { return initial_scenario(run_); }
 
 void Record::Log::on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
                           bool cut) {
@@ -52,7 +56,7 @@ bool Record::step() {
 
   const NodeId node = log_.handlers().back().node;
   Effects effects{.clock = world.clock(node).wall(world.now())};
-  if (std::string state = is_server(node) ? state_of(run_, node) : ""; !state.empty()) {
+  if (auto state = is_server(node) ? state_of(run_, node) : DescribedState{}; !state.empty()) {
     if (!states_[node].empty()) effects.changes = changes_between(states_[node], state);
     states_[node] = std::move(state);
   }
@@ -94,7 +98,7 @@ std::size_t Record::handler_of(std::uint64_t event) const {
 }
 
 Fields Record::state(NodeId server) const {
-  Fields fields = fields_of(states_.at(server));
+  Fields fields = states_.at(server).fields();
   if (fields.empty() || std::ranges::count(down_, server) == 0) return fields;
   (fields[0].first == "role" ? fields[0] : fields.emplace_back()) = {"role", "down"};
   return fields;

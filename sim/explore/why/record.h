@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -54,6 +55,7 @@ class Record {
   Fields state(NodeId server) const;
 
   const Scenario& scenario() const { return run_.scenario(); }
+  std::shared_ptr<Scenario> scenario_to_replay() const;
   Time end() const { return end_; }
   bool is_server(NodeId n) const { return n.value <= scenario().servers(); }
   std::string name(NodeId n) const;
@@ -72,14 +74,17 @@ class Record {
   Log log_;
   std::vector<Effects> effects_;  // Indexed by handler.
   std::vector<std::uint64_t> fault_events_;
-  std::map<NodeId, std::string> states_;
+  std::map<NodeId, DescribedState> states_;
   std::map<NodeId, std::size_t> last_;  // Each node's latest handler.
   std::vector<NodeId> down_;
   Time end_;
 };
 
-/// Returns a server's described state with its role first, or "" if it is down. That of a real
-/// program is always empty, because it would describe only the simulator's adapter.
-std::string state_of(const Run& run, NodeId server);
+/// Returns a server's described state, which is empty if it is down. That of a real program is
+/// always empty, because it would describe only the simulator's adapter.
+DescribedState state_of(const Run& run, NodeId server);
+/// Returns the scenario that replays this run. `run.scenario()` also has the time by which the run
+/// has extended itself, so a run of that would have other events.
+std::shared_ptr<Scenario> initial_scenario(const Run& run);
 
 }  // namespace seedbed

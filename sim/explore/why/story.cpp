@@ -193,7 +193,7 @@ class Teller {
     if (is_background(h)) return;
     if (is_schedule()) raise(h, changes(h).empty() ? kConcerned : kDetour);
     if (!record_.effects(h).fault_points.empty()) raise(h, is_near(h) ? kDisturbed : kPassing);
-    if (!scripted(record_, handler(h).message).empty()) {
+    if (scripted(record_, handler(h).message) != nullptr) {
       raise(h, record_.scenario().world.network.decisions->size() <= kFewDecisions ? kDisturbed
                                                                                    : kPassing);
     }
@@ -251,7 +251,7 @@ class Teller {
       if (!is_lost(message) || message.sent > record_.end()) continue;
       const bool is_cause =
           mattered_.messages[m] || focus_.operation_of(message.handler) != nullptr;
-      const int weight = is_schedule() || !scripted(record_, m).empty() ? kDisturbed : kDetour;
+      const int weight = is_schedule() || scripted(record_, m) != nullptr ? kDisturbed : kDetour;
       if (is_cause || weight == kDisturbed)
         all.push_back({Candidate::Kind::kLoss, m, "loss", weight});
     }

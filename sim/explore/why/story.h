@@ -16,7 +16,10 @@ struct Mattered {
   std::vector<bool> messages;  // Whether reversing its delivery outcome avoids the failure.
   std::vector<bool> faults;
   bool tested = false;  // If not, `faults` only has those that were active at the relevant times.
-  bool clocks = false;  // Whether the failure depends on inexact clocks.
+  bool clocks = false;  // Whether exact clocks avoid the failure.
+  /// If only a few faults mattered: those that further replays show to be causes, and the others.
+  std::vector<std::size_t> confirmed_faults = {}, doubtful_faults = {};
+  bool confirmed_clocks = false;
 };
 
 /// Returns at most `most` lines in time order.

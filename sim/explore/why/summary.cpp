@@ -130,12 +130,12 @@ std::string backlog_of(const Record& record) {
   if (levels.empty() || record.faults().empty()) return "";
   // A backlog may need some time to build up, or to drain.
   const Time calm = record.end() - (record.end() - end_of_last_fault(record)) / 2;
-  Run run(std::make_shared<const Scenario>(record.scenario()));
+  Run run(record.scenario_to_replay());
   for (std::int64_t i = 1; i <= kSamples; ++i) {
     const Time now = Time{} + (record.end() - Time{}) * i / kSamples;
     run.to(now);
     for (auto& [where, level] : levels) {
-      const Fields leaves = leaves_of(state_of(run, where.first));
+      const Fields leaves = state_of(run, where.first).leaves();
       const auto leaf = std::ranges::find(leaves, where.second, &Fields::value_type::first);
       const std::int64_t value = leaf == leaves.end() ? 0 : number_in(leaf->second);
       if (now < record.faults()[0].at) level.before = std::max(level.before, value);
@@ -171,22 +171,27 @@ void keep_differences(States& states, const Focus& focus) {
 
 std::vector<std::string> causes_of(const Record& record, const Focus& focus,
                                    const Mattered& mattered) {
-  constexpr std::size_t kMostFaults = 2;  // More are easier to read in the trace.
   std::vector<std::string> causes = {bad_read(record, focus.operations())};
   for (const Operation& op : focus.operations()) {
     if (causes.back().empty()) causes.push_back(not_reached(record, focus, op));
   }
-  std::vector<std::string> needed;
-  for (std::size_t f = 0; f < mattered.faults.size(); ++f) {
-    const FaultRecord& fault = record.faults()[f];
-    if (mattered.faults[f])
-      needed.push_back(fault_text(record, fault) + forgotten(record, focus, fault));
+  const auto named = [&](const std::vector<std::size_t>& faults) {
+    std::vector<std::string> texts;
+    for (const std::size_t f : faults) {
+      const FaultRecord& fault = record.faults()[f];
+      texts.push_back(fault_text(record, fault) + forgotten(record, focus, fault));
+    }
+    return fmt::format("the fault{} {}", texts.size() == 1 ? "" : "s", fmt::join(texts, " and "));
+  };
+  if (!mattered.confirmed_faults.empty()) {
+    causes.push_back(fmt::format("The failure needs {}.", named(mattered.confirmed_faults)));
   }
-  if (mattered.tested && !needed.empty() && needed.size() <= kMostFaults) {
-    causes.push_back(fmt::format("The failure needs the fault{} {}.", needed.size() == 1 ? "" : "s",
-                                 fmt::join(needed, " and ")));
+  if (!mattered.doubtful_faults.empty()) {
+    causes.push_back(
+        fmt::format("Omitting {} avoids the failure, perhaps only by changing the timing.",
+                    named(mattered.doubtful_faults)));
   }
-  if (mattered.clocks && needed.empty()) causes.emplace_back("The failure needs inexact clocks.");
+  if (mattered.confirmed_clocks) causes.emplace_back("The failure needs inexact clocks.");
   std::erase(causes, "");
   return causes;
 }
@@ -274,7 +279,7 @@ States states_of(const Record& record, const Focus& focus) {
       });
   // A rule or an assertion concerns one handler, which may have read any field of its node.
   const bool is_local = focus.end() != Record::kNone && (is_rule || violation.check == "assert");
-  if (violation.message.find("(its state:") != std::string::npos) return {};
+  if (!violation.problem.empty()) return {};  // Its message shows the state.
   States states;
   for (NodeId n{1}; record.is_server(n) && states.size() < kMostServers; ++n.value) {
     if (!focus.involves(n) && (is_local || scenario.servers() > kMostServers)) continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/explore/why/but_for.h"
+#include "sim/explore/why/confirmation.h"
 
 namespace seedbed {
 
@@ -13,6 +14,9 @@ constexpr std::uint64_t kLongestWindow = 200'000;  // unless the subjects began 
 constexpr std::size_t kMostOperations = 4;
 constexpr std::string_view kNoCopies =
     "the critical event is unknown, because runs of real programs do not support reseeded replays";
+constexpr std::string_view kSharedState =
+    "A process shares state with its copies, so each replay started from the first event, and "
+    "fewer causes may have been tested.";
 
 std::uint64_t window_before(std::uint64_t last) { return last > kWindow ? last - kWindow : 1; }
 
@@ -49,14 +53,30 @@ Mattered suspects(const Record& record, const Focus& focus) {
 
 bool needs_clocks(const Record& record, const Mattered& mattered, Recurrence& recurs) {
   for (std::size_t f = 0; f < record.faults().size(); ++f) {
-    if (mattered.faults[f] && record.faults()[f].name.find("clock") != std::string::npos)
-      return true;
+    const FaultInfo* const kind = record.faults()[f].info;
+    const bool is_of_clocks = kind == &faults::kClockJump || kind == &faults::kClockDrift ||
+                              kind == &faults::kClockFreeze;
+    if (mattered.faults[f] && is_of_clocks) return true;
   }
   const ClockConfig& clocks = record.scenario().world.clocks;
   if (clocks.skew == Duration{} && clocks.drift_ppb == 0) return false;
-  const auto exact = std::make_shared<Scenario>(record.scenario());
+  const auto exact = record.scenario_to_replay();
   exact->world.clocks = {};
   return !recurs.in(Run(exact));
+}
+
+/// Decides what the summary may call a cause. These replays have a budget of their own.
+void confirm_causes(const Past& past, const Record& record, const Recurrence& recurs,
+                    std::uint64_t budget, Mattered& mattered) {
+  constexpr std::ptrdiff_t kMostFaults = 2;  // More are easier to read in the trace.
+  const std::ptrdiff_t count = std::ranges::count(mattered.faults, true);
+  if (count == 0)
+    mattered.confirmed_clocks = mattered.clocks && confirms_clocks(record, recurs, budget);
+  for (std::size_t f = 0; f < mattered.faults.size() && count <= kMostFaults; ++f) {
+    if (!mattered.faults[f]) continue;
+    const bool is_cause = confirms_fault(past, record, f, recurs, budget);
+    (is_cause ? mattered.confirmed_faults : mattered.doubtful_faults).push_back(f);
+  }
 }
 
 /// Tests faults first, because there are few, then the messages of the subjects' operations, and
@@ -71,6 +91,7 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
     if (!record.faults()[f].on.empty()) mattered.faults[f] = but_for.fault_mattered(f);
   }
   mattered.clocks = needs_clocks(record, mattered, recurs);
+  confirm_causes(past, record, recurs, budget, mattered);
   for (const bool of_subjects : {true, false}) {
     for (std::size_t m = record.messages().size(); m-- > 0 && is_left(budget);) {
       const Record::Message& message = record.messages()[m];
@@ -139,6 +160,7 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   const Past past(scenario, last);
   explain(record, focus, find_out(past, record, focus, recurs, budget.story), history, budget.lines,
           found);
+  if (!past.has_independent_copies()) found.summary.emplace_back(kSharedState);
   found.no_return = no_return(past, recurs, last, budget.no_return);
   if (const auto& decided = found.no_return.decided) {
     const std::uint64_t event = decided->event();

@@ -38,6 +38,7 @@ struct Why {
   std::string missing;            // What could not be determined and why, or "".
 };
 
+/// `scenario` is the one with which the failed run began: see `initial_scenario`.
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget = {});
 /// Explains the causes of one event of the run.
