@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "protocols/event_log/peer.h"
@@ -27,13 +28,20 @@ class Broker : public Peer {
     Offset sent_watermark = 0;
     Time caught_up_at;
   };
-  /// What a leader knows about a producer.
+  /// A record that arrived before its predecessor, in this round of its producer's requests.
+  struct EarlyRecord {
+    Record record;
+    std::uint32_t round = 0;
+  };
+  /// What a leader knows about an idempotent producer, or about the connection of any other.
   struct ProducerState {
     NodeId node;
     std::uint64_t last = 0;  // the highest sequence number appended
     std::uint64_t acknowledged = 0;
     std::deque<std::pair<std::uint64_t, Offset>> pending;  // appended, but not acknowledged
-    std::map<std::uint64_t, Record> early;                 // received before their predecessors
+    std::map<std::uint64_t, EarlyRecord> early;            // by sequence number
+    std::set<std::uint64_t> appended_early;                // always empty with idempotence
+    std::uint32_t connection = 0;
   };
   struct Replica {
     Partition partition;
@@ -101,6 +109,7 @@ class Broker : public Peer {
   void truncate(Context& ctx, std::uint32_t partition, Offset end);
   void advance(Context& ctx, std::uint32_t partition);
   void answer_fetch(Context& ctx, std::uint32_t partition, NodeId fetcher);
+  void append_ahead_of_retry(Context& ctx, const Produce& m, ProducerState& producer);
   void append_in_order(Context& ctx, const Produce& m, ProducerState& producer);
   void append(Context& ctx, std::uint32_t partition, Record record);
   void acknowledge(Context& ctx, std::uint32_t partition, std::uint64_t id,

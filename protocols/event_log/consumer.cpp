@@ -27,6 +27,16 @@ std::vector<MessageId> Consumer::known_messages() const {
   return known;
 }
 
+Offset Consumer::processed_until(std::uint32_t partition) const {
+  const auto found = cursors_.find(partition);
+  return found == cursors_.end() ? 0 : found->second.done.end;
+}
+
+bool Consumer::has_buffered(MessageId message) const {
+  const auto matches = [&](const ConsumerRecord& r) { return r.record.message == message; };
+  return std::ranges::any_of(batch_, matches) || std::ranges::any_of(fetched_, matches);
+}
+
 // --- membership
 
 void Consumer::on(Context& ctx, const Rejoin& m) {

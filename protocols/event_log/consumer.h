@@ -37,6 +37,10 @@ class Consumer : public Peer {
   std::uint64_t buffered() const { return fetched_.size() + batch_.size(); }
   /// The number of committed records in its partitions that it has not processed (measures.cpp).
   std::uint64_t lag(const World& world) const;
+  /// The last record that it has processed in the partition, or 0 if that is not assigned to it.
+  Offset processed_until(std::uint32_t partition) const;
+  /// Whether it has fetched the message and has yet to process it.
+  bool has_buffered(MessageId message) const;
   /// The messages that a consumer has processed in all its incarnations.
   const SharedLog<MessageId>& done() const { return done_; }
   std::vector<MessageId> known_messages() const override;

@@ -140,9 +140,8 @@ void AssignmentsAreValid::check_consumer(const Servers<Node>& servers, NodeId n,
 // --- all_processed
 
 void AllProcessed::after(const Servers<Node>& servers, NodeId n, const Node& node, Report&) {
-  if (servers.handled<Worked>() != nullptr || servers.handled<messages::Publish>() != nullptr) {
-    progress_at_ = servers.world().now();
-  }
+  if (servers.handled<Worked>() != nullptr) worked_at_ = servers.world().now();
+  if (servers.handled<messages::Publish>() != nullptr) published_at_ = servers.world().now();
   if (node.consumer() == nullptr) return;
   const auto note = [&](const PartitionOffset& offset) {
     Position& highest = commits_[{node.parameters().group_of(n), offset.partition}];
@@ -161,27 +160,28 @@ void AllProcessed::after(const Servers<Node>& servers, NodeId n, const Node& nod
 
 void AllProcessed::when_settled(const Servers<Node>& servers, Report& report) {
   const Parameters& p = servers[kController]->parameters();
-  // Metadata arrives with a heartbeat, within 3 s. A rebalance waits for the session of a
-  // consumer that is down.
-  const Duration rebalance = p.rebalance_time();
-  const Duration processing = p.commit_every + p.takes;
-  Duration longest_wait = processing + std::max(rebalance, 4_s);
   std::optional<Leftover> leftover;
+  // A commit waits for its interval, and a rebalance for the session of a consumer that is down.
+  Duration longest_timer = p.commit_every;
   for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
-    if (servers[n] == nullptr) {
-      if (n.value > p.brokers) {
-        longest_wait = std::max(longest_wait, processing + p.session + rebalance);
-      }
-    } else if (!leftover) {
-      leftover = leftover_of_node(servers, n, *servers[n]);
+    if (servers[n] != nullptr) {
+      if (!leftover) leftover = leftover_of_node(servers, n, *servers[n]);
+    } else if (p.is_consumer(n) && !servers.world().is_spare(n)) {
+      longest_timer = p.commit_every + p.session + p.rebalance_time();
     }
   }
-  for (std::uint32_t g = 0; g < p.groups && !leftover; ++g)
-    leftover = leftover_of_group(servers, g, report);
-  if (!leftover) return;
   const World& world = servers.world();
-  const Duration idle = world.now() - std::max(progress_at_, world.calm_since().value_or(Time{}));
-  if (idle < longest_wait) return report.skip("consumers were still working when the run ended");
+  const Time calm = world.calm_since().value_or(Time{});
+  if (!leftover) {
+    for (std::uint32_t g = 0; g < p.groups && !leftover; ++g) {
+      leftover = leftover_of_group(servers, g, report);
+    }
+    if (!leftover) return;
+    if (world.now() - std::max(published_at_, calm) < longest_timer) {
+      return report.skip("the run ended before `commit_interval` or `session_timeout` had passed");
+    }
+  }
+  const Duration idle = world.now() - std::max({published_at_, worked_at_, calm});
   report.fail(
       leftover->shape, {leftover->node},
       fmt::format("{}, and there has been no progress for {}", leftover->message, to_text(idle)));

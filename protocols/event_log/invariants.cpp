@@ -5,9 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/event_log/measures.h"
-#include "sim/chaos/fault.h"
-
 namespace seedbed::event_log {
 
 void CommittedLogs::follow(const Node& leader, std::uint32_t p) {
@@ -162,38 +159,6 @@ void CleanHandover::check(const Group& group, NodeId n, const Consumer& consumer
         fmt::format("generation {} resumes partition {} after offset {}, but {} has processed that "
                     "partition up to offset {}",
                     group.generation(), p, group.committed()[p].end, to_text(n), cursor.done.end));
-  }
-}
-
-void ConsumersKeepUp::on_fault(const Servers<Node>&, const FaultRecord& fault, Report&) {
-  faults_until_ = std::max(faults_until_, fault.until.value_or(fault.at));
-}
-
-void ConsumersKeepUp::at_end(const Servers<Node>& servers, Report& report) const {
-  const World& world = servers.world();
-  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
-    if (servers[n] == nullptr && !world.is_spare(n))
-      return report.skip("a node was down at the end");
-  }
-  const Node& controller = *servers[kController];
-  const Parameters& parameters = controller.parameters();
-  Time quiet_since = std::min(faults_until_, world.calm_since().value_or(Time::never()));
-  for (const Operation& op : world.history().operations()) {
-    if (op.function == "enqueue") quiet_since = std::max(quiet_since, op.invoked_at);
-  }
-  if (world.now() - quiet_since < parameters.rebalance_time()) {
-    return report.skip("the run ended too soon after the last record or fault");
-  }
-  Offset committed = 0;
-  for (std::uint32_t p = 0; p < parameters.partitions; ++p) {
-    committed += high_watermark(world, parameters, p);
-  }
-  if (committed > 0) report.examined();
-  for (const auto& [group, processed] : processed_by_group(world, controller)) {
-    if (processed.size() * 4 >= committed) continue;
-    return report.fail("a group processes less than a quarter of the log", {},
-                       fmt::format("group {} has processed only {} of {} committed records", group,
-                                   processed.size(), committed));
   }
 }
 

@@ -130,19 +130,6 @@ class CleanHandover {
   std::map<NodeId, Group::Member> members_;  // after the coordinator's previous event
 };
 
-/// No group ends a run with most of the log unprocessed. A smaller backlog is not a violation, but
-/// keeps `delivered` from passing.
-class ConsumersKeepUp {
- public:
-  static constexpr std::string_view kName = "consumers_keep_up";
-  static constexpr std::string_view kVacuousIf = "no record was committed";
-  void on_fault(const Servers<Node>&, const FaultRecord& fault, Report&);
-  void at_end(const Servers<Node>& servers, Report& report) const;
-
- private:
-  Time faults_until_;
-};
-
 /// A consumer can decode every record that it receives.
 class CanBeRead {
  public:

@@ -37,19 +37,67 @@ std::uint64_t highest_group_lag(const World& world, const Node& node) {
   return highest;
 }
 
-/// The number of copies of each message in the logs of the current or next leaders.
-std::map<MessageId, int> copies_in_the_log(const World& world, const Parameters& parameters) {
-  std::map<MessageId, int> copies;
+/// The log of each partition's current or next leader.
+std::vector<Partition> leaders_logs(const World& world, const Parameters& parameters) {
+  std::vector<Partition> logs;
   const auto* metadata = world.durable(kController).saved<Metadata>();
   DurableReplicas disks;
   for (std::uint32_t p = 0; metadata != nullptr && p < parameters.partitions; ++p) {
     const Placement& placement = metadata->partitions[p];
     const NodeId broker =
         placement.leader ? placement.leader : *placement.replicas_in_sync().begin();
-    const SharedLog<Record>& log = disks.of(world, broker, parameters.partitions)[p].log();
-    for (Offset i = 1; i <= log.last_index(); ++i) ++copies[log[i].message];
+    logs.push_back(disks.of(world, broker, parameters.partitions)[p]);
+  }
+  return logs;
+}
+
+/// Returns the number of copies of each message, and counts the reordered ones.
+std::map<MessageId, int> copies_in(const std::vector<Partition>& logs, Tally& tally) {
+  std::map<MessageId, int> copies;
+  for (const Partition& partition : logs) {
+    std::map<std::uint64_t, std::uint64_t> highest;  // The sequence number, by producer.
+    for (Offset i = 1; i <= partition.end(); ++i) {
+      const Record& record = partition.log()[i];
+      std::uint64_t& sequence = highest[record.producer];
+      if (++copies[record.message] == 1 && record.sequence < sequence) ++tally.reordered;
+      sequence = std::max(sequence, record.sequence);
+    }
   }
   return copies;
+}
+
+bool is_with_a_live_consumer(const World& world, std::uint32_t group, MessageId message) {
+  const Servers<Node> nodes(world);
+  for (NodeId n{1}; n.value <= nodes.count(); ++n.value) {
+    const Consumer* consumer = nodes[n] == nullptr ? nullptr : nodes[n]->consumer();
+    if (consumer == nullptr || nodes[n]->parameters().group_of(n) != group) continue;
+    if (consumer->has_buffered(message)) return true;
+    const SharedLog<MessageId>& done = consumer->done();
+    for (auto i = world.durable(n).log<Done>().last_index() + 1; i <= done.last_index(); ++i) {
+      if (done[i] == message) return true;
+    }
+  }
+  return false;
+}
+
+/// The messages that a group will never process, because it has committed the offsets of all their
+/// copies. After an unclean election, a committed offset counts only as far as its epoch remains.
+std::set<MessageId> skipped_by(const World& world, const std::vector<Partition>& logs,
+                               std::uint32_t group, const std::map<MessageId, int>& processed) {
+  const auto* states = world.durable(kController).saved<GroupStates>();
+  std::set<MessageId> skipped, ahead;
+  for (std::size_t p = 0; states != nullptr && p < logs.size(); ++p) {
+    const Position committed = states->groups[group].committed[p];
+    const Offset passed = std::min(committed.end, logs[p].end_of(committed.epoch).end);
+    for (Offset i = 1; i <= logs[p].end(); ++i) {
+      const MessageId message = logs[p].log()[i].message;
+      if (!processed.contains(message)) (i <= passed ? skipped : ahead).insert(message);
+    }
+  }
+  std::erase_if(skipped, [&](MessageId message) {
+    return ahead.contains(message) || is_with_a_live_consumer(world, group, message);
+  });
+  return skipped;
 }
 
 }  // namespace
@@ -106,29 +154,34 @@ std::optional<Tally> tally(const World& world) {
   const Node* any = any_live_node(world);
   if (any == nullptr) return std::nullopt;
   Tally result;
-  const std::map<MessageId, int> copies = copies_in_the_log(world, any->parameters());
+  const std::vector<Partition> logs = leaders_logs(world, any->parameters());
+  const std::map<MessageId, int> copies = copies_in(logs, result);
   for (const auto& [message, count] : copies) result.duplicated += count - 1;
+  std::set<MessageId> skipped_by_any;
+  for (const auto& [group, processed] : processed_by_group(world, *any)) {
+    std::set<MessageId> skipped = skipped_by(world, logs, group, processed);
+    for (const auto& [message, count] : processed) result.done_again += count - 1;
+    for (const auto& [message, count] : copies) {
+      if (!processed.contains(message) && !skipped.contains(message)) ++result.unprocessed;
+    }
+    skipped_by_any.merge(skipped);
+  }
   for (const Operation& op : world.history().operations()) {
     if (op.function != "enqueue" || op.completion != Completion::kOk) continue;
     MessageId message = 0;
     std::from_chars(op.asked.data(), op.asked.data() + op.asked.size(), message);
     ++result.acknowledged;
-    if (!copies.contains(message)) ++result.lost;
-  }
-  for (const auto& [group, processed] : processed_by_group(world, *any)) {
-    for (const auto& [message, count] : processed) result.done_again += count - 1;
-    for (const auto& [message, count] : copies) {
-      if (!processed.contains(message)) ++result.unprocessed;
-    }
+    if (!copies.contains(message) || skipped_by_any.contains(message)) ++result.lost;
   }
   return result;
 }
 
 std::vector<std::string> notes(const World& world) {
   const std::optional<Tally> t = tally(world);
-  if (!t || t->unprocessed + t->done_again == 0) return {};
-  return {
-      fmt::format("records: {} unprocessed, {} processed again", t->unprocessed, t->done_again)};
+  if (!t || t->unprocessed + t->done_again + t->reordered == 0) return {};
+  return {fmt::format("records: {} unprocessed, {} processed again{}", t->unprocessed,
+                      t->done_again,
+                      t->reordered == 0 ? "" : fmt::format(", {} reordered", t->reordered))};
 }
 
 std::string unfinished(const World& world) {
@@ -145,6 +198,12 @@ std::string unfinished(const World& world) {
     const auto waiting =
         std::ranges::count_if(known, [&](MessageId m) { return !group.second.contains(m); });
     if (waiting == 0) continue;
+    const std::size_t lost =
+        skipped_by(world, leaders_logs(world, any->parameters()), group.first, group.second).size();
+    if (lost > 0) {
+      return fmt::format("group {} lost {} of the {} records by committing them unprocessed",
+                         group.first, lost, known.size());
+    }
     return fmt::format("{} of the {} records were still unprocessed by group {} when the run ended",
                        waiting, known.size(), group.first);
   }

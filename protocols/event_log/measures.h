@@ -22,9 +22,10 @@ std::map<std::uint32_t, std::map<MessageId, int>> processed_by_group(const World
 
 struct Tally {
   std::int64_t acknowledged = 0;
-  std::int64_t lost = 0;         // acknowledged to a client, but in no leader's log
+  std::int64_t lost = 0;         // acknowledged, but in no leader's log or skipped by a group
   std::int64_t duplicated = 0;   // extra copies of a message in the leaders' logs
-  std::int64_t unprocessed = 0;  // in a leader's log but not processed, summed over the groups
+  std::int64_t reordered = 0;    // first stored after a later record of the same producer
+  std::int64_t unprocessed = 0;  // in a leader's log and yet to be processed, summed over groups
   std::int64_t done_again = 0;   // repeated processing of a message within a group
 };
 /// Empty if no node is up.

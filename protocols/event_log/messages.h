@@ -91,6 +91,8 @@ struct Produce {
   std::uint32_t partition = 0;
   std::vector<Record> records;     // from one producer, in sequence order
   std::uint64_t acknowledged = 0;  // The producer no longer has the records up to this one.
+  std::uint32_t connection = 0;    // It increases after each `request_timeout`.
+  std::uint32_t round = 0;         // It increases whenever the requests in flight are resent.
 };
 /// Acknowledges all of a producer's records up to `sequence`.
 struct Produced {

@@ -18,6 +18,9 @@ constexpr std::string_view name_of(Acks acks) {
   return kNames[static_cast<std::uint8_t>(acks)];
 }
 
+/// Kafka's brokers remember this many batches of each idempotent producer.
+constexpr std::uint32_t kMaxIdempotentInFlight = 5;
+
 /// The partition assignment strategy of a consumer group.
 enum class Assign : std::uint8_t {
   kSticky,  // moves as few partitions as possible
@@ -49,6 +52,8 @@ struct Parameters {
   bool unclean_election = false;
   Duration max_poll_interval = 300_s;
   std::uint32_t max_poll_records = 500;
+  Duration request_timeout = 30_s;
+  Duration max_lag_growth = 10_s;
 
   constexpr bool is_broker(NodeId n) const { return n.value <= brokers; }
   constexpr bool is_consumer(NodeId n) const { return n.value > brokers + producers; }
@@ -58,8 +63,10 @@ struct Parameters {
   }
   constexpr bool acks_none() const { return acks == Acks::kZero; }
   constexpr bool acks_all() const { return acks == Acks::kAll || acks == Acks::kMinusOne; }
-  /// Kafka turns idempotence off unless `acks` is `all`.
-  constexpr bool is_idempotent() const { return idempotence && acks_all(); }
+  /// As in Kafka 3, a setting that conflicts with idempotence turns off its default.
+  constexpr bool is_idempotent() const {
+    return idempotence && acks_all() && in_flight <= kMaxIdempotentInFlight;
+  }
   /// A bound on a rebalance of idle, live consumers, which can take two rounds of heartbeats.
   constexpr Duration rebalance_time() const { return heartbeat_interval(session) * 2 + 2_s; }
 
@@ -119,9 +126,9 @@ struct Parameters {
       schema::Mode::kFullTransitive, "full | full_transitive")
         .known_as("compatibility");
     p("idempotence", idempotence,
-      "whether retried records are deduplicated after a leader change (enable.idempotence); "
-      "requires `acks: all`",
-      "true | true | true | false");
+      "whether retried records are stored once and in order (enable.idempotence); it requires "
+      "`acks: all` and a `max_in_flight` of at most 5, and otherwise defaults to false",
+      " | | | false");
     p("unclean_election", unclean_election,
       "whether an out-of-sync replica can be elected when no in-sync replica is up, at the risk of "
       "losing committed records (unclean.leader.election.enable)");
@@ -132,6 +139,14 @@ struct Parameters {
     p("max_poll_records", max_poll_records,
       "maximum number of records that one poll returns (max.poll.records)", 1, 1'000'000,
       "1 | 20 | 500");
+    p("request_timeout", request_timeout,
+      "time without a response after which a producer reconnects and sends its requests again, "
+      "which duplicates them unless it is idempotent (request.timeout.ms)",
+      1_s, 3'600_s, "2s | 30s");
+    p("max_lag_growth", max_lag_growth,
+      "time by which a group may fall further behind without faults before `consumers_keep_up` "
+      "fails",
+      1_s, 86'400_s, kNotDrawn);
   }
 };
 

@@ -1,7 +1,7 @@
 #include "protocols/event_log/producer.h"
 
 #include <algorithm>
-#include <numeric>
+#include <utility>
 
 #include "protocols/event_log/versions.h"
 #include "sim/base/hash.h"
@@ -29,12 +29,13 @@ void Producer::on(Context& ctx, const Envelope& from, const messages::Publish& m
 /// Sends the unsent records in one request, unless too many requests are in flight.
 void Producer::flush(Context& ctx, std::uint32_t p) {
   Outbox& outbox = outboxes_[p];
-  const std::size_t sent = std::reduce(outbox.in_flight.begin(), outbox.in_flight.end());
+  std::size_t sent = 0;
+  for (const InFlight& request : outbox.in_flight) sent += request.count;
   const std::size_t count = std::min(outbox.records.size() - sent, kBatch);
   if (count == 0 || outbox.in_flight.size() >= parameters_.in_flight) return;
   send_batch(ctx, p, sent, count);
   if (!parameters_.acks_none()) {
-    outbox.in_flight.push_back(count);
+    outbox.in_flight.push_back({count, ctx.now()});
   } else if (leader_of(p) != kNobody) {
     for (std::size_t i = 0; i < count; ++i) confirm_first(ctx, outbox);
   }
@@ -43,27 +44,40 @@ void Producer::flush(Context& ctx, std::uint32_t p) {
 void Producer::send_batch(Context& ctx, std::uint32_t p, std::size_t from, std::size_t count) {
   Outbox& outbox = outboxes_[p];
   outbox.sent_at = ctx.now();
+  if (std::exchange(outbox.leader, leader_of(p)) != leader_of(p)) outbox.connected_at = ctx.now();
   if (leader_of(p) == kNobody) return;
-  Produce produce{p, {}, outbox.records.front().record.sequence - 1};
+  const std::uint64_t acknowledged = outbox.records.front().record.sequence - 1;
+  Produce produce{p, {}, acknowledged, outbox.connection, outbox.round};
   for (std::size_t i = from; i < from + count; ++i) {
     produce.records.push_back(outbox.records[i].record);
   }
   ctx.send(leader_of(p), std::move(produce));
 }
 
-/// After a timeout, resends all requests in flight in their original order.
 void Producer::tick(Context& ctx) {
   keep_alive(ctx, parameters_.session);
   for (std::uint32_t p = 0; p < outboxes_.size(); ++p) {
     const Outbox& outbox = outboxes_[p];
     if (parameters_.acks_none()) flush(ctx, p);  // Its records may have waited for a leader.
-    if (outbox.in_flight.empty() || ctx.now() - outbox.sent_at < kRetry) continue;
-    ctx.count("resent", outbox.in_flight.size());
-    std::size_t from = 0;
-    for (const std::size_t count : outbox.in_flight) {
-      send_batch(ctx, p, from, count);
-      from += count;
-    }
+    if (!outbox.in_flight.empty() && ctx.now() - outbox.sent_at >= kRetry) resend(ctx, p);
+  }
+}
+
+/// Resends all requests in flight in their original order. On the same connection, the leader
+/// recognizes those that it has received. On a new one, only idempotence prevents duplicates.
+void Producer::resend(Context& ctx, std::uint32_t p) {
+  Outbox& outbox = outboxes_[p];
+  const Time waits_since = std::max(outbox.in_flight.front().since, outbox.connected_at);
+  if (ctx.now() - waits_since >= parameters_.request_timeout) {
+    ++outbox.connection;
+    outbox.connected_at = ctx.now();
+  }
+  ++outbox.round;
+  ctx.count("resent", outbox.in_flight.size());
+  std::size_t from = 0;
+  for (const InFlight& request : outbox.in_flight) {
+    send_batch(ctx, p, from, request.count);
+    from += request.count;
   }
 }
 
@@ -72,7 +86,7 @@ void Producer::on(Context& ctx, const Produced& m) {
   Outbox& outbox = outboxes_[m.partition];
   while (!outbox.in_flight.empty() && outbox.records.front().record.sequence <= m.sequence) {
     confirm_first(ctx, outbox);
-    if (--outbox.in_flight.front() == 0) outbox.in_flight.pop_front();
+    if (--outbox.in_flight.front().count == 0) outbox.in_flight.pop_front();
   }
   flush(ctx, m.partition);
 }

@@ -28,14 +28,23 @@ class Producer final : public Peer {
     Address client;
     kv::RequestId request;
   };
+  struct InFlight {
+    std::size_t count = 0;  // The number of unacknowledged records in the request.
+    Time since;
+  };
   /// A producer's unacknowledged records for one partition. Those in flight come first.
   struct Outbox {
     std::uint64_t next_sequence = 1;
     std::deque<Queued> records;
-    std::deque<std::size_t> in_flight;  // the number of records in each request
+    std::deque<InFlight> in_flight;
     Time sent_at;
+    NodeId leader;  // The receiver of the last request.
+    Time connected_at;
+    std::uint32_t connection = 0;
+    std::uint32_t round = 0;
   };
 
+  void resend(Context& ctx, std::uint32_t partition);
   void flush(Context& ctx, std::uint32_t partition);
   void send_batch(Context& ctx, std::uint32_t partition, std::size_t from, std::size_t count);
   void confirm_first(Context& ctx, Outbox& outbox);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/event_log/bounded_lag.h"
 #include "protocols/event_log/fault_points.h"
 #include "protocols/event_log/invariants.h"
 #include "protocols/event_log/measures.h"
@@ -39,10 +40,10 @@ constexpr auto kInvariants = invariants_of<Node>(
         "a rebalance completes only after the remaining members have stopped processing "
         "and committed their offsets",
         "Kafka: the eager rebalance protocol"},
-    Invariant<ConsumersKeepUp>{
-        .about = "by the end of the run, every group has processed at least a quarter of the log",
-        .source = "Kafka: consumer lag",
-        .at_end = true},
+    Invariant<ConsumersKeepUp>{.about = "consumer lag is bounded: after the last fault, no group "
+                                        "falls further behind by more than `max_lag_growth`",
+                               .source = "Kafka: consumer lag",
+                               .at_end = true},
     Invariant<CanBeRead>{"a consumer can decode every record that it receives",
                          "Confluent: Schema Evolution and Compatibility"},
     rule<MemoryMatchesDisk>("a node persists every change to its durable state before sending a "
@@ -109,12 +110,17 @@ constexpr std::array kMeasures = {
     measure<Count<&Tally::done_again>>("done_again",
                                        "number of times that a group processed a message again",
                                        "Kafka: enable.auto.commit, auto.commit.interval.ms"),
-    measure<Count<&Tally::lost>>(
-        "lost", "number of acknowledged records that are not in the log at the end",
-        "Kafka: acks, unclean.leader.election.enable"),
+    measure<Count<&Tally::lost>>("lost",
+                                 "number of acknowledged records that are not in the log at the "
+                                 "end, or that a group committed without processing them",
+                                 "Kafka: acks, unclean.leader.election.enable"),
     measure<Count<&Tally::duplicated>>("duplicated",
                                        "number of extra copies of messages in the log at the end",
                                        "Kafka: enable.idempotence"),
+    measure<Count<&Tally::reordered>>(
+        "reordered",
+        "number of records that were first stored after a later record of their producer",
+        "Kafka: max.in.flight.requests.per.connection"),
     measure<Count<&Tally::unprocessed>>(
         "unprocessed",
         "number of records in the log that are unprocessed at the end, summed over groups",
@@ -197,8 +203,9 @@ constexpr std::array kTopics = {
         "scenarios/event_log/min-insync-replicas.yaml: two of three replicas are down"},
     TopicInfo{"producer acks", "acks=0, acks=1, acks=all, enable.idempotence, idempotent producer",
               "A producer waits for no acknowledgment, for the leader's acknowledgment, or for all "
-              "in-sync replicas. Only `acks: all` prevents loss and duplicates when the leader "
-              "changes. See the measures `lost` and `duplicated`.",
+              "in-sync replicas. Only `acks: all` prevents loss when the leader changes, and only "
+              "`idempotence` keeps retries from duplicating and reordering records. See the "
+              "measures `lost`, `duplicated` and `reordered`.",
               "scenarios/event_log/acks.yaml: `bench` counts the records that are lost with each "
               "setting"},
     TopicInfo{"unclean leader election",
@@ -218,6 +225,19 @@ constexpr std::array kTopics = {
               "writers-first.yaml: old consumers cannot decode the first new record"},
 };
 
+constexpr auto kIdempotence = static_cast<std::size_t>(
+    std::ranges::find(kParametersOf<Parameters>, "idempotence", &Parameter::name) -
+    kParametersOf<Parameters>.begin());
+constexpr Value kExplicitlyTrue = {.lo = 1};
+
+/// Kafka refuses a conflict with idempotence only if the user has asked for idempotence. A Boolean
+/// does not use `Value::hi`, so that field marks the default.
+constexpr auto kMarkedParameters = [] {
+  auto parameters = kParametersOf<Parameters>;
+  parameters[kIdempotence].initial.hi = 1;
+  return parameters;
+}();
+
 std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   const auto p = bind_parameters<Parameters>(values);
   if (p.brokers + p.producers >= nodes) {
@@ -225,15 +245,23 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   }
   if (p.replicas > p.brokers) return "`replicas` must not exceed `brokers`";
   if (p.in_sync > p.replicas) return "`min_insync_replicas` must not exceed `replicas`";
+  if (values[kIdempotence] == kExplicitlyTrue && !p.is_idempotent()) {
+    return p.acks_all() ? "`idempotence: true` requires a `max_in_flight` of at most 5"
+                        : "`idempotence: true` requires `acks: all`";
+  }
   return "";
 }
 
 /// The controller replaces a silent leader after `broker_timeout`. A producer learns of that with
 /// its next heartbeat, within 3 s. Replicas catch up and producers resend after 500 ms each.
+/// Slow messages and syncs lengthen the bound, unless they make live nodes miss their heartbeats.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
   const auto p = bind_parameters<Parameters>(values);
-  if (slowest_message(world) * 4 + world.disk.sync.max * 4 >= 500_ms) return std::nullopt;
-  return p.broker_timeout + heartbeat_interval(p.session) + 2_s + world.disk.restart;
+  const Duration hop = slowest_message(world) + world.disk.sync.max;
+  const Duration timeout = std::min(p.broker_timeout, p.session);
+  if (heartbeat_interval(timeout) + hop >= timeout) return std::nullopt;
+  return p.broker_timeout + heartbeat_interval(p.session) + std::max(2_s, hop * 16) +
+         world.disk.restart;
 }
 
 /// The log survives the loss of consumers, and of brokers as long as each partition keeps enough.
@@ -277,7 +305,7 @@ constinit const Protocol kProtocol = {
         "each consumer group reads all records in order, regardless of when the group joins.",
     .workload = "messages",
     .min_nodes = 3,
-    .parameters = kParametersOf<Parameters>,
+    .parameters = kMarkedParameters,
     .roles = kRoles,
     .invariants = kInvariants.infos,
     .watches = kInvariants.watches,

@@ -154,7 +154,8 @@ class AllProcessed {
   std::optional<Leftover> leftover_of_group(const Servers<Node>& servers, std::uint32_t g,
                                             Report& report);
 
-  Time progress_at_;
+  Time published_at_;
+  Time worked_at_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, Position> commits_;  // By group and partition.
   /// The partitions in which a consumer could not find the exact point of divergence after an
   /// unclean election. As in Kafka, it may then skip records.

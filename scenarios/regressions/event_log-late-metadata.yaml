@@ -18,3 +18,4 @@ chaos:
   - { at: 5s, cut: [n2, n3], for: 2s }
   - { at: 6.5s, crash: n2, for: 4s }
 expect: pass
+rules: true

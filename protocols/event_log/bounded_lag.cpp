@@ -1,0 +1,111 @@
+#include "protocols/event_log/bounded_lag.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "protocols/event_log/measures.h"
+#include "sim/chaos/fault.h"
+
+namespace seedbed::event_log {
+
+namespace {
+
+constexpr Duration kSampleInterval = 250_ms;
+
+/// Commits can be late or lost, so the positions of the live consumers count as well. The result is
+/// empty if the group has no live consumer.
+std::optional<Offset> progress_of(const Servers<Node>& servers, std::uint32_t group,
+                                  std::uint32_t partition) {
+  const Node& controller = *servers[kController];
+  const Parameters& p = controller.parameters();
+  const Offset committed = controller.coordinator()->groups()[group].committed()[partition].end;
+  std::optional<Offset> progress;
+  for (NodeId n{p.brokers + p.producers + 1 + group}; n.value <= servers.count();
+       n.value += p.groups) {
+    if (servers[n] == nullptr) continue;
+    progress =
+        std::max(progress.value_or(committed), servers[n]->consumer()->processed_until(partition));
+  }
+  return progress;
+}
+
+}  // namespace
+
+void ConsumersKeepUp::after(const Servers<Node>& servers, NodeId n, const Node&, Report&) {
+  const bool is_due =
+      samples_.empty() || servers.world().now() - samples_.back().at >= kSampleInterval;
+  if (n == kController && is_due) take_sample(servers);
+}
+
+void ConsumersKeepUp::on_fault(const Servers<Node>&, const FaultRecord& fault, Report&) {
+  faults_until_ = std::max(faults_until_, fault.until.value_or(fault.at));
+}
+
+void ConsumersKeepUp::take_sample(const Servers<Node>& servers) {
+  const Node& controller = *servers[kController];
+  const Parameters& parameters = controller.parameters();
+  if (controller.coordinator()->groups().empty()) return;  // It has halted on a damaged disk.
+  Sample sample{servers.world().now(), samples_.empty() ? 0 : samples_.back().committed,
+                std::vector<std::uint64_t>(parameters.groups)};
+  watermarks_.resize(parameters.partitions);
+  for (std::uint32_t p = 0; p < parameters.partitions; ++p) {
+    const Offset end = high_watermark(servers.world(), parameters, p);
+    sample.committed += end - std::min(end, watermarks_[p]);
+    // A restart lowers a watermark for a while, but only an unclean election removes records.
+    watermarks_[p] = parameters.unclean_election ? end : std::max(end, watermarks_[p]);
+    for (std::uint32_t g = 0; g < parameters.groups; ++g) {
+      sample.backlog[g] += end - std::min(end, progress_of(servers, g, p).value_or(end));
+    }
+  }
+  samples_.push_back(std::move(sample));
+}
+
+Duration ConsumersKeepUp::lag_of(const Sample& sample, std::uint32_t group) const {
+  if (sample.backlog[group] == 0) return {};
+  const std::uint64_t processed = sample.committed - sample.backlog[group];
+  return sample.at - std::ranges::upper_bound(samples_, processed, {}, &Sample::committed)->at;
+}
+
+void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit,
+                                  Report& report) const {
+  const Sample* best = nullptr;
+  for (const Sample& sample : samples_) {
+    if (sample.at < from) continue;
+    const Duration lag = lag_of(sample, group);
+    if (best == nullptr || lag <= lag_of(*best, group)) best = &sample;
+    if (lag - lag_of(*best, group) <= limit) continue;
+    const Sample& last = samples_.back();
+    const bool is_far_behind = (last.committed - last.backlog[group]) * 4 < last.committed;
+    return report.fail(
+        is_far_behind ? "a group processes less than a quarter of the log"
+                      : "the lag of a group keeps growing",
+        {},
+        fmt::format("the lag of group {} grew from {} at {} to {} at {}, when {} of {} records "
+                    "were unprocessed; `max_lag_growth` is {}",
+                    group, to_text(lag_of(*best, group)), to_text(best->at), to_text(lag),
+                    to_text(sample.at), sample.backlog[group], sample.committed, to_text(limit)));
+  }
+}
+
+void ConsumersKeepUp::at_end(const Servers<Node>& servers, Report& report) {
+  const World& world = servers.world();
+  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
+    if (servers[n] == nullptr && !world.is_spare(n)) {
+      return report.skip("a node was down at the end");
+    }
+  }
+  take_sample(servers);
+  const Parameters& parameters = servers[kController]->parameters();
+  const Time quiet_since = world.calm_since().value_or(faults_until_);
+  if (samples_.back().committed > 0) report.examined();
+  for (std::uint32_t g = 0; g < parameters.groups; ++g) {
+    check_group(g, quiet_since, parameters.max_lag_growth, report);
+    if (samples_.back().backlog[g] > 0 && world.now() - quiet_since <= parameters.max_lag_growth) {
+      report.skip("the run ended too soon after the last fault to show whether the lag grows");
+    }
+  }
+}
+
+}  // namespace seedbed::event_log
