@@ -20,7 +20,12 @@ void CausalPasts::learn(NodeId n, const Server& s) {
   seen = {wrote.dot, wrote.key, s.changed().number};
   if (!is_new || wrote.dot.count == 0) return;
   Write& write = writes_[{wrote.key, wrote.dot}];
-  write.past.merge(wrote.client_context);
+  // A crash before an incarnation's number is durable frees its dots. Messages wait for the disk,
+  // so no other server has seen the earlier write, and this one takes its place.
+  for (const causality::Dot& dot : write.predecessors) {
+    std::erase(writes_[{wrote.key, dot}].successors, wrote.dot);
+  }
+  write = {wrote.client_context, wrote.knew, {}};
   for (const causality::Dot& dot : wrote.knew) {
     Write& known = writes_[{wrote.key, dot}];
     known.successors.push_back(wrote.dot);
@@ -105,8 +110,8 @@ void SiblingsAreConcurrent::after(const Servers<Server>&, NodeId n, const Server
 void StaysDeleted::forget_unsynced(NodeId n, const Server& s) {
   for (auto& [key, deleted] : deleted_[n]) {
     const auto copy = s.copies().find(key);
-    std::erase_if(deleted.deletions, [&](const causality::Dot& deletion) {
-      return copy == s.copies().end() || !copy->second.context().includes(deletion);
+    std::erase_if(deleted.deletions, [&](const Deletion& deletion) {
+      return copy == s.copies().end() || !copy->second.context().includes(deletion.dot);
     });
   }
 }
@@ -120,31 +125,36 @@ void StaysDeleted::after(const Servers<Server>& servers, NodeId n, const Server&
   const auto copy = s.copies().find(key);
   if (copy == s.copies().end()) return;
   Deleted& deleted = deleted_[n][key];
-  std::vector<causality::Dot>& deletions = deleted.deletions;
+  std::vector<Deletion>& deletions = deleted.deletions;
   for (const auto& version : copy->second.versions()) {
-    const auto knew = [&](const auto& deletion) { return pasts_.knew(key, deletion, version.dot); };
-    const auto undone = deleted.replaced.includes(version.dot)
-                            ? std::ranges::find_if(deletions, knew)
+    const Stamp& stamp = version.value.stamp;
+    const bool is_older = s.parameters().resolve == Resolve::kLatest && !version.value.deleted &&
+                          stamp < deleted.latest;
+    const auto deletes_it = [&](const Deletion& deletion) {
+      return (is_older && stamp < deletion.stamp) || pasts_.knew(key, deletion.dot, version.dot);
+    };
+    const auto undone = is_older || deleted.replaced.includes(version.dot)
+                            ? std::ranges::find_if(deletions, deletes_it)
                             : deletions.end();
     if (undone != deletions.end()) {
-      report.fail("what was deleted is back", {n},
-                  fmt::format("{} has resurrected {} to key {}, which was deleted by {}",
-                              to_text(n), name_of_write(version.dot), key, name_of_write(*undone)));
+      report.fail(
+          "what was deleted is back", {n},
+          fmt::format("{} has resurrected {} to key {}, which was deleted by {}", to_text(n),
+                      name_of_write(version.dot), key, name_of_write(undone->dot)));
     }
     if (!version.value.deleted) continue;
     report.examined();
     deleted.replaced.merge(pasts_.past(key, version.dot));
-    if (std::find(deletions.rbegin(), deletions.rend(), version.dot) == deletions.rend()) {
-      deletions.push_back(version.dot);
+    deleted.latest = std::max(deleted.latest, stamp);
+    const auto is_known = [&](const Deletion& deletion) { return deletion.dot == version.dot; };
+    if (std::none_of(deletions.rbegin(), deletions.rend(), is_known)) {
+      deletions.push_back({version.dot, stamp});
     }
   }
 }
 
 void ReplicasAgree::at_end(const Servers<Server>& servers, Report& report) {
   constexpr std::uint32_t kMinRounds = 5;
-  if (servers.world().backlog_until() > servers.world().now()) {
-    return report.skip("the run was too short: a slow link or disk still has a backlog");
-  }
   for (std::uint32_t i = 1; i <= servers.count(); ++i) {
     const Server* const one = servers[NodeId{i}];
     if (one == nullptr) continue;

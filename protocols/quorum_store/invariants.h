@@ -30,6 +30,7 @@ class CausalPasts {
  private:
   struct Write {
     causality::Dots past;
+    std::vector<causality::Dot> predecessors;
     std::vector<causality::Dot> successors;
   };
   struct Seen {
@@ -84,7 +85,8 @@ class SiblingsAreConcurrent {
   CausalPasts pasts_;
 };
 
-/// A version that a server has deleted does not reappear on that server.
+/// A version that a server has deleted does not reappear on that server. If timestamps resolve
+/// conflicts, a tombstone also deletes the older versions that its coordinator had never seen.
 class StaysDeleted {
  public:
   static constexpr std::string_view kName = "stays_deleted";
@@ -93,8 +95,13 @@ class StaysDeleted {
   void after(const Servers<Server>&, NodeId n, const Server& s, Report& report);
 
  private:
+  struct Deletion {
+    causality::Dot dot;
+    Stamp stamp;
+  };
   struct Deleted {
-    std::vector<causality::Dot> deletions;
+    std::vector<Deletion> deletions;
+    Stamp latest;              // No deletion has a later timestamp.
     causality::Dots replaced;  // It includes the past of every deletion, and saves searching them.
   };
   void forget_unsynced(NodeId n, const Server& s);
