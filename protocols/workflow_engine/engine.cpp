@@ -103,13 +103,15 @@ void Engine::restore(Context& ctx, const Attempt& attempt) {
   task->timer = ctx.after(left, TaskDue{attempt.task});
 }
 
-/// Queues the tasks that have no recorded attempt, and restores the flow's timer.
+/// Queues the tasks that have no recorded attempt, and restores the flow's timer. Like a task's
+/// timer, it runs for at most its full length.
 void Engine::resume(Context& ctx, const SagaId& id, Flow& flow) {
   for (Task& task : flow.tasks) {
     if (task.stage == Stage::kNone) queue(ctx, id, task);
   }
   if (!flow.waits || !restores_timers()) return;
-  flow.timer = ctx.after(std::max(flow.due - ctx.wall(), Duration{}), TimerDue{id});
+  const Duration left = std::clamp(flow.due - ctx.wall(), Duration{}, parameters_.wait);
+  flow.timer = ctx.after(left, TimerDue{id});
 }
 
 /// Starts the tasks and the timer that the flow's history calls for.

@@ -166,44 +166,18 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.step_timeout + kPoll * 2 + kBacklog + world.disk.restart;
 }
 
-/// The mean thread time per flow. A step takes two round trips, and a workflow task takes one. Each
-/// round trip includes an fsync. Each new run after a full history takes another workflow task.
-Duration work_per_flow(const Workflow& steps, const Parameters& p, const WorldConfig& world) {
-  constexpr std::uint64_t kQuantiles = 16;
-  Duration latencies;
-  for (std::uint64_t q = 0; q < kQuantiles; ++q) {
-    latencies += world.network.latency.draw(~std::uint64_t{0} / kQuantiles * q +
-                                            ~std::uint64_t{0} / kQuantiles / 2);
-  }
-  const Duration round_trip = latencies * 2 / std::int64_t{kQuantiles} + world.disk.sync.max;
-  const std::size_t steps_per_run = 1 + (p.limit - Parameters::kLeast) / kEventsOfStep;
-  return round_trip *
-         static_cast<std::int64_t>(steps.size() * 3 + steps.size() / steps_per_run + 2);
-}
-
-/// The disk time per flow at the engine.
-Duration writing_per_flow(const Workflow& steps, const DiskConfig& disk) {
-  constexpr std::int64_t kBitsPerStep = 3'600;  // About 450 bytes: two batches and an attempt.
-  if (disk.bandwidth == 0) return {};
-  return 1_s * kBitsPerStep * std::ssize(steps) / static_cast<std::int64_t>(disk.bandwidth);
-}
-
-/// Only workers can replace each other. The engine sheds no load, so they must have enough threads.
+/// Only workers can replace each other.
 std::string cannot_recover(const World& world) {
   const Engine* const engine = Servers<Engine>(world)[kEngine];
   if (engine == nullptr) return "the engine is permanently lost";
   const Parameters& p = engine->parameters();
-  std::int64_t threads = 0;
+  bool has_worker = false;
   for (NodeId n{2}; n.value <= world.servers(); ++n.value) {
     const bool is_worker = n.value > 1 + p.participants;
     if (!is_worker && !world.is_up(n)) return "a participant is permanently lost";
-    if (is_worker && world.is_up(n)) threads += p.threads;
+    if (is_worker && world.is_up(n)) has_worker = true;
   }
-  if (threads == 0) return "all workers are permanently lost";
-  const Duration per_flow = work_per_flow(engine->steps(), p, world.config()) / threads +
-                            writing_per_flow(engine->steps(), world.config().disk);
-  const bool is_overloaded = per_flow * std::ssize(engine->flows()) > kBacklog * 2;
-  return is_overloaded ? "the clients may have overloaded the workers" : "";
+  return has_worker ? "" : "all workers are permanently lost";
 }
 
 void deploy(ProcessBase& process, const Deployment& deployment) {

@@ -211,8 +211,8 @@ void TimersAreKept::check_restored(const World& world, const Engine& engine, Rep
     };
     const auto last = std::find_if(flow.history.rbegin(), flow.history.rend(), is_timer);
     if (last == flow.history.rend() || last->kind == Kind::kTimerFired) continue;
-    expect_timer(world, flow.timer, std::max(last->due - wall, Duration{}), "the timer", id,
-                 report);
+    const Duration left = std::clamp(last->due - wall, Duration{}, engine.parameters().wait);
+    expect_timer(world, flow.timer, left, "the timer", id, report);
   }
 }
 
@@ -277,32 +277,27 @@ void TimersAreKept::check_retry(const World& world, const Engine& engine, const 
 void EveryFlowEnds::when_settled(const Servers<Engine>& servers, Report& report) const {
   const Engine& engine = *servers[kEngine];
   const World& world = servers.world();
-  const Duration idle = world.now() - std::max(progress_at_, world.calm_since().value_or(Time{}));
-  Duration longest_wait = kPoll * 2;
-  for (const StepNumber s : engine.steps().all()) {
-    longest_wait = std::max(longest_wait, timeout_for(s, engine) + kPoll * 2);
-  }
-  bool is_busy = idle < longest_wait;
+  const Time calm = world.calm_since().value_or(Time{});
+  bool has_long_timer = false;
   for (const auto& [id, flow] : engine.flows()) {
     report.examined();
     if (flow.has_ended()) continue;
-    Duration wait = flow.waits ? engine.parameters().wait : Duration{};
-    for (const Task& task : flow.tasks) {
-      wait = std::max(wait,
-                      timeout_for(task.step, engine) + pause_after(task.tries, task.step, engine));
-    }
-    // After a restart, a timer follows the wall clock, which may have stepped back.
-    const bool sleeps = flow.waits && world.timer_due(kEngine, flow.timer) &&
-                        flow.due + longest_wait > world.clock(kEngine).wall(world.now()) - idle;
-    if (sleeps || idle < wait + longest_wait) {
-      is_busy = true;
+    // A step's timeout and backoff can be longer than the whole time since the last fault.
+    const auto may_wait = [&](const Task& task) {
+      return world.now() - calm <
+             timeout_for(task.step, engine) + pause_after(task.tries, task.step, engine);
+    };
+    if (std::ranges::any_of(flow.tasks, may_wait)) {
+      has_long_timer = true;
       continue;
     }
     return report.fail("a flow never ends", {kEngine},
                        fmt::format("flow {} is stuck at `{}`, and no flow has made progress for {}",
-                                   brief_text(id), brief_text(flow.history.back()), to_text(idle)));
+                                   brief_text(id), brief_text(flow.history.back()),
+                                   to_text(world.now() - std::max(progress_at_, calm))));
   }
-  if (is_busy) return report.skip("flows were still in progress when the run ended");
+  if (has_long_timer)
+    return report.skip("the run ended before a step's timeout and backoff had passed");
   check_threads(Servers<Worker>(world), engine, report);
 }
 

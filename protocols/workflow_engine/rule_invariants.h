@@ -73,7 +73,6 @@ class EveryFlowEnds {
  public:
   static constexpr std::string_view kName = "every_flow_ends";
   static constexpr std::string_view kVacuousIf = "no flow started";
-  static constexpr bool kSeesMessages = true;  // For `World::timer_due`.
   void after(const Servers<Engine>& servers, NodeId, const Engine& engine, Report&) {
     if (std::exchange(writes_, engine.writes()) == engine.writes()) return;
     progress_at_ = servers.world().now();
