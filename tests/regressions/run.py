@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""Shows that regression scenarios still reach the bugs whose fixes they guard.
+
+Each scenario must pass, and must fail once its patch has put the bug back. See README.md.
+
+environment:
+    SEEDBED     the seedbed program (default: tools/seedbed)
+    CXX         the compiler (default: c++)
+
+The exit code is 0 if every scenario detects its bug, 1 if one does not, and 2 after an error.
+"""
+import argparse
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+sys.dont_write_bytecode = True
+from patches import Error, Patch, all_names, patched_sources, read_patch, scenario_of  # noqa: E402
+
+SWITCHES = """#include <cstdlib>
+#include <string_view>
+static bool seedbed_has_bug(std::string_view name) {
+  const char* const chosen = std::getenv("SEEDBED_BUG");
+  return chosen != nullptr && name == chosen;
+}
+"""
+ENTRY = """extern "C" const seedbed::Protocol* seedbed_protocol(unsigned abi) {
+  return abi == seedbed::kPluginAbi ? &seedbed::patched::%s::kProtocol : nullptr;
+}
+"""
+
+
+def short(path: Path) -> str:
+    return str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)
+
+
+def build(root: Path, work: Path, protocol: str, patches: list[Patch]) -> Path:
+    """Compiles a plugin with all of the protocol's bugs, each behind its switch."""
+    folder = work / "protocols" / protocol
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    unit = SWITCHES + "".join(f'static const bool {p.switch} = seedbed_has_bug("{p.name}");\n'
+                              for p in patches)
+    for file, text in patched_sources(root / "protocols" / protocol, patches).items():
+        # The protocol gets another name and namespace, because the program already contains it.
+        text = re.sub(rf"\bnamespace seedbed::{protocol}\b", f"namespace seedbed::patched::{protocol}", text)
+        (folder / file).write_text(text.replace(f'.name = "{protocol}",', f'.name = "patched_{protocol}",'))
+        if file.endswith(".cpp"):
+            unit += f'#include "protocols/{protocol}/{file}"\n'
+    (work / f"{protocol}.cpp").write_text(unit + ENTRY % protocol)
+    compiler = shlex.split(os.environ.get("CXX") or "c++")
+    cache = ["ccache"] if shutil.which("ccache") else []
+    flags = ["-std=c++20", "-w", "-O0", "-fPIC", "-ffp-contract=off", "-I.", f"-I{root}"]
+    for command in ([*cache, *compiler, *flags, "-c", f"{protocol}.cpp"],
+                    [*compiler, "-shared", f"{protocol}.o", "-o", f"{protocol}.so"]):
+        done = subprocess.run(command, cwd=work, stderr=subprocess.PIPE, text=True, errors="replace")
+        if done.returncode != 0:
+            raise Error("\n".join([*done.stderr.splitlines()[:30], f"the patched {protocol} does not compile"]))
+    return work / f"{protocol}.so"
+
+
+def run(command: list[str], bug: str = "") -> Any:
+    done = subprocess.run([*command, "--json"], env={**os.environ, "SEEDBED_BUG": bug},
+                          capture_output=True, text=True, errors="replace")
+    if done.returncode not in (0, 1, 3):
+        raise Error(f"{done.stderr}{shlex.join(command)} exited with code {done.returncode}")
+    return json.loads(done.stdout)
+
+
+def checks_with(result: Any, verdict: str) -> list[str]:
+    return [check["name"] for check in result.get("checks", []) if check["verdict"] == verdict]
+
+
+def problem_of(patch: Patch, built_in: list[str], with_bug: list[str]) -> str:
+    """Why the scenario does not show its bug, or the empty string."""
+    correct = run(built_in)
+    if correct["verdict"] != "pass":
+        return "the scenario does not pass without the bug"
+    # A plugin can get more checks than a built-in protocol, and those would prove nothing.
+    if patch.check not in checks_with(correct, "pass"):
+        return f"the scenario does not evaluate {patch.check}"
+    if not patch.mutant and run(with_bug)["verdict"] != "pass":
+        return "the patched protocol does not pass while BUG is false"
+    result = run(with_bug, patch.name)
+    failed = checks_with(result, "fail")
+    if patch.check in failed:
+        return ""
+    return f"the bug fails {', '.join(failed) or 'no check'}, but must fail {patch.check}"
+
+
+def verify(patch: Patch, library: Path | None, options: argparse.Namespace) -> bool:
+    program = os.environ.get("SEEDBED") or short(options.root / "tools/seedbed")
+    built_in = [program, "run", short(scenario_of(options.root, patch.name))]
+    if patch.mutant or not library:
+        with_bug = [*built_in, "--mutant", patch.mutant]
+    else:
+        with_bug = [*built_in, "--plugin", short(library), "--set", f"protocol=patched_{patch.protocol}"]
+    problem = problem_of(patch, built_in, with_bug)
+    print(f"FAIL {patch.name}: {problem}" if problem else f"ok   {patch.name}: {patch.check}", flush=True)
+    if problem or options.names:
+        print(f"  replay: {'' if patch.mutant else f'SEEDBED_BUG={patch.name} '}{shlex.join(with_bug)}")
+    return not problem
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    add = parser.add_argument
+    add("names", nargs="*", metavar="NAME", help="a scenario, such as swim-late-ack, or a protocol "
+        "(default: all)")
+    add("--dry-run", action="store_true", help="only check that the patches exist and apply")
+    add("--root", type=Path, default=Path(__file__).parent / "../..", metavar="DIR",
+        help="the sources (default: this checkout)")
+    add("--work", type=Path, metavar="DIR", help="where to keep the plugins (default: build/regressions)")
+    options = parser.parse_args()
+    options.root = options.root.resolve()
+    options.work = (options.work or options.root / "build/regressions").resolve()
+    return options
+
+
+def select(root: Path, arguments: list[str]) -> list[str]:
+    names = all_names(root)
+    selected = set() if arguments else set(names)
+    for argument in arguments:
+        matches = {name for name in names if Path(argument).stem in (name, name.split("-")[0])}
+        if not matches:
+            raise Error(f"{argument}: no regression scenario of this name or protocol expects a pass")
+        selected |= matches
+    return sorted(selected)
+
+
+def verify_all(options: argparse.Namespace) -> bool:
+    root = options.root
+    selected = [read_patch(root, name) for name in select(root, options.names)]
+    existing = [read_patch(root, path.stem) for path in sorted((root / "tests/regressions").glob("*.patch"))]
+    results = []
+    for protocol in sorted({patch.protocol for patch in selected}):
+        # The plugin has the same contents for every selection, so ccache can reuse it.
+        compiled = [patch for patch in existing if patch.protocol == protocol and patch.hunks]
+        patches = [patch for patch in selected if patch.protocol == protocol]
+        if options.dry_run:
+            patched_sources(root / "protocols" / protocol, compiled)
+            continue
+        library = build(root, options.work, protocol, compiled) if any(p.hunks for p in patches) else None
+        results += [verify(patch, library, options) for patch in patches]
+    return all(results)
+
+
+def main() -> int:
+    try:
+        return 0 if verify_all(parse_options()) else 1
+    except (Error, OSError) as error:
+        print(error, file=sys.stderr)
+        return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main())
