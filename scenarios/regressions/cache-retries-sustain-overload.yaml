@@ -12,4 +12,5 @@ settle: 10s
 workload: { kind: kv, clients: 1, rate: 30/s, keys: 1, timeout: 2s, mix: { read: 0%, write: 100%, cas: 0% } }
 chaos: [{ at: 6s, pause: n1, for: 4s }]
 progress: off
+check: [{ name: timeouts-end, always: time < 20s or not info operation }]
 expect: pass

@@ -9,5 +9,6 @@ with: { capacity: 1 }
 nodes: 3
 duration: 12s
 workload: { kind: kv, clients: 4, rate: 40/s, keys: 20, timeout: 2s, mix: { read: 90%, write: 0%, cas: 10% } }
+check: [{ name: no-timeouts, always: not info operation }]
 expect: pass
 rules: true

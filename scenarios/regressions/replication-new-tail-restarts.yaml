@@ -22,5 +22,5 @@ chaos:
   - { at: 3.25s, loss: 100%, only: Here, on: n4, for: 700ms }
   - { at: 3.45s, crash: n4, for: 20ms }
 decisions:
-  - { duplicate: Pass, from: n3, to: n4, sent: 3.335s, by: 220ms }
+  - { duplicate: Pass, from: n3, to: n4, sent: 3.334s, by: 220ms }
 expect: pass

@@ -29,6 +29,11 @@ class Patch:
         return "seedbed_bug_" + re.sub(r"\W", "_", self.name)
 
 
+def protocol_of(name: str) -> str:
+    """A scenario's file is named PROTOCOL-BUG.yaml."""
+    return name.split("-")[0]
+
+
 def scenario_of(root: Path, name: str) -> Path:
     return root / "scenarios/regressions" / f"{name}.yaml"
 
@@ -40,10 +45,7 @@ def read_patch(root: Path, name: str) -> Patch:
         raise Error(f"{name}: scenarios/regressions has no such scenario")
     if not path.exists():
         raise Error(f"{name}: the scenario expects a pass, but tests/regressions has no patch for it")
-    protocol = re.search(r"^protocol: (\w+)", scenario.read_text(), re.M)
-    if not protocol:
-        raise Error(f"{name}: the scenario names no protocol")
-    patch = Patch(name, protocol[1])
+    patch = Patch(name, protocol_of(name))
     for number, line in enumerate(path.read_text().splitlines(), 1):
         if not line or line.startswith("#"):
             continue
@@ -60,7 +62,7 @@ def read_patch(root: Path, name: str) -> Patch:
     if not patch.check:
         raise Error(f"{path.name}: 'fails: CHECK' is missing")
     has_switch = any(re.match(r"\+.*\bBUG\b", line) for hunk in patch.hunks for line in hunk.lines)
-    if not (has_switch if not patch.mutant else not patch.hunks):
+    if bool(patch.mutant) == bool(patch.hunks) or (patch.hunks and not has_switch):
         raise Error(f"{path.name}: expected either a mutant, or hunks that use BUG")
     return patch
 

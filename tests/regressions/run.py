@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/env -S python3 -B
 """Shows that regression scenarios still reach the bugs whose fixes they guard.
 
 Each scenario must pass, and must fail once its patch has put the bug back. See README.md.
@@ -10,6 +10,7 @@ environment:
 The exit code is 0 if every scenario detects its bug, 1 if one does not, and 2 after an error.
 """
 import argparse
+import itertools
 import json
 import os
 import re
@@ -20,8 +21,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-sys.dont_write_bytecode = True
-from patches import Error, Patch, all_names, patched_sources, read_patch, scenario_of  # noqa: E402
+from patches import Error, Patch, all_names, patched_sources, protocol_of, read_patch, scenario_of
 
 SWITCHES = """#include <cstdlib>
 #include <string_view>
@@ -42,7 +42,9 @@ def short(path: Path) -> str:
 
 def build(root: Path, work: Path, protocol: str, patches: list[Patch]) -> Path:
     """Compiles a plugin with all of the protocol's bugs, each behind its switch."""
-    folder = work / "protocols" / protocol
+    # Each copy has its own include path, so that protocols that build on this one get the original.
+    copy = work / protocol
+    folder = copy / "protocols" / protocol
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     unit = SWITCHES + "".join(f'static const bool {p.switch} = seedbed_has_bug("{p.name}");\n'
@@ -53,15 +55,16 @@ def build(root: Path, work: Path, protocol: str, patches: list[Patch]) -> Path:
         (folder / file).write_text(text.replace(f'.name = "{protocol}",', f'.name = "patched_{protocol}",'))
         if file.endswith(".cpp"):
             unit += f'#include "protocols/{protocol}/{file}"\n'
-    (work / f"{protocol}.cpp").write_text(unit + ENTRY % protocol)
+    (copy / f"{protocol}.cpp").write_text(unit + ENTRY % protocol)
     compiler = shlex.split(os.environ.get("CXX") or "c++")
     cache = ["ccache"] if shutil.which("ccache") else []
     flags = ["-std=c++20", "-w", "-O0", "-fPIC", "-ffp-contract=off", "-I.", f"-I{root}"]
     for command in ([*cache, *compiler, *flags, "-c", f"{protocol}.cpp"],
-                    [*compiler, "-shared", f"{protocol}.o", "-o", f"{protocol}.so"]):
-        done = subprocess.run(command, cwd=work, stderr=subprocess.PIPE, text=True, errors="replace")
+                    [*compiler, "-shared", f"{protocol}.o", "-o", f"../{protocol}.so"]):
+        done = subprocess.run(command, cwd=copy, stderr=subprocess.PIPE, text=True, errors="replace")
         if done.returncode != 0:
-            raise Error("\n".join([*done.stderr.splitlines()[:30], f"the patched {protocol} does not compile"]))
+            errors = done.stderr.splitlines()[:30]
+            raise Error("\n".join([*errors, f"the patched {protocol} does not compile"]))
     return work / f"{protocol}.so"
 
 
@@ -128,36 +131,35 @@ def select(root: Path, arguments: list[str]) -> list[str]:
     names = all_names(root)
     selected = set() if arguments else set(names)
     for argument in arguments:
-        matches = {name for name in names if Path(argument).stem in (name, name.split("-")[0])}
-        if not matches:
-            raise Error(f"{argument}: no regression scenario of this name or protocol expects a pass")
-        selected |= matches
+        matches = {name for name in names if Path(argument).stem in (name, protocol_of(name))}
+        selected |= matches or {Path(argument).stem}  # Reading an unknown name reports the error.
     return sorted(selected)
 
 
-def verify_all(options: argparse.Namespace) -> bool:
+def verify_protocol(protocol: str, names: list[str], options: argparse.Namespace) -> bool:
     root = options.root
-    selected = [read_patch(root, name) for name in select(root, options.names)]
-    existing = [read_patch(root, path.stem) for path in sorted((root / "tests/regressions").glob("*.patch"))]
-    results = []
-    for protocol in sorted({patch.protocol for patch in selected}):
-        # The plugin has the same contents for every selection, so ccache can reuse it.
-        compiled = [patch for patch in existing if patch.protocol == protocol and patch.hunks]
-        patches = [patch for patch in selected if patch.protocol == protocol]
-        if options.dry_run:
-            patched_sources(root / "protocols" / protocol, compiled)
-            continue
-        library = build(root, options.work, protocol, compiled) if any(p.hunks for p in patches) else None
-        results += [verify(patch, library, options) for patch in patches]
-    return all(results)
+    selected = [read_patch(root, name) for name in names]
+    # The plugin has the same contents for every selection, so ccache can reuse it.
+    paths = sorted((root / "tests/regressions").glob(f"{protocol}-*.patch"))
+    patches = [read_patch(root, path.stem) for path in paths]
+    if options.dry_run:
+        patched_sources(root / "protocols" / protocol, patches)
+        return True
+    needs_plugin = any(patch.hunks for patch in selected)
+    library = build(root, options.work, protocol, patches) if needs_plugin else None
+    return all([verify(patch, library, options) for patch in selected])
 
 
 def main() -> int:
-    try:
-        return 0 if verify_all(parse_options()) else 1
-    except (Error, OSError) as error:
-        print(error, file=sys.stderr)
-        return 2
+    options = parse_options()
+    code = 0
+    for protocol, names in itertools.groupby(select(options.root, options.names), protocol_of):
+        try:
+            code = max(code, 0 if verify_protocol(protocol, list(names), options) else 1)
+        except (Error, OSError) as error:
+            print(error, file=sys.stderr, flush=True)
+            code = 2
+    return code
 
 
 if __name__ == "__main__":
