@@ -11,5 +11,6 @@ settle: 10s
 network: { latency: 10ms }
 workload: { kind: kv, clients: 3, rate: 30/s, keys: 1, timeout: 2s, mix: { read: 0%, write: 100%, cas: 0% } }
 chaos: [{ at: 1s, crash: n2, for: 15s }]
+check: [{ name: timeouts-end, always: time < 22s or not info operation }]
 expect: pass
 rules: true
