@@ -7,7 +7,7 @@ protocol: hotstuff
 nodes: 4
 duration: 2s
 settle: 3s
-workload: { kind: kv, clients: 2, rate: 10/s }
+workload: { kind: kv, clients: 2, rate: 10/s, operations: 24 }
 chaos: [{ at: 0s, replay: 3, only: SignedRequest, on: { from: n1, to: n2 }, for: 2s }]
 check: [{ name: no-view-change, always: all(timeout == 500ms) }]
 expect: pass

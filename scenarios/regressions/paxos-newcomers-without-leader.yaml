@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: newcomers-without-leader
 about: >-
-  n1 crashes after a membership change is chosen but before n4 and n5 learn of it. A candidate needs a promise from one
+  n1 is killed after a membership change is chosen but before n4 and n5 learn of it. A candidate needs a promise from one
   of them, and they cannot vote until they know that they are members, so the candidate must tell them.
 protocol: paxos
 with: { alpha: 16 }
@@ -16,6 +16,6 @@ chaos:
   - { at: 0.5s, campaign: n1 }
   - { at: 0.9s, isolate: [n4, n5], for: 600ms }
   - { at: 1s, change_membership: [n2, n4, n5] }
-  - { at: 1.1s, crash: n1, for: 500ms }
+  - { at: 1.1s, kill: n1 }
 expect: pass
 rules: true

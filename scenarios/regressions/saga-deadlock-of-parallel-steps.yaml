@@ -22,5 +22,6 @@ workload:
   workflow:
     - { step: flight, participant: airline, compensate: refund }
     - { step: room, participant: hotel, compensate: vacate, after: [] }
+check: [{ name: sagas-complete, sometimes: time > 4s and time < 7s and ok operation }]
 expect: pass
 rules: true

@@ -85,13 +85,14 @@ def problem_of(patch: Patch, built_in: list[str], with_bug: list[str]) -> str:
     correct = run(built_in)
     if correct["verdict"] != "pass":
         return "the scenario does not pass without the bug"
-    # A plugin can get more checks than a built-in protocol, and those would prove nothing.
-    if patch.check not in checks_with(correct, "pass"):
-        return f"the scenario does not evaluate {patch.check}"
-    if not patch.mutant and run(with_bug)["verdict"] != "pass":
-        return "the patched protocol does not pass while BUG is false"
-    result = run(with_bug, patch.name)
-    failed = checks_with(result, "fail")
+    if not patch.mutant:
+        control = run(with_bug)
+        if control["verdict"] != "pass":
+            return "the patched protocol does not pass while BUG is false"
+        # A plugin can get more checks than a built-in protocol, and those would prove nothing.
+        if patch.check in set(checks_with(control, "pass")) - set(checks_with(correct, "pass")):
+            return f"the scenario evaluates {patch.check} only for a plugin"
+    failed = checks_with(run(with_bug, patch.name), "fail")
     if patch.check in failed:
         return ""
     return f"the bug fails {', '.join(failed) or 'no check'}, but must fail {patch.check}"
