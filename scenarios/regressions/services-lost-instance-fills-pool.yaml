@@ -2,7 +2,7 @@
 name: lost-instance-fills-pool
 about: >-
   One of four instances is lost, and nothing steers calls away from it. Its quarter of 30 calls per second, with a timeout of 1s,
-  needs 7.5 slots of a pool of 5. The recovery guarantee assumed that only that quarter fails, and must not apply here.
+  needs 7.5 slots of a pool of 5. That is overload, so the service must recover at a lower load.
 protocol: services
 with: { pool: 5, timeout: 1s, balance: round_robin, ejection: false, breaker: false }
 nodes: 5

@@ -46,8 +46,14 @@ std::string evidence_of_overload(const Run& run, Time since) {
     }
   }
   const SharedLog<Time>& late = world.history().late_responses();
-  if (late.empty() || late[late.last_index()] < since) return "";
-  return "responses arrived after their timeouts";
+  if (!late.empty() && late[late.last_index()] >= since) {
+    return "responses arrived after their timeouts";
+  }
+  const auto succeeded = [&](const Operation& op) {
+    return op.invoked_at > since && op.completion == Completion::kOk;
+  };
+  if (!has_lost_a_node(run) || std::ranges::none_of(world.history().operations(), succeeded)) return "";
+  return "fewer servers were left for the same load";
 }
 
 /// Whether requests time out even without faults, at the load of clients that retry as often as
@@ -123,7 +129,7 @@ void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension&
   }
   if (extension.overload.empty() && is_overloaded) {
     extension.overload = overload;
-    extension.is_relieved = extension.is_relieved || lacks_capacity(run);
+    extension.is_relieved = extension.is_relieved || has_lost_a_node(run) || lacks_capacity(run);
   }
   const Duration wait = std::max(extension.calm, 2_s);
   extension.examined_from = run.world().now() + wait;
