@@ -68,6 +68,7 @@ class Site : public Process<Site, Prepared, Commit, Abort, Agree, Refuse> {
 struct Consistent {
   static constexpr std::string_view kName = "consistent";
   static void after(const Servers<Site>& sites, NodeId n, const Site&, Report& report) {
+    report.examined();
     std::set<Phase> phases;
     for (const NodeId each : ServerSet::first(sites.count())) {
       if (const Site* site = sites[each]) phases.insert(site->phase());
@@ -287,6 +288,7 @@ struct ReadsAgree {
   PerNode<std::optional<std::uint32_t>> done_by_other;
   void after(const Servers<Client>& clients, NodeId n, const Client& client, Report& report) {
     if (client.done == 0) return;
+    report.examined();
     const Client& other = *clients[NodeId{9 - n.value}];
     if (!done_by_other[n]) done_by_other[n] = other.done;
     if (client.value && other.value && client.value != other.value) {

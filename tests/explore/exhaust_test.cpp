@@ -55,7 +55,7 @@ Scenario scenario_with(ExhaustBounds bounds, std::uint32_t nodes = 3) {
 
 struct Anything {
   static constexpr std::string_view kName = "anything";
-  static void after(const auto&, NodeId, const auto&, Report&) {}
+  static void after(const auto&, NodeId, const auto&, Report& report) { report.examined(); }
 };
 
 template <class Rules>
@@ -242,6 +242,7 @@ TEST(Exhaust, KeepsTheOrdersThatAnInvariantCanTellApart) {
 struct AllAreGreeted {
   static constexpr std::string_view kName = "all_are_greeted";
   static void at_end(const Servers<Greeter<Remembers>>& servers, Report& report) {
+    report.examined();
     for (const NodeId n : ServerSet::first(servers.count())) {
       if (servers[n]->rules.heard.empty()) report.fail("alone", {n}, "it was not greeted");
     }

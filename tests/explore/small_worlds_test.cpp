@@ -117,8 +117,8 @@ std::vector<SmallWorld> commit_mutants() {
   return {
       {commit, {}, "reader-aborts", "agreement", 17},
       {commit, {duplicates(0)}, "votes-unforced", "unanimity", 12},
-      {commit, {duplicates(0)}, "presumes-commit", "agreement", 13},
-      {commit, {duplicates(0)}, "commits-on-timeout", "unanimity", 10},
+      {commit, {duplicates(0)}, "presumes-commit", "agreement", 12},
+      {commit, {duplicates(0)}, "commits-on-timeout", "unanimity", 9},
       {commit, {duplicates(0)}, "releases-early", "locks_held", 9},
       {commit, {two, timeouts(2), crashes(0), duplicates(0)}, "forgets-decision", "agreement", 15},
       {commit,

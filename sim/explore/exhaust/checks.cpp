@@ -4,6 +4,7 @@
 #include <optional>
 #include <variant>
 
+#include "sim/base/list_text.h"
 #include "sim/run/workload_checks.h"
 
 namespace seedbed::exhaustive {
@@ -12,6 +13,16 @@ namespace {
 
 constexpr const char* kNotSelected = "not listed under `check:`";
 constexpr const char* kRestsOnTime = "it depends on time";
+
+/// Whether the history still lacks a success of the functions that the check examines.
+bool is_too_short(const History& history, const WorkloadCheck& check) {
+  for (std::size_t i = 0; i < history.completions(); ++i) {
+    const History::Completed op = history.completed(i);
+    if (op.completion == Completion::kOk && list_contains(check.examines, op.function))
+      return false;
+  }
+  return !check.examines.empty();
+}
 
 }  // namespace
 
@@ -124,6 +135,9 @@ bool Checks::history_fails(const Run& run) {
     if (entry.is_final) continue;
     if (result == nullptr) {
       if (!entry.reason.empty()) entry.reason = std::get<NotChecked>(outcome).reason;
+    } else if (result->verdict == Verdict::kUnknown &&
+               is_too_short(run.world().history(), *entry.of_history)) {
+      if (!entry.reason.empty()) entry.reason = result->note;
     } else if (result->verdict == Verdict::kUnknown) {
       entry.reason = "it is undecided for a history: " + result->note;
       entry.is_final = entry.is_undecided = true;

@@ -69,6 +69,17 @@ std::string DescribedState::value(std::size_t part) const {
 std::vector<std::string> DescribedState::items(std::size_t part) const {
   std::vector<std::string> texts;
   for (const std::size_t item : children(part)) texts.push_back(value(item));
+  if (!texts.empty() || !raw(part).starts_with('[') || !raw(part).ends_with(']')) return texts;
+  // A list that prints itself has no parts, so it is abridged word by word.
+  const std::string list = value(part);
+  texts.emplace_back();
+  for (const char c : list.substr(1, list.size() - 2)) {
+    if (c == ' ') {
+      texts.emplace_back();
+    } else {
+      texts.back() += c;
+    }
+  }
   return texts;
 }
 
