@@ -75,11 +75,9 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
 }
 
 /// There is no guarantee if a request's five message delays and their fsyncs can exceed the
-/// timeout, or if a snapshot after every batch can saturate the disk even without faults.
+/// timeout.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
-  const auto p = bind_parameters<Parameters>(values);
-  const Duration timeout = p.timeout;
-  if (p.checkpoint == 1 && world.disk.bandwidth != 0) return std::nullopt;
+  const Duration timeout = bind_parameters<Parameters>(values).timeout;
   if (slowest_message(world) * 5 + world.disk.sync.max * 4 >= timeout) return std::nullopt;
   return timeout * 20 + world.disk.restart + after_stalled_streams(world);
 }
