@@ -7,6 +7,8 @@
 
 #include "protocols/crdt/text.h"
 #include "protocols/crdt/types.h"
+#include "sim/chaos/fault.h"
+#include "sim/world/leader_timeouts.h"
 
 namespace seedbed::crdt {
 
@@ -49,6 +51,14 @@ std::string describe_mismatch(const Device& d, const Updates& updates) {
     return letter.dot != u->entry.dot || letter.deleted != deleted.contains(letter.dot);
   });
   return lost == 0 ? "" : fmt::format("has a text that lacks {} of {} edits", lost, updates.size());
+}
+
+VersionVector known_to_any(const Devices& devices) {
+  VersionVector all;
+  for (NodeId n{1}; n.value <= devices.count(); ++n.value) {
+    if (devices[n] != nullptr) all.merge(devices[n]->known());
+  }
+  return all;
 }
 
 }  // namespace
@@ -119,19 +129,46 @@ void EditsKept::after(const Devices& devices, NodeId n, const Device& d, Report&
                 edit_name({n.value, acknowledged}) +
                     " was acknowledged, but is missing from that device's disk");
   }
-  acknowledged = std::max(acknowledged, d.acknowledged());
+  if (d.acknowledged() <= acknowledged) return;
+  acknowledged = d.acknowledged();
+  quiet_since_ = std::max(quiet_since_, devices.world().now());
+}
+
+/// The rounds allow for a relay that has failed, for two hops, and for lost messages.
+void EditsKept::configure(const Parameters& parameters, const WorldConfig& world) {
+  constexpr std::int64_t kRounds = 10;
+  convergence_time_ =
+      (parameters.sync + slowest_message(world) * 2 + world.disk.sync.max) * kRounds;
+}
+
+void EditsKept::on_fault(const Devices&, const FaultRecord& fault, Report&) {
+  quiet_since_ = std::max(quiet_since_, fault.until.value_or(fault.at));
+}
+
+std::string unfinished(const World& world) {
+  const Devices devices(world);
+  const VersionVector all = known_to_any(devices);
+  for (NodeId n{1}; n.value <= devices.count(); ++n.value) {
+    if (devices[n] == nullptr || devices[n]->known() == all) continue;
+    return fmt::format("{} had not received all edits when the run ended", to_text(n));
+  }
+  return "";
 }
 
 /// The edits that a permanently lost device never sent are lost with it.
 void EditsKept::at_end(const Devices& devices, Report& report) {
-  VersionVector all;
-  for (NodeId n{1}; n.value <= devices.count(); ++n.value) {
-    if (devices[n] != nullptr) all.merge(devices[n]->known());
-  }
+  const VersionVector all = known_to_any(devices);
   if (!all.counts.empty()) report.examined();
-  const Updates updates = ledger_.between({}, all);
+  const bool has_had_time = devices.world().now() - quiet_since_ >= convergence_time_;
   for (NodeId n{1}; n.value <= devices.count(); ++n.value) {
-    const std::string wrong = devices[n] == nullptr ? "" : describe_mismatch(*devices[n], updates);
+    const Device* const d = devices[n];
+    if (d == nullptr) continue;
+    const VersionVector& expected = has_had_time ? all : d->known();
+    if (expected != all) {
+      report.skip(fmt::format("the devices may need {} to converge; increase `settle`",
+                              to_text(convergence_time_)));
+    }
+    const std::string wrong = describe_mismatch(*d, ledger_.between({}, expected));
     if (wrong.empty()) continue;
     return report.fail("edits are missing in the end", {n}, to_text(n) + " " + wrong);
   }

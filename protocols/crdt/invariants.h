@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -104,15 +105,23 @@ class RunsStayWhole {
   PerNode<std::vector<Origin>> origins_;  // Indexed by the count of a letter's dot.
 };
 
+/// Why the devices may still converge: one of them lacks an edit of another. Otherwise "".
+std::string unfinished(const World& world);
+
+/// A device that lacks edits at the end violates this only if it has had the time to receive them.
 class EditsKept {
  public:
   static constexpr std::string_view kName = "edits_kept";
   static constexpr std::string_view kVacuousIf = "no edit was made";
   void after(const Devices& devices, NodeId n, const Device& d, Report& report);
+  void configure(const Parameters& parameters, const WorldConfig& world);
+  void on_fault(const Devices&, const FaultRecord& fault, Report&);
   void at_end(const Devices& devices, Report& report);
 
  private:
   Ledger ledger_;
+  Duration convergence_time_;
+  Time quiet_since_;  // The time of the last edit, or the end of the last fault.
   PerNode<std::uint64_t> acknowledged_;
 };
 

@@ -86,13 +86,8 @@ constexpr std::array kMeasures = {
         "size of the largest replica at the end, including tombstones and the version vector",
         kShapiro)};
 
-/// A device serves its user as soon as it has restarted. With `sends: state` every merge saves the
-/// whole document, and a growing text can overload a slow disk without any fault.
-std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
-  constexpr std::uint64_t kFastDisk = 100'000'000;  // In bits per second.
-  const bool is_slow = world.disk.bandwidth != 0 && world.disk.bandwidth < kFastDisk;
-  const auto p = bind_parameters<Parameters>(values);
-  if (is_slow && p.sends == Sends::kState && p.type == Type::kText) return std::nullopt;
+/// A device serves its user as soon as it has restarted.
+std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
   return world.disk.restart + 500_ms;
 }
 
@@ -151,6 +146,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Device>,
     .deploy = deploy,
     .topics = kTopics,
+    .unfinished = unfinished,
     .cannot_recover = cannot_recover,
     .count_writes = count_writes,
 };
