@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/check/history/check_report.h"
 #include "sim/run/lookups.h"
 #include "sim/workload/tables.h"
 #include "sim/workload/workload.h"
@@ -78,7 +79,8 @@ class AuditedRegister {
   void read(const RecordedOp& op, const Edn& value) { reads_.emplace_back(&op, value); }
   void read_again(const RecordedOp& op, const Edn& value) { reads_ = {{&op, value}}; }
 
-  void count(WriteCounts& counts) const {
+  /// In a linearizable history, each write that precedes a final read took effect.
+  void count(WriteCounts& counts, bool is_linearizable = false) const {
     ByValue<std::uint64_t> written_until;
     for (const auto& [op, value] : writes_) {
       written_until[value] = std::max(written_until[value], op->returned);
@@ -94,7 +96,7 @@ class AuditedRegister {
     for (const auto& [op, value] : writes_) {
       if (!op->ok()) continue;
       ++counts.acknowledged;
-      if (survivors.contains(value)) continue;
+      if (survivors.contains(value) || (is_linearizable && op->returned < last_read)) continue;
       const bool is_lost = newest < op->invoked && op->returned < last_read;
       ++(is_lost ? counts.lost : counts.unverified);
     }
@@ -129,14 +131,29 @@ WriteCounts count_each(const auto& by_key) {
   return counts;
 }
 
-WriteCounts audit_kv(const Recorded& recorded) {
+WriteCounts audit_kv(const Recorded& recorded, bool is_linearizable = false) {
   ByValue<AuditedRegister> keys;
   for (const RecordedOp& op : recorded.operations) {
     if (op.is("write")) keys[op.key].write(op, op.value);
     if (op.is("cas")) keys[op.key].write(op, item_at(op.value, 1));
     if (op.is("read") && is_final(recorded, op)) keys[op.key].read(op, op.value);
   }
-  return count_each(keys);
+  WriteCounts counts;
+  for (const auto& [key, audited] : keys) audited.count(counts, is_linearizable);
+  return counts;
+}
+
+/// The budget is linear, so that counting never costs as much as a hard search.
+bool is_quickly_linearized(const RunHistory& history) {
+  constexpr std::uint64_t kStepsPerOperation = 1'000;
+  CheckOptions options{.level = "linearizable"};
+  options.budget.steps = kStepsPerOperation * history.operations.size();
+  const CheckInput input{.text = "", .format = "", .part = "", .run = &history};
+  try {
+    return find_history_check("kv")->judge(input, options).verdict == Verdict::kPass;
+  } catch (const history::BadHistory&) {
+    return false;  // An adapter may record operations that this model does not have.
+  }
 }
 
 WriteCounts audit_transactions(const Recorded& recorded) {
@@ -315,7 +332,10 @@ WriteCounts audit_history(const Run& run) {
     recorded.settled =
         first_final == history.operations.end() ? RecordedOp::kNever : first_final->invoked - 1;
   }
-  return audit_writes(recorded, history.summary->model);
+  const WriteCounts counts = audit_writes(recorded, history.summary->model);
+  const bool may_verify =
+      history.summary->model == "kv" && counts.lost == 0 && counts.unverified > 0;
+  return may_verify && is_quickly_linearized(history) ? audit_kv(recorded, true) : counts;
 }
 
 /// A restarted client skips the scripted operations that it missed, and their request ids. The
