@@ -18,6 +18,8 @@ namespace seedbed {
 
 namespace {
 
+constexpr std::string_view kCheckPrefix = "check.";
+
 std::int64_t billionths(Int128 part, Int128 whole = 1) {
   return static_cast<std::int64_t>(
       std::min<Int128>(part * Quantity::kOne / whole, RunFigures::kNever - 1));
@@ -27,6 +29,10 @@ void add_result(const Run& run, const Result& r, RunFigures& out) {
   out.add("seed", r.seed);
   out.add("verdict", static_cast<int>(r.verdict));
   out.add("as_expected", r.as_expected);
+  for (const CheckResult& check : r.checks) {
+    if (check.verdict != Verdict::kFail) out.add_check(check.name, check.verdict == Verdict::kPass);
+  }
+  for (const NotChecked& check : r.not_checked) out.add_check(check.name, false);
   out.add("timed_out", r.timed_out);
   out.add("sent", r.messages.sent);
   if (r.longest_gap) out.add("longest_gap", r.longest_gap->length);
@@ -193,6 +199,24 @@ const std::vector<std::int64_t>& RunFigures::operator[](std::string_view name) c
 std::optional<std::int64_t> RunFigures::value(std::string_view name) const {
   const std::vector<std::int64_t>& list = (*this)[name];
   return list.empty() ? std::nullopt : std::optional(list.front());
+}
+
+void RunFigures::add_check(std::string_view check, bool passed) {
+  add(fmt::format("{}{}", kCheckPrefix, check), passed);
+}
+
+bool RunFigures::passed(std::string_view check) const {
+  return count(fmt::format("{}{}", kCheckPrefix, check)) != 0;
+}
+
+std::vector<std::string> RunFigures::open_checks() const {
+  std::vector<std::string> checks;
+  for (const auto& [name, list] : lists_) {
+    if (name.starts_with(kCheckPrefix) && count(name) == 0) {
+      checks.push_back(name.substr(kCheckPrefix.size()));
+    }
+  }
+  return checks;
 }
 
 std::vector<std::int64_t> RunFigures::latencies() const {

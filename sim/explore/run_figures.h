@@ -54,6 +54,11 @@ class RunFigures {
     return static_cast<std::uint64_t>(value(name).value_or(0));
   }
   std::uint64_t seed() const { return count("seed"); }
+  /// Records whether a check passed, or was left unevaluated or undecided.
+  void add_check(std::string_view check, bool passed);
+  bool passed(std::string_view check) const;
+  /// Returns the checks that were left unevaluated or undecided.
+  std::vector<std::string> open_checks() const;
   /// Returns the latencies of all acknowledged operations, in ascending order.
   std::vector<std::int64_t> latencies() const;
 

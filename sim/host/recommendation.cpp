@@ -7,6 +7,7 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "sim/host/format.h"
@@ -30,6 +31,33 @@ std::string contenders_of(const CaseRows& rows) {
   if (rows.size() > kMaxNames) names.push_back(fmt::format("{} more", rows.size() - kMaxNames));
   return fmt::format("{}", fmt::join(names, ", "));
 }
+
+std::size_t runs_that_pass(const BenchRow& row, const std::string& check) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(row.runs, [&](const RunFigures& run) { return run.passed(check); }));
+}
+
+/// Returns why a row must not win, or "". It may look better only because it has left work undone:
+/// it left a check open that a rival always passed, or it never passed one that a rival did.
+std::string missing_evidence(const BenchRow& row, const CaseRows& rivals) {
+  std::set<std::string> open;
+  for (const RunFigures& run : row.runs) {
+    for (std::string& check : run.open_checks()) open.insert(std::move(check));
+  }
+  for (const std::string& check : open) {
+    const std::size_t own = runs_that_pass(row, check);
+    for (const BenchRow* rival : rivals) {
+      const std::size_t theirs = runs_that_pass(*rival, check);
+      if (theirs == 0 || (own > 0 && theirs < rival->runs.size())) continue;
+      return fmt::format("{} left `{}` unchecked in {} of {}, whereas {} passed it",
+                         contender_of(row), check, row.runs.size() - own,
+                         count_of(row.runs.size(), "run"), contender_of(*rival));
+    }
+  }
+  return "";
+}
+
+constexpr std::string_view kLessChecked = "No winner: the best setting passed fewer checks";
 
 /// Returns the fraction of the objective's allowance that the value uses; more than 1 is a miss.
 double allowance_used(const Objective& objective, std::int64_t value) {
@@ -101,16 +129,28 @@ void recommend_by_slo(Recommendation& r) {
     r.headline = alone ? "The SLO is not met" : "No winner: no setting meets the SLO on every seed";
     return explain_misses(r);
   }
-  const BenchRow& best = *meeting.front();
-  const std::string seeds = count_of(best.runs.size(), "seed");
+  const std::string seeds = count_of(meeting.front()->runs.size(), "seed");
   if (alone) {
-    r.winner = &best;
+    r.winner = meeting.front();
     r.headline = fmt::format("The SLO is met in every run ({})", seeds);
     return;
   }
   r.reasons.push_back(fmt::format(
       "{} of {} settings {} the SLO in every run ({}): {}", meeting.size(), r.rows.size(),
       meeting.size() == 1 ? "meets" : "meet", seeds, contenders_of(meeting)));
+  for (const BenchRow* row : CaseRows(meeting)) {
+    std::string why = missing_evidence(*row, r.rows);
+    if (why.empty()) continue;
+    r.reasons.push_back(std::move(why));
+    std::erase(meeting, row);
+  }
+  if (meeting.empty()) {
+    r.headline = kLessChecked;
+    return;
+  }
+  std::ranges::stable_partition(
+      r.rows, [&](const BenchRow* row) { return std::ranges::count(meeting, row) > 0; });
+  const BenchRow& best = *meeting.front();
   if (meeting.size() > 1 && slo_rank_of(meeting[0]) == slo_rank_of(meeting[1])) {
     r.headline = "No single winner: several settings meet the SLO with the same margin";
     return;
@@ -189,6 +229,11 @@ void recommend_by_dominance(Recommendation& r) {
     if (head_to_head(*best, *rival).dominates()) continue;
     const bool swap = head_to_head(*best, *rival).better.empty();
     return swap ? explain_draw(*rival, *best, r) : explain_draw(*best, *rival, r);
+  }
+  if (std::string why = missing_evidence(*best, r.rows); !why.empty()) {
+    r.headline = kLessChecked;
+    r.reasons.push_back(std::move(why));
+    return;
   }
   r.winner = best;
   r.headline = "Recommended: " + contender_of(*best);
