@@ -101,7 +101,11 @@ void Client::on(Context& ctx, const AwaitServers& m) {
   ctx.after(wait, AwaitServers{m.waited + wait});
 }
 
-/// Arms the timer for the next step of a client that has become idle.
+bool Client::overlaps_operations() const {
+  return plan_->config.maelstrom.open_loop && plan_->open_loop() && final_rounds_ == 0;
+}
+
+/// Arms the timer for the client's next step.
 void Client::schedule(Context& ctx, Duration think) {
   const Time now = ctx.true_now();
   if (!queued_.empty()) {
@@ -109,6 +113,9 @@ void Client::schedule(Context& ctx, Duration think) {
   } else if (plan_->is_listed()) {
     if (sequence_ >= plan_->quota(number_)) return;
     ctx.after(plan_->wait(now, number_, sequence_), NextOperation{});
+  } else if (overlaps_operations()) {
+    due_ = now + plan_->wait(now, number_, sequence_);
+    await_turn(ctx);
   } else if (final_rounds_ == 0) {
     const bool paced = plan_->open_loop() && plan_->may_start(now, number_, sequence_);
     due_ = paced ? shared(ctx).generator.reserve(*plan_, turn(ctx)) : now + think;
@@ -118,7 +125,13 @@ void Client::schedule(Context& ctx, Duration think) {
               NextOperation{});
   } else if (plan_->config.all_read_back && final_rounds_ == 1) {
     ctx.after((plan_->read_back_at - plan_->until) / 2, ReadBack{});
+  } else {
+    note_finished(ctx);
   }
+}
+
+void Client::note_finished(Context& ctx) const {
+  if (open_.empty()) shared(ctx).finished.insert(ctx.self());
 }
 
 void Client::await_turn(Context& ctx) {
@@ -134,6 +147,8 @@ void Client::on(Context& ctx, const Extend& extension) {
 
 void Client::on(Context& ctx, const NextOperation&) {
   const Duration timeout = plan_->config.timeout;
+  // A fast clock must not bring forward an arrival that is due after the clients stop.
+  const Time starts = overlaps_operations() ? std::max(due_, ctx.true_now()) : ctx.true_now();
   if (!queued_.empty()) {
     // Servers that are down must not use up the time for reading the others.
     const Duration window = plan_->read_back_at - plan_->until;
@@ -145,12 +160,16 @@ void Client::on(Context& ctx, const NextOperation&) {
   } else if (plan_->is_listed()) {
     begin(ctx, plan_->listed[number_][sequence_], kNobody, timeout);
   } else if (final_rounds_ > 0) {
-    if (auto call = next_final_poll(ctx)) begin(ctx, std::move(*call), kNobody, timeout);
-  } else if (plan_->may_start(ctx.true_now(), number_, sequence_)) {
+    std::optional<Call> poll = next_final_poll(ctx);
+    if (!poll) return note_finished(ctx);
+    begin(ctx, std::move(*poll), kNobody, timeout);
+  } else if (plan_->may_start(starts, number_, sequence_)) {
     begin(ctx, shared(ctx).generator.next(*plan_, turn(ctx)), kNobody, timeout);
   } else {
     idle_ = ctx.after(plan_->until_read_back(ctx.true_now()), ReadBack{});
+    return;
   }
+  if (overlaps_operations()) schedule(ctx, {});
 }
 
 void Client::on(Context& ctx, const ReadBack&) {
@@ -187,7 +206,11 @@ void Client::queue_probes(Context& ctx, kv::Key key) {
   const std::uint64_t bits = hash_of(plan_->seed, hash_text("probe"), number_, sequence_);
   if (plan_->is_listed() || !decide(bits, plan_->config.probe)) return;
   for (std::uint32_t n = 0; n < ctx.initial_servers(); ++n) {
-    queued_.push_back({call_of({.key = key}), kNobody});
+    if (overlaps_operations()) {
+      begin(ctx, call_of({.key = key}), kNobody, plan_->config.timeout);
+    } else {
+      queued_.push_back({call_of({.key = key}), kNobody});
+    }
   }
 }
 
@@ -218,25 +241,26 @@ NodeId Client::own_server(const Context& ctx) const {
 // --- requests
 
 void Client::begin(Context& ctx, Call call, NodeId server, Duration timeout) {
-  Open& open = open_.emplace(Open{});
+  Open& open = open_[sequence_];
+  open.sequence = sequence_;
+  open.is_awaited = !overlaps_operations();
   open.call = std::move(call);
   open.server = server ? server : own_server(ctx);
   open.timeout = timeout;
   ++sequence_;
-  if (is(kBroadcastWorkload)) return begin_broadcast(ctx);
+  if (is(kBroadcastWorkload)) return begin_broadcast(ctx, open);
   if (is(kKvWorkload)) {
     open.operation = ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.command);
-    return request(ctx, name_of(open.call.command.function), "");
+    return request(ctx, open, name_of(open.call.command.function), "");
   }
   open.operation =
       ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.function, open.call.value);
-  if (is(kLogWorkload)) return begin_of_log(ctx);
-  request(ctx, open.call.function, open.call.value);
+  if (is(kLogWorkload)) return begin_of_log(ctx, open);
+  request(ctx, open, open.call.function, open.call.value);
 }
 
 /// The history names the server: a broadcast is [value server], and a read is [server nil].
-void Client::begin_broadcast(Context& ctx) {
-  Open& open = open_.value();
+void Client::begin_broadcast(Context& ctx, Open& open) {
   const std::vector<std::int64_t> numbers = numbers_in(open.call.value);
   const bool reads = open.call.function == "read";
   const std::int64_t server = reads ? numbers.at(0) : numbers.size() > 1 ? numbers[1] : 0;
@@ -245,26 +269,26 @@ void Client::begin_broadcast(Context& ctx) {
                           : fmt::format("[{} {}]", numbers.at(0), open.server.value);
   open.operation =
       ctx.history().invoke(ctx.true_now(), ctx.self(), open.call.function, open.call.value);
-  if (open.call.function == "retract") return finish(ctx, Completion::kFail);  // No such request.
-  request(ctx, open.call.function, std::to_string(numbers[0]));
+  // Maelstrom has no such request.
+  if (open.call.function == "retract") return finish(ctx, open, Completion::kFail);
+  request(ctx, open, open.call.function, std::to_string(numbers[0]));
 }
 
-void Client::begin_of_log(Context& ctx) {
-  const Call& call = open_.value().call;
+void Client::begin_of_log(Context& ctx, Open& open) {
+  const Call& call = open.call;
   const std::vector<std::int64_t> numbers = numbers_in(call.value);
-  if (call.function == "poll") return request(ctx, "poll", edn_of(positions_));
+  if (call.function == "poll") return request(ctx, open, "poll", edn_of(positions_));
   if (call.function == "send") {
-    return request(ctx, "send", fmt::format("[{}]", fmt::join(numbers, " ")));
+    return request(ctx, open, "send", fmt::format("[{}]", fmt::join(numbers, " ")));
   }
-  if (numbers.empty() || final_rounds_ > 0) return assign(ctx);
-  request(ctx, kListOffsets, call.value);
+  if (numbers.empty() || final_rounds_ > 0) return assign(ctx, open);
+  request(ctx, open, kListOffsets, call.value);
 }
 
-void Client::request(Context& ctx, std::string_view type, std::string_view value) {
-  Open& open = open_.value();
+void Client::request(Context& ctx, Open& open, std::string_view type, std::string_view value) {
   open.request = type;
   open.message_id = ++shared(ctx).message_ids[ctx.self()];
-  open.give_up = ctx.after(open.timeout, GiveUp{sequence_ - 1});
+  open.give_up = ctx.after(open.timeout, GiveUp{open.sequence});
   if (is_side_request(type)) ++ctx.history().side_requests(type).sent;
   if (open.server.value > ctx.most_servers()) return;  // A script named a server that is not there.
   const std::string body =
@@ -276,21 +300,23 @@ void Client::request(Context& ctx, std::string_view type, std::string_view value
 
 // --- responses
 
-/// Anything but the response to the open request is ignored.
+/// Anything but the response to an open request is ignored.
 void Client::on(Context& ctx, const Line& line) {
-  if (!open_) return;
+  if (open_.empty()) return;
   read_object(line.text, [&](const Value& message) {
     const Value& body = *message.get("body");
     const Value* const to = body.get("in_reply_to");
-    if (to != nullptr && *to == Value::of(open_.value().message_id)) on_response(ctx, body);
+    if (to == nullptr) return;
+    for (auto& [sequence, open] : open_) {
+      if (*to == Value::of(open.message_id)) return on_response(ctx, open, body);
+    }
   });
 }
 
-void Client::on_response(Context& ctx, const Value& body) {
-  const Open& open = open_.value();
+void Client::on_response(Context& ctx, Open& open, const Value& body) {
   const std::string_view type = open.request;
   ctx.cancel(open.give_up);
-  if (const auto code = error_in(body)) return on_error(ctx, *code);
+  if (const auto code = error_in(body)) return on_error(ctx, open, *code);
   Value result;
   try {
     result = check_response(body, type, plan_->config.kind->service);
@@ -299,78 +325,77 @@ void Client::on_response(Context& ctx, const Value& body) {
   } catch (const AssertionFailed& wrong) {
     History::Malformed& malformed = ctx.history().malformed(type);
     if (malformed.count++ == 0) malformed.first = shown(wrong.what());
-    return finish_unknown(ctx);
+    return finish_unknown(ctx, open);
   }
   if (is_side_request(type)) ++ctx.history().side_requests(type).succeeded;
-  if (is(kLogWorkload)) return on_log_result(ctx, result);
-  on_result(ctx, result);
+  if (is(kLogWorkload)) return on_log_result(ctx, open, result);
+  on_result(ctx, open, result);
 }
 
-void Client::on_error(Context& ctx, std::int64_t code) {
-  const Open& open = open_.value();
+void Client::on_error(Context& ctx, Open& open, std::int64_t code) {
   if (is(kKvWorkload) && open.request == "read" && code == kNoSuchKey) {
-    return finish(ctx, Completion::kOk);
+    return finish(ctx, open, Completion::kOk);
   }
   if (open.request == "cas" && (code == kNoSuchKey || code == kOtherValue)) {
-    return finish(ctx, Completion::kFail);
+    return finish(ctx, open, Completion::kFail);
   }
   // Maelstrom's checks allow for an add or a broadcast that takes effect despite any error.
   const bool may_happen = open.request == "add" || open.request == "broadcast";
-  if (!is_definite(code) || may_happen) return finish_unknown(ctx);
+  if (!is_definite(code) || may_happen) return finish_unknown(ctx, open);
   ctx.history().note_refusal(open.operation);
-  finish(ctx, Completion::kFail);
+  finish(ctx, open, Completion::kFail);
 }
 
-void Client::on_result(Context& ctx, const Value& result) {
-  const Open& open = open_.value();
+void Client::on_result(Context& ctx, Open& open, const Value& result) {
   const std::string_view type = open.request;
-  if (is(kKvWorkload)) return finish(ctx, Completion::kOk, "", register_value(result));
+  if (is(kKvWorkload)) return finish(ctx, open, Completion::kOk, "", register_value(result));
   if (is(kTxnWorkload)) {
     const auto writes_zero = [](const Call& call) {
       return call.value.find(" 0]") != call.value.npos;
     };
     const bool zero_is_nil = std::ranges::none_of(plan_->config.listed, writes_zero);
-    return finish(ctx, Completion::kOk, completed_txn(open.call.value, result, zero_is_nil));
+    return finish(ctx, open, Completion::kOk, completed_txn(open.call.value, result, zero_is_nil));
   }
-  if (type == "add" || type == "broadcast") return finish(ctx, Completion::kOk, open.call.value);
+  if (type == "add" || type == "broadcast") {
+    return finish(ctx, open, Completion::kOk, open.call.value);
+  }
   std::string value = type == "read" && result.is_nil() ? "[]" : whole_text(result);
   if (type == "echo") value = fmt::format("[{} {}]", open.call.value, value);
   if (is(kBroadcastWorkload)) value = fmt::format("[{} {}]", open.server.value, value);
-  finish(ctx, Completion::kOk, std::move(value));
+  finish(ctx, open, Completion::kOk, std::move(value));
 }
 
 /// A poll counts, and moves the client on, only once its offsets are committed.
-void Client::on_log_result(Context& ctx, const Value& result) {
-  Open& open = open_.value();
+void Client::on_log_result(Context& ctx, Open& open, const Value& result) {
   Generator& generator = shared(ctx).generator;
-  if (open.request == kListOffsets) return assign(ctx);
+  if (open.request == kListOffsets) return assign(ctx, open);
   if (open.request == "send") {
     const std::vector<std::int64_t> sent = numbers_in(open.call.value);
     generator.note_sent(sent.at(0), result.integer());
-    return finish(ctx, Completion::kOk,
+    return finish(ctx, open, Completion::kOk,
                   fmt::format("[[:send {} [{} {}]]]", sent[0], result.integer(), sent.at(1)));
   }
   if (open.request == "poll") {
     open.polled = whole_text(result);
     open.highest = highest_offsets(result);
-    if (!open.highest.empty()) return request(ctx, kCommitOffsets, edn_of(open.highest));
+    if (!open.highest.empty()) return request(ctx, open, kCommitOffsets, edn_of(open.highest));
   }
   for (const auto& [key, offset] : open.highest) {
     const bool has_next = offset < std::numeric_limits<std::int64_t>::max();
     positions_[key] = std::max(positions_[key], has_next ? offset + 1 : offset);
     generator.note_polled(key, offset);
   }
-  finish(ctx, Completion::kOk, fmt::format("[[:poll {}]]", open.polled));
+  finish(ctx, open, Completion::kOk, fmt::format("[[:poll {}]]", open.polled));
 }
 
 /// A new partition is polled from offset 0: Maelstrom asks for the committed offsets, but does not
 /// use them.
-void Client::assign(Context& ctx) {
-  const std::string keys = open_.value().call.value;
+void Client::assign(Context& ctx, Open& open) {
+  const std::string keys = open.call.value;
   Offsets assigned;
   for (const std::int64_t key : numbers_in(keys)) assigned[key] = positions_[key];
   positions_ = std::move(assigned);
-  finish(ctx, Completion::kOk, keys);
+  finish(ctx, open, Completion::kOk, keys);
 }
 
 /// A script without any `assign` polls all partitions.
@@ -383,15 +408,16 @@ void Client::forget_positions() {
 }
 
 /// A request that changes nothing has simply failed. After any other, the client starts afresh.
-void Client::finish_unknown(Context& ctx) {
-  const std::string_view type = open_.value().request;
-  if (type == "read" || type == kListOffsets) return finish(ctx, Completion::kFail);
+void Client::finish_unknown(Context& ctx, Open& open) {
+  const std::string_view type = open.request;
+  if (type == "read" || type == kListOffsets) return finish(ctx, open, Completion::kFail);
   forget_positions();
-  finish(ctx, Completion::kInfo);
+  finish(ctx, open, Completion::kInfo);
 }
 
-void Client::finish(Context& ctx, Completion completion, std::string value, kv::Value read) {
-  const Open open = std::exchange(open_, std::nullopt).value();
+void Client::finish(Context& ctx, Open& open, Completion completion, std::string value,
+                    kv::Value read) {
+  const auto finished = open_.extract(open.sequence);  // It keeps `open` alive until the return.
   const kv::Command& command = open.call.command;
   if (is(kKvWorkload)) {
     ctx.history().complete(ctx.true_now(), open.operation, completion, read);
@@ -401,7 +427,7 @@ void Client::finish(Context& ctx, Completion completion, std::string value, kv::
   } else {
     ctx.history().complete(ctx.true_now(), open.operation, completion, std::move(value));
   }
-  schedule(ctx, plan_->config.think);
+  if (open.is_awaited) schedule(ctx, plan_->config.think);
 }
 
 }  // namespace seedbed::maelstrom

@@ -1,10 +1,12 @@
 // A client that behaves as Maelstrom's do, for all of its workloads. It begins once all programs
-// are initialised, stays with one server, has one request open at a time, and never retries. It
-// exchanges lines of JSON with the programs, so any node may respond to it.
+// are initialised, stays with one server, and never retries. Unless the loop is open, it has one
+// request open at a time. It exchanges lines of JSON with the programs, so any node may respond to
+// it.
 #pragma once
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -33,7 +35,7 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
   void start(Context& ctx, const Recovered&);
   void on(Context& ctx, const AwaitServers& m);
   void on(Context& ctx, const NextOperation&);
-  void on(Context& ctx, const GiveUp&) { finish_unknown(ctx); }
+  void on(Context& ctx, const GiveUp& m) { finish_unknown(ctx, open_.at(m.sequence)); }
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const Extend& extension);
   void on(Context& ctx, const Line& line);
@@ -44,8 +46,10 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
     Call call;
     NodeId server;
   };
-  /// The operation in progress. A poll takes two requests, the second of which commits its offsets.
+  /// An operation in progress. A poll takes two requests, the second of which commits its offsets.
   struct Open {
+    std::uint64_t sequence = 0;
+    bool is_awaited = true;  // The client continues only when this operation has finished.
     Call call;
     NodeId server;
     OperationId operation = 0;
@@ -60,6 +64,8 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
   // When to do what.
   void schedule(Context& ctx, Duration think);
   void await_turn(Context& ctx);
+  void note_finished(Context& ctx) const;
+  bool overlaps_operations() const;
   void queue_final_reads(Context& ctx);
   void queue_probes(Context& ctx, kv::Key key);
   std::optional<Call> next_final_poll(Context& ctx) const;
@@ -68,27 +74,27 @@ class Client : public Process<Client, AwaitServers, NextOperation, GiveUp, ReadB
 
   // Requests.
   void begin(Context& ctx, Call call, NodeId server, Duration timeout);
-  void begin_broadcast(Context& ctx);
-  void begin_of_log(Context& ctx);
-  void request(Context& ctx, std::string_view type, std::string_view value);
+  void begin_broadcast(Context& ctx, Open& open);
+  void begin_of_log(Context& ctx, Open& open);
+  void request(Context& ctx, Open& open, std::string_view type, std::string_view value);
 
   // Responses.
-  void on_response(Context& ctx, const Value& body);
-  void on_error(Context& ctx, std::int64_t code);
-  void on_result(Context& ctx, const Value& result);
-  void on_log_result(Context& ctx, const Value& result);
-  void assign(Context& ctx);
+  void on_response(Context& ctx, Open& open, const Value& body);
+  void on_error(Context& ctx, Open& open, std::int64_t code);
+  void on_result(Context& ctx, Open& open, const Value& result);
+  void on_log_result(Context& ctx, Open& open, const Value& result);
+  void assign(Context& ctx, Open& open);
   void forget_positions();
-  void finish_unknown(Context& ctx);
-  void finish(Context& ctx, Completion completion, std::string value = "",
+  void finish_unknown(Context& ctx, Open& open);
+  void finish(Context& ctx, Open& open, Completion completion, std::string value = "",
               kv::Value read = kv::kNil);
 
   bool is(const Workload& workload) const { return plan_->config.kind == &workload; }
 
   std::shared_ptr<const ClientPlan> plan_;
   std::uint32_t number_;
-  std::uint64_t sequence_ = 0;  // The number of operations begun.
-  std::optional<Open> open_;
+  std::uint64_t sequence_ = 0;          // The number of operations begun.
+  std::map<std::uint64_t, Open> open_;  // By sequence number.
   std::deque<Queued> queued_;
   Time due_;      // When the next generated operation begins, unless the clients stop earlier.
   TimerId idle_;  // The wait for that operation, or for the final reads.

@@ -85,6 +85,10 @@ struct Shared {
   std::set<NodeId> starting;
   /// The last `msg_id` of each client, which a restart of the client must not reset.
   std::map<NodeId, std::int64_t> message_ids;
+  /// The number of messages that were delivered to programs.
+  std::uint64_t envelopes = 0;
+  /// Clients that have completed their final reads.
+  std::set<NodeId> finished;
 };
 
 }  // namespace seedbed::maelstrom

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/services.h"
@@ -22,6 +24,20 @@ constexpr MetricInfo kMetrics[] = {
     {kClientMessages, "messages from and to clients, including `init` and `topology`"},
 };
 
+/// Clients once sent typed messages, and scenarios may still use their names.
+constexpr MessageAlias kMessageAliases[] = {
+    {"Request", Line::kName, Direction::kFromClient},
+    {"BroadcastRequest", Line::kName, Direction::kFromClient},
+    {"TxnRequest", Line::kName, Direction::kFromClient},
+    {"ValueRequest", Line::kName, Direction::kFromClient},
+    {"Reply", Line::kName, Direction::kToClient},
+    {"BroadcastReply", Line::kName, Direction::kToClient},
+    {"TxnReply", Line::kName, Direction::kToClient},
+    {"ValueReply", Line::kName, Direction::kToClient},
+    // It is a timer, so it matches no message, but it remains valid wherever the others are.
+    {"Initialise", "Initialise"},
+};
+
 constexpr TopicInfo kTopics[] = {
     {"real-programs",
      "any language, Maelstrom, unmodified programs, Python, Go, Java, Node.js, "
@@ -37,7 +53,23 @@ void deploy(ProcessBase& process, const Deployment& deployment) {
 
 std::unique_ptr<ProcessBase> make_services() { return std::make_unique<Services>(); }
 
-/// Returns notes on whether the run can be replayed, and on connections that were refused.
+/// Word processors turn the hyphens of an option into a dash, which makes it a plain argument.
+void note_dashes(const CommandLine& command, std::vector<std::string>& notes) {
+  constexpr std::string_view kDashes[] = {"\u2013", "\u2014", "\u2212"};
+  for (const std::string& word : command.words()) {
+    const std::string_view rest =
+        std::string_view(word).substr(std::min(word.find_first_not_of('-'), word.size()));
+    for (const std::string_view dash : kDashes) {
+      if (!rest.starts_with(dash)) continue;
+      notes.push_back(fmt::format(
+          "'{}' has a typographic dash, so it was passed to the program and had no effect on the "
+          "test; an option begins with two hyphens",
+          shown(word)));
+    }
+  }
+}
+
+/// Returns notes on whether the run can be replayed, on refused connections and on the command.
 std::vector<std::string> notes(const World& world) {
   for (std::uint32_t n = 1; n <= world.servers(); ++n) {
     const ProcessBase* const process = world.process(NodeId{n}, {});
@@ -58,6 +90,7 @@ std::vector<std::string> notes(const World& world) {
           "refused connections to {}; nodes must communicate through standard input and output",
           fmt::join(diary.refused, ", ")));
     }
+    note_dashes(static_cast<const Server*>(process)->settings().command, all);
     return all;
   }
   return {};
@@ -89,6 +122,7 @@ constinit const Protocol kProtocol = {
     .notes = notes,
     .helper = make_services,
     .client = make_client<Client>,
+    .message_aliases = kMessageAliases,
 };
 
 }  // namespace seedbed::maelstrom

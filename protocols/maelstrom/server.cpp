@@ -109,12 +109,17 @@ void Server::start(Context& ctx, const Recovered&) {
   } catch (const external::ProgramFailed& failed) {
     throw CannotRun(failed.what());
   }
-  send_init(ctx);
+  ctx.history().shared<Shared>().starting.insert(ctx.self());
+  ctx.after({}, Initialise{});
   attend(ctx);
 }
 
-void Server::send_init(Context& ctx) {
-  ctx.history().shared<Shared>().starting.insert(ctx.self());
+bool Server::is_test_over(Context& ctx) const {
+  if (!parameters_.stop_after_reads || deployment_.clients == 0) return false;
+  return ctx.history().shared<Shared>().finished.size() == deployment_.clients;
+}
+
+void Server::on(Context& ctx, const Initialise&) {
   ctx.after(kInitWithin, InitOverdue{});
   std::string names;
   for (std::uint32_t n = 1; n <= deployment_.nodes; ++n) {
@@ -159,6 +164,7 @@ void Server::on_setup_response(Context& ctx, const Value& body) {
 // --- input
 
 void Server::on(Context& ctx, const Envelope& from, const Line& line) {
+  if (is_test_over(ctx)) return;
   // A message from another server was counted when it was sent.
   if (from.from.node.value > deployment_.servers + deployment_.clients) ctx.count(kServerMessages);
   const std::uint32_t sender = from.from.node.value;
@@ -170,8 +176,10 @@ void Server::on(Context& ctx, const Envelope& from, const Line& line) {
 
 void Server::give(Context& ctx, std::string_view line) {
   if (line.starts_with(R"({"src":"c)")) ctx.count(kClientMessages);
-  // Delivered messages carry an id.
-  arrived_.push_back(fmt::format(R"({{"id":{},{})", ++given_, line.substr(line.find('{') + 1)));
+  ++given_;
+  // Delivered messages carry an id, which is unique among all nodes.
+  const std::uint64_t id = ++ctx.history().shared<Shared>().envelopes;
+  arrived_.push_back(fmt::format(R"({{"id":{},{})", id, line.substr(line.find('{') + 1)));
   if (parameters_.processing == Duration{}) return on(ctx, Processed{});
   if (arrived_.size() == 1) ctx.after(parameters_.processing, Processed{});
 }
@@ -182,6 +190,10 @@ void Server::on(Context& ctx, const Processed&) {
 }
 
 // --- output
+
+void Server::on(Context& ctx, const Wake&) {
+  if (!is_test_over(ctx)) let_run(ctx);
+}
 
 void Server::let_run(Context& ctx) {
   take_turn(ctx, [](ProgramNode node) { node.run(); });

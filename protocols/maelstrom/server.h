@@ -27,6 +27,8 @@ struct Parameters {
   std::uint32_t memory = 2'048;
   Neighbours topology = Neighbours::kGrid;
   std::uint32_t message_limit = 20'000;
+  bool open_loop = true;  // The reader passes it on to the clients, in MaelstromConfig.
+  bool stop_after_reads = false;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -45,6 +47,13 @@ struct Parameters {
       "number of messages that a node may send to other nodes in one simulated second; more end "
       "the run as a message storm",
       1U, 1'000'000'000U);
+    p("open_loop", open_loop,
+      "whether a client starts an operation on schedule while it awaits a response; otherwise it "
+      "waits, as in Maelstrom. It is false by default in a scenario with `first_node`",
+      kNotDrawn);
+    p("stop_after_reads", stop_after_reads,
+      "whether the programs stop running once the final reads are complete, as in Maelstrom",
+      kNotDrawn);
   }
 };
 
@@ -59,17 +68,22 @@ struct Diary {
   std::string untraced;           // The reason why programs run in real time.
 };
 
-class Server
-    : public Process<Server, Line, InitOverdue, Wake, Processed, ProgramSynced, SyncFailed, Said> {
+/// The timer that fires when the program has started, and sends it `init`.
+struct Initialise {};
+
+class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Processed, ProgramSynced,
+                              SyncFailed, Said> {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void deploy(const Deployment& deployment);
+  const Parameters& settings() const { return parameters_; }
   const Diary& diary() const { return *diary_; }
 
   void start(Context& ctx, const Recovered& durable);
   void on(Context& ctx, const Envelope& from, const Line& line);
+  void on(Context& ctx, const Initialise&);
   void on(Context& ctx, const InitOverdue&);
-  void on(Context& ctx, const Wake&) { let_run(ctx); }
+  void on(Context& ctx, const Wake&);
   void on(Context& ctx, const Processed&);
   void on(Context& ctx, const ProgramSynced& m);
   void on(Context& ctx, const SyncFailed& m);
@@ -81,7 +95,7 @@ class Server
   /// The response that the program owes. The values are the `msg_id` of its request.
   enum class Awaits : std::uint8_t { kNothing, kInitOk, kTopologyOk };
 
-  void send_init(Context& ctx);
+  bool is_test_over(Context& ctx) const;
   void send_setup(Context& ctx, std::string_view fields);
   void give(Context& ctx, std::string_view line);
   void let_run(Context& ctx);

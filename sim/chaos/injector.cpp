@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/clear_out.h"
+#include "sim/chaos/touched.h"
 
 namespace seedbed {
 
@@ -198,6 +199,7 @@ void Injector::redraw(std::uint64_t salt) {
 
 void Injector::end(World& world, const UnderWay& under_way) {
   records_[under_way.record].until = world.now();
+  records_[under_way.record].touched = count_touched(world, under_way);
   under_way.fault->info->end(world, under_way);
 }
 
@@ -206,6 +208,13 @@ void Injector::heal(World& world) {
     if (under_way.fault != nullptr) end(world, under_way);
   }
   healed_ = true;
+  // Only now is it certain that a fault with `only` has matched no message.
+  effective_.assign(effective_.size(), false);
+  for (std::size_t i = 0; i < records_.size(); ++i) {
+    const FaultRecord& record = records_[i];
+    const bool missed = record.exact->only.empty() ? record.on.empty() : had_no_effect(record);
+    if (!missed || i == left_out_) effective_[record.entry] = true;
+  }
 }
 
 }  // namespace seedbed

@@ -100,6 +100,7 @@ void begin_weather(World& world, Firing& firing, Overlay overlay, std::string de
   if (on.empty()) return;
   overlay.stream = firing.rng.next();
   if (!fault.only.empty()) overlay.only = hash_text(fault.only);
+  overlay.direction = fault.direction;
   overlay.nodes = set_of(on);
   overlay.spares_clients = overlay.spares_clients && !names_a_client(on);
   firing.under_way.id = world.network().add_overlay(std::move(overlay));

@@ -94,6 +94,10 @@ std::vector<std::string> faults_of(const Run& run) {
         record.info->end != nullptr && record.until && (drawn || *record.until < healed);
     if (ends) exact.lasts = {*record.until - record.at, *record.until - record.at};
     add_lines(record, exact, run.scenario().node_names(), lines);
+    // Its nodes are now fixed, but it may still match no message.
+    const bool is_optional = run.scenario().chaos[record.entry].is_generated &&
+                             !exact.only.empty() && record.touched.value_or(0) == 0;
+    if (is_optional) lines.back().insert(lines.back().size() - 2, ", optional: true");
   }
   return lines;
 }

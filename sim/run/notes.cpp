@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/chaos/touched.h"
 #include "sim/run/result.h"
 #include "sim/workload/workload.h"
 
@@ -67,6 +68,7 @@ std::string slow_clients(const Run& run) {
   constexpr std::uint64_t kEnoughOperations = 200;
   const auto& workload = run.scenario().workload;
   if (!workload || !workload->maelstrom.is_used || !workload->rate_millihertz) return "";
+  if (workload->maelstrom.open_loop) return "";
   if (!workload->rates.empty() || workload->operations || run.stopped_early()) return "";
   const auto milliseconds =
       static_cast<std::uint64_t>(run.scenario().clients_stop().count() / (1_ms).count());
@@ -79,6 +81,41 @@ std::string slow_clients(const Run& run) {
       started * 100 / planned);
 }
 
+/// Adds a note on each of the user's entries that selected nodes but touched nothing there.
+void add_untouched(const Run& run, std::vector<std::string>& notes) {
+  if (run.stopped_early()) return;
+  struct Effect {
+    bool is_real = false;
+    const FaultInfo* untouched = nullptr;
+  };
+  const ChaosPlan& plan = run.scenario().chaos;
+  std::vector<Effect> effects(plan.size());
+  for (const FaultRecord& record : run.chaos().records()) {
+    effects[record.entry].is_real |= !had_no_effect(record);
+    if (record.touched == std::uint64_t{0}) effects[record.entry].untouched = record.info;
+  }
+  for (std::size_t i = 0; i < plan.size(); ++i) {
+    if (plan[i].is_generated || effects[i].is_real || effects[i].untouched == nullptr) continue;
+    const FaultInfo& fault = *effects[i].untouched;
+    const bool spares_clients =
+        run.scenario().workload && acts_on_messages(fault) && &fault != &faults::kBandwidth;
+    notes.push_back(fmt::format(
+        "the fault {} applied to no {}{}", plan[i].text,
+        acts_on_messages(fault) ? "message" : "disk operation",
+        spares_clients ? "; it affects the messages of clients only if `on` names a client" : ""));
+  }
+}
+
+/// Adds a note on each Byzantine node that found nothing to falsify, unless `progress` reports it.
+void add_honest_liars(const Run& run, std::vector<std::string>& notes) {
+  if (run.stopped_early() || run.scenario().progress) return;
+  for (const Traitor& traitor : run.world().traitors()) {
+    if (traitor.how.way != Betrayal::Way::kLies || traitor.has_lied) continue;
+    notes.push_back(fmt::format("the Byzantine node {} sent no field '{}' that it could falsify",
+                                run.world().names()(traitor.node), traitor.how.field));
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> notes_on(const Run& run) {
@@ -87,6 +124,8 @@ std::vector<std::string> notes_on(const Run& run) {
        {outsiders(run), left_out(run.scenario()), no_order(run.scenario()), slow_clients(run)}) {
     if (!note.empty()) notes.push_back(std::move(note));
   }
+  add_untouched(run, notes);
+  add_honest_liars(run, notes);
   if (const auto& graph = run.scenario().world.network.topology.graph) {
     if (!graph->note.empty()) notes.push_back(graph->note);
   }

@@ -9,6 +9,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/keys/chaos_form.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/scenario/keys/message_resolver.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
 namespace seedbed {
@@ -16,10 +17,14 @@ namespace seedbed {
 void inject(Run& run, std::string_view fault) {
   Draft draft;
   draft.scenario = run.scenario();
-  draft.nodes = draft.scenario.nodes;
-  if (!draft.scenario.groups.empty()) draft.groups = draft.scenario.groups;
+  if (draft.scenario.groups.empty()) {
+    draft.nodes = draft.scenario.nodes;
+  } else {
+    draft.groups = draft.scenario.groups;
+  }
   draft.workload = draft.scenario.workload;
   Errors errors({"inject"});
+  draft.errors = &errors;
   std::optional<YamlNode> list = parse_yaml(fmt::format("[{}]", fault), 0, "", errors);
   ChaosPlan added;
   if (list) {
@@ -32,7 +37,9 @@ void inject(Run& run, std::string_view fault) {
     }
     Aliases().convert(*list, "chaos", Spelling::kReleased, errors);
     ReadContext context{errors, ""};
-    ChaosForm{who_of(draft)}.read(Cursor(*list, context), added);
+    const Cursor cursor(*list, context);
+    ChaosForm{who_of(draft)}.read(cursor, added);
+    if (errors.none()) MessageResolver(draft.scenario).resolve(cursor, added);
   }
   if (!errors.none()) throw std::invalid_argument(errors.take().front().text());
   ChaosPlan plan = draft.scenario.chaos;

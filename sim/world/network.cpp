@@ -10,6 +10,17 @@ namespace seedbed {
 
 static bool squeezes(const Overlay& o) { return o.kind == Overlay::Kind::kBandwidth; }
 
+/// Whether a message between these nodes has the direction.
+static bool goes(Direction direction, NodeId from, NodeId to, std::uint32_t servers) {
+  if (direction == Direction::kAny) return true;
+  return (direction == Direction::kFromClient ? from : to).value > servers;
+}
+
+/// Other overlays count their messages in keeper_of and in transmission.
+static bool changes_fates(const Overlay& o) {
+  return !squeezes(o) && o.kind != Overlay::Kind::kHold && o.kind != Overlay::Kind::kReplay;
+}
+
 Network::Network(const NetworkConfig& config, std::uint64_t seed, std::uint32_t servers)
     : config_(config),
       seed_(hash_of(seed, hash_text("network"))),
@@ -39,6 +50,7 @@ void Network::weather_changed() {
 
 bool Network::hits(const Overlay& overlay, const MessageKey& key, std::uint64_t name_hash) const {
   if (overlay.only != 0 && overlay.only != name_hash) return false;
+  if (!goes(overlay.direction, key.from, key.to, servers_)) return false;
   if (overlay.spares_clients && !(is_server(key.from) && is_server(key.to))) return false;
   const auto holds = [](const std::vector<bool>& nodes, NodeId n) {
     return n.value < nodes.size() && nodes[n.value];
@@ -58,6 +70,7 @@ const Overlay* Network::keeper_of(const MessageKey& key, std::uint64_t name_hash
   for (Overlay& overlay : overlays_) {
     if (overlay.left == 0 || !hits(overlay, key, name_hash)) continue;
     --overlay.left;
+    ++touched_[overlay.id];
     return &overlay;
   }
   return nullptr;
@@ -73,7 +86,8 @@ template <class T>
 const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, NodeId from,
                           NodeId to, std::uint64_t name_hash) const {
   for (auto link = config_.links.rbegin(); link != config_.links.rend(); ++link) {
-    if (*link.*own && link->joins(from, to, name_hash)) return *(*link.*own);
+    if (!(*link.*own) || !link->joins(from, to, name_hash)) continue;
+    if (goes(link->direction, from, to, servers_)) return *(*link.*own);
   }
   return general;
 }
@@ -96,7 +110,9 @@ const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, N
   fate.duplicated =
       happens(Question::kDuplicate, of_link(&LinkConfig::duplicate, config_.duplicate));
   for (const Overlay& overlay : overlays_) {
-    if (hits(overlay, key, name_hash)) apply_overlay(overlay, fold(message, overlay.stream), fate);
+    if (!changes_fates(overlay) || !hits(overlay, key, name_hash)) continue;
+    ++touched_[overlay.id];
+    apply_overlay(overlay, fold(message, overlay.stream), fate);
   }
   if (fate.duplicated) {
     fate.duplicate_delay =
@@ -210,6 +226,9 @@ std::uint64_t Network::rate_of(NodeId from) const {
 Duration Network::transmission(NodeId from, std::uint32_t bytes) const {
   const std::uint64_t rate = rate_of(from);
   if (rate == 0) return {};
+  for (const Overlay& o : overlays_) {
+    if (squeezes(o) && from.value < o.nodes.size() && o.nodes[from.value]) ++touched_[o.id];
+  }
   return Duration(static_cast<std::int64_t>(Uint128{bytes} * 8 * 1'000'000'000 / rate));
 }
 
@@ -239,6 +258,7 @@ std::uint32_t Network::add_cut(Cut cut) {
 
 std::uint32_t Network::add_overlay(Overlay overlay) {
   overlay.id = ++last_id_;
+  touched_.resize(std::size_t{last_id_} + 1);
   if (squeezes(overlay)) unlimited_ = false;
   overlays_.push_back(std::move(overlay));
   weather_changed();

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/check/temporal/client_messages.h"
 
 namespace seedbed::temporal {
 
@@ -79,6 +80,7 @@ void Watch::happened(const Happening& happening) {
     const Formula& atom = *flag.atom;
     if (atom.happens != happening.what) continue;
     if (atom.word != happening.name && atom.word != kAnyOperation) continue;
+    if (!has_direction_of(atom, happening)) continue;
     flag.up = lowers_ = changed_ = true;
     who_.insert(who_.end(), happening.nodes, happening.nodes + happening.count);
   }

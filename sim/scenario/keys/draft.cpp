@@ -207,6 +207,33 @@ Shape scenario_shape() {
   return whole;
 }
 
+/// The keys of the workloads that the protocol supports.
+static Shape workload_shape_for(const Protocol& protocol) {
+  Shape shape{.kind = Shape::Kind::kMap};
+  shape.fields.push_back({"kind", "", true, WorkloadKindForm{}.shape()});
+  for (const Workload* workload : all_workloads()) {
+    if (!protocol.offers(workload->service)) continue;
+    for (FieldShape& field : keys_of(*workload)) shape.fields.push_back(std::move(field));
+  }
+  return shape;
+}
+
+Shape scenario_shape_for(const Protocol& protocol, std::string_view key) {
+  Draft draft;
+  draft.scenario.protocol = &protocol;
+  Shape whole{.kind = Shape::Kind::kMap};
+  const auto add = [&](std::string_view name, auto&&... rest) {
+    FieldShape& field = whole.fields.emplace_back(FieldShape{.name = std::string(name)});
+    if (name != key) return;
+    if (name == "workload") return void(field.shape = workload_shape_for(protocol));
+    ShapeWriter writer;
+    writer(name, rest...);
+    field = std::move(writer.take().front());
+  };
+  fields(add, draft);
+  return whole;
+}
+
 std::vector<FieldShape> standard_keys_of(const Workload& workload) {
   Shape shape{.fields = keys_of(workload)};
   Aliases().standardize(shape, "workload");

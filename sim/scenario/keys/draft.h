@@ -35,6 +35,8 @@ Who who_of(const Draft& draft);
 void read_keys(const Cursor& root, Draft& draft);
 /// The same as data: what a scenario may hold. Keys have their standard names.
 Shape scenario_shape();
+/// A cheaper shape with the released names of all top-level keys, which describes only `key`.
+Shape scenario_shape_for(const Protocol& protocol, std::string_view key);
 /// The keys of one workload, with their standard names.
 std::vector<FieldShape> standard_keys_of(const Workload& workload);
 

@@ -422,6 +422,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
     if (protocol.client == nullptr) add(words.messages, workload->replies);
     add(words.functions, workload->functions);
   }
+  for (const MessageAlias& alias : protocol.message_aliases) add(words.messages, {&alias.name, 1});
   if (!words.functions.empty()) words.functions.push_back(temporal::kAnyOperation);
   for (const FaultInfo* fault : all_faults()) words.faults.push_back(fault->name);
   for (const ProtocolAction& action : protocol.actions) words.faults.push_back(action.name);

@@ -250,7 +250,7 @@ void link_fields(F& f, LinkDraft& link, const Who* who) {
 }
 
 std::vector<bool> members(const Selector& selector, const Who& who) {
-  std::vector<bool> nodes(std::size_t{who.nodes} + who.clients + 1);
+  std::vector<bool> nodes(std::size_t{who.servers()} + who.clients + 1);
   for (const NodeId n : selector.nodes) {
     if (n.value < nodes.size()) nodes[n.value] = true;
   }

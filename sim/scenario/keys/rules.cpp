@@ -13,6 +13,8 @@
 #include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
 #include "sim/scenario/keys/formula_text.h"
+#include "sim/scenario/keys/message_resolver.h"
+#include "sim/scenario/keys/swarm_names.h"
 #include "sim/scenario/keys/who.h"
 #include "sim/world/topology.h"
 
@@ -286,6 +288,17 @@ void choose_for_servers(const Cursor& root, Scenario& s) {
   }
 }
 
+/// Released versions of `maelstrom test` wrote `first_node`, which earlier scenarios cannot have,
+/// and their clients waited for each response. The polls of a log have never overlapped.
+bool has_open_loop(const Cursor& root, Scenario& s) {
+  const auto& parameters = s.protocol->parameters;
+  const auto found = std::ranges::find(parameters, "open_loop", &Parameter::name);
+  Value& value = s.parameters.at(static_cast<std::size_t>(found - parameters.begin()));
+  const bool is_given = root.nearest("with").node().find("open_loop") != nullptr;
+  if (!is_given && root.node().find("first_node") != nullptr) value = {};
+  return value != Value{} && s.workload->kind != &kLogWorkload;
+}
+
 /// Gives the keys that the scenario leaves out the values that Maelstrom's generators use.
 void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !s.workload) return;
@@ -298,7 +311,8 @@ void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   WorkloadConfig& w = *s.workload;
   w.maelstrom.is_used = true;
   w.maelstrom.allows_duplicates = !s.names("no_duplication");
-  if (!has("arrivals")) w.arrivals = Arrivals::kUniform;
+  w.maelstrom.open_loop = has_open_loop(root, s);
+  if (!has("arrivals") && !w.maelstrom.open_loop) w.arrivals = Arrivals::kUniform;
   // A grow-only counter is a counter whose decrements are left out, so reads outnumber adds.
   const bool only_grows = w.kind == &kCounterWorkload && !w.counter.decrements;
   if (!has("reads")) w.broadcast.reads = {only_grows ? 666'666'667U : 500'000'000U};
@@ -412,6 +426,11 @@ void read_triggers(const Cursor& root, Scenario& s) {
   }
 }
 
+void check_names(const Cursor& root, Draft& draft) {
+  resolve_messages(root, draft.scenario);
+  check_swarm_names(root, draft);
+}
+
 }  // namespace
 
 void settle_draft(const Cursor& root, Draft& draft) {
@@ -433,6 +452,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_expectation(root, draft.scenario);
   check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
+  if (root.errors().none()) check_names(root, draft);
   settle_schedule(root, draft.scenario);
 }
 

@@ -21,6 +21,17 @@ std::string thousandths(std::uint64_t n) {
   return fmt::format("{}.{:03}", n / 1000, n % 1000);
 }
 
+/// A scenario can give `only` a direction through an alias alone.
+std::string only_text(const Fault& fault) {
+  for (const Protocol* protocol : all_protocols()) {
+    for (const MessageAlias& alias : protocol->message_aliases) {
+      if (alias.message != fault.only || alias.direction != fault.direction) continue;
+      return std::string(alias.name);
+    }
+  }
+  return fault.only;
+}
+
 /// The value of a fault's field; "" where it is what it is when left out.
 struct FieldText {
   const Fault& fault;
@@ -75,7 +86,8 @@ struct FieldText {
   }
   std::string operator()(std::string Fault::*m) const {
     if ((fault.*m).empty()) return "";
-    return text_to_line(fault.*m);
+    const bool is_directed = m == &Fault::only && fault.direction != Direction::kAny;
+    return text_to_line(is_directed ? only_text(fault) : fault.*m);
   }
   std::string operator()(bool Fault::*) const { return "all"; }
   std::string operator()(std::optional<Range<Duration>> Fault::*m) const {

@@ -88,7 +88,8 @@ class MaelstromBehaviour : public ::testing::Test {
     std::ofstream(folder_ / "program.py") << kServer << changes << kLoop;
     std::ofstream(folder_ / "s.yaml")
         << "protocol: maelstrom\nwith: { command: python3 program.py " << kind
-        << ", message_limit: 200 }\nworkload: { kind: " << kind << ", " << workload << " }\n"
+        << ", message_limit: 200, open_loop: false }\nworkload: { kind: " << kind << ", "
+        << workload << " }\n"
         << rest;
     Simulation simulation(
         std::make_shared<Scenario>(read_scenario_file(folder_ / "s.yaml", {}).scenario.value()));
