@@ -82,6 +82,9 @@ struct Parameters {
     p("deadlines", deadlines,
       "whether calls carry their timeout and expired requests are dropped (deadline propagation)",
       "true | true | false");
+    admission_parameters(p);
+  }
+  constexpr void admission_parameters(auto& p) {
     p("token_life", token_life,
       "lifetime of the access tokens that every service checks; the first service rejects a "
       "request without a valid token and issues a new token; 0s disables tokens",

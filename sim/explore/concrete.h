@@ -22,7 +22,7 @@ struct Concrete {
   std::vector<Decision> decisions;  // what made that latency into what really happened
   std::vector<Decision> cut;        // the messages that were lost to a cut link
   Time ended;
-  Duration calm, settle;  // Including the time by which the run extended itself.
+  Duration calm;  // Including the time by which the run extended itself.
 };
 
 /// Runs it to its end, or its first violation.

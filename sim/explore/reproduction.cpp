@@ -35,7 +35,7 @@ void put_in_order(YamlNode& root) {
       "name",     "about",  "plugin", "protocol", "variant",      "mutant",   "with",  "first_node",
       "nodes",    "groups", "spares", "duration", "calm",         "settle",   "seed",  "tie_break",
       "network",  "clocks", "cpu",    "disk",     "fault_points", "workload", "chaos", "decisions",
-      "progress", "slo",    "check",  "rules",    "on_violation", "expect"};
+      "progress", "targets", "slo",   "check",    "rules",        "on_violation", "expect"};
   const auto place = [&](const YamlNode& node) {
     return std::find(std::begin(kOrder), std::end(kOrder), node.key) - std::begin(kOrder);
   };

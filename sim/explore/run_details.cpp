@@ -54,7 +54,8 @@ void add_chaos_entries(RunDetails& details, const Run& run, const Result& result
     return traitor.how.way == Betrayal::Way::kLies && !traitor.has_lied;
   };
   if (result.verdict == Verdict::kUnknown && std::ranges::all_of(result.checks, is_excusable) &&
-      std::ranges::none_of(run.world().traitors(), never_lied)) {
+      std::ranges::none_of(run.world().traitors(), never_lied) &&
+      describe_silent_server(run).empty()) {
     details.idle_entries = std::move(idle);
   }
 }

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 
 #include "sim/base/text.h"
 #include "sim/explore/swarm_faults.h"
@@ -160,11 +161,20 @@ class SwarmBuilder {
     turn_progress_off();
     // Objectives hold for the scenario's own load and faults, not for random ones.
     if (!scenario_.slo.empty() && !is_pinned("slo")) add({{"slo", "{}"}});
+    if (has_other_targets()) add(choose("targets", "false"));
     return std::move(draw_);
   }
 
  private:
   const Protocol& protocol() const { return *scenario_.protocol; }
+
+  /// Whether the file has a deadline or an availability, and the command line asks for no target.
+  bool has_other_targets() const {
+    const auto has_deadline = [](const temporal::Property& p) { return p.within > Duration{}; };
+    return (scenario_.availability || std::ranges::any_of(scenario_.properties, has_deadline)) &&
+           std::ranges::none_of(std::array{"availability", "slo", "progress", "check"},
+                                [this](const char* path) { return is_pinned(path); });
+  }
 
   bool is_pinned(std::string_view path) const {
     return std::ranges::any_of(pinned_, [&](const auto& pinned) { return overlap(pinned, path); });
@@ -259,7 +269,8 @@ class SwarmBuilder {
         const bool has_id = entry.starts_with("{ id:") || entry.find(", id:") != std::string::npos;
         item_faults_.push_back(
             has_id ? entry
-                   : fmt::format("{{ id: swarm-{},{}", item_faults_.size() + 1, entry.substr(1)));
+                   : fmt::format("{{ id: swarm-{},{}{}", item_faults_.size() + 1,
+                                 is_pinned("progress") ? " optional: true," : "", entry.substr(1)));
       }
     }
     if (std::ranges::count(without_, "parameters") > 0)
@@ -408,6 +419,7 @@ class SwarmBuilder {
       if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
     for (std::string& entry : draw_faults(scenario_, nodes_, without_, draws_)) {
+      if (is_pinned("progress")) entry.insert(1, " optional: true,");
       entries.push_back(std::move(entry));
     }
     return entries;

@@ -59,7 +59,7 @@ const Violation* breakdown_of(const Run& run) {
   if (run.violations().empty()) return nullptr;
   const Violation& last = run.violations().back();
   const bool ended = std::ranges::find(kWithoutEnd, last.check) != std::end(kWithoutEnd);
-  return ended || last.shape.starts_with(kMessageStorm) ? &last : nullptr;
+  return ended || last.is_message_storm ? &last : nullptr;
 }
 
 std::string breakdown_text(const Violation& violation) {

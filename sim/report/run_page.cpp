@@ -195,7 +195,7 @@ PageJson lead_json(const RunPage& about) {
   if (check->kind == "history") {
     json["kind"] = "history";
     json["evidence"] = PageJson::parse(evidence_json(about.run, *violation));
-  } else if (check->kind == "run" || violation->message.starts_with(kMessageStorm) ||
+  } else if (check->kind == "run" || violation->is_message_storm ||
              (check->kind == "temporal" && violation->nodes.empty()) ||
              (invariant != invariants.end() && invariant->kind == InvariantKind::kLiveness)) {
     json["kind"] = "liveness";
@@ -307,7 +307,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   data["lead"] = lead_json(about);
   data["servers"] =
       std::ranges::count_if(moments.nodes, [&](NodeId n) { return n.value <= scenario.servers(); });
-  data["clients_stop_s"] = static_cast<double>(scenario.clients_stop().count()) / 1e9;
+  data["clients_stop_s"] = static_cast<double>(about.run.scenario().clients_stop().count()) / 1e9;
   for (std::uint64_t most = most_events;; most /= 2) {
     const Recording recording = record(about.scenario, moments, most);
     data["slice_s"] = static_cast<double>(recording.slice.count()) / 1e9;

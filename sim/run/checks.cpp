@@ -10,11 +10,11 @@
 #include "sim/base/text.h"
 #include "sim/run/availability_check.h"
 #include "sim/run/liveness.h"
+#include "sim/run/lost_writes_check.h"
 #include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
 #include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
-#include "sim/workload/lost_writes.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -104,41 +104,6 @@ CheckOutcome recovery_outcome(const Run& run, const std::vector<Operation>& oper
   return check_recovery(run, operations);
 }
 
-/// The built-in models have invariants of their own for this.
-bool checks_lost_writes(const Scenario& scenario) {
-  if (!scenario.always_checks_recovery || !scenario.workload) return false;
-  if (scenario.workload->kind->find_lost_write == nullptr) return false;
-  if (scenario.expects_violation_of("durability")) return true;
-  return !scenario.checks && !scenario.allows_lost_writes && scenario.expect_violates.empty();
-}
-
-CheckOutcome lost_writes_outcome(const Run& run, const std::vector<Operation>& operations) {
-  const auto because = [](std::string_view why) { return unchecked("durability", "history", why); };
-  if (run.stopped_early()) return because(why_stopped(run));
-  const auto destroys_data = [](const FaultRecord& fault) {
-    return fault.info->harm != Harm::kNone && !fault.on.empty();
-  };
-  if (std::ranges::any_of(run.chaos().records(), destroys_data)) {
-    return because("a fault removed a server or its data");
-  }
-  const WorkloadConfig& workload = *run.scenario().workload;
-  const auto [has_examined, lost] =
-      workload.kind->find_lost_write(workload, operations, run.scenario().final_reads_at());
-  if (!has_examined) return because("no read could have shown a lost write");
-  CheckResult check{"durability", "history", lost ? Verdict::kFail : Verdict::kPass, "", {}};
-  if (lost) {
-    const Operation& read = *lost->read;
-    check.violations.push_back({check.name,
-                                read.returned_at,
-                                read.returned_in,
-                                {read.client},
-                                lost->message,
-                                "an acknowledged write was lost",
-                                {{read.id}, {}}});
-  }
-  return check;
-}
-
 CheckOutcome slo_outcome(const Run& run) {
   if (run.measured()) return unchecked(kSloCheck, "run", kMeasured);
   if (run.stopped_early()) return undecided(kSloCheck, "run", why_stopped(run));
@@ -219,7 +184,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                               text_of(step, scenario.node_names()))));
   }
   if (scenario.workload) add_workload_outcomes(run, operations, outcomes);
-  if (checks_lost_writes(scenario)) outcomes.push_back(lost_writes_outcome(run, operations));
+  if (checks_lost_writes(scenario)) outcomes.push_back(check_lost_writes(run, operations));
   outcomes.push_back(progress_outcome(run, operations));
   if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));

@@ -75,6 +75,8 @@ std::string slow_clients(const Run& run) {
   const std::uint64_t planned = *workload->rate_millihertz * milliseconds / 1'000'000;
   const std::uint64_t started = run.world().history().invocations();
   if (planned < kEnoughOperations || started * 5 >= planned * 4) return "";
+  // More clients do not help if the servers are not responding.
+  if (std::ranges::any_of(run.world().history().operations(), &Operation::timed_out)) return "";
   return fmt::format(
       "the clients reached {}% of the rate, because each waits for its response; add clients to "
       "raise it",

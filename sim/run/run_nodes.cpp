@@ -115,7 +115,8 @@ void Run::add_workload() {
   const NetworkServers* const servers = scenario_->protocol->network_servers;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
                                      scenario_->final_reads_at(), servers != nullptr);
-  if (scenario_->always_checks_recovery && servers == nullptr && !plan->is_listed()) {
+  if (scenario_->always_checks_recovery && servers == nullptr && !plan->is_listed() &&
+      !scenario_->schedule) {
     traffic_.resize(world_.servers());
     world_.record_exchanges();
   }

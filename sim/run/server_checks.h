@@ -33,7 +33,8 @@ inline constexpr ServerCheck kServingCheck = {
 inline constexpr ServerCheck kDurabilityCheck = {
     "durability",
     "The final reads from real servers show no loss of an acknowledged write, whichever "
-    "consistency model is checked. `lost_writes: allow` turns the check off."};
+    "consistency model is checked. It is also a default check for plugins with the workloads "
+    "`bank`, `documents`, `lookup` and `tables`. `lost_writes: allow` turns the check off."};
 inline constexpr ServerCheck kContainmentCheck = {
     "containment",
     "A real server changes only the files of its own node, such as those in /data. Other files are "

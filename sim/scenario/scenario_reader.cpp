@@ -42,8 +42,6 @@ ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<cons
   settle_draft(cursor, draft);
   if (!errors.none()) return {std::nullopt, errors.take()};
   draft.scenario.data_files = std::move(context.data_files);
-  const Protocol& protocol = *draft.scenario.protocol;
-  draft.scenario.always_checks_recovery = protocol.real_programs || !is_built_in(protocol);
   return {std::move(draft.scenario), {}};
 }
 

@@ -33,12 +33,14 @@ std::vector<std::int64_t> numbers_in(std::string_view text) {
   return numbers;
 }
 
-/// Transfers with an unknown outcome may or may not have taken effect.
+/// The read may or may not see a transfer that overlaps it, or whose outcome is unknown.
 std::vector<Range<std::int64_t>> possible_balances(const WorkloadConfig& config,
-                                                   std::span<const Operation> operations) {
+                                                   std::span<const Operation> operations,
+                                                   const Operation& read) {
   std::vector<Range<std::int64_t>> balances(config.keys,
                                             {config.bank.balance, config.bank.balance});
   for (const Operation& op : operations) {
+    if (op.invoked > read.returned) break;
     if (op.function != "transfer" || op.completion == Completion::kFail) continue;
     Words words(op.asked);
     words.eat("{");
@@ -51,7 +53,7 @@ std::vector<Range<std::int64_t>> possible_balances(const WorkloadConfig& config,
     const std::int64_t amount = field(":amount");
     from.min -= amount;
     to.max += amount;
-    if (op.completion != Completion::kOk) continue;
+    if (op.completion != Completion::kOk || op.returned > read.invoked) continue;
     from.max -= amount;
     to.min += amount;
   }
@@ -63,12 +65,9 @@ std::vector<Range<std::int64_t>> possible_balances(const WorkloadConfig& config,
 LostWriteSearch find_lost_transfer(const WorkloadConfig& config,
                                    std::span<const Operation> operations, Time settled) {
   const auto is_final_read = [&](const Operation& op) { return is_final(op, "read", settled); };
-  const auto read = std::ranges::find_if(operations, is_final_read);
-  const auto overlaps = [&](const Operation& op) {
-    return is_acknowledged(op, "transfer") && op.returned > read->invoked;
-  };
-  if (read == operations.end() || std::ranges::any_of(operations, overlaps)) return {};
-  const std::vector<Range<std::int64_t>> possible = possible_balances(config, operations);
+  const auto read = std::find_if(operations.rbegin(), operations.rend(), is_final_read);
+  if (read == operations.rend()) return {};
+  const std::vector<Range<std::int64_t>> possible = possible_balances(config, operations, *read);
   const std::vector<std::int64_t> pairs = numbers_in(read->answered);
   for (std::size_t account = 0; account < std::min(possible.size(), pairs.size() / 2); ++account) {
     const std::int64_t balance = pairs[2 * account + 1];

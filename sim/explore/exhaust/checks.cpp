@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "sim/base/list_text.h"
+#include "sim/run/lost_writes_check.h"
 #include "sim/run/workload_checks.h"
 
 namespace seedbed::exhaustive {
@@ -30,6 +31,12 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   add_invariants();
   entries_.push_back({"assert", "always", ""});
   if (scenario.workload) add_history_checks();
+  if (checks_lost_writes(scenario)) {
+    entries_.push_back({.name = "durability",
+                        .kind = "history",
+                        .reason = "no read completes within the bounds",
+                        .finds_lost_writes = true});
+  }
   entries_.push_back({.name = "progress",
                       .kind = "run",
                       .reason = kRestsOnTime,
@@ -90,7 +97,7 @@ void Checks::add_history_checks() {
 std::vector<std::string> Checks::evaluated() const {
   std::vector<std::string> names;
   for (const Entry& entry : entries_) {
-    if (entry.invariant != nullptr || entry.of_history != nullptr) names.push_back(entry.name);
+    if (entry.invariant != nullptr || entry.judges_history()) names.push_back(entry.name);
   }
   return names;
 }
@@ -127,9 +134,11 @@ bool Checks::history_fails(const Run& run) {
   if (run.world().history().completions() == 0) return false;
   std::optional<WorkloadChecks> checks;
   for (Entry& entry : entries_) {
-    if (entry.of_history == nullptr) continue;
+    if (!entry.judges_history()) continue;
     if (!checks) checks.emplace(run);
-    const CheckOutcome outcome = checks->evaluate(*entry.of_history);
+    const CheckOutcome outcome = entry.finds_lost_writes
+                                     ? check_lost_writes(run, run.world().history().operations())
+                                     : checks->evaluate(*entry.of_history);
     const auto* result = std::get_if<CheckResult>(&outcome);
     if (result != nullptr && result->verdict == Verdict::kFail) return true;
     if (entry.is_final) continue;

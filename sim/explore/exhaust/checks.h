@@ -42,6 +42,9 @@ class Checks {
     const WorkloadCheck* of_history = nullptr;
     bool is_final = false;  // No further state can remove the reason.
     bool is_undecided = false;
+    bool finds_lost_writes = false;
+
+    bool judges_history() const { return of_history != nullptr || finds_lost_writes; }
   };
 
   void add_invariants();

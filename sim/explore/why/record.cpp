@@ -16,7 +16,6 @@ DescribedState state_of(const Run& run, NodeId server) {
 std::shared_ptr<Scenario> initial_scenario(const Run& run) {
   auto scenario = std::make_shared<Scenario>(run.scenario());
   scenario->calm = scenario->calm - run.extension().calm;
-  scenario->settle = scenario->settle - run.extension().settle;
   return scenario;
 }
 

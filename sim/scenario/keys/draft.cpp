@@ -37,8 +37,8 @@ constexpr Choice<bool> kLostWrites[] = {
 struct LostWritesForm {
   const Protocol* protocol;
   void read(const Cursor& at, bool& is_allowed) const {
-    if (protocol != nullptr && protocol->network_servers == nullptr) {
-      return at.key_error("applies only to real servers (`protocol: servers`)");
+    if (protocol != nullptr && protocol->network_servers == nullptr && is_built_in(*protocol)) {
+      return at.key_error("applies only to real servers (`protocol: servers`) and plugins");
     }
     ChoiceForm<bool>{kLostWrites}.read(at, is_allowed);
   }
@@ -133,10 +133,14 @@ void verdict_fields(F& f, Draft& d) {
     "operation can succeed",
     ProgressForm{});
   f("availability", s.availability,
-    "fraction of all operations that must succeed, which the check `availability` verifies");
+    "fraction of all operations that must be served, which the check `availability` verifies");
   f("lost_writes", s.allows_lost_writes,
-    "whether real servers may lose acknowledged writes (default: forbid)",
+    "whether real servers or a plugin may lose acknowledged writes (default: forbid)",
     LostWritesForm{s.protocol});
+  f("targets", d.has_targets,
+    "whether to check `availability`, `slo`, `progress.within` and the temporal properties with a "
+    "deadline; a swarm turns them off, because they hold only for the scenario's own faults "
+    "(default: true)");
   f("slo", s.slo,
     "service level objectives, which each run must meet and by which `bench` ranks settings",
     SloForm{});

@@ -23,6 +23,7 @@ struct Draft {
   std::optional<std::vector<NodeGroup>> groups;
   std::optional<WorkloadConfig> workload;
   bool calm_is_auto = false;
+  bool has_targets = true;
   const Errors* errors = nullptr;  // found so far; null while the schema is written
 };
 

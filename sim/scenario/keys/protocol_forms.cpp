@@ -9,6 +9,7 @@
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
+#include "sim/run/server_checks.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/property_form.h"
 
@@ -204,6 +205,12 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
   if (!workloads.empty()) {
     words.push_back({kRecoveryCheck,
                      "the service responds again within its recovery time after the last fault"});
+  }
+  const auto can_lose_writes = [](const Workload* w) { return w->find_lost_write != nullptr; };
+  if (judged.protocol->network_servers != nullptr) {
+    for (const ServerCheck& check : kServerChecks) words.push_back({check.name, check.about});
+  } else if (!is_built_in(*judged.protocol) && std::ranges::any_of(workloads, can_lose_writes)) {
+    words.push_back({kDurabilityCheck.name, kDurabilityCheck.about});
   }
   for (const InvariantInfo& info : judged.protocol->invariants) {
     words.push_back({info.name, info.about});

@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/liveness.h"
+#include "sim/run/server_checks.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"
@@ -391,6 +392,8 @@ void check_expectation(const Cursor& root, const Scenario& s) {
       at.error("`progress` is off, so it cannot be violated");
     }
     if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;
+    if (std::ranges::count(kServerChecks, name, &ServerCheck::name) > 0) continue;
+    if (name == kRecoveryCheck && s.always_checks_recovery) continue;
     const bool own = std::any_of(s.properties.begin(), s.properties.end(),
                                  [&](const auto& property) { return property.name == name; });
     if (!own && !s.names(name)) {
@@ -399,9 +402,19 @@ void check_expectation(const Cursor& root, const Scenario& s) {
   }
 }
 
+void drop_targets(Scenario& s) {
+  s.availability.reset();
+  s.slo.clear();
+  s.steady.reset();
+  std::erase_if(s.properties, [](const temporal::Property& property) {
+    using enum temporal::Operator;
+    return property.is == kEventually || property.is == kLeadsTo;
+  });
+}
+
 void check_recovery_time(const Cursor& root, const Scenario& s) {
   if (s.protocol == nullptr || s.protocol->recovery != nullptr || s.calm > Duration{}) return;
-  if (!root.errors().none()) return;
+  if (!root.errors().none() || s.always_checks_recovery) return;
   if (!s.names(kRecoveryCheck) && !s.expects_violation_of(kRecoveryCheck)) return;
   root.nearest(s.names(kRecoveryCheck) ? "check" : "expect")
       .error(fmt::format("{} declares no recovery time, so `recovery` requires `calm: auto`",
@@ -436,6 +449,9 @@ void check_names(const Cursor& root, Draft& draft) {
 void settle_draft(const Cursor& root, Draft& draft) {
   if (!root.node().is_map()) return;
   name_after_file(root, draft.scenario);
+  if (const Protocol* protocol = draft.scenario.protocol) {
+    draft.scenario.always_checks_recovery = protocol->real_programs || !is_built_in(*protocol);
+  }
   count_nodes(root, draft);
   choose_parameters(root, draft);
   check_workload(root, draft);
@@ -453,6 +469,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
   if (root.errors().none()) check_names(root, draft);
+  if (!draft.has_targets) drop_targets(draft.scenario);
   settle_schedule(root, draft.scenario);
 }
 

@@ -163,6 +163,21 @@ class Server
   SEEDBED_IDENTITY(5);
 };
 
+/// The workload `workflow` has no check of its own, and `exhaust` passes nothing without one.
+struct SagasRunOnce {
+  static constexpr std::string_view kName = "sagas_run_once";
+  static constexpr std::string_view kVacuousIf = "no saga was logged";
+  static void after(const Servers<Server>& servers, NodeId n, const Server&, Report& report) {
+    const auto log = servers.world().durable(n).log<workflow::Start>();
+    if (log.empty()) return;
+    report.examined();
+    for (auto i = log.first_index(); i < log.last_index(); ++i) {
+      if (id_of(log[i]) != id_of(log[log.last_index()])) continue;
+      report.fail("a saga ran twice", {n}, "the log has one saga twice");
+    }
+  }
+};
+
 void deploy(ProcessBase& process, const Deployment& deployment) {
   static_cast<Server&>(process).deploy(deployment);
 }
@@ -177,6 +192,7 @@ constexpr auto kControl =
                              .deploy = deploy,
                              .owner = owner,
                              .draws_may_repeat = true})
+        .invariant<SagasRunOnce>("The log has each saga once.")
         .exclude(faults::kDataLoss)
         .exclude(faults::kServerLoss);
 

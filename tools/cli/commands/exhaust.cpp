@@ -9,6 +9,7 @@
 #include <chrono>
 #include <ctime>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 
 #include "sim/explore/reproduction.h"
 #include "sim/host/interrupts.h"
@@ -123,14 +124,7 @@ void print_exhaust_text(const ExhaustResult& result, const ExhaustOptions& optio
 
 }  // namespace
 
-static int exhaust_command(const ExhaustOptions& options) {
-  ScenarioOptions given = options.scenario;
-  for (std::size_t i = 0; i < kBoundOptions.size(); ++i) {
-    if (options.bounds[i].empty()) continue;
-    given.settings.push_back(fmt::format("{}={}", kBoundOptions[i].path, options.bounds[i]));
-  }
-  load_plugins(given.plugins);
-  const ScenarioSource source(given);
+static int explore(const ExhaustOptions& options, const ScenarioSource& source) {
   const auto scenario = source.read();
   const Output out = Outputs(inputs_of(*scenario)).open("--out", options.out, FileKind::kScenario);
   const ExhaustResult result = search(*scenario, options);
@@ -150,6 +144,32 @@ static int exhaust_command(const ExhaustOptions& options) {
   }
   if (result.verdict == Verdict::kUnknown) return interrupted() ? kInterrupted : kUndecided;
   return result.as_expected ? kAsExpected : kNotAsExpected;
+}
+
+/// A plugin's code may end the process, so its search runs in another one.
+static int exhaust_command(const ExhaustOptions& options) {
+  ScenarioOptions given = options.scenario;
+  for (std::size_t i = 0; i < kBoundOptions.size(); ++i) {
+    if (options.bounds[i].empty()) continue;
+    given.settings.push_back(fmt::format("{}={}", kBoundOptions[i].path, options.bounds[i]));
+  }
+  load_plugins(given.plugins);
+  const ScenarioSource source(given);
+  if (is_built_in(*source.read()->protocol)) return explore(options, source);
+  const Outcome outcome = run_repeating(
+      {}, [&](Workplace&, bool) { return exit_code_of([&] { return explore(options, source); }); });
+  if (outcome.exit_code) return *outcome.exit_code;
+  const std::string message =
+      fmt::format("{} in some schedule; `sweep` can show the event", death_text(outcome.death));
+  if (options.json) {
+    const nlohmann::ordered_json json{
+        {"verdict", "fail"}, {"as_expected", false}, {name_of(outcome.death.ending), message}};
+    fmt::print("{}\n", json.dump(2));
+  } else {
+    print_wrapped(stdout, fmt::format("{}  {}: {}\n", styled(Verdict::kFail, "FAIL"),
+                                      name_of(outcome.death.ending), message));
+  }
+  return kNotAsExpected;
 }
 
 void add_exhaust_command(CLI::App& app, int& exit_code) {

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "sim/base/text.h"
+#include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
@@ -123,9 +124,9 @@ std::string end_of_story(const Run& run, const Violation& violation) {
   constexpr std::uint64_t kMostEvents = 500'000;
   constexpr WhyBudget kQuick{.story = 300'000, .no_return = 600'000};
   constexpr std::size_t kLines = 5;
-  const auto scenario = std::make_shared<const Scenario>(run.scenario());
+  const auto scenario = initial_scenario(run);
   if (run.world().events() > kMostEvents || scenario->protocol->real_programs) return "";
-  if (violation.shape.starts_with(kMessageStorm)) return "";
+  if (violation.is_message_storm) return "";
   const Why found = seedbed::why(scenario, violation, kQuick);
   return why_end({.run = run, .command = "", .violation = violation, .found = found}, kLines);
 }
@@ -243,7 +244,7 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   const std::string again = repeat_command(options.scenario, result.seed);
   const bool broke_down = repeated || breakdown_of(simulation) != nullptr;
   if (files.report) {
-    const auto ran = std::make_shared<const Scenario>(simulation.scenario());
+    const auto ran = initial_scenario(simulation);
     files.report.write(
         run_page({ran, simulation, result, result_json(simulation, result, costs, drawn), again,
                   options.scenario.file, from, until, nodes,

@@ -1,6 +1,7 @@
 // seedbed why SCENARIO --seed N: shrinks a failing run and prints its causal trace.
 #include <fmt/format.h>
 
+#include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
 #include "sim/host/limits.h"
 #include "sim/host/shrink_driver.h"
@@ -87,7 +88,7 @@ RunToExplain shrink_first(const WhyOptions& options,
 int print_why(const WhyOptions& options, Run& simulation, const std::string& command,
               const std::string& shrunk) {
   simulation.to_end();
-  const auto scenario = std::make_shared<const Scenario>(simulation.scenario());
+  const auto scenario = initial_scenario(simulation);
   const bool has_servers = scenario->protocol->network_servers != nullptr;
   if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);

@@ -23,23 +23,23 @@ const std::vector<CheckInfo>& general_checks() {
   static const std::vector<CheckInfo> checks = {
       {"progress",
        "The run made progress: each kind of operation succeeded at least once, and every fault in "
-       "the scenario took effect. Enabled unless the scenario sets `progress: off` and gives a "
+       "the scenario took effect (if one did not, the verdict is unknown). "
+       "Enabled unless the scenario sets `progress: off` and gives a "
        "reason. `progress: { within: 3s, from: 10s }` also requires that, from 10s until the end "
        "of `duration`, no more than 3s passes without an acknowledged operation.",
        ""},
       {"recovery",
        "After the last fault ends and the protocol's recovery time has passed, every new operation "
-       "must get a response. On a lossy network any operation may run out of retries, so the check "
-       "passes if any one of at least ten operations gets a response. `calm: auto` adds a long "
-       "enough recovery "
-       "phase with a reliable network. The check is reported as not checked if the protocol "
-       "declares no recovery time, no operation starts late enough, or a majority of the servers "
-       "have failed permanently or lost their data.",
+       "must get a response, and each kind of operation must succeed again. If clients do not "
+       "retry or servers are lost, half of them is enough. `calm: auto` adds a recovery phase with "
+       "a reliable network; plugins and real programs get one as needed. Overload lengthens the "
+       "recovery time. The check does not apply if the protocol promises no recovery, no operation "
+       "starts late enough, or a majority of the servers is permanently lost.",
        "Dwork, Lynch, Stockmeyer 1988, Consensus in the Presence of Partial Synchrony"},
       {"availability",
-       "At least the fraction of all operations that the scenario's `availability` gives has "
-       "succeeded. Timeouts, errors, rejected compare-and-sets and aborted transactions count as "
-       "failures. Enabled only by that key.",
+       "At least the fraction of all operations that the scenario's `availability` gives was "
+       "served. Timeouts and errors are failures. A compare-and-set mismatch or an aborted "
+       "transaction is one only under `protocol: maelstrom`. Enabled only by that key.",
        ""},
       {"slo",
        "The run meets the service level objectives that the scenario states, such as `slo: { "
