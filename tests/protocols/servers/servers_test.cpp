@@ -149,15 +149,11 @@ TEST_F(TcpStore, LogLinesAnnounceRoles) {
   EXPECT_EQ(result.faults[1].on, std::vector{NodeId{2}}) << "it has heard a UDP heartbeat";
 }
 
-TEST_F(TcpStore, AServerThatExitsIsRestartedAndNeverPasses) {
+TEST_F(TcpStore, ServersThatCannotStartEndTheRun) {
   const Setting command = {"with.command", script("echo \"$NODE $ADDRESS $NODES\"; exit 3")};
-  const Result result = run({command, {"workload.clients", "1"}});
-  EXPECT_THAT(violation_in(result), HasSubstr("no operation was acknowledged"));
-  EXPECT_EQ(metric(result, "server_exits"), 12U);
-  EXPECT_THAT(result.notes, Contains(AllOf(HasSubstr("n2 exited 6 times"), HasSubstr("code 3"),
-                                           HasSubstr("n2 127.0.1.2 n1 n2"))));
-  EXPECT_EQ(run({command, {"workload.clients", "1"}, {"progress", "off"}}).verdict,
-            Verdict::kUnknown);
+  EXPECT_THAT(
+      refusal_of({command, {"workload.clients", "1"}}),
+      AllOf(HasSubstr("n1 cannot start"), HasSubstr("code 3"), HasSubstr("n1 127.0.1.1 n1 n2")));
 }
 
 TEST_F(TcpStore, ServersThatNeverRecoverDoNotPass) {
@@ -165,7 +161,7 @@ TEST_F(TcpStore, ServersThatNeverRecoverDoNotPass) {
   const Result result = run({{"with.command", script("test -e log && exit 1; exec " + store)},
                              {"chaos", "[{ at: 2s, terminate: all, for: 100ms }]"}});
   EXPECT_GT(result.ok, 10U);
-  EXPECT_EQ(result.verdict, Verdict::kUnknown);
+  EXPECT_THAT(violation_in(result), HasSubstr("running: the server on n1 is not running"));
 }
 
 TEST_F(TcpStore, AHistoryWithoutReadsDoesNotPass) {
@@ -191,7 +187,7 @@ TEST_F(TcpStore, WithoutAWorkloadTheServersMustCommunicate) {
   };
   EXPECT_EQ(verdict_with("python3 -S " + store_file("store.py")), Verdict::kPass);
   EXPECT_EQ(verdict_with("sleep 100"), Verdict::kUnknown);
-  EXPECT_EQ(verdict_with("sleep 1"), Verdict::kUnknown);
+  EXPECT_EQ(verdict_with("sleep 1.2"), Verdict::kFail);
 }
 
 TEST_F(TcpStore, AdaptersServeEveryWorkloadAndRepeatFailedFinalReads) {
