@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 
 #include "protocols/event_log/measures.h"
 #include "sim/chaos/fault.h"
@@ -30,6 +31,8 @@ std::optional<Offset> progress_of(const Servers<Node>& servers, std::uint32_t gr
   }
   return progress;
 }
+
+std::string in_milliseconds(Duration d) { return to_text(1_ms * (d.count() / (1_ms).count())); }
 
 }  // namespace
 
@@ -68,6 +71,19 @@ Duration ConsumersKeepUp::lag_of(const Sample& sample, std::uint32_t group) cons
   return sample.at - std::ranges::upper_bound(samples_, processed, {}, &Sample::committed)->at;
 }
 
+/// Lag in time also grows while a group works through a past peak of the load. The group is then
+/// catching up if its backlog shrinks, and already did so while records were still arriving.
+bool ConsumersKeepUp::is_catching_up(const Sample& sample, std::uint32_t group,
+                                     Duration period) const {
+  const auto has_shrunk = [&](const Sample& now) {
+    const Sample& before = *std::ranges::lower_bound(samples_, now.at - period, {}, &Sample::at);
+    return now.backlog[group] < before.backlog[group];
+  };
+  const Sample& last_arrival =
+      *std::ranges::lower_bound(samples_, sample.committed, {}, &Sample::committed);
+  return has_shrunk(sample) && has_shrunk(last_arrival);
+}
+
 void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit,
                                   Report& report) const {
   const Sample* best = nullptr;
@@ -75,7 +91,7 @@ void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit
     if (sample.at < from) continue;
     const Duration lag = lag_of(sample, group);
     if (best == nullptr || lag <= lag_of(*best, group)) best = &sample;
-    if (lag - lag_of(*best, group) <= limit) continue;
+    if (lag - lag_of(*best, group) <= limit || is_catching_up(sample, group, limit / 4)) continue;
     const Sample& last = samples_.back();
     const bool is_far_behind = (last.committed - last.backlog[group]) * 4 < last.committed;
     return report.fail(
@@ -84,8 +100,9 @@ void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit
         {},
         fmt::format("the lag of group {} grew from {} at {} to {} at {}, when {} of {} records "
                     "were unprocessed; `max_lag_growth` is {}",
-                    group, to_text(lag_of(*best, group)), to_text(best->at), to_text(lag),
-                    to_text(sample.at), sample.backlog[group], sample.committed, to_text(limit)));
+                    group, in_milliseconds(lag_of(*best, group)), to_text(best->at),
+                    in_milliseconds(lag), to_text(sample.at), sample.backlog[group],
+                    sample.committed, to_text(limit)));
   }
 }
 

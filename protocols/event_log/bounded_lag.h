@@ -29,6 +29,7 @@ class ConsumersKeepUp {
   };
   void take_sample(const Servers<Node>& servers);
   Duration lag_of(const Sample& sample, std::uint32_t group) const;
+  bool is_catching_up(const Sample& sample, std::uint32_t group, Duration period) const;
   void check_group(std::uint32_t group, Time from, Duration limit, Report& report) const;
 
   std::vector<Sample> samples_;
