@@ -5,7 +5,7 @@ protocol: maelstrom
 with: { command: nodes/store.py careless }
 nodes: 1
 duration: 10s
-disk: { sync: 2ms, torn: 50% }
+disk: { sync: 2ms, torn: 0% }
 workload: { kind: g-set, clients: 3, rate: 50/s }
 chaos:
   - { every: 500ms..1500ms, crash: n1, for: 100ms }

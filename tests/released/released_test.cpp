@@ -1,0 +1,107 @@
+// Runs the scenarios of earlier releases, each of which ended with exit code 0 in its release.
+// testdata/ has an unchanged sample of them, and the long suite takes all of them from git.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "tests/cli/command_line.h"
+#include "tests/support/programs.h"
+#include "tests/support/temporary_folder.h"
+
+namespace seedbed::testing {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path testdata() { return fs::path(source_dir()) / "tests/released/testdata"; }
+
+/// Returns the paths relative to the folder, in sorted order.
+std::vector<std::string> scenarios_in(const fs::path& folder) {
+  std::vector<std::string> files;
+  for (const auto& entry : fs::recursive_directory_iterator(folder)) {
+    if (entry.path().extension() != ".yaml") continue;
+    files.push_back(entry.path().lexically_relative(folder).string());
+  }
+  std::ranges::sort(files);
+  return files;
+}
+
+Outcome run_file(const std::string& command, const fs::path& file) {
+  return seedbed(fmt::format("{} '{}'", command, file.string()));
+}
+
+class ReleasedSample : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(ReleasedSample, EndsAsInItsRelease) {
+  if (GetParam().find("/maelstrom/") != std::string::npos) {
+    SEEDBED_NEEDS("python3");
+  }
+  const Outcome outcome = run_file("run", testdata() / GetParam());
+  EXPECT_EQ(outcome.code, 0) << outcome.out << outcome.err;
+}
+
+INSTANTIATE_TEST_SUITE_P(Files, ReleasedSample, ::testing::ValuesIn(scenarios_in(testdata())),
+                         [](const auto& tested) {
+                           std::string name = fs::path(tested.param).replace_extension().string();
+                           std::ranges::replace_if(
+                               name, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+                           return name;
+                         });
+
+/// Returns the exit codes that differences.txt accepts for the files of a release.
+std::map<std::string, int> accepted_differences(const std::string& release) {
+  std::map<std::string, int> codes;
+  std::ifstream list(testdata() / "differences.txt");
+  for (std::string line; std::getline(list, line);) {
+    if (line.empty() || line.starts_with('#')) continue;
+    std::istringstream words(line);
+    std::string commit;
+    std::string file;
+    int code = 0;
+    std::string reason;
+    words >> commit >> file >> code >> reason;
+    EXPECT_FALSE(reason.empty()) << "this difference has no reason: " << line;
+    if (commit == release) codes[file] = code;
+  }
+  return codes;
+}
+
+class ReleasedLong : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
+  SEEDBED_NEEDS("python3");
+  const std::string& release = GetParam();
+  if (shell(fmt::format("git cat-file -e {}", release)).code != 0) {
+    GTEST_SKIP() << "the git history does not have " << release;
+  }
+  const TemporaryFolder folder;
+  const Outcome unpacked =
+      shell(fmt::format("git archive {} scenarios | tar -x -C '{}'", release, folder / ""));
+  ASSERT_EQ(unpacked.code, 0) << unpacked.err;
+  const fs::path root = folder / "scenarios";
+  std::map<std::string, int> accepted = accepted_differences(release);
+  for (const std::string& file : scenarios_in(root)) {
+    // These need gigabytes of memory, or servers that are not installed.
+    const bool is_too_costly = file.starts_with("bench/") || file.starts_with("servers/");
+    const Outcome outcome = run_file(is_too_costly ? "validate" : "run", root / file);
+    const auto difference = accepted.extract(file);
+    EXPECT_EQ(outcome.code, difference ? difference.mapped() : 0) << file << "\n"
+                                                                  << outcome.out << outcome.err;
+  }
+  for (const auto& [file, code] : accepted) ADD_FAILURE() << release << " has no file " << file;
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong,
+                         ::testing::Values("e0f9697", "860a4b9", "187dc7b0"),
+                         [](const auto& tested) { return tested.param; });
+
+}  // namespace
+}  // namespace seedbed::testing
