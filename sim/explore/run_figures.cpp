@@ -20,6 +20,16 @@ namespace {
 
 constexpr std::string_view kCheckPrefix = "check.";
 
+/// Such an invariant has nothing to examine if a setting turns its feature off. Unlike one about
+/// the end of a run, it says nothing about work that was left undone.
+bool is_about_single_steps(const Result& result, std::string_view check) {
+  const Protocol* const protocol = find_protocol(result.protocol);
+  if (protocol == nullptr) return false;
+  return std::ranges::any_of(protocol->invariants, [&](const InvariantInfo& info) {
+    return info.name == check && !info.at_end && info.kind != InvariantKind::kLiveness;
+  });
+}
+
 std::int64_t billionths(Int128 part, Int128 whole = 1) {
   return static_cast<std::int64_t>(
       std::min<Int128>(part * Quantity::kOne / whole, RunFigures::kNever - 1));
@@ -32,7 +42,9 @@ void add_result(const Run& run, const Result& r, RunFigures& out) {
   for (const CheckResult& check : r.checks) {
     if (check.verdict != Verdict::kFail) out.add_check(check.name, check.verdict == Verdict::kPass);
   }
-  for (const NotChecked& check : r.not_checked) out.add_check(check.name, false);
+  for (const NotChecked& check : r.not_checked) {
+    if (!is_about_single_steps(r, check.name)) out.add_check(check.name, false);
+  }
   out.add("timed_out", r.timed_out);
   out.add("sent", r.messages.sent);
   if (r.longest_gap) out.add("longest_gap", r.longest_gap->length);

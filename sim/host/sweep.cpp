@@ -17,6 +17,9 @@ namespace seedbed::host {
 
 namespace {
 
+/// The check in the row of a run that could not start, which ends the sweep.
+constexpr std::string_view kCannotRun = "cannot_run";
+
 std::string join_lines(const std::vector<std::string>& lines) {
   return fmt::format("{}", fmt::join(lines, "\n"));
 }
@@ -86,13 +89,20 @@ class Loaded {
     Run& run = place.begin(scenario);
     std::optional<HandlerWatch> handlers;
     if (records_exercised_) handlers.emplace(run);
-    run.to_end();
+    try {
+      run.to_end();
+    } catch (const CannotRun& refused) {
+      RunRow row = row_without_end(job, Ending::kCrash, kCannotRun, refused.what());
+      row.check = kCannotRun;
+      return row;
+    }
     const Result result = judge(run);
     RunRow row = row_of(job, result);
     if (!result.as_expected && !row.check.empty() && row.check == scenario->expect_violates &&
         row.ending == Ending::kFail) {
       row.message += kPartlyAsExpected;
     }
+    add_chaos_entries(row.details, run, result);
     row.settings = join_lines(drawn);
     if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);
     return row;
@@ -141,6 +151,8 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
   SweepSummary summary(store.header().scenarios);
   std::vector<Job> lacking;
   const Completed completed = complete(store, workers, options, listener, [&](const RunRow& row) {
+    if (row.check == kCannotRun)
+      throw CannotRun(fmt::format("seed {}: {}", row.job.seed, row.message));
     summary.add(row);
     if (loaded.lacks_a_draw(row)) lacking.push_back(row.job);
   });

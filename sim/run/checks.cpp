@@ -62,7 +62,13 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
     if (const auto why = why_not_settled(run); !why.empty()) return because(why);
   }
   const Coverage coverage = run.coverage(info.name);
-  if (!coverage.skipped.empty()) return because(coverage.skipped);
+  if (!coverage.skipped.empty()) {
+    // If work is left over, a longer run might have ended in a violation.
+    const auto unfinished = run.scenario().protocol->unfinished;
+    const bool is_open = info.at_end && unfinished != nullptr && !unfinished(run.world()).empty();
+    if (is_open) return undecided(info.name, "always", coverage.skipped);
+    return because(coverage.skipped);
+  }
   if (info.at_end && run.stopped_early()) return undecided(info.name, "always", why_stopped(run));
   if (info.at_end && run.measured()) return because(kMeasured);
   if (info.at_end && run.scenario().schedule && !is_at_rest(run.world())) {

@@ -18,6 +18,8 @@ class LateReads {
  public:
   LateReads(const History& history, std::uint64_t from)
       : history_(history),
+        since_(from == 0 ? "after all writes had completed"
+                         : "after the last write and the time allowed for convergence"),
         writes_(history.initial.size()),
         reads_(history.initial.size()),
         written_(history.values, false),
@@ -54,13 +56,12 @@ class LateReads {
       if (found.verdict == Verdict::kUnknown) worst = std::move(found);
     }
     if (all == 0) {
-      return {Verdict::kUnknown, "", "no successful read began after all writes had completed"};
+      return {Verdict::kUnknown, "", fmt::format("no successful read began {}", since_)};
     }
     if (unread == 0) return worst;
     return {Verdict::kUnknown, "",
-            fmt::format("{} of the {} written keys had no successful read after all writes had "
-                        "completed",
-                        unread, changed)};
+            fmt::format("{} of the {} written keys had no successful read {}", unread, changed,
+                        since_)};
   }
 
  private:
@@ -123,6 +124,7 @@ class LateReads {
   }
 
   const History& history_;
+  std::string_view since_;                          // Describes when the relevant reads begin.
   std::vector<std::vector<std::uint32_t>> writes_;  // Indexed by key.
   std::vector<std::vector<std::uint32_t>> reads_;   // The relevant reads, indexed by key.
   std::vector<bool> written_;                       // Indexed by value.

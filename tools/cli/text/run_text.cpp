@@ -22,8 +22,10 @@ constexpr std::uint64_t kMinMemoryShown = 16 << 20;  // In bytes. Small runs use
 std::string writes_line(const metrics::WriteCounts& n) {
   if (n.acknowledged == 0) return "";
   std::string text = fmt::format("  writes      {} acknowledged", grouped(n.acknowledged));
-  if (n.unverified < n.acknowledged || n.duplicated > 0) {
-    text += fmt::format(", {} lost, {} duplicated", grouped(n.lost), grouped(n.duplicated));
+  // With unverified writes, the other counts are lower bounds, so a zero says nothing.
+  if (n.lost > 0 || n.unverified == 0) text += fmt::format(", {} lost", grouped(n.lost));
+  if (n.duplicated > 0 || n.unverified == 0) {
+    text += fmt::format(", {} duplicated", grouped(n.duplicated));
   }
   if (n.unverified > 0) text += fmt::format(", {} unverified", grouped(n.unverified));
   return text + '\n';

@@ -29,6 +29,8 @@ void add_faults(const Result& result, const NodeNames& name, std::vector<Moment>
     text = shown(text);
     if (fault.on.empty()) {
       text = styled(Style::kDim, text + "  (skipped)");
+    } else if (fault.touched == std::uint64_t{0}) {
+      text = styled(Style::kDim, text + "  (no effect)");
     } else {
       if (fault.until) text += fmt::format("  for {}", brief(*fault.until - fault.at));
       text = styled(Style::kYellow, text);
