@@ -127,6 +127,18 @@ std::string why_no_final_reads(const Run& run, const std::vector<Operation>& ope
   return why.empty() ? "" : "no final read succeeded, because " + why;
 }
 
+/// Replicas may still differ if they are read before the protocol's recovery time has passed.
+std::string why_too_early_to_converge(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const auto judged_as = scenario.workload->kind->judged_as;
+  if (judged_as == nullptr || judged_as(*scenario.workload) != "convergence") return "";
+  if (scenario.protocol->recovery == nullptr || !scenario.workload->listed.empty()) return "";
+  const auto bound = scenario.protocol->recovery(scenario.parameters, scenario.world, false);
+  if (!bound || scenario.settle / 2 >= *bound) return "";
+  return fmt::format("the replicas differ, but may need {} to converge; increase `settle`",
+                     to_text(*bound));
+}
+
 /// The checks that are neither listed nor a default are not part of the run.
 void add_workload_outcomes(const Run& run, const std::vector<Operation>& operations,
                            std::vector<CheckOutcome>& outcomes) {
@@ -145,8 +157,11 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
       evaluated.push_back(outcomes.size());
       outcomes.push_back(checks.evaluate(check));
       const CheckResult* const result = std::get_if<CheckResult>(&outcomes.back());
-      if (result == nullptr || result->verdict != Verdict::kUnknown) continue;
-      if (const std::string why = why_no_final_reads(run, operations); !why.empty()) {
+      if (result == nullptr || result->verdict == Verdict::kPass) continue;
+      if (result->verdict == Verdict::kFail) {
+        const std::string why = why_too_early_to_converge(run);
+        if (!why.empty()) outcomes.back() = undecided(check.name, "history", why);
+      } else if (const std::string why = why_no_final_reads(run, operations); !why.empty()) {
         outcomes.back() = unchecked(check.name, "history", why);
       }
     }

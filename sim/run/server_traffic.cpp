@@ -1,8 +1,10 @@
 #include "sim/run/server_traffic.h"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/base/text.h"
+#include "sim/metrics/outcome.h"
 #include "sim/run/recovery.h"
 #include "sim/run/run.h"
 
@@ -17,6 +19,25 @@ bool is_harmed(const Run& run, NodeId server) {
   return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
     return fault.info->harm != Harm::kNone && std::ranges::count(fault.on, server) > 0;
   });
+}
+
+/// Clients that do not retry stay with one server, so theirs may be one that refuses everything.
+std::string describe_unserved_client(const Run& run) {
+  constexpr std::uint64_t kEnoughRefused = 20;
+  const auto is_permanent = [](const FaultRecord& fault) {
+    return fault.info->harm != Harm::kNone;
+  };
+  if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
+  std::map<NodeId, metrics::OutcomeCounts> clients;
+  for (const Operation& op : run.world().history().operations()) {
+    ++(metrics::succeeded(op) ? clients[op.client].succeeded : clients[op.client].unavailable);
+  }
+  for (const auto& [client, counts] : clients) {
+    if (counts.succeeded > 0 || counts.unavailable < kEnoughRefused) continue;
+    return fmt::format("none of the {} operations of {} succeeded, so its server may take no part",
+                       counts.unavailable, run.world().names()(client));
+  }
+  return "";
 }
 
 }  // namespace
@@ -47,7 +68,7 @@ std::string describe_silent_server(const Run& run) {
                        run.world().names()(n), received, received == 1 ? "" : "s",
                        own.has_sent ? "last responded" : "booted");
   }
-  return "";
+  return describe_unserved_client(run);
 }
 
 std::optional<Violation> find_down_server(const Run& run, const std::string& check) {

@@ -12,6 +12,7 @@
 #include "tests/support/echo.h"
 #include "tests/support/node_names.h"
 #include "tests/support/paths.h"
+#include "tests/support/scenarios.h"
 
 namespace seedbed {
 namespace {
@@ -95,7 +96,8 @@ TEST(Traitors, ALieThatIsNeverToldIsNoPass) {
   for (const std::string field : {"valeu", "digest"}) {  // the second is always signed
     const Result result =
         pbft_with({{"chaos", "[{ at: 1s, betray: n1, how: lies, field: " + field + " }]"}});
-    EXPECT_THAT(result.first_violation.value().message, HasSubstr("never lied"));
+    EXPECT_EQ(result.verdict, Verdict::kUnknown);
+    EXPECT_THAT(testing::failures(result), HasSubstr("never lied"));
   }
   EXPECT_THAT(read_with("{ at: 1s, betray: n2, how: lies }").errors.at(0).text(),
               HasSubstr("field"));

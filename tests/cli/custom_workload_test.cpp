@@ -124,7 +124,9 @@ TEST(NodeClasses, AByzantineBehaviourReplacesOnlyItsOwnClass) {
     return failed_in_example("tally", fault);
   };
   EXPECT_EQ(failed_check("n2"), "linearizable");
-  EXPECT_EQ(failed_check("n1"), "progress");  // The fault affected no node.
+  const auto idle =
+      result_of_example("tally", "--set 'chaos=[{ at: 1s, betray: n1, how: guesses }]'");
+  EXPECT_EQ(idle["verdict"], "unknown") << "the fault affected no node";
 }
 
 TEST(NodeClasses, TemporalPropertiesSeeTheFieldsOfEveryClass) {

@@ -97,7 +97,8 @@ TEST_P(EveryInvariant, IsEvaluatedOrHasAReason) {
                     std::ranges::count(result.not_checked, info.name, &NotChecked::name),
                 1);
       const Coverage coverage = run.coverage(info.name);
-      EXPECT_FALSE(coverage.assumed) << "it needs a kVacuousIf";
+      EXPECT_EQ(coverage.vacuous_if.find("report.examined"), std::string_view::npos)
+          << "it needs a kVacuousIf";
       EXPECT_NE(status(result, info.name), "not checked: ");
       EXPECT_TRUE(coverage.examined || status(result, info.name) != "pass");
     }
