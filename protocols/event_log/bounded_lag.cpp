@@ -90,7 +90,10 @@ void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit
   for (const Sample& sample : samples_) {
     if (sample.at < from) continue;
     const Duration lag = lag_of(sample, group);
-    if (best == nullptr || lag <= lag_of(*best, group)) best = &sample;
+    // A backlog is not visible while its leader or all of its consumers are restarting.
+    const bool was_hidden =
+        best != nullptr && best->backlog[group] == 0 && lag > sample.at - best->at;
+    if (best == nullptr || was_hidden || lag <= lag_of(*best, group)) best = &sample;
     if (lag - lag_of(*best, group) <= limit || is_catching_up(sample, group, limit / 4)) continue;
     const Sample& last = samples_.back();
     const bool is_far_behind = (last.committed - last.backlog[group]) * 4 < last.committed;

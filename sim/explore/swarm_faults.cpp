@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/yaml/units.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed {
 
@@ -174,9 +175,10 @@ class FaultDrawer {
   void add_losses() {
     using namespace faults;
     if (nodes_ == 1) return;  // Nothing would be left to check.
-    // A minority of all servers may be the majority of one group or service.
-    const bool has_groups = !scenario_.groups.empty() || protocol_.offers("calls");
-    const std::uint32_t if_tolerated = has_groups ? 7 : 14;
+    // A minority of all servers may be the majority of a group, or serve most of the clients that
+    // do not retry elsewhere.
+    const bool asks_once = scenario_.workload && scenario_.workload->kind->asks_once;
+    const std::uint32_t if_tolerated = asks_once || !scenario_.groups.empty() ? 7 : 14;
     const std::uint32_t chance = protocol_.survives_losses() && nodes_ >= 3 ? if_tolerated : 2;
     rng_ = draws_.of("gone");
     if (const FaultInfo* kind = pick_allowed({&kKill, &kKill, &kLeave}); kind && percent(chance)) {
