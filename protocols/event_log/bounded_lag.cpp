@@ -119,13 +119,13 @@ void ConsumersKeepUp::at_end(const Servers<Node>& servers, Report& report) {
   take_sample(servers);
   const Parameters& parameters = servers[kController]->parameters();
   const Time quiet_since = world.calm_since().value_or(faults_until_);
-  if (samples_.back().committed > 0) report.examined();
+  bool is_too_soon = false;
   for (std::uint32_t g = 0; g < parameters.groups; ++g) {
     check_group(g, quiet_since, parameters.max_lag_growth, report);
-    if (samples_.back().backlog[g] > 0 && world.now() - quiet_since <= parameters.max_lag_growth) {
-      report.skip("the run ended too soon after the last fault to show whether the lag grows");
-    }
+    is_too_soon |=
+        samples_.back().backlog[g] > 0 && world.now() - quiet_since <= parameters.max_lag_growth;
   }
+  if (samples_.back().committed > 0 && !is_too_soon) report.examined();
 }
 
 }  // namespace seedbed::event_log

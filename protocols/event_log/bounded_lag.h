@@ -16,7 +16,8 @@ namespace seedbed::event_log {
 class ConsumersKeepUp {
  public:
   static constexpr std::string_view kName = "consumers_keep_up";
-  static constexpr std::string_view kVacuousIf = "no record was committed";
+  static constexpr std::string_view kVacuousIf =
+      "no record was committed, or the run ended too soon to show whether the lag grows";
   void after(const Servers<Node>& servers, NodeId n, const Node& node, Report&);
   void on_fault(const Servers<Node>&, const FaultRecord& fault, Report&);
   void at_end(const Servers<Node>& servers, Report& report);

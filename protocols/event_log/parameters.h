@@ -108,6 +108,9 @@ struct Parameters {
       "(replica.lag.time.max.ms)",
       1_s, 3'600_s, "2s | 30s")
         .known_as("replica_lag_time");
+    client_parameters(p);
+  }
+  constexpr void client_parameters(auto& p) {
     p("commit_every", commit_every,
       "interval between offset commits (auto.commit.interval.ms); 0s commits after each record",
       Duration{}, 3'600_s, "0s | 5s")

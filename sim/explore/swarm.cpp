@@ -419,7 +419,7 @@ class SwarmBuilder {
       if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
     for (std::string& entry : draw_faults(scenario_, nodes_, without_, draws_)) {
-      if (is_pinned("progress")) entry.insert(1, " optional: true,");
+      if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
       entries.push_back(std::move(entry));
     }
     return entries;

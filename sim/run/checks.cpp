@@ -65,7 +65,8 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   if (!coverage.skipped.empty()) {
     // If work is left over, a longer run might have ended in a violation.
     const auto unfinished = run.scenario().protocol->unfinished;
-    const bool is_open = info.at_end && unfinished != nullptr && !unfinished(run.world()).empty();
+    const bool is_open = info.at_end && coverage.examined && unfinished != nullptr &&
+                         !unfinished(run.world()).empty();
     if (is_open) return undecided(info.name, "always", coverage.skipped);
     return because(coverage.skipped);
   }

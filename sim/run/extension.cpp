@@ -18,16 +18,17 @@ constexpr std::size_t kRecentOperations = 30;
 /// How long a run waits for a protocol that promises no recovery time, or for enough operations.
 constexpr Duration kLongestWait = 40_s;
 
-/// How long a backlog may take to drain. At worst, a replica catches up on all operations so far,
-/// one per round trip.
+/// How long a backlog may take to drain. At worst, a replica catches up on all operations that
+/// began during the faults or the planned recovery phase, one per round trip.
 Duration longest_drain(const Run& run) {
   const WorldConfig& world = run.world().config();
   const Duration round_trip =
       world.network.latency.quantile(Probability::percent(90)) * 2 + world.disk.sync.max;
-  const Scenario& scenario = run.scenario();
-  const Duration planned = scenario.duration + scenario.calm - run.extension().calm;
+  const Time clients_stop = run.scenario().clients_stop();
+  const Time planned =
+      std::clamp(end_of_faults(run), clients_stop - run.extension().calm, clients_stop);
   const Int128 operations = Int128{run.world().history().invocations()} * planned.count() /
-                            std::max<std::int64_t>((scenario.duration + scenario.calm).count(), 1);
+                            std::max<std::int64_t>(clients_stop.count(), 1);
   return kLongestWait + round_trip * 2 * static_cast<std::int64_t>(operations);
 }
 
@@ -52,7 +53,9 @@ std::string evidence_of_overload(const Run& run, Time since) {
   const auto succeeded = [&](const Operation& op) {
     return op.invoked_at > since && op.completion == Completion::kOk;
   };
-  if (!has_lost_a_node(run) || std::ranges::none_of(world.history().operations(), succeeded)) return "";
+  if (!run.scenario().workload->kind->asks_once || !has_lost_a_node(run) ||
+      std::ranges::none_of(world.history().operations(), succeeded))
+    return "";
   return "fewer servers were left for the same load";
 }
 
@@ -118,12 +121,14 @@ bool has_slow_operation(const Run& run, const std::vector<Operation>& operations
 
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension& extension) {
+  if (!run.violations().empty()) return;  // The system is broken, and not merely slow.
   const Protocol& protocol = *run.scenario().protocol;
   const std::string overload = protocol.real_programs ? "" : evidence_of_overload(run, window.from);
   const bool is_overloaded = !overload.empty() || !extension.overload.empty();
   const Duration so_far = window.from - window.faults_end;
   if (is_overloaded) {
-    if (extension.calm > longest_drain(run) * (extension.is_relieved ? 4 : 1)) return;
+    const Duration waited = std::min(extension.calm, so_far);
+    if (waited > longest_drain(run) * (extension.is_relieved ? 4 : 1)) return;
   } else if (protocol.recovery != nullptr || so_far >= kLongestWait) {
     return;
   }
@@ -131,7 +136,7 @@ void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension&
     extension.overload = overload;
     extension.is_relieved = extension.is_relieved || has_lost_a_node(run) || lacks_capacity(run);
   }
-  const Duration wait = std::max(extension.calm, 2_s);
+  const Duration wait = std::max(std::min(extension.calm, so_far), 2_s);
   extension.examined_from = run.world().now() + wait;
   extension.calm += 1_s;
 }

@@ -98,12 +98,23 @@ void Run::add_clients() {
   }
 }
 
+/// A Byzantine protocol's client retries at every server, which all respond. That must not happen
+/// to a request that is merely slow: it takes five message delays and three fsyncs.
+static Duration retry_at_every_server(const WorkloadConfig& config, const WorldConfig& world) {
+  const Duration request =
+      world.network.latency.quantile(Probability::percent(90)) * 5 + world.disk.sync.max * 3;
+  return std::max(config.retry_after(), std::min(request * 3 / 2, config.timeout / 2));
+}
+
 void Run::add_workload() {
   if (!scenario_->workload) return;
   WorkloadConfig config = *scenario_->workload;
   if (scenario_->protocol->real_programs) config.retry = config.timeout * 2;  // never
   if (const auto believes = scenario_->protocol->believes; config.believes == 0 && believes) {
     config.believes = believes(scenario_->nodes);
+  }
+  if (config.believes > 0 && !config.retry) {
+    config.retry = retry_at_every_server(config, scenario_->world);
   }
   config.all_read_back |= judges_clients_by(*scenario_, "eventual");
   if (config.asks == Asks::kNear) {

@@ -59,7 +59,7 @@ class KvClient
   void identity(auto& h) const {
     ClientDriver::identity(h);
     h(server_, session_, session_used_, session_timeout_, wants_session_, write_server_, siblings_,
-      last_seen_, signed_latency_);
+      last_seen_);
   }
 
  private:
@@ -85,8 +85,6 @@ class KvClient
   NodeId write_server_;  // The last response's hint, such as the head of a chain; or none.
   FlatMap<kv::Key, versioned::Copy> siblings_;  // Empty unless the store exposes versions.
   FlatMap<kv::Key, kv::Value> last_seen_;  // what a cas expects
-  /// The latency of the last signed request; empty if there was none, or if it was sent again.
-  std::optional<Duration> signed_latency_;
 };
 
 }  // namespace seedbed

@@ -190,7 +190,7 @@ TEST(Measures, ConsumerLagIncludesRecordsThatWereNotFetched) {
   const auto lag_stays_below = [](int limit) {
     return judge(finished(parse(fmt::format(R"yaml(
 protocol: event_log
-with: {{ takes: 100ms }}
+with: {{ takes: 100ms, max_lag_growth: 1h }}
 nodes: 5
 duration: 20s
 settle: 0s

@@ -60,6 +60,7 @@ struct NeverRestarted {
     if (fault.info == &faults::kPause) report.skip("a server paused");
   }
   void when_settled(const Servers<Restarter>& servers, Report& report) {
+    report.examined();
     if (servers[{1}]->has_restarted) report.fail("restarted", {}, "n1 has restarted");
   }
 };
@@ -146,10 +147,12 @@ TEST(Calm, TheRecoveryTimeStartsWhenASlowSyncIsOver) {
   const auto scenario = calm_scenario(kServing, kCalm +
                                                     "chaos: [{ at: 0s, disk_slow: n1, by: 20s }, "
                                                     "{ at: 1s, crash: n1, for: 10ms }]");
-  EXPECT_THAT(outcome_of(scenario, "recovery"), HasSubstr("the run was too short"));
+  EXPECT_EQ(outcome_of(scenario, "recovery"), "pass");
   seedbed::Run run(scenario);
   run.to(Time{} + 3'100_ms);
   EXPECT_TRUE(run.world().is_synced({1})) << "the calm phase cuts that sync short";
+  run.to_end();
+  EXPECT_GT(run.scenario().clients_stop(), Time{} + 20_s + 10_s);
 }
 
 TEST(Calm, AutoCoversTheRecoveryTimeAndThirtyRequests) {
@@ -163,7 +166,11 @@ TEST(Calm, LivenessInvariantsNeedItAndTheirAssumptions) {
   EXPECT_EQ(outcome(kCalm), "pass");
   EXPECT_EQ(outcome(kCalm + kCrash), "n1 has restarted");
   EXPECT_THAT(outcome(kCrash), HasSubstr("no recovery phase (`calm`)"));
-  EXPECT_THAT(outcome("calm: 1s\n" + kCrash), HasSubstr("less than 10s after the last fault"));
+  EXPECT_EQ(outcome("calm: 1s\n" + kCrash), "n1 has restarted") << "the run extends itself";
+  const auto with_quota = calm_scenario(kServing, "calm: 1s\n" + kCrash);
+  with_quota->workload->operations = 50;
+  EXPECT_THAT(outcome_of(with_quota, "never_restarted"),
+              HasSubstr("less than 10s after the last fault"));
   EXPECT_THAT(outcome(kCalm + "chaos: [{ at: 1s, kill: n1 }]"), HasSubstr("permanently lost"));
   EXPECT_EQ(outcome(kCalm + "chaos: [{ at: 1s, pause: n1, for: 1ms }]"),
             "not checked: a server paused");

@@ -287,10 +287,10 @@ constinit const Protocol kIdle = {
 
 TEST(NotChecked, APluginsInvariantCannotSwitchItselfOffSilently) {
   const Result result = ended(testing::quiet(kIdle));
-  EXPECT_EQ(status(result, "never_concerned"), "not checked: no event was relevant to it");
+  const std::string never_examined = "not checked: it never called `report.examined()`";
+  EXPECT_EQ(status(result, "never_concerned"), never_examined);
   EXPECT_EQ(status(result, "returns_early"), "not checked: nothing was stored");
-  EXPECT_EQ(status(result, "as_released"), "pass");
-  EXPECT_THAT(result.checks.at(0).note, HasSubstr("does not report what it examined"));
+  EXPECT_EQ(status(result, "as_released"), never_examined);
   EXPECT_EQ(status(result, "fails_at_the_end"), "fail") << "although the table omits it";
 }
 
@@ -395,7 +395,9 @@ TEST(LeadsTo, IsUnknownIfNothingTriggersIt) {
 TEST(RecoveryCheck, ContinuesAfterARecordWasLost) {
   EXPECT_EQ(status(ended(kAcksLeader), "recovery"), "pass");
   // With `acks: leader`, in_order is checked only if the scenario names it.
-  EXPECT_EQ(status(ended(kAcksLeader, {{"check", "[in_order]"}}), "in_order"), "pass");
+  const Result one_at_a_time =
+      ended(kAcksLeader, {{"check", "[in_order]"}, {"with.max_in_flight", "1"}});
+  EXPECT_EQ(status(one_at_a_time, "in_order"), "pass");
 }
 
 TEST(RecoveryCheck, IsEvaluatedAfterAPermanentLoss) {

@@ -25,7 +25,9 @@ TEST(ReplacedWrites, StayUnverifiedWithoutAFinalRead) {
 workload:
   kind: kv
   clients: 1
-  operations: [{ at: 1s, client: c1, write: 0, value: 1 }, { at: 2s, client: c1, write: 0, value: 2 }]
+  operations:
+    - { at: 1s, client: c1, write: 0, value: 1 }
+    - { at: 2s, client: c1, write: 0, value: 2 }
 )");
   EXPECT_EQ(counts.unverified, 2U);
 }

@@ -52,7 +52,7 @@ TEST(Actions, WhatIsWrongWithThemIsTold) {
       "test.yaml:4:15: chaos[0].wakee: unknown fault 'wakee'; did you mean 'wake'?\n"
       "test.yaml:5:21: chaos[1].wake: unknown node 'n9'; the scenario has n1 to n5\n"
       "test.yaml:6:25: chaos[2].for: wake does not accept 'for'; expected one of: at, every, "
-      "gap, after, ends_after, from, until, id, keep, wake\n"
+      "gap, after, ends_after, from, until, id, keep, optional, wake\n"
       "test.yaml:7:26: chaos[3].shake: this entry already has the fault 'crash'; use a separate "
       "entry or `one_of`\n"
       "test.yaml:8:25: chaos[4].shake: this entry already has the fault 'wake'; use a separate "
@@ -86,12 +86,10 @@ TEST(Actions, TheSchemaKnowsThemAll) {
   EXPECT_EQ((*rule)["then"]["properties"]["for"], false);
 }
 
-TEST(Recovery, NeedsARecoveryTimeOrACalmPhase) {
-  const std::string text =
-      "protocol: maelstrom\nwith: { command: [cat] }\nworkload: { kind: kv }\ncheck: [recovery]\n";
-  const std::string errors = errors_of(text);
-  EXPECT_NE(errors.find("check: maelstrom declares no recovery time"), std::string::npos) << errors;
-  EXPECT_EQ(errors_of(text + "calm: auto\n"), "");
+TEST(Recovery, NeedsNoCalmPhaseForARealProgram) {
+  EXPECT_EQ(errors_of("protocol: maelstrom\nwith: { command: [cat] }\nworkload: { kind: kv }\n"
+                      "check: [recovery]\n"),
+            "");
 }
 
 }  // namespace

@@ -187,9 +187,8 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
     causes.push_back(fmt::format("The failure needs {}.", named(mattered.confirmed_faults)));
   }
   if (!mattered.doubtful_faults.empty()) {
-    causes.push_back(
-        fmt::format("Omitting {} avoids the failure, perhaps only by changing the timing.",
-                    named(mattered.doubtful_faults)));
+    causes.push_back(fmt::format("Omitting {} avoided the failure in one replay.",
+                                 named(mattered.doubtful_faults)));
   }
   if (mattered.confirmed_clocks) causes.emplace_back("The failure needs inexact clocks.");
   std::erase(causes, "");

@@ -412,15 +412,6 @@ void drop_targets(Scenario& s) {
   });
 }
 
-void check_recovery_time(const Cursor& root, const Scenario& s) {
-  if (s.protocol == nullptr || s.protocol->recovery != nullptr || s.calm > Duration{}) return;
-  if (!root.errors().none() || s.always_checks_recovery) return;
-  if (!s.names(kRecoveryCheck) && !s.expects_violation_of(kRecoveryCheck)) return;
-  root.nearest(s.names(kRecoveryCheck) ? "check" : "expect")
-      .error(fmt::format("{} declares no recovery time, so `recovery` requires `calm: auto`",
-                         s.protocol->name));
-}
-
 /// Conditions of faults, in the words of the protocol.
 void read_triggers(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !root.errors().clean("chaos")) return;
@@ -466,7 +457,6 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_steadiness(root, draft.scenario);
   check_objectives(root, draft.scenario);
   check_expectation(root, draft.scenario);
-  check_recovery_time(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);
   if (root.errors().none()) check_names(root, draft);
   if (!draft.has_targets) drop_targets(draft.scenario);
