@@ -47,7 +47,11 @@ std::string evidence_of_overload(const Run& run, Time since) {
     }
   }
   const SharedLog<Time>& late = world.history().late_responses();
-  if (!late.empty() && late[late.last_index()] >= since) {
+  // At the end of a drain, responses are only slightly late, so those just before it count too.
+  const Duration timeout = run.scenario().workload->timeout;
+  const Time recently =
+      std::min(since, std::max(since - timeout * 2, end_of_faults(run) + timeout));
+  if (!late.empty() && late[late.last_index()] >= recently) {
     return "responses arrived after their timeouts";
   }
   const auto succeeded = [&](const Operation& op) {
@@ -121,7 +125,6 @@ bool has_slow_operation(const Run& run, const std::vector<Operation>& operations
 
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension& extension) {
-  if (!run.violations().empty()) return;  // The system is broken, and not merely slow.
   const Protocol& protocol = *run.scenario().protocol;
   const std::string overload = protocol.real_programs ? "" : evidence_of_overload(run, window.from);
   const bool is_overloaded = !overload.empty() || !extension.overload.empty();
@@ -204,12 +207,14 @@ bool may_extend_recovery(const Scenario& scenario) {
 }
 
 Extension extend_recovery(const Run& run) {
+  if (!run.violations().empty()) return run.extension();  // More time cannot change the verdict.
   Extension extension = await_recovery(run);
   if (extension.calm == run.extension().calm) try_quiet_servers(run, extension);
   return extension;
 }
 
 Duration extra_settling(const Run& run) {
+  if (!run.violations().empty()) return {};
   const Scenario& scenario = run.scenario();
   const bool had_backlog = run.world().backlog_until() > scenario.clients_stop();
   if (scenario.schedule || (scenario.calm == run.extension().calm && !had_backlog)) return {};

@@ -127,8 +127,11 @@ class ClientDriver
   Open finish(Context& ctx, std::uint64_t sequence, Completion completion, Result result) {
     Open open = open_.take(sequence);
     ctx.cancel(open.ask_again);
-    if (!ctx.cancel(open.give_up)) open_.note_timeout(sequence);
-    for (auto late = open_.take_late_responses(); late > 0; --late) {
+    // A prompt response to the last retry may arrive just after the timeout, and is not late.
+    if (!ctx.cancel(open.give_up)) {
+      open_.note_timeout(sequence, ctx.true_now() + plan_->config.timeout / 20);
+    }
+    for (auto late = open_.take_late_responses(ctx.true_now()); late > 0; --late) {
       ctx.history().note_late_response(ctx.true_now());
     }
     ctx.history().complete(ctx.true_now(), open.operation, completion, std::move(result));

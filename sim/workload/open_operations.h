@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "sim/base/assert.h"
+#include "sim/base/time.h"
 
 namespace seedbed {
 
@@ -30,20 +31,23 @@ class OpenOperations {
   Open* find(std::uint64_t sequence) {
     const std::uint64_t at = sequence - first_;
     if (at < items_.size() && items_[at]) return &*items_[at];
-    if (sequence < timed_out_.size() && timed_out_[sequence]) {
-      timed_out_[sequence] = false;
+    if (sequence < late_from_.size() && late_from_[sequence] <= now_) {
+      late_from_[sequence] = Time::never();
       ++late_;
     }
     return nullptr;
   }
-  /// Marks an operation that has ended by its timeout. Looking for it means that a response is
-  /// late.
-  void note_timeout(std::uint64_t sequence) {
-    if (sequence >= timed_out_.size()) timed_out_.resize(sequence + 1);
-    timed_out_[sequence] = true;
+  /// Marks an operation that has timed out. From `late_from` on, a search for it is a late
+  /// response.
+  void note_timeout(std::uint64_t sequence, Time late_from) {
+    if (sequence >= late_from_.size()) late_from_.resize(sequence + 1, Time::never());
+    late_from_[sequence] = late_from;
   }
-  /// Returns the number of late responses since the last call.
-  std::uint64_t take_late_responses() { return std::exchange(late_, 0); }
+  /// Returns the number of late responses since the last call, which also tells it the time.
+  std::uint64_t take_late_responses(Time now) {
+    now_ = now;
+    return std::exchange(late_, 0);
+  }
   /// Returns an operation, which must be open.
   Open& at(std::uint64_t sequence) {
     Open* const open = find(sequence);
@@ -80,7 +84,8 @@ class OpenOperations {
   std::vector<std::optional<Open>> items_;
   std::uint64_t first_ = 0;      // The sequence number of the first item.
   std::size_t ended_ = 0;        // The number of leading items that have ended.
-  std::vector<bool> timed_out_;  // Indexed by sequence number.
+  std::vector<Time> late_from_;  // Indexed by sequence number.
+  Time now_;
   std::uint64_t late_ = 0;
 };
 
