@@ -113,7 +113,9 @@ class Network {
   /// Ends a cut or an overlay by the id that adding it gave.
   void remove(std::uint32_t id);
   /// How many messages the overlay with this id has applied to, also after its removal.
-  std::uint64_t touched_by(std::uint32_t id) const { return id < touched_.size() ? touched_[id] : 0; }
+  std::uint64_t touched_by(std::uint32_t id) const {
+    return id < touched_.size() ? touched_[id] : 0;
+  }
   /// Some nodes deceive others: no message is merely one that arrives.
   void expect_traitors() {
     trusts_ = false;

@@ -237,7 +237,7 @@ class World {
   void release_messages(std::uint32_t overlay) { links_.release(*this, overlay); }
   /// Begins the calm phase: from now on the configuration is `calmed`.
   void calm_down();
-  /// From now on messages cost no CPU time, and disks and uplinks have unlimited bandwidth.
+  /// From now on the configuration is `relieved` (relief.h).
   void lift_capacity_limits();
   /// A slow sync, an uplink's backlog or a stalled stream can outlast the fault that caused it. The
   /// last of them so far ends at this time.
