@@ -91,8 +91,8 @@ void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit
     if (sample.at < from) continue;
     const Duration lag = lag_of(sample, group);
     // A backlog is not visible while its leader or all of its consumers are restarting.
-    const bool was_hidden =
-        best != nullptr && best->backlog[group] == 0 && lag > sample.at - best->at;
+    const bool was_hidden = best != nullptr && lag_of(*best, group) <= kSampleInterval &&
+                            lag > sample.at - best->at + kSampleInterval * 2;
     if (best == nullptr || was_hidden || lag <= lag_of(*best, group)) best = &sample;
     if (lag - lag_of(*best, group) <= limit || is_catching_up(sample, group, limit / 4)) continue;
     const Sample& last = samples_.back();

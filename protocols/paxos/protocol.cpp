@@ -173,8 +173,7 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   const auto parameters = bind_parameters<Parameters>(values);
   const auto timeout = parameters.election_timeout;
   const auto bound = leader_within(timeout, parameters.heartbeat, world);
-  // A leader turns requests away while alpha slots are open; with so few, a burst fills them.
-  if (!bound || (parameters.alpha > 0 && parameters.alpha < 8)) return std::nullopt;
+  if (!bound) return std::nullopt;
   const Duration next_repeat = parameters.heartbeat * 16;
   const NetworkConfig& network = world.network;
   if (network.loss || network.corrupt || !network.links.empty() || world.fault_points.chance) {

@@ -35,7 +35,7 @@ swarm:
   - chance: 8%
     set: { with.phase2_quorum: 1 }
     without: [kill, leave, lose_tail, bit_rot, misdirect]
-  # The smallest windows are safe, but do not guarantee a recovery time.
+  # With the smallest windows, a leader often turns requests away.
   - chance: 1%
     set: { with.alpha: 1 }
   - chance: 1%

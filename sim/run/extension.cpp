@@ -17,6 +17,7 @@ constexpr std::size_t kFewestToDecide = 10;
 constexpr std::size_t kRecentOperations = 30;
 /// How long a run waits for a protocol that promises no recovery time, or for enough operations.
 constexpr Duration kLongestWait = 40_s;
+constexpr Duration kWaitForLateResponses = 10_s;
 
 /// How long a backlog may take to drain. At worst, a replica catches up on all operations that
 /// began during the faults or the planned recovery phase, one per round trip.
@@ -54,13 +55,7 @@ std::string evidence_of_overload(const Run& run, Time since) {
   if (!late.empty() && late[late.last_index()] >= recently) {
     return "responses arrived after their timeouts";
   }
-  const auto succeeded = [&](const Operation& op) {
-    return op.invoked_at > since && op.completion == Completion::kOk;
-  };
-  if (!run.scenario().workload->kind->asks_once || !has_lost_a_node(run) ||
-      std::ranges::none_of(world.history().operations(), succeeded))
-    return "";
-  return "fewer servers were left for the same load";
+  return "";
 }
 
 /// Whether requests time out even without faults, at the load of clients that retry as often as
@@ -69,6 +64,7 @@ bool lacks_capacity(const Run& run) {
   Scenario twin = undisturbed(run.scenario());
   WorkloadConfig& workload = *twin.workload;
   twin.world = calmed(twin.world);
+  twin.duration += twin.calm - run.extension().calm;  // A system may slow down as its state grows.
   twin.calm = workload.timeout * 4;
   if (workload.rate_millihertz && !workload.kind->asks_once) {
     constexpr std::int64_t kMostAttempts = 10;
@@ -85,7 +81,8 @@ bool lacks_capacity(const Run& run) {
     const Time ended = std::min(op.returned_at, loaded.world().now());
     return op.invoked_at >= Time{} + twin.duration && ended - op.invoked_at > workload.timeout / 2;
   };
-  return std::ranges::any_of(loaded.world().history().operations(), is_slow);
+  const History& history = loaded.world().history();
+  return history.count(Completion::kOk) > 0 && std::ranges::any_of(history.operations(), is_slow);
 }
 
 /// Whether each real server that ever served has served since then, or was removed.
@@ -123,24 +120,36 @@ bool has_slow_operation(const Run& run, const std::vector<Operation>& operations
   });
 }
 
+bool has_success(const std::vector<Operation>& operations, const RecoveryWindow& window) {
+  return std::ranges::any_of(operations, [&](const Operation& op) {
+    return window.contains(op) && op.completion == Completion::kOk;
+  });
+}
+
+/// Notes the first evidence of overload, and whether only a lower load can end it.
+void diagnose_overload(const Run& run, const std::vector<Operation>& operations,
+                       const RecoveryWindow& window, Extension& extension) {
+  if (!extension.overload.empty() || run.scenario().protocol->real_programs) return;
+  extension.overload = evidence_of_overload(run, window.from);
+  const bool has_shrunk = run.scenario().workload->kind->asks_once && has_lost_a_node(run) &&
+                          has_success(operations, window);
+  if (!has_shrunk && !lacks_capacity(run)) return;
+  extension.is_relieved = true;
+  if (!extension.overload.empty()) return;
+  extension.overload = has_shrunk ? "fewer servers were left for the same load"
+                                  : "requests time out even without faults";
+}
+
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension& extension) {
-  const Protocol& protocol = *run.scenario().protocol;
-  const std::string overload = protocol.real_programs ? "" : evidence_of_overload(run, window.from);
-  const bool is_overloaded = !overload.empty() || !extension.overload.empty();
   const Duration so_far = window.from - window.faults_end;
-  if (is_overloaded) {
-    const Duration waited = std::min(extension.calm, so_far);
+  const Duration waited = std::min(extension.calm, so_far);
+  if (!extension.overload.empty()) {
     if (waited > longest_drain(run) * (extension.is_relieved ? 4 : 1)) return;
-  } else if (protocol.recovery != nullptr || so_far >= kLongestWait) {
+  } else if (run.scenario().protocol->recovery != nullptr || so_far >= kLongestWait) {
     return;
   }
-  if (extension.overload.empty() && is_overloaded) {
-    extension.overload = overload;
-    extension.is_relieved = extension.is_relieved || has_lost_a_node(run) || lacks_capacity(run);
-  }
-  const Duration wait = std::max(std::min(extension.calm, so_far), 2_s);
-  extension.examined_from = run.world().now() + wait;
+  extension.examined_from = run.world().now() + std::max(waited, 2_s);
   extension.calm += 1_s;
 }
 
@@ -164,11 +173,25 @@ Extension await_recovery(const Run& run) {
   const RecoveryEvidence evidence = examine_recovery(run, operations, window);
   const bool all_served = have_all_served(run, window.faults_end);
 
-  if (is_conclusive(evidence) && evidence.violation) {
-    lengthen_the_bound(run, window, extension);
-    return extension;
+  // A service that has passed so far may be about to fail, or to serve its final reads too early.
+  const bool is_slow = has_slow_operation(run, operations, window.from);
+  if (is_conclusive(evidence) && (evidence.violation || (is_slow && extension.overload.empty()))) {
+    diagnose_overload(run, operations, window, extension);
+    // Servers that work on all of their backlog at once show it only when the responses come.
+    const bool may_respond_late = has_own_phase && scenario.protocol->recovery != nullptr &&
+                                  !scenario.protocol->real_programs &&
+                                  !has_success(operations, window);
+    if (extension.overload.empty() && may_respond_late && extension.calm < kWaitForLateResponses) {
+      extension.calm += kWaitForLateResponses;
+      return extension;
+    }
+    if (evidence.violation || !extension.overload.empty()) {
+      lengthen_the_bound(run, window, extension);
+      return extension;
+    }
   }
-  const bool may_fail = evidence.violation || has_slow_operation(run, operations, window.from);
+  const bool may_fail =
+      evidence.violation || (is_slow && extension.calm < scenario.workload->timeout * 2);
   if (is_conclusive(evidence) && all_served && !may_fail) return extension;
   if (!has_own_phase && all_served && !is_conclusive(evidence)) {
     const RecoveryEvidence recent =

@@ -1,7 +1,10 @@
 #include "sim/check/orders/instance.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
+
+#include "sim/base/hash.h"
 
 namespace seedbed::orders {
 
@@ -50,7 +53,7 @@ class Readings {
   }
   /// Each saw the latest write that had begun, of those that returned if there are any.
   void guess() {
-    for (const Open& o : open_) {
+    for (Open& o : open_) {
       const Operation& read = history_.operations[o.operation];
       const auto likely = [&](std::uint32_t w) {
         if (w == kInitially) return std::pair(1, std::uint64_t{0});
@@ -58,10 +61,22 @@ class Readings {
         if (write.invoked > read.returned) return std::pair(-1, write.invoked);
         return std::pair(write.ok ? 1 : 0, write.invoked);
       };
-      from_[o.operation] = *std::max_element(
-          o.candidates.begin(), o.candidates.end(),
-          [&](std::uint32_t a, std::uint32_t b) { return likely(a) < likely(b); });
+      std::ranges::stable_sort(o.candidates, std::greater{}, likely);
+      set(o, 0);
     }
+  }
+  /// Matches one of the reads that `conflict` involves with its next most likely write. Returns
+  /// false if it involves none. `attempt` varies the choice of the read.
+  bool repair(const std::vector<std::uint32_t>& conflict, std::size_t attempt) {
+    constexpr std::size_t kMostLikely = 4;
+    std::vector<Open*> suspects;
+    for (Open& o : open_) {
+      if (std::ranges::binary_search(conflict, o.operation)) suspects.push_back(&o);
+    }
+    if (suspects.empty()) return false;
+    Open& o = *suspects[scramble(attempt) % suspects.size()];
+    set(o, (o.at + 1) % std::min(o.candidates.size(), kMostLikely));
+    return true;
   }
   void first() {
     for (Open& o : open_) set(o, 0);
@@ -191,11 +206,17 @@ Outcome judge_readings(const History& history, const Judge& judge, bool whole, M
     return out;
   }
   readings.guess();
-  if (Outcome out = try_one(readings, judge, meter); out.verdict == Verdict::kPass) {
-    return out;
-  }
+  Outcome guessed = try_one(readings, judge, meter);
+  if (guessed.verdict == Verdict::kPass) return guessed;
   const std::uint64_t most = kMostWork / (readings.size() + 1) + 1;
   if (readings.count(most) == most) {
+    // One matching that passes is enough, and it is usually close to the guess.
+    constexpr std::uint64_t kMostRepairs = 200;
+    for (std::size_t i = 0; i < std::min(most, kMostRepairs); ++i) {
+      if (!readings.repair(guessed.core, i)) break;
+      guessed = try_one(readings, judge, meter);
+      if (guessed.verdict == Verdict::kPass) return guessed;
+    }
     return {
         Verdict::kUnknown, "",
         "values were written more than once, and there are too many ways to match reads to writes"};

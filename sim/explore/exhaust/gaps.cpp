@@ -61,7 +61,7 @@ NodeMask inert_nodes(const Activity& activity,
   return inert;
 }
 
-struct Reached {
+struct Reached {  // NOLINT(bugprone-exception-escape): moving a state may allocate
   State state;
   std::vector<Move> path;
 };

@@ -35,7 +35,7 @@ struct Allowance {
   std::uint8_t timeouts = 0, crashes = 0, duplicates = 0, losses = 0, slow_syncs = 0;
 };
 
-struct State {
+struct State {  // NOLINT(bugprone-exception-escape): a move may allocate
   Id invariants = 0;
   Id history = 0;
   std::array<Id, kMostNodes> nodes{};
