@@ -148,8 +148,8 @@ void recommend_by_slo(Recommendation& r) {
     r.headline = kLessChecked;
     return;
   }
-  std::ranges::stable_partition(
-      r.rows, [&](const BenchRow* row) { return std::ranges::count(meeting, row) > 0; });
+  std::stable_partition(r.rows.begin(), r.rows.end(),
+                        [&](const BenchRow* row) { return std::ranges::count(meeting, row) > 0; });
   const BenchRow& best = *meeting.front();
   if (meeting.size() > 1 && slo_rank_of(meeting[0]) == slo_rank_of(meeting[1])) {
     r.headline = "No single winner: several settings meet the SLO with the same margin";

@@ -17,7 +17,6 @@ constexpr std::size_t kFewestToDecide = 10;
 constexpr std::size_t kRecentOperations = 30;
 /// How long a run waits for a protocol that promises no recovery time, or for enough operations.
 constexpr Duration kLongestWait = 40_s;
-constexpr Duration kWaitForLateResponses = 10_s;
 
 /// How long a backlog may take to drain. At worst, a replica catches up on all operations that
 /// began during the faults or the planned recovery phase, one per round trip.
@@ -177,14 +176,6 @@ Extension await_recovery(const Run& run) {
   const bool is_slow = has_slow_operation(run, operations, window.from);
   if (is_conclusive(evidence) && (evidence.violation || (is_slow && extension.overload.empty()))) {
     diagnose_overload(run, operations, window, extension);
-    // Servers that work on all of their backlog at once show it only when the responses come.
-    const bool may_respond_late = has_own_phase && scenario.protocol->recovery != nullptr &&
-                                  !scenario.protocol->real_programs &&
-                                  !has_success(operations, window);
-    if (extension.overload.empty() && may_respond_late && extension.calm < kWaitForLateResponses) {
-      extension.calm += kWaitForLateResponses;
-      return extension;
-    }
     if (evidence.violation || !extension.overload.empty()) {
       lengthen_the_bound(run, window, extension);
       return extension;
