@@ -128,8 +128,18 @@ std::optional<Violation> require_half(const Run& run, const RecoveryWindow& wind
       fmt::format("of {} later requests only {} succeeded", late.size(), succeeded));
 }
 
-/// Returns the kind of operation with the most attempts and no success, or zero attempts. A
-/// mismatch of a compare-and-set is no failed attempt.
+/// The number of attempts after the last success, if they are nearly all of the attempts, or else
+/// zero. A service that works only for a moment must not pass, but contention also fails some.
+std::size_t final_failures(const Operations& attempts) {
+  constexpr std::size_t kTimesAsMany = 10;
+  const auto succeeded = [](const Operation* op) { return metrics::succeeded(*op); };
+  const auto last = std::find_if(attempts.rbegin(), attempts.rend(), succeeded);
+  const auto failures = static_cast<std::size_t>(last - attempts.rbegin());
+  return failures >= kTimesAsMany * (attempts.size() - failures) ? failures : 0;
+}
+
+/// Returns the kind of operation with the most `final_failures`, and their number. A mismatch of a
+/// compare-and-set is not a failed attempt.
 std::pair<std::string, std::size_t> worst_kind(const Run& run, const Operations& operations) {
   const Workload& workload = *run.scenario().workload->kind;
   std::map<std::pair<std::string_view, bool>, Operations> kinds;
@@ -142,9 +152,10 @@ std::pair<std::string, std::size_t> worst_kind(const Run& run, const Operations&
   }
   std::pair<std::string, std::size_t> worst;
   for (const auto& [kind, attempts] : kinds) {
-    if (successes(attempts) > 0 || attempts.size() <= worst.second) continue;
+    const std::size_t failures = final_failures(attempts);
+    if (failures <= worst.second) continue;
     worst = {fmt::format("`{}` request{}", kind.first, kind.second ? " that writes" : ""),
-             attempts.size()};
+             failures};
   }
   return worst;
 }
@@ -162,7 +173,7 @@ void require_each_kind(const Run& run, const RecoveryWindow& window, const Opera
   }
   const auto [kind, attempts] = worst_kind(run, late);
   if (attempts == 0) return;
-  evidence.doubt = fmt::format("no later {} succeeded ({} attempted)", kind, attempts);
+  evidence.doubt = fmt::format("no {} succeeded in the last {} attempts", kind, attempts);
   if (attempts < kEnoughOfOneKind) return;
   evidence.violation =
       not_recovered(run, window, fmt::format("no {} succeeds", kind), evidence.doubt);
@@ -251,7 +262,7 @@ std::optional<Violation> find_kind_without_success(const Run& run,
                    run.world().now(),
                    run.world().events(),
                    {},
-                   fmt::format("no {} succeeded ({} attempted)", kind, attempts),
+                   fmt::format("no {} succeeded in the last {} attempts", kind, attempts),
                    fmt::format("no {} succeeds", kind)};
 }
 

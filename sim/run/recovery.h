@@ -45,7 +45,7 @@ struct RecoveryEvidence {
 RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& operations,
                                   const RecoveryWindow& window);
 
-/// Describes a kind of operation that was attempted often in the whole run and never succeeded.
+/// Describes a kind of operation that has failed for all or nearly all of the run.
 std::optional<Violation> find_kind_without_success(const Run& run,
                                                    const std::vector<Operation>& operations);
 

@@ -148,6 +148,24 @@ TEST(Overload, ThatAFaultStartsAndTheSystemSustainsFails) {
   EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kFail);
 }
 
+/// It refuses every compare-and-set from 8 s on, which still counts as a response.
+struct Tiring : Process<Tiring, kv::Request> {
+  void start(Context&, const Recovered&) {}
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (m.command.function == kv::Function::kCas && ctx.now() > Time{} + 8_s) {
+      return ctx.reply(from, kv::Reply{m.id, kv::Outcome::kRefused});
+    }
+    if (const auto reply = store.apply(m)) ctx.reply(from, *reply);
+  }
+  kv::Store store;
+};
+
+TEST(Extension, AFewEarlySuccessesDoNotExcuseAServiceThatGetsStuck) {
+  const Result result = run_plugin(kPlugin<Tiring, true>, "calm: 90s");
+  EXPECT_THAT(check_named(result, "recovery").violations.at(0).message,
+              HasSubstr("no `cas` request succeeded in the last"));
+}
+
 /// n1 serves alone. The others redirect clients to it, or ignore them.
 template <bool redirects>
 struct Member : Process<Member<redirects>, kv::Request> {
