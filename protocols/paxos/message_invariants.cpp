@@ -266,7 +266,9 @@ void RequestsAreServed::check(const Observed& event, const Before& before, const
   }
   if (!has_proposed) {
     const bool has_room = r.is_leader() && r.may_take_requests() && !r.is_backlogged(event.now());
-    return event.require(reply && reply->outcome == kv::Outcome::kRedirected && !has_room,
+    const bool is_queued = r.queued_.contains([&](const auto& q) { return q.request == m; });
+    const bool is_redirected = reply && reply->outcome == kv::Outcome::kRedirected;
+    return event.require((is_queued || is_redirected) && !has_room,
                          "neither proposed a request nor had a reason to redirect it");
   }
   event.require(r.log().back().decree == Decree{DecreeKind::kCommand, m} && !r.waiting_.empty(),
@@ -425,7 +427,9 @@ void ProposerFollowsReplies::check_decisions(const Observed& event, Attempt& att
 void ProposerFollowsReplies::check_proposals(const Observed& event, Attempt& attempt) {
   const Replica& r = event.process;
   const Slot last_reported = attempt.reported.empty() ? 0 : attempt.reported.rbegin()->first;
-  const bool is_asked = event.handled<kv::Request>() || event.handled<ChangeMembers>();
+  const bool is_asked = event.handled<kv::Request>() || event.handled<ChangeMembers>() ||
+                        r.queued_.size() < attempt.queued;
+  attempt.queued = r.queued_.size();
   while (attempt.last < r.log().last_index()) {
     const Slot slot = ++attempt.last;
     event.require(

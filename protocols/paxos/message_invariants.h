@@ -71,6 +71,7 @@ class ProposerFollowsReplies {
  private:
   struct Attempt {
     Ballot ballot;
+    std::size_t queued = 0;  // Requests that wait for room in the window.
     bool leads = false;
     ServerSet promises;
     Slot told_chosen = 0;               // The highest slot that a promise reported as chosen.

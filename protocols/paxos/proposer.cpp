@@ -193,7 +193,9 @@ void Replica::count_acceptances(Context& ctx, NodeId acceptor, Slot first, Slot 
     accepted_by_.drop_up_to(chosen_ + 1);
     decided_next(ctx);
   }
-  if (is_leader()) propose_more_reported(ctx);
+  if (!is_leader()) return;
+  propose_more_reported(ctx);
+  admit_queued(ctx);
 }
 
 }  // namespace seedbed::paxos

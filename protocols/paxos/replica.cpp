@@ -162,18 +162,47 @@ void Replica::on(Context& ctx, const Envelope& from, const kv::Request& m) {
     const NodeId hint = ctx.maybe("no_hint") ? kNobody : leader_;
     return ctx.reply(from, kv::Reply{m.id, kv::Outcome::kRedirected, kv::kNil, hint});
   }
+  const Slot slot = log_.last_index() + 1;
+  if (admit(ctx, from.from, m) && !ctx.maybe("no_first_try")) {
+    send_accepts(ctx, others(), slot, slot);
+  }
+}
+
+/// Proposes the request and returns true, unless it is a duplicate or there is no room for it.
+bool Replica::admit(Context& ctx, Address client, const kv::Request& m) {
   asked_ = m;
-  if (const auto known = store_.answer_to(m)) return ctx.reply(from, *known);
+  if (const auto known = store_.answer_to(m)) return ctx.send(client, *known), false;
   std::uint64_t& next_sequence = next_sequence_[m.id.client.value];
-  if (m.id.sequence < next_sequence && is_in_progress(m.id)) return;
+  if (m.id.sequence < next_sequence && is_in_progress(m.id)) return false;
   if (!may_take_requests() || is_backlogged(ctx.now())) {
-    return ctx.reply(from, kv::Reply{m.id, kv::Outcome::kRedirected});
+    if (may_queue(m.id)) {
+      queued_.push({client, m});
+    } else {
+      ctx.send(client, kv::Reply{m.id, kv::Outcome::kRedirected});
+    }
+    return false;
   }
   next_sequence = std::max(next_sequence, m.id.sequence + 1);
   propose(ctx, {DecreeKind::kCommand, m});
-  const Slot slot = log_.last_index();
-  waiting_.push({slot, from.from, ctx.now()});
-  if (!ctx.maybe("no_first_try")) send_accepts(ctx, others(), slot, slot);
+  waiting_.push({log_.last_index(), client, ctx.now()});
+  return true;
+}
+
+/// While all alpha slots are open, a few requests wait for the next decision. A retry is turned
+/// away, because the leader may be cut off.
+bool Replica::may_queue(const kv::RequestId& id) const {
+  constexpr std::size_t kMostQueued = 32;
+  return has_full_window() && queued_.size() < kMostQueued &&
+         !queued_.contains([&](const Queued& q) { return q.request.id == id; });
+}
+
+void Replica::admit_queued(Context& ctx) {
+  const Slot first = log_.last_index() + 1;
+  while (!queued_.empty() && !has_full_window()) {
+    const Queued queued = queued_.pop();
+    admit(ctx, queued.client, queued.request);
+  }
+  send_accepts(ctx, others(), first, log_.last_index());
 }
 
 /// A retry must not get a slot of its own, or retries keep a slow group overloaded indefinitely.
@@ -195,6 +224,10 @@ void Replica::dismiss_clients(Context& ctx) {
     const Waiting waiting = waiting_.pop();
     const kv::RequestId id = log_[waiting.slot].decree.request.id;
     ctx.send(waiting.client, kv::Reply{id, kv::Outcome::kUnknown});
+  }
+  while (!queued_.empty()) {
+    const Queued queued = queued_.pop();
+    ctx.send(queued.client, kv::Reply{queued.request.id, kv::Outcome::kRedirected});
   }
 }
 

@@ -156,6 +156,12 @@ class Replica
   void join(Context& ctx);
   void restart_election_timer(Context& ctx);
   void become_follower(Context& ctx);
+  bool admit(Context& ctx, Address client, const kv::Request& m);
+  bool has_full_window() const {
+    return parameters_.alpha > 0 && log_.last_index() >= chosen_ + parameters_.alpha;
+  }
+  bool may_queue(const kv::RequestId& id) const;
+  void admit_queued(Context& ctx);
   bool is_in_progress(const kv::RequestId& id) const;
   bool is_backlogged(Time now) const;
   void dismiss_clients(Context& ctx);
@@ -244,6 +250,11 @@ class Replica
     Time since;
   };
   Pending<Waiting> waiting_;  // by rising slot
+  struct Queued {
+    Address client;
+    kv::Request request;
+  };
+  Pending<Queued> queued_;  // These requests wait for room in the window.
   /// By client, a sequence number above all that were proposed. Only lower ones can be retries.
   FlatMap<std::uint32_t, std::uint64_t> next_sequence_;
   kv::Request asked_;
@@ -258,7 +269,7 @@ class Replica
 
   TimerId election_timer_;
   TimerId heartbeat_timer_;
-  SEEDBED_IDENTITY(32);
+  SEEDBED_IDENTITY(33);
 };
 
 /// To all that are or will be members; to the first ones as long as nothing has changed.

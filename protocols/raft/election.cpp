@@ -75,6 +75,8 @@ void Server::on(Context& ctx, const VoteSynced& m) {
 
 void Server::on(Context& ctx, const Envelope& from, const RequestVote& m) {
   if (m.pre_vote && !answers_pre_vote(m)) return;
+  // Without check-quorum, a deposed leader may have no other way to learn of the sender's term.
+  if (m.pre_vote && is_leader() && !parameters_.check_quorum) adopt_term(ctx, m.term - 1);
   const bool disregard = hears_a_leader(ctx) && !m.transfer;
   if (m.pre_vote) {
     const bool would =

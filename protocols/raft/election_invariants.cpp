@@ -89,13 +89,15 @@ bool ElectionRules::hears_leader(const RuleStep& step, const Voter& voter) {
                         step.now() - *voter.heard_at < step.s.parameters().election_timeout.min);
 }
 
-/// A pre-vote is about a term that has not begun. With check-quorum, a server with a current leader
-/// ignores candidates, unless that leader has asked for them.
+/// A pre-vote is about the term after its sender's, which only a leader without check-quorum heeds.
+/// With check-quorum, a server with a current leader ignores candidates, unless that leader has
+/// asked for them.
 Term ElectionRules::term_to_adopt(const RuleStep& step, const Voter& voter) {
   if (const auto* m = step.handled<RequestVote>()) {
     const bool ignores =
         step.s.parameters().check_quorum && hears_leader(step, voter) && !m->transfer;
-    return m->pre_vote || ignores ? 0 : m->term;
+    if (!m->pre_vote) return ignores ? 0 : m->term;
+    return step.led() && !step.s.parameters().check_quorum ? m->term - 1 : 0;
   }
   if (const auto* m = step.handled<RequestVoteReply>()) {
     return m->pre_vote && m->vote_granted ? 0 : m->term;
@@ -114,8 +116,9 @@ void ElectionRules::check_vote(const RuleStep& step, const Voter& voter, const R
       m.term > before.term || (!m.pre_vote && m.term == before.term &&
                                (before.vote == kNobody || before.vote == m.candidate));
   const bool is_up_to_date = reaches(m.last, promised_end(step.s));
-  const bool is_bound =
-      (m.pre_vote || step.s.parameters().check_quorum) && hears_leader(step, voter) && !m.transfer;
+  const bool is_deposed = step.led() && step.s.current_term() > before.term;
+  const bool is_bound = (m.pre_vote || step.s.parameters().check_quorum) &&
+                        hears_leader(step, voter) && !m.transfer && !is_deposed;
   step.require(
       reply->term == (reply->vote_granted ? m.term : step.s.current_term()),
       "a granted vote carries the candidate's term, and a rejection carries the voter's term");
