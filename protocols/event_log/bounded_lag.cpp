@@ -51,7 +51,8 @@ void ConsumersKeepUp::take_sample(const Servers<Node>& servers) {
   const Parameters& parameters = controller.parameters();
   if (controller.coordinator()->groups().empty()) return;  // It has halted on a damaged disk.
   Sample sample{servers.world().now(), samples_.empty() ? 0 : samples_.back().committed,
-                std::vector<std::uint64_t>(parameters.groups)};
+                std::vector<std::uint64_t>(parameters.groups),
+                servers.world().history().invocations()};
   watermarks_.resize(parameters.partitions);
   for (std::uint32_t p = 0; p < parameters.partitions; ++p) {
     const Offset end = high_watermark(servers.world(), parameters, p);
@@ -84,16 +85,29 @@ bool ConsumersKeepUp::is_catching_up(const Sample& sample, std::uint32_t group,
   return has_shrunk(sample) && has_shrunk(last_arrival);
 }
 
+/// Whether the log grows much faster than clients publish, because producers are still sending what
+/// piled up during the faults.
+bool ConsumersKeepUp::is_in_a_burst(const Sample& sample) const {
+  constexpr std::uint64_t kSlack = 20;
+  const Sample& before = *std::ranges::lower_bound(samples_, sample.at - 1_s, {}, &Sample::at);
+  return sample.committed - before.committed > (sample.published - before.published) * 2 + kSlack;
+}
+
 void ConsumersKeepUp::check_group(std::uint32_t group, Time from, Duration limit,
                                   Report& report) const {
   const Sample* best = nullptr;
   for (const Sample& sample : samples_) {
     if (sample.at < from) continue;
     const Duration lag = lag_of(sample, group);
-    // A backlog is not visible while its leader or all of its consumers are restarting.
-    const bool was_hidden = best != nullptr && lag_of(*best, group) <= kSampleInterval &&
-                            lag > sample.at - best->at + kSampleInterval * 2;
-    if (best == nullptr || was_hidden || lag <= lag_of(*best, group)) best = &sample;
+    // A backlog is not visible while its leader or all of its consumers are restarting, nor before
+    // the rebalance after a fault has rewound the consumers to their committed offsets.
+    const bool was_hidden =
+        best != nullptr &&
+        (lag_of(*best, group) <= kSampleInterval || sample.at - from <= limit / 2) &&
+        lag - lag_of(*best, group) > sample.at - best->at + kSampleInterval;
+    if (best == nullptr || was_hidden || is_in_a_burst(sample) || lag <= lag_of(*best, group)) {
+      best = &sample;
+    }
     if (lag - lag_of(*best, group) <= limit || is_catching_up(sample, group, limit / 4)) continue;
     const Sample& last = samples_.back();
     const bool is_far_behind = (last.committed - last.backlog[group]) * 4 < last.committed;

@@ -27,10 +27,12 @@ class ConsumersKeepUp {
     Time at;
     std::uint64_t committed = 0;         // It never decreases from one sample to the next.
     std::vector<std::uint64_t> backlog;  // The unprocessed records, by group.
+    std::uint64_t published = 0;         // The operations that clients have begun.
   };
   void take_sample(const Servers<Node>& servers);
   Duration lag_of(const Sample& sample, std::uint32_t group) const;
   bool is_catching_up(const Sample& sample, std::uint32_t group, Duration period) const;
+  bool is_in_a_burst(const Sample& sample) const;
   void check_group(std::uint32_t group, Time from, Duration limit, Report& report) const;
 
   std::vector<Sample> samples_;

@@ -43,6 +43,27 @@ struct ByTermination {
 };
 using TransactionsFinish = tpc::TransactionsFinish<Site, ByTermination>;
 
+/// The protocol is nonblocking only while some node of a transaction has not crashed (Skeen 1981).
+std::string blocked_by_total_failure(const World& world) {
+  const Servers<Site> servers(world);
+  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
+    if (servers[n] == nullptr) continue;
+    for (const auto& [txn, local] : servers[n]->locals()) {
+      const auto has_survived = [&, &txn = txn](NodeId peer) {
+        const Site::Local* theirs =
+            servers[peer] == nullptr ? nullptr : tpc::entry_of(servers[peer]->locals(), txn);
+        return theirs == nullptr || !theirs->recovered || !tpc::is_in_doubt(theirs->phase);
+      };
+      if (!tpc::is_in_doubt(local.phase) || std::ranges::any_of(local.participants, has_survived) ||
+          !ByTermination::may_block(servers, txn, local)) {
+        continue;
+      }
+      return "all nodes of a transaction crashed in different phases, which blocks it";
+    }
+  }
+  return "";
+}
+
 constexpr std::array kInvariants = {
     InvariantInfo{Agreement::kName,
                   "no two nodes reach different outcomes for a transaction, even across crashes",
@@ -167,6 +188,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Site>,
     .topics = kTopics,
     .needs_every_server = true,
+    .cannot_recover = blocked_by_total_failure,
     .draws_may_repeat = true,
 };
 

@@ -22,6 +22,8 @@ swarm:
     without: [faults, network]
   - chance: 8%  # Strict and sloppy quorums differ only if some servers are not replicas of a key.
     set: { nodes: 5, with.replicas: 3, with.hints: true, variant: cassandra }
-  - chance: 10%  # An acknowledged write outlives one server only if two have it.
-    set: { nodes: 5, with.replicas: 3, with.read_quorum: 2, with.write_quorum: 2 }
+  # An acknowledged write outlives one server only if two have it. The default grace period is set here so that no run has
+  # both this fault and the short period above.
+  - chance: 10%
+    set: { nodes: 5, with.replicas: 3, with.read_quorum: 2, with.write_quorum: 2, with.tombstone_grace: 240h }
     chaos: [{ at: 1s..5s, kill: random }]
