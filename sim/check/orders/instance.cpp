@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/hash.h"
+#include "sim/check/orders/stale_reads.h"
 
 namespace seedbed::orders {
 
@@ -62,6 +63,16 @@ class Readings {
         return std::pair(write.ok ? 1 : 0, write.invoked);
       };
       std::ranges::stable_sort(o.candidates, std::greater{}, likely);
+      set(o, 0);
+    }
+  }
+  /// Like `guess`, but for a system whose reads may be stale.
+  void guess_stale() {
+    relax();
+    StaleReads reads(history_, from_);
+    for (Open& o : open_) {
+      const auto best = std::ranges::find(o.candidates, reads.match(o.operation, o.candidates));
+      std::rotate(o.candidates.begin(), best, best + 1);
       set(o, 0);
     }
   }
@@ -212,10 +223,13 @@ Outcome judge_readings(const History& history, const Judge& judge, bool whole, M
   if (readings.count(most) == most) {
     // One matching that passes is enough, and it is usually close to the guess.
     constexpr std::uint64_t kMostRepairs = 200;
-    for (std::size_t i = 0; i < std::min(most, kMostRepairs); ++i) {
-      if (!readings.repair(guessed.core, i)) break;
-      guessed = try_one(readings, judge, meter);
-      if (guessed.verdict == Verdict::kPass) return guessed;
+    for (const bool is_stale : {true, false}) {
+      is_stale ? readings.guess_stale() : readings.guess();
+      for (std::size_t i = 0; i < std::min(most, kMostRepairs); ++i) {
+        guessed = try_one(readings, judge, meter);
+        if (guessed.verdict == Verdict::kPass) return guessed;
+        if (!readings.repair(guessed.core, i)) break;
+      }
     }
     return {
         Verdict::kUnknown, "",
