@@ -29,8 +29,24 @@ std::string describe_unserved_client(const Run& run) {
   };
   if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
   std::map<NodeId, metrics::OutcomeCounts> clients;
+  // Some functions succeed without a server, so each is also counted by itself.
+  std::map<std::string_view, std::map<NodeId, metrics::OutcomeCounts>> functions;
   for (const Operation& op : run.world().history().operations()) {
     ++(metrics::succeeded(op) ? clients[op.client].succeeded : clients[op.client].unavailable);
+    metrics::OutcomeCounts& counts = functions[op.function][op.client];
+    ++(metrics::is_served(op) ? counts.succeeded : counts.unavailable);
+  }
+  const auto is_unserved = [](const auto& item) {
+    return item.second.succeeded == 0 && item.second.unavailable >= kEnoughRefused;
+  };
+  for (const auto& [function, of_clients] : functions) {
+    const auto unserved = std::ranges::find_if(of_clients, is_unserved);
+    if (unserved == of_clients.end() || clients[unserved->first].succeeded == 0) continue;
+    const auto is_served = [](const auto& item) { return item.second.succeeded > 0; };
+    if (std::ranges::none_of(of_clients, is_served)) continue;
+    return fmt::format(
+        "none of the {} `{}` requests of {} succeeded, so its server may take no part",
+        unserved->second.unavailable, function, run.world().names()(unserved->first));
   }
   for (const auto& [client, counts] : clients) {
     if (counts.succeeded > 0 || counts.unavailable < kEnoughRefused) continue;
