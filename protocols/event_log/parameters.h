@@ -138,7 +138,7 @@ struct Parameters {
     p("max_poll_interval", max_poll_interval,
       "maximum time to process the records of one poll; a slower consumer leaves its group "
       "(max.poll.interval.ms)",
-      100_ms, 86'400_s);
+      100_ms, 86'400_s, " | | | 75s");
     p("max_poll_records", max_poll_records,
       "maximum number of records that one poll returns (max.poll.records)", 1, 1'000'000,
       "1 | 20 | 500");

@@ -55,9 +55,10 @@ struct Parameters {
       Duration{}, kYear, "0s | 300ms | 1s | 1s | 10s");
     p("certificate_life", certificate_life,
       "time after which all sites except the retention sites drop a death certificate", 1_ms,
-      kYear).known_as("certificate_ttl");
+      kYear, kNotDrawn).known_as("certificate_ttl");
     p("dormant_life", dormant_life,
-      "additional time for which retention sites retain a death certificate", Duration{}, kYear)
+      "additional time for which retention sites retain a death certificate", Duration{}, kYear,
+      kNotDrawn)
         .known_as("dormant_ttl");
     p("retention_sites", retention_sites, "number of sites that retain a dormant death certificate",
       0U, 1'000U);

@@ -66,7 +66,7 @@ struct Parameters {
     p("compare", compare, "interval between anti-entropy rounds, which compare Merkle trees", 10_ms,
       3'600_s, "200ms | 1s")
         .known_as("anti_entropy_interval");
-    p("grace", grace, "time for which a tombstone is retained", Duration{}, 8'640'000_s)
+    p("grace", grace, "time for which a tombstone is retained", Duration{}, 8'640'000_s, kNotDrawn)
         .known_as("tombstone_grace");
     p("heartbeat", heartbeat, "interval between heartbeats; also the unit of the retry backoff",
       1_ms, 60_s)

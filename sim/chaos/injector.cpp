@@ -117,16 +117,38 @@ void Injector::act(World& world, std::uint32_t action) {
   if (healed_) return;
   if ((action & (kEndOfFault | kMoveOfFault)) == 0) return fire(world, action - kFirstAction);
   const std::size_t record = action & ~(kEndOfFault | kMoveOfFault);
-  const auto found =
-      std::lower_bound(under_way_.begin(), under_way_.end(), record,
-                       [](const UnderWay& u, std::size_t r) { return u.record < r; });
+  if ((action & kMoveOfFault) == 0) return end_fault(world, record);
+  if (UnderWay* const found = find_under_way(record)) move(world, *found);
+}
+
+/// Returns null if the fault is over, for example because it was healed before its time.
+UnderWay* Injector::find_under_way(std::size_t record) {
+  const auto found = std::ranges::lower_bound(under_way_, record, {}, &UnderWay::record);
   const bool lasts =
       found != under_way_.end() && found->record == record && found->fault != nullptr;
-  if (!lasts) return;  // healed before its time
-  if ((action & kMoveOfFault) != 0) return move(world, *found);
+  return lasts ? &*found : nullptr;
+}
+
+void Injector::end_fault(World& world, std::size_t record) {
+  UnderWay* const found = find_under_way(record);
+  if (found == nullptr) return;
   const UnderWay ended = std::exchange(*found, {.record = record, .rng = found->rng, .hits = {}});
   clear_out(under_way_, [](const UnderWay& u) { return u.fault == nullptr; });
   end(world, ended);
+}
+
+std::optional<std::size_t> Injector::begin_fault(World& world, const Fault& fault,
+                                                 bool keeps_majority) {
+  SEEDBED_ASSERT(!healed_, "a fault cannot begin after the end of the fault phase");
+  Firing firing{.fault = fault, .rng = Rng(hash_of(seed_, records_.size())), .record = {},
+                .under_way = {}};
+  firing.record.entry = kUnplanned;
+  firing.keeps_majority = keeps_majority;
+  carry_out(world, firing, firing.rng.next());
+  const std::size_t record = records_.size() - 1;
+  if (!records_.back().on.empty() || record == left_out_) return record;
+  records_.pop_back();
+  return std::nullopt;
 }
 
 void Injector::fire(World& world, std::size_t index) {
@@ -142,23 +164,31 @@ void Injector::fire(World& world, std::size_t index) {
 
   const Fault aimed = aimed_at(fault, wait.subjects);
   Firing firing{.fault = aimed, .rng = rng, .record = {}, .under_way = {}};
+  firing.record.entry = index;
+  firing.under_way.fault = &fault;
+  firing.keeps_majority = entry.keeps_majority;
+  firing.keeps_two_thirds = entry.keeps_two_thirds;
+  carry_out(world, firing, length);
+  // A fault that is omitted on purpose must not fail `progress` as an entry without effect.
+  if (!records_.back().on.empty() || records_.size() - 1 == left_out_) effective_[index] = true;
+  schedule_next(world, index);
+}
+
+/// Begins and records the fault. `length` is the random number that decides how long it lasts.
+void Injector::carry_out(World& world, Firing& firing, std::uint64_t length) {
+  const Fault& fault = firing.fault;
   firing.record.at = world.now();
   firing.record.info = fault.info;
   firing.record.name = name_of(fault);
-  firing.record.entry = index;
-  firing.under_way.fault = &fault;
   firing.under_way.record = records_.size();
-  firing.keeps_majority = entry.keeps_majority;
-  firing.keeps_two_thirds = entry.keeps_two_thirds;
   if (records_.size() != left_out_) {
     if (fault.info == &faults::kHeal) heal_now(world, firing);
     fault.info->begin(world, firing);
   }
   firing.record.detail = world.names().rewritten(std::move(firing.record.detail));
-  // A fault that is omitted on purpose must not fail `progress` as an entry without effect.
-  if (!firing.record.on.empty() || records_.size() == left_out_) effective_[index] = true;
   if (fault.action == nullptr) firing.exact.who = Selector::of(firing.record.on);
   firing.record.exact = std::make_shared<const Fault>(std::move(firing.exact));
+  if (firing.under_way.fault == nullptr) firing.under_way.fault = firing.record.exact.get();
   const bool lasting = fault.info->end != nullptr && !firing.record.on.empty();
   if (lasting && fault.lasts) {
     firing.record.until = world.now() + (fault.lasts_law ? fault.lasts_law->draw(length)
@@ -170,7 +200,6 @@ void Injector::fire(World& world, std::size_t index) {
   if (lasting && fault.info->move != nullptr) move(world, firing.under_way);
   if (lasting) under_way_.push_back(std::move(firing.under_way));
   records_.push_back(std::move(firing.record));
-  schedule_next(world, index);
 }
 
 void Injector::heal_now(World& world, Firing& firing) {
@@ -212,6 +241,7 @@ void Injector::heal(World& world) {
   effective_.assign(effective_.size(), false);
   for (std::size_t i = 0; i < records_.size(); ++i) {
     const FaultRecord& record = records_[i];
+    if (record.entry == kUnplanned) continue;
     const bool missed = record.exact->only.empty() ? record.on.empty() : had_no_effect(record);
     if (!missed || i == left_out_) effective_[record.entry] = true;
   }

@@ -22,6 +22,9 @@ namespace seedbed {
 
 class Injector {
  public:
+  /// The `entry` in the record of a fault that is not in the plan.
+  static constexpr std::size_t kUnplanned = ~std::size_t{0};
+
   Injector(std::shared_ptr<const ChaosPlan> plan, std::uint64_t seed);
 
   /// Schedules each entry's first firing.
@@ -30,6 +33,11 @@ class Injector {
   void act(World& world, std::uint32_t action);
   /// The same plan with one more entry at its end, which begins to count now.
   void extend(World& world, std::shared_ptr<const ChaosPlan> plan);
+  /// Begins a fault that is not in the plan, and returns the number of its record. The fault lasts
+  /// until `end_fault` or `heal`. One that affects no node is not recorded.
+  std::optional<std::size_t> begin_fault(World& world, const Fault& fault, bool keeps_majority);
+  /// Ends the fault of this record, unless it is over.
+  void end_fault(World& world, std::size_t record);
   /// The condition `after:` of an entry holds at these servers. It fires if it waits for that.
   void trigger(World& world, std::size_t entry, std::vector<NodeId> subjects = {});
   /// The condition `ends_after:` of an entry holds.
@@ -65,6 +73,8 @@ class Injector {
   void schedule(World& world, std::size_t entry, Time due);
   void schedule_next(World& world, std::size_t entry);
   void fire(World& world, std::size_t entry);
+  void carry_out(World& world, Firing& firing, std::uint64_t length);
+  UnderWay* find_under_way(std::size_t record);
   void heal_now(World& world, Firing& firing);
   void move(World& world, UnderWay& under_way);
   void end(World& world, const UnderWay& under_way);

@@ -95,8 +95,9 @@ std::vector<std::string> faults_of(const Run& run) {
     if (ends) exact.lasts = {*record.until - record.at, *record.until - record.at};
     add_lines(record, exact, run.scenario().node_names(), lines);
     // Its nodes are now fixed, but it may still match no message.
-    const bool is_optional = run.scenario().chaos[record.entry].is_generated &&
-                             !exact.only.empty() && record.touched.value_or(0) == 0;
+    const bool is_generated =
+        record.entry == Injector::kUnplanned || run.scenario().chaos[record.entry].is_generated;
+    const bool is_optional = is_generated && !exact.only.empty() && record.touched.value_or(0) == 0;
     if (is_optional) lines.back().insert(lines.back().size() - 2, ", optional: true");
   }
   return lines;
@@ -113,6 +114,7 @@ std::vector<ListedOperation> operations_of(const Run& run) {
                       texts ? op.function : std::string_view(),
                       texts ? std::string(op.asked) : std::string(), sagas});
   }
+  for (const auto& [id, server] : run.directed_operations()) listed[id].server = server;
   return listed;
 }
 

@@ -1,8 +1,13 @@
 #include "sim/explore/exercised.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 namespace seedbed {
+
+static constexpr std::string_view kPairsField = "\tpairs\t";
 
 HandlerWatch::HandlerWatch(Run& run) : handled_(run.record_handled_types()) {
   const Scenario& scenario = run.scenario();
@@ -18,7 +23,7 @@ HandlerWatch::HandlerWatch(Run& run) : handled_(run.record_handled_types()) {
 
 std::string exercised_by(const Scenario& scenario, const Result& result,
                          const HandlerWatch& handlers) {
-  const auto& [checks, parameters, messages, fault_points, counters] = kPartKinds;
+  const auto& [checks, parameters, messages, fault_points, counters, pairs] = kPartKinds;
   const Protocol& protocol = *scenario.protocol;
   std::string record;
   const auto add = [&](const PartKind& kind, std::string_view name, std::string_view value) {
@@ -36,8 +41,10 @@ std::string exercised_by(const Scenario& scenario, const Result& result,
     if (parameter.kind == ValueKind::kCommand || parameter.kind == ValueKind::kTextMap) continue;
     add(parameters, parameter.name, to_text(parameter, scenario.parameters[i]));
   }
+  std::string features;
   for (const std::string_view type : handlers.listed()) {
     add(messages, type, used(handlers.was_handled(type)));
+    if (handlers.was_handled(type)) (features += type) += ',';
   }
   // A result lists no fault points if the run had them turned off.
   for (const FaultPointInfo& point : protocol.fault_points) {
@@ -46,7 +53,11 @@ std::string exercised_by(const Scenario& scenario, const Result& result,
   for (const FaultPointCount& point : result.fault_points) {
     add(fault_points, point.name, used(point.taken > 0));
   }
-  for (const auto& [name, count] : result.metrics) add(counters, name, used(count > 0));
+  for (const auto& [name, count] : result.metrics) {
+    add(counters, name, used(count > 0));
+    if (count > 0) (features += name) += ',';
+  }
+  add(pairs, "", features);
   return record;
 }
 
@@ -57,6 +68,12 @@ bool Exercised::add(std::string_view record) {
     record.remove_prefix(std::min(line.size() + 1, record.size()));
     const std::string_view part = line.substr(0, line.rfind('\t') + 1);
     const std::string_view value = line.substr(part.size());
+    const std::string_view protocol = part.substr(0, part.find('\t'));
+    if (const auto rest = part.substr(protocol.size()); rest.starts_with(kPairsField)) {
+      const std::string_view name = rest.substr(kPairsField.size());
+      changed |= meetings_[std::string(protocol)].add(name.substr(0, name.size() - 1), value);
+      continue;
+    }
     const auto known = values_.find(part);
     if (known == values_.end()) {
       values_.emplace(part, value);
@@ -72,6 +89,11 @@ bool Exercised::add(std::string_view record) {
 std::string Exercised::record() const {
   std::string text;
   for (const auto& [part, value] : values_) text += part + value + '\n';
+  for (const auto& [protocol, meetings] : meetings_) {
+    for (const auto& [feature, others] : meetings.record()) {
+      text += fmt::format("{}{}{}\t{}\n", protocol, kPairsField, feature, others);
+    }
+  }
   return text;
 }
 
@@ -92,7 +114,21 @@ std::vector<ProtocolGaps> Exercised::gaps() const {
       if (kPartKinds[i].key == kind && !value.empty()) all.back().names[i].emplace_back(name);
     }
   }
+  for (ProtocolGaps& gaps : all) {
+    const auto meetings = meetings_.find(gaps.protocol);
+    if (meetings != meetings_.end()) gaps.names.back() = meetings->second.never_met();
+  }
   return all;
+}
+
+std::string ProtocolGaps::listed(std::size_t kind) const {
+  constexpr std::size_t kMostPairs = 5;
+  const std::span<const std::string> all = names[kind];
+  if (kind + 1 < names.size() || all.size() <= kMostPairs) {
+    return fmt::format("{}", fmt::join(all, ", "));
+  }
+  return fmt::format("{}, and {} more", fmt::join(all.first(kMostPairs), ", "),
+                     all.size() - kMostPairs);
 }
 
 }  // namespace seedbed

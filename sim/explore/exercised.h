@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/explore/meetings.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 
@@ -36,7 +37,7 @@ class HandlerWatch {
 
 /// The record of one run. Each line has a protocol, a kind of part, the part's name and its value,
 /// separated by tabs. The value is empty if the part was exercised, and is otherwise the setting of
-/// a parameter, or 0.
+/// a parameter, or 0. A line of the kind `pairs` is a record of Meetings.
 std::string exercised_by(const Scenario& scenario, const Result& result,
                          const HandlerWatch& handlers);
 
@@ -50,12 +51,16 @@ inline constexpr std::array kPartKinds = {
     PartKind{"messages", "messages and timers never handled"},
     PartKind{"fault_points", "fault points that were never reached or never fired"},
     PartKind{"counters", "counters that stayed at 0"},
+    PartKind{"pairs", "features that never occurred in the same run"},
 };
 
 /// What no run of one protocol exercised.
 struct ProtocolGaps {
   std::string protocol;
   std::array<std::vector<std::string>, kPartKinds.size()> names;  // Sorted, and by kind.
+
+  /// The names of one kind for people, who need only a few of the many pairs.
+  std::string listed(std::size_t kind) const;
 };
 
 /// The result depends neither on the order of the records nor on how often each is added.
@@ -70,6 +75,7 @@ class Exercised {
 
  private:
   std::map<std::string, std::string, std::less<>> values_;  // The key is the rest of the line.
+  std::map<std::string, Meetings, std::less<>> meetings_;   // By protocol.
 };
 
 }  // namespace seedbed

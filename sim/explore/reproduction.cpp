@@ -34,8 +34,8 @@ void put_in_order(YamlNode& root) {
   constexpr std::string_view kOrder[] = {
       "name",     "about",  "plugin", "protocol", "variant",      "mutant",   "with",  "first_node",
       "nodes",    "groups", "spares", "duration", "calm",         "settle",   "seed",  "tie_break",
-      "network",  "clocks", "cpu",    "disk",     "fault_points", "workload", "chaos", "decisions",
-      "progress", "targets", "slo",   "check",    "rules",        "on_violation", "expect"};
+      "network",  "clocks", "cpu",    "disk",     "fault_points", "workload", "chaos", "adversary",
+      "decisions", "progress", "targets", "slo", "check", "rules", "on_violation", "expect"};
   const auto place = [&](const YamlNode& node) {
     return std::find(std::begin(kOrder), std::end(kOrder), node.key) - std::begin(kOrder);
   };
@@ -49,7 +49,7 @@ YamlNode whole_tree(const Reproduction& r, const NodeNames& names) {
   if (r.lists == nullptr) return root;
   std::vector<std::string> faults, operations, decisions;
   for (const ChaosEntry& entry : r.lists->chaos) faults.push_back(entry.text);
-  for (const ListedOperation& op : r.lists->operations) operations.push_back(line_of(op));
+  for (const ListedOperation& op : r.lists->operations) operations.push_back(line_of(op, names));
   for (const Decision& d : r.lists->decisions) decisions.push_back(line_of(d, names));
   if (operations.empty()) {
     root = without(std::move(root), "workload");

@@ -64,6 +64,7 @@ std::string record_of(const RunDetails& details) {
   std::string record;
   if (details.has_other_violations) record += "other_violations\n";
   if (details.is_message_storm) record += "message_storm\n";
+  if (details.lacks_a_draw) record += "lacks_a_draw\n";
   for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
   for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
   for (const ServerTally& s : details.servers) {
@@ -81,6 +82,7 @@ RunDetails parse_details(std::string_view record) {
     std::uint64_t entry = 0;
     details.has_other_violations |= key == "other_violations";
     details.is_message_storm |= key == "message_storm";
+    details.lacks_a_draw |= key == "lacks_a_draw";
     if (key == "applied" && in >> entry) details.applied_entries.insert(entry);
     if (key == "idle" && in >> entry) details.idle_entries.insert(entry);
     if (key != "server") continue;

@@ -30,6 +30,7 @@ struct ServerTally {
 struct RunDetails {
   bool has_other_violations = false;  // Its violations are not exactly the expected ones.
   bool is_message_storm = false;
+  bool lacks_a_draw = false;  // The scenario rejected a setting that the swarm drew.
   /// The scenario's `chaos` entries that took effect, each as the hash of its text.
   std::set<std::uint64_t> applied_entries;
   /// The entries that did not, if the run is undecided for that reason alone; otherwise none.

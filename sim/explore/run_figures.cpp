@@ -137,7 +137,7 @@ std::vector<Totals> run_and_sample(Run& run) {
   constexpr std::int64_t kSamples = 2000;
   std::vector<Totals> samples;
   const Duration duration = run.scenario().duration;
-  for (std::int64_t i = 0; i <= kSamples && !run.scenario().chaos.empty(); ++i) {
+  for (std::int64_t i = 0; i <= kSamples && run.scenario().has_faults(); ++i) {
     const Time at = Time{} + duration / kSamples * i;
     if (!run.to(at)) break;
     samples.push_back(

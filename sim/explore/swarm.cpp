@@ -7,8 +7,10 @@
 #include <array>
 
 #include "sim/base/text.h"
+#include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
+#include "sim/explore/swarm_weather.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
@@ -16,32 +18,6 @@
 namespace seedbed {
 
 namespace {
-
-/// What a swarm tries of the world. An empty value leaves what the scenario says.
-struct Weather {
-  std::string_view path;
-  std::string_view values;
-  bool is_harsh = true;  // Outside of storms it is drawn less often, so that the service works.
-};
-constexpr Weather kWeather[] = {
-    {"tie_break", "fifo | random", false},
-    {"network.latency",
-     " | 0.1ms..1ms | 1ms..20ms | { exponential: { mean: 3ms } } | "
-     "{ lognormal: { median: 2ms, p99: 40ms } } | { pareto: { min: 1ms, alpha: 1.5 } }"},
-    {"network.loss", " | 0% | 0.1% | 1% | 5% | { burst: { every: 2s, for: 60ms } }"},
-    {"network.order", " | any | fifo"},
-    {"network.duplicate", " | 0% | 1% | 10%"},
-    {"network.reorder", " | { chance: 1%, by: 20ms } | { chance: 10%, by: 5ms }"},
-    {"network.corrupt", " | 0% | 0.1% | 2%"},
-    {"clocks",
-     " | { skew: 50ms, drift: 500ppm } | { skew: 10s, drift: 0ppm } | "
-     "{ skew: 1s, drift: 200ppm, ntp: { every: 2s } }"},
-    {"cpu.per_message", " | 0us | 20us | 200us"},
-    {"disk.sync", " | 0ms | 0.1ms..0.5ms | 1ms..10ms | 5ms..25ms", false},
-    {"disk.torn", " | 0% | 20%", false},
-    {"disk.bandwidth", " | 1Mbps | 1Gbps"},
-    {"fault_points", " | { chance: 1% } | { chance: 20%, active: 25% }", false},
-};
 
 constexpr std::string_view kMixes =
     " | | { read: 15%, write: 55%, cas: 30% } | { read: 80%, write: 15%, cas: 5% } | "
@@ -54,24 +30,6 @@ Setting* drawn(std::vector<Setting>& settings, std::string_view path) {
   const auto found = std::find_if(settings.begin(), settings.end(),
                                   [&](const Setting& s) { return s.path == path; });
   return found == settings.end() ? nullptr : &*found;
-}
-
-/// On a stream all that is behind waits for what is late. What would be one message of many among
-/// datagrams, a loss (200 ms late by default, and twice that) or a straggler of seconds, then
-/// outlasts every timeout that is drawn, for as long as the weather is: nothing could be served.
-void suit_streams(std::vector<Setting>& settings) {
-  Setting* order = drawn(settings, "network.order");
-  if (order == nullptr || order->value != "fifo") return;
-  const auto loses = [&](std::string_view path) {
-    const Setting* loss = drawn(settings, path);
-    return loss != nullptr && loss->value != "0%";
-  };
-  if (loses("network.loss") || loses("network.corrupt")) {
-    order->value = "{ fifo: { retransmit: 20ms } }";
-  }
-  Setting* latency = drawn(settings, "network.latency");
-  const bool strays = latency != nullptr && latency->value.find("pareto") != std::string::npos;
-  if (strays) latency->value = "{ pareto: { min: 1ms, alpha: 3 } }";
 }
 
 bool names_nodes(const Fault& fault) {
@@ -96,10 +54,11 @@ bool may_resize(const Scenario& scenario) {
 }
 
 /// Small clusters need the fewest faults to break, and run fastest.
-std::uint32_t draw_nodes(const Protocol& protocol, Rng rng) {
+std::uint32_t draw_nodes(const Protocol& protocol, bool is_episode, Rng rng) {
   constexpr std::uint32_t kSizes[] = {1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7};
   const std::uint32_t most = protocol.max_nodes == 0 ? ~0U : protocol.max_nodes;
-  const std::uint32_t size = kSizes[rng.below(std::size(kSizes))];
+  const std::uint32_t size =
+      is_episode ? draw_episode_nodes(protocol, rng) : kSizes[rng.below(std::size(kSizes))];
   const std::uint32_t least =
       protocol.expects_traitors() ? std::max(protocol.min_nodes, 4U) : protocol.min_nodes;
   return std::min(size < least ? least + static_cast<std::uint32_t>(rng.below(3)) : size, most);
@@ -139,18 +98,23 @@ class SwarmBuilder {
         draws_(seed),
         objection_(std::move(objection)),
         nodes_(scenario.nodes),
+        duration_(scenario.duration),
         values_(scenario.parameters) {
     const Aliases aliases(protocol().name);
     for (const Setting& s : pinned) pinned_.push_back(aliases.path(s.path, Spelling::kReleased));
   }
 
   SwarmDraw build() && {
+    is_episode_ = is_pinned("adversary") ? scenario_.adversary.has_value()
+                                         : !is_pinned("chaos") && draws_episode(scenario_, draws_);
     add_items();
+    is_episode_ &= is_drawn("faults");
     add_weather();
     const VariantInfo* variant = add_variant();
     add_size();
     add_parameters(variant);
     if (scenario_.workload && scenario_.workload->listed.empty()) add_workload(*scenario_.workload);
+    if (is_episode_) add_episode();
     add_chaos();
     // A script has no further operations for a calm phase.
     if (!scenario_.workload || scenario_.workload->listed.empty()) add(choose("calm", "auto"));
@@ -253,7 +217,8 @@ class SwarmBuilder {
   void add_items() {
     for (std::size_t i = 0; i < scenario_.swarm.size(); ++i) {
       const SwarmItem& item = scenario_.swarm[i];
-      if (!draws_.of(fmt::format("item {}", i)).chance(item.chance)) continue;
+      const Probability chance = is_episode_ ? chance_in_episodes(item) : item.chance;
+      if (!draws_.of(fmt::format("item {}", i)).chance(chance)) continue;
       std::vector<Setting> settings;
       for (const auto& [path, value] : item.set) settings.push_back({path, value});
       const auto is_taken = [&](const Setting& setting) {
@@ -278,16 +243,10 @@ class SwarmBuilder {
   }
 
   void add_weather() {
-    const bool is_storm = draw_profile(draws_) == SwarmProfile::kStorm;
-    std::vector<Setting> chosen;
-    for (const Weather& weather : kWeather) {
-      const std::string path(weather.path);
-      if (std::ranges::count(protocol().weather_beyond_its_model, path) > 0) continue;
-      if (weather.is_harsh && !is_storm && !draws_.happens("has " + path, 40)) continue;
-      for (Setting& s : choose(path, weather.values)) chosen.push_back(std::move(s));
-    }
-    suit_streams(chosen);
-    add_each(chosen);
+    const auto pick = [this](const std::string& path, std::string_view values) {
+      return choose(path, values);
+    };
+    add_each(draw_weather(protocol(), is_episode_, draws_, pick));
   }
 
   /// The variant's parameters, spelled out because the file's `with:` would otherwise override
@@ -333,7 +292,7 @@ class SwarmBuilder {
   void add_size() {
     if (!may_resize(scenario_) || !is_drawn("nodes") || !is_drawn("groups")) return;
     if (!scenario_.groups.empty()) return add_group_sizes();
-    const std::uint32_t nodes = draw_nodes(protocol(), draws_.of("nodes"));
+    const std::uint32_t nodes = draw_nodes(protocol(), is_episode_, draws_.of("nodes"));
     if (is_valid({}, nodes)) add({{"nodes", fmt::format("{}", nodes)}});
   }
 
@@ -357,6 +316,9 @@ class SwarmBuilder {
       const std::string path = path_of(parameter);
       if (value_in(variant, parameter) != nullptr || !is_drawn(path)) continue;
       std::string value = draw_parameter(parameter, values_[i], nodes_, draws_.of(path));
+      if (value.empty() && is_episode_) {
+        value = draw_short_lifetime(parameter, values_[i], scenario_.duration, draws_);
+      }
       if (!value.empty()) settings.push_back({path, std::move(value)});
     }
     if (!is_valid(settings, nodes_)) {
@@ -374,13 +336,14 @@ class SwarmBuilder {
       for (Setting& s : choose(fmt::format("workload.{}", key), values))
         settings.push_back(std::move(s));
     };
-    draw("clients", " | 1 | 3 | 10");
+    draw("clients", is_episode_ ? " | | 2 | 3" : " | 1 | 3 | 10");
     // A real program is slow, and may not know every kind of operation.
     if (protocol().real_programs || is_pinned("workload.kind")) return add_each(settings);
-    if (workload.rate_millihertz && workload.rates.empty())
+    if (workload.rate_millihertz && workload.rates.empty() && !is_episode_)
       draw("rate", rates(*workload.rate_millihertz));
     for (const auto& [key, values] : workload.kind->swarm) {
-      if (!is_zero_share(workload, key)) draw(key, values);
+      const bool is_focused = is_episode_ && workload.kind == &kKvWorkload && key == "keys";
+      if (!is_zero_share(workload, key)) draw(key, is_focused ? "1 | 1 | 1 | 2 | " : values);
     }
     const std::vector<Value> present = settings_of(workload);
     for (std::size_t i = 0; i < present.size(); ++i) {
@@ -412,13 +375,28 @@ class SwarmBuilder {
                        text(usual * percent / 100), to_text(scenario_.duration), text(usual));
   }
 
+  /// Other entries of `chaos` have times within the scenario's own duration.
+  void add_episode() {
+    const bool keeps_duration = !item_faults_.empty() || !scenario_.chaos.empty();
+    const EpisodeLimits limits{
+        .may_change_duration = !keeps_duration && is_drawn("duration") && is_drawn("progress"),
+        .may_change_load = is_drawn("workload.rate") && is_drawn("workload.mix") &&
+                           is_drawn("workload.kind"),
+        .without = without_};
+    Episode episode = draw_episode(scenario_, limits, draws_);
+    std::erase_if(episode.settings, [&](const Setting& s) { return !is_drawn(s.path); });
+    if (add(episode.settings)) duration_ = episode.duration;
+  }
+
   std::vector<std::string> chaos_entries() const {
     std::vector<std::string> entries = item_faults_;
     if (std::ranges::count(without_, "faults") > 0) return entries;
     for (const ChaosEntry& entry : scenario_.chaos) {
       if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
-    for (std::string& entry : draw_faults(scenario_, nodes_, without_, draws_)) {
+    const SwarmShape shape{nodes_, duration_,
+                           is_episode_ ? SwarmProfile::kEpisode : draw_profile(protocol(), draws_)};
+    for (std::string& entry : draw_faults(scenario_, shape, without_, draws_)) {
       if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
       entries.push_back(std::move(entry));
     }
@@ -453,6 +431,8 @@ class SwarmBuilder {
   SwarmDraws draws_;
   SwarmObjection objection_;
   std::uint32_t nodes_;               // after the settings kept so far
+  Duration duration_;                 // likewise
+  bool is_episode_ = false;           // The adversary chooses the faults.
   std::vector<Value> values_;         // of the protocol's parameters, likewise
   std::vector<std::string> pinned_;   // the paths that the user or an item has set
   std::vector<std::string> without_;  // the faults and paths that an item leaves out

@@ -2,6 +2,8 @@
 // long they last, the weather, the protocol's parameters, and the sizes. A test in which everything
 // is on at once hides what a few things do for long; one that leaves features out finds more.
 //
+// Most seeds are episodes (swarm_episode.h), in which an adversary chooses the faults.
+//
 // What is drawn is a list of settings, as `--set` takes them: printed and stored, it rebuilds the
 // very run, and so does the seed alone.
 //
@@ -20,9 +22,9 @@
 
 namespace seedbed {
 
-/// What seed draws on top of `scenario`. Left alone are the workload's kind, `duration` and
-/// `settle`, faults beyond the protocol's model, and where the scenario's own faults name nodes,
-/// their number. Every run gets a calm phase, in which liveness is checked.
+/// What seed draws on top of `scenario`. Left alone are the workload's kind, `settle`, faults
+/// beyond the protocol's model, and where the scenario's own faults name nodes, their number. Every
+/// run gets a calm phase, in which liveness is checked.
 /// `progress` is off, because a drawn fault may find nobody: count over the sweep what took effect.
 std::vector<Setting> swarm_settings(const Scenario& scenario, std::uint64_t seed);
 /// Without those that contradict the scenario, or others that were drawn before them: fewer clients

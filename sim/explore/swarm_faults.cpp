@@ -7,7 +7,6 @@
 #include <map>
 
 #include "sim/base/text.h"
-#include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
 
@@ -30,11 +29,13 @@ std::string time_text(Duration d) {
 
 class FaultDrawer {
  public:
-  FaultDrawer(const Scenario& scenario, std::uint32_t nodes, std::span<const std::string> without,
-              const SwarmDraws& draws)
+  FaultDrawer(const Scenario& scenario, const SwarmShape& shape,
+              std::span<const std::string> without, const SwarmDraws& draws)
       : scenario_(scenario),
         protocol_(*scenario.protocol),
-        nodes_(nodes),
+        nodes_(shape.nodes),
+        duration_(shape.duration),
+        profile_(shape.profile),
         without_(without),
         draws_(draws),
         servers_(protocol_.network_servers) {
@@ -47,16 +48,19 @@ class FaultDrawer {
 
   std::vector<std::string> draw() && {
     choose_window();
-    const SwarmProfile profile = draw_profile(draws_);
     rng_ = draws_.of("faults");
-    switch (profile) {
+    switch (profile_) {
       case SwarmProfile::kQuiet: break;
       case SwarmProfile::kLight: add_light_faults(); break;
       case SwarmProfile::kChurn: add_churn(); break;
       case SwarmProfile::kAimed: add_aimed_faults(); break;
       case SwarmProfile::kStorm: add_storm(); break;
+      case SwarmProfile::kEpisode:
+        if (percent(15)) add_light_faults();
+        add_traitor();
+        return std::move(entries_);
     }
-    if (profile != SwarmProfile::kQuiet) {
+    if (profile_ != SwarmProfile::kQuiet) {
       add_opening_fault();
       add_losses();
       add_traitor();
@@ -139,14 +143,13 @@ class FaultDrawer {
     add(*kind, timing, keys);
   }
 
-  /// Each firing disturbs one of a few message types.
   void add_message_faults() {
     using namespace faults;
     const FaultInfo* kind = pick_allowed({&kLoss, &kLoss, &kLoss, &kDelay, &kDuplicate, &kReorder});
     if (kind == nullptr) return;
     FaultKeys keys = {{"for", value(kNoticeable)}};
     if (kind == &kLoss || kind == &kDuplicate) keys[kind->name] = value("100% | 100% | 70% | 30%");
-    add_for_some_messages(*kind, times(4, 20), keys);
+    add(*kind, times(4, 20), keys);
   }
 
   /// Delays messages until after a restart or a change of roles.
@@ -156,7 +159,8 @@ class FaultDrawer {
     std::string timing = times(8, 60);
     if (percent(70)) timing += ", ends_after: " + (percent(50) ? restart() : role_change());
     const FaultKeys keys = {{"on", scope()}, {"for", value("50ms..1s | 500ms..5s | 500ms..5s")}};
-    percent(50) ? add_for_some_messages(*kind, timing, keys) : add(*kind, timing, keys);
+    rng_.next();  // This keeps the later draws of released seeds.
+    add(*kind, timing, keys);
   }
 
   /// Some protocols decide everything in their first milliseconds.
@@ -197,7 +201,7 @@ class FaultDrawer {
     for (const TraitorInfo& traitor : protocol_.traitors) ways.push_back(traitor.name);
     const std::string who = one_victim();
     add_entry("betray", fmt::format("at: 0s..{}, keep: two_thirds, betray: {}, how: {}",
-                                    to_text(scenario_.duration / 4), who, pick(ways)));
+                                    to_text(duration_ / 4), who, pick(ways)));
   }
 
   void add_joins() {
@@ -229,11 +233,11 @@ class FaultDrawer {
   /// Faults start after a warm-up, or at time zero, or are packed into the start of the run.
   void choose_window() {
     const std::uint64_t which = draws_.of("window").below(100);
-    from_ = which < 60 ? scenario_.duration / 10 : Duration{};
-    until_ = which < 90 ? scenario_.duration : scenario_.duration / 10;
+    from_ = which < 60 ? duration_ / 10 : Duration{};
+    until_ = which < 90 ? duration_ : duration_ / 10;
     if (servers_ == nullptr) return;
     from_ = std::max(from_, servers_->warmup(scenario_.parameters));
-    until_ = scenario_.duration;
+    until_ = duration_;
   }
 
   std::string once() const {
@@ -258,18 +262,11 @@ class FaultDrawer {
     return fmt::format("becomes {}", percent(65) ? roles_[0].name : pick(roles_).name);
   }
 
-  /// Returns a trigger that changes the state of one server, or shows that it has changed.
+  /// Returns a trigger that is visible from outside a real program.
   std::string event() {
     const std::uint64_t which = rng_.below(100);
     if (which < 10) return role_change();
-    if (which < 15) return restart();
-    if (protocol_.real_programs) return scenario_.workload ? "ok operation" : restart();
-    if (which < 35 || names().empty()) {
-      return "changed " + pick(words_of_properties(protocol_).fields).name;
-    }
-    const Name name = pick(names());
-    if (!name.is_message) return fmt::format("fired {0} or delivered {0}", name.text);
-    return fmt::format("{} {}", percent(55) ? "sent" : "delivered", name.text);
+    return which < 15 || !scenario_.workload ? restart() : "ok operation";
   }
 
   // --- Targets
@@ -285,33 +282,14 @@ class FaultDrawer {
   static std::string link(const std::string& from, const std::string& to) {
     return fmt::format("{{ from: {}, to: {} }}", from, to);
   }
-  /// A single link seldom carries a given type of message, so faults on one type need a wide scope.
-  std::string scope(bool is_wide = false) {
+  std::string scope() {
     const std::uint64_t which = rng_.below(100);
     if (which < 30) return "";
     if (which < 40 && scenario_.workload) return "c1";
     const std::string who = one_victim();
     if (which < 60) return who;
-    const std::string others = is_wide ? "all" : value("all | random");
+    const std::string others = value("all | random");
     return which < 80 ? link(who, others) : link(others, who);
-  }
-
-  /// A type that the protocol's process handles: either a known message, or probably a timer.
-  struct Name {
-    std::string_view text;
-    bool is_message = false;
-  };
-  const std::vector<Name>& names() {
-    // The messages of real programs are opaque.
-    if (!names_.empty() || protocol_.real_programs) return names_;
-    for (const auto& process : protocol_.make_each(scenario_.parameters)) {
-      for (std::size_t i = 0; !process->handled(i).empty(); ++i) {
-        const Name name{process->handled(i), process->has_sender(i)};
-        if (std::ranges::count(names_, name.text, &Name::text) > 0) continue;
-        names_.insert(names_.end(), name.is_message ? 3 : 1, name);  // Favour messages.
-      }
-    }
-    return names_;
   }
 
   // --- Entries
@@ -360,18 +338,6 @@ class FaultDrawer {
     if (!fault.empty()) add_entry(kind.name, fmt::format("{}, {}", with_limit(timing), fault));
   }
 
-  void add_for_some_messages(const FaultInfo& kind, const std::string& timing, FaultKeys keys) {
-    if (names().empty()) return add(kind, timing, keys);
-    keys["on"] = scope(/*is_wide=*/true);
-    std::vector<std::string> alternatives;
-    for (std::uint64_t i = rng_.below(3) + 1; i > 0; --i) {
-      keys["only"] = pick(names()).text;
-      alternatives.push_back(fmt::format("{{ {} }}", fault_text(kind, keys)));
-    }
-    add_entry(kind.name,
-              fmt::format("{}, one_of: [{}]", with_limit(timing), fmt::join(alternatives, ", ")));
-  }
-
   void add_entry(std::string_view name, const std::string& text) {
     const int nth = ++uses_[name];
     const std::string suffix = nth == 1 ? "" : fmt::format("-{}", nth);
@@ -391,6 +357,8 @@ class FaultDrawer {
   const Scenario& scenario_;
   const Protocol& protocol_;
   std::uint32_t nodes_;
+  Duration duration_;
+  SwarmProfile profile_;
   std::span<const std::string> without_;
   const SwarmDraws& draws_;
   const NetworkServers* servers_;
@@ -398,25 +366,26 @@ class FaultDrawer {
   Rng rng_;
   Duration from_;  // Faults begin between these two times.
   Duration until_;
-  std::vector<Name> names_;
   std::map<std::string_view, int> uses_;
   std::vector<std::string> entries_;
 };
 
 }  // namespace
 
-SwarmProfile draw_profile(const SwarmDraws& draws) {
+SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
   const std::uint64_t which = draws.of("profile").below(100);
   if (which < 4) return SwarmProfile::kQuiet;
   if (which < 20) return SwarmProfile::kLight;
   if (which < 42) return SwarmProfile::kChurn;
-  return which < 80 ? SwarmProfile::kAimed : SwarmProfile::kStorm;
+  if (which >= 80) return SwarmProfile::kStorm;
+  if (protocol.real_programs) return SwarmProfile::kAimed;
+  return which < 60 ? SwarmProfile::kLight : SwarmProfile::kStorm;
 }
 
-std::vector<std::string> draw_faults(const Scenario& scenario, std::uint32_t nodes,
+std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without,
                                      const SwarmDraws& draws) {
-  return FaultDrawer(scenario, nodes, without, draws).draw();
+  return FaultDrawer(scenario, shape, without, draws).draw();
 }
 
 }  // namespace seedbed

@@ -13,17 +13,25 @@
 namespace seedbed {
 
 enum class SwarmProfile : std::uint8_t {
-  kQuiet,  // No faults, so that checks which need assumptions are evaluated.
-  kLight,  // A few short faults, with service between them.
-  kChurn,  // Frequent short outages, mostly of the leading role.
-  kAimed,  // Faults right after an event, on one message type, or until a restart or an election.
-  kStorm,  // Many long faults at once.
+  kQuiet,    // No faults, so that checks which need assumptions are evaluated.
+  kLight,    // A few short faults, with service between them.
+  kChurn,    // Frequent short outages, mostly of the leading role.
+  kAimed,    // For real programs: faults after an operation, or until a restart or an election.
+  kStorm,    // Many long faults at once.
+  kEpisode,  // Only the faults that the adversary has no move for.
 };
 
-SwarmProfile draw_profile(const SwarmDraws& draws);
+SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws);
+
+/// What the swarm has chosen before the faults.
+struct SwarmShape {
+  std::uint32_t nodes = 0;
+  Duration duration;
+  SwarmProfile profile = SwarmProfile::kQuiet;
+};
 
 /// Samples the faults, except those named in `without`. All entry ids begin with "swarm-".
-std::vector<std::string> draw_faults(const Scenario& scenario, std::uint32_t nodes,
+std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without, const SwarmDraws& draws);
 
 }  // namespace seedbed

@@ -72,13 +72,19 @@ ScenarioSource::ScenarioSource(ScenarioOptions options)
   text_ = std::move(file.text);
   Errors errors({path_});
   std::optional<YamlNode> root = parse_yaml(text_, 0, "", errors);
-  if (root && root->is_map() && errors.none()) parsed_ = std::make_shared<YamlNode>(*root);
+  if (!root || !root->is_map() || !errors.none()) return;
+  parsed_ = std::make_shared<YamlNode>(*root);
+  std::erase_if(root->children, [](const YamlNode& child) { return child.key == "swarm"; });
+  without_items_ = std::make_shared<YamlNode>(std::move(*root));
 }
 
-ReadResult ScenarioSource::try_to_read(std::span<const Setting> more) const {
+ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_items) const {
   std::vector<Setting> settings = parse_settings(options_.settings);
+  const auto sets_an_item = [](const Setting& s) { return s.path.starts_with("swarm"); };
+  if (!with_items) std::erase_if(settings, sets_an_item);
   settings.insert(settings.end(), more.begin(), more.end());
-  if (parsed_) return read_parsed_scenario(path_, *parsed_, settings);
+  const auto& root = with_items ? parsed_ : without_items_;
+  if (root) return read_parsed_scenario(path_, *root, settings);
   return read_scenario(path_, text_, settings);
 }
 
@@ -88,7 +94,7 @@ ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uin
   std::vector<Setting> tried;
   const auto objection = [&](const std::vector<Setting>& drawn) -> std::string {
     tried = drawn;
-    read = try_to_read(drawn);
+    read = try_to_read(drawn, false);
     return read->scenario ? "" : read->errors.front().message;
   };
   SwarmDraw draw = draw_swarm(scenario, options_.like.value_or(seed),
@@ -96,16 +102,10 @@ ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uin
   const auto same = [](const Setting& a, const Setting& b) {
     return a.path == b.path && a.value == b.value;
   };
-  if (!read || !std::ranges::equal(tried, draw.settings, same)) read = try_to_read(draw.settings);
+  if (!read || !std::ranges::equal(tried, draw.settings, same)) objection(draw.settings);
   std::shared_ptr<Scenario> swarmed = scenario_in(std::move(*read));
   swarmed->world.seed = seed;
   return {std::move(draw), std::move(swarmed)};
-}
-
-std::vector<Setting> ScenarioSource::unchecked_swarm(const Scenario& scenario,
-                                                     std::uint64_t seed) const {
-  const std::vector<Setting> pinned = parse_settings(options_.settings);
-  return draw_swarm(scenario, options_.like.value_or(seed), pinned, nullptr).settings;
 }
 
 void note_rejected(const SwarmDraw& draw, Listener& listener) {
@@ -116,7 +116,7 @@ void note_rejected(const SwarmDraw& draw, Listener& listener) {
 }
 
 std::shared_ptr<Scenario> ScenarioSource::read(std::span<const Setting> more) const {
-  return scenario_in(try_to_read(more));
+  return scenario_in(try_to_read(more, true));
 }
 
 std::shared_ptr<Scenario> ScenarioSource::scenario_in(ReadResult read) const {

@@ -74,20 +74,19 @@ class ScenarioSource {
   /// What swarm draws for this seed of the scenario, as read without it.
   Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const;
 
-  /// The same before the scenario has rejected any of it. This does not read the file.
-  std::vector<Setting> unchecked_swarm(const Scenario& scenario, std::uint64_t seed) const;
-
   const ScenarioOptions& options() const { return options_; }
   const std::string& text() const { return text_; }
 
  private:
-  ReadResult try_to_read(std::span<const Setting> more) const;
+  /// No run depends on the items of `swarm:`, and checking them costs more than a short run.
+  ReadResult try_to_read(std::span<const Setting> more, bool with_items) const;
   std::shared_ptr<Scenario> scenario_in(ReadResult read) const;
 
   ScenarioOptions options_;
   std::string path_;  // of the file that `options_` names
   std::string text_;
   std::shared_ptr<const YamlNode> parsed_;  // It is null if the text has a syntax error.
+  std::shared_ptr<const YamlNode> without_items_;
 };
 
 /// Reports each swarm setting that the scenario rejected, with the reason.

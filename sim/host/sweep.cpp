@@ -79,10 +79,10 @@ class Loaded {
 
   RunRow run(Job job, Workplace& place) const {
     std::shared_ptr<Scenario> scenario = scenarios_[job.scenario];
-    std::vector<Setting> drawn;
+    SwarmDraw draw;
     if (swarm_) {
       ScenarioSource::Swarmed swarmed = sources_[job.scenario].swarm(*scenario, job.seed);
-      drawn = std::move(swarmed.draw.settings);
+      draw = std::move(swarmed.draw);
       scenario = std::move(swarmed.scenario);
     }
     scenario->world.seed = job.seed;
@@ -103,19 +103,13 @@ class Loaded {
       row.message += kPartlyAsExpected;
     }
     add_chaos_entries(row.details, run, result);
-    row.settings = join_lines(drawn);
+    row.settings = join_lines(draw.settings);
+    row.details.lacks_a_draw = !draw.rejected.empty();
     if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);
     return row;
   }
 
-  /// Whether the scenario rejected something that the swarm drew for this run.
-  bool lacks_a_draw(const RunRow& row) const {
-    const auto [seed, i] = row.job;
-    return swarm_ && !row.settings.empty() &&
-           row.settings != join_lines(sources_[i].unchecked_swarm(*scenarios_[i], seed));
-  }
-
-  /// Tells the user of such runs, with the first of them as an example.
+  /// Tells the user of the runs for which the scenario rejected a draw, with an example.
   void note_lacking(const std::vector<Job>& jobs, Listener& listener) const {
     if (jobs.empty()) return;
     const auto [seed, i] = std::ranges::min(
@@ -154,7 +148,7 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
     if (row.check == kCannotRun)
       throw CannotRun(fmt::format("seed {}: {}", row.job.seed, row.message));
     summary.add(row);
-    if (loaded.lacks_a_draw(row)) lacking.push_back(row.job);
+    if (row.details.lacks_a_draw) lacking.push_back(row.job);
   });
   loaded.note_lacking(lacking, listener);
   for (const Straggler& straggler : store.stragglers()) summary.add_straggler(straggler);

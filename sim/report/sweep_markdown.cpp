@@ -91,9 +91,8 @@ std::string gaps_markdown(const SweepReport& report, std::size_t most) {
   for (const ProtocolGaps& gaps : report.gaps) {
     for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
       if (gaps.names[i].empty()) continue;
-      const std::string names = fmt::format("{}", fmt::join(gaps.names[i], ", "));
       rows.push_back(fmt::format("| {} | {} | {} |\n", markdown_cell(gaps.protocol),
-                                 kPartKinds[i].heading, markdown_cell(names)));
+                                 kPartKinds[i].heading, markdown_cell(gaps.listed(i))));
     }
   }
   if (rows.empty()) return "";

@@ -83,7 +83,8 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
   if (!run.scenario().progress) {
-    const bool is_swarm = std::ranges::any_of(run.scenario().chaos, &ChaosEntry::is_generated);
+    const bool is_swarm = run.scenario().adversary ||
+                          std::ranges::any_of(run.scenario().chaos, &ChaosEntry::is_generated);
     return unchecked("progress", "run",
                      is_swarm
                          ? "a swarm's random faults may stop the service for any length of time"

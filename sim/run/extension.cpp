@@ -54,6 +54,10 @@ std::string evidence_of_overload(const Run& run, Time since) {
   if (!late.empty() && late[late.last_index()] >= recently) {
     return "responses arrived after their timeouts";
   }
+  if (const auto pair = run.ping_pong().long_exchange(since)) {
+    return fmt::format("{} and {} were transferring data, one message per round trip",
+                       world.names()(pair->first), world.names()(pair->second));
+  }
   return "";
 }
 
@@ -218,6 +222,13 @@ bool may_extend_recovery(const Scenario& scenario) {
   if (!checks_recovery(scenario) || scenario.schedule) return false;
   if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
   return scenario.calm > Duration{} || scenario.always_checks_recovery;
+}
+
+bool is_seen_to_have_recovered(const Run& run) {
+  const std::vector<Operation> operations = run.world().history().operations();
+  const RecoveryEvidence recent =
+      examine_recovery(run, operations, recent_operations(operations, end_of_faults(run)));
+  return is_conclusive(recent) && !recent.violation && describe_silent_server(run).empty();
 }
 
 Extension extend_recovery(const Run& run) {

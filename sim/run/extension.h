@@ -33,6 +33,8 @@ struct Extension {
 
 /// Whether the run decides, when its clients are due to stop, if they should continue.
 bool may_extend_recovery(const Scenario& scenario);
+/// Whether the latest operations show that the service works again, and every server takes part.
+bool is_seen_to_have_recovered(const Run& run);
 /// Call this when the clients are due to stop. They continue if `calm` has grown in the result.
 Extension extend_recovery(const Run& run);
 /// Call this when the run is due to end. Returns how much longer it would wait for an invariant

@@ -120,7 +120,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
                     failing->function, failing->attempts)};
   }
   if (scenario.workload) return check;
-  if (scenario.chaos.empty())
+  if (!scenario.has_faults())
     return NotChecked{"progress", "run", "the scenario has no workload and no faults"};
   check.note = "there is no workload; every fault took effect";
   return check;

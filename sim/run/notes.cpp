@@ -93,6 +93,7 @@ void add_untouched(const Run& run, std::vector<std::string>& notes) {
   const ChaosPlan& plan = run.scenario().chaos;
   std::vector<Effect> effects(plan.size());
   for (const FaultRecord& record : run.chaos().records()) {
+    if (record.entry == Injector::kUnplanned) continue;
     effects[record.entry].is_real |= !had_no_effect(record);
     if (record.touched == std::uint64_t{0}) effects[record.entry].untouched = record.info;
   }

@@ -184,7 +184,7 @@ void require_each_kind(const Run& run, const RecoveryWindow& window, const Opera
 std::size_t undisturbed_successes(const Run& run, const RecoveryWindow& window) {
   const std::vector<RateStep>& rates = run.scenario().workload->rates;
   const auto is_peak = [&](const RateStep& s) { return s.millihertz > rates.back().millihertz; };
-  if (run.scenario().chaos.empty() && std::ranges::none_of(rates, is_peak)) return 0;
+  if (!run.scenario().has_faults() && std::ranges::none_of(rates, is_peak)) return 0;
   Run twin(std::make_shared<const Scenario>(undisturbed(run.scenario())));
   twin.to(run.world().now());
   const std::vector<Operation> operations = twin.world().history().operations();
@@ -223,6 +223,7 @@ void require_every_server(const Run& run, CheckResult& check) {
 Scenario undisturbed(const Scenario& scenario) {
   Scenario twin = scenario;
   twin.chaos.clear();
+  twin.adversary.reset();
   twin.triggers.clear();
   twin.properties.clear();
   twin.checks.emplace();
@@ -256,7 +257,13 @@ RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& 
 std::optional<Violation> find_kind_without_success(const Run& run,
                                                    const std::vector<Operation>& operations) {
   const RecoveryWindow whole_run{{}, Time{} - 1_ns, run.world().now()};
-  const auto [kind, attempts] = worst_kind(run, owed_a_response(run, operations, whole_run));
+  Operations owed = owed_a_response(run, operations, whole_run);
+  // A model or a rising load may be meant to show a collapse, so there one success is enough.
+  if (!run.scenario().always_checks_recovery || !run.scenario().workload->rates.empty()) {
+    std::stable_partition(owed.begin(), owed.end(),
+                          [](const Operation* op) { return !metrics::succeeded(*op); });
+  }
+  const auto [kind, attempts] = worst_kind(run, owed);
   if (attempts < kEnoughOfOneKind) return std::nullopt;
   return Violation{"progress",
                    run.world().now(),
@@ -270,8 +277,13 @@ CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operat
   const auto because = [](std::string why) {
     return NotChecked{"recovery", "run", std::move(why)};
   };
-  if (std::string why = why_no_recovery(run); !why.empty()) return because(std::move(why));
   const Scenario& scenario = run.scenario();
+  if (run.extension().recovered_early && run.world().now() < scenario.clients_stop()) {
+    CheckResult check{"recovery", "run", Verdict::kPass, "the run ended once it had recovered", {}};
+    require_every_server(run, check);
+    return check;
+  }
+  if (std::string why = why_no_recovery(run); !why.empty()) return because(std::move(why));
   const RecoveryWindow window = recovery_window(run);
   RecoveryEvidence evidence = examine_recovery(run, operations, window);
   CheckResult check{"recovery", "run", Verdict::kPass, note_on_extension(run, window), {}};

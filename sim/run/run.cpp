@@ -88,6 +88,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
   }
   chaos_.start(world_);
   if (scenario_->schedule) begin_schedule();
+  if (scenario_->adversary) adversary_ = Adversary::make(*this);
 }
 
 void Run::watch_invariants() {
@@ -308,11 +309,15 @@ bool Run::measured() const {
 
 void Run::act(std::uint32_t action) {
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
+  if (action == kAdversaryActs) return adversary_->act(*this);
   if (action == kHeal) chaos_.heal(world_);
   if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
     stop_or_extend_clients();
   }
-  if (action == kHeal && scenario_->calm > Duration{}) world_.calm_down();
+  if (action == kHeal && scenario_->calm > Duration{}) {
+    world_.calm_down();
+    if (may_extend_recovery(*scenario_)) ping_pong_.start(world_);
+  }
   if (action == kEnd && !is_stale_end() && !extends_settling()) end();
   if (action > kEnd && scenario_->schedule) act_on_schedule(action);
 }
@@ -343,6 +348,7 @@ void Run::redraw(std::uint64_t salt) {
   world_.redraw(salt);
   chaos_.redraw(salt);
   chaos_.reschedule(world_);
+  if (adversary_) adversary_->redraw(salt);
 }
 
 void Run::inject(ChaosEntry entry) {
@@ -380,6 +386,8 @@ SEEDBED_HOT void Run::finish_exchange(const Step& step) {
     handled_types_->add(*world_.payloads().header(handled).type);
   }
   if (step.node.value - 1 < traffic_.size()) count_traffic(world_, step.node, traffic_);
+  if (ping_pong_.is_on()) ping_pong_.note(world_, step.node);
+  if (adversary_ && !over_) adversary_->observe(*this, step);
   world_.forget_exchange();
 }
 

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,12 +20,15 @@
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
+#include "sim/run/adversary.h"
 #include "sim/run/extension.h"
 #include "sim/run/handled_types.h"
+#include "sim/run/ping_pong.h"
 #include "sim/run/scenario.h"
 #include "sim/run/server_traffic.h"
 #include "sim/run/storm.h"
 #include "sim/run/temporal.h"
+#include "sim/workload/client_timers.h"
 #include "sim/workload/service_meter.h"
 #include "sim/world/stepper.h"
 #include "sim/world/world.h"
@@ -66,6 +70,8 @@ class Run {
   const Extension& extension() const { return extension_; }
   /// One entry per server for plugins and real programs; empty for the built-in models.
   const std::vector<ServerTraffic>& traffic() const { return traffic_; }
+  /// The exchanges between pairs of servers during the recovery phase.
+  const PingPong& ping_pong() const { return ping_pong_; }
   /// In the order in which they were found.
   const std::vector<Violation>& violations() const { return violations_; }
   /// What one of the protocol's invariants has examined.
@@ -82,6 +88,23 @@ class Run {
     world_.record_exchanges();
     return handled_types_.made();
   }
+
+  // --- Acting between two events (run_adversary.cpp)
+
+  /// Begins a fault now, and returns its index in `chaos().records()`, or none if it affects no
+  /// node. With `keeps_majority`, it stops no server that a majority needs.
+  std::optional<std::size_t> begin_fault(const Fault& fault, bool keeps_majority = false);
+  /// Ends that fault now, unless it is over.
+  void end_fault(std::size_t record) { chaos_.end_fault(world_, record); }
+  /// Has the client with this zero-based number start an operation now, if it can.
+  void start_operation(std::uint32_t client, const ExtraOperation& operation);
+  /// The servers that operations of `start_operation` were directed to.
+  const std::map<OperationId, NodeId>& directed_operations() const { return directed_; }
+  /// Calls Adversary::act at this time.
+  void wake_adversary(Time at) { world_.schedule_action(at, kAdversaryActs); }
+  /// Ends the run now if the latest operations show that the service has recovered, or if the
+  /// protocol promises no recovery from this run's faults. Returns whether it did.
+  bool end_if_recovered();
 
   // --- other futures: of a copy, taken where its own begins
 
@@ -108,7 +131,15 @@ class Run {
   void identify_invariants(StateHasher& h) const;
 
  private:
-  enum Action : std::uint32_t { kHeal, kEnd, kNextStep, kHoldClients, kInstantEnds, kClientsStop };
+  enum Action : std::uint32_t {
+    kHeal,
+    kEnd,
+    kNextStep,
+    kHoldClients,
+    kInstantEnds,
+    kClientsStop,
+    kAdversaryActs,
+  };
   static constexpr std::size_t kMostViolations = 100;
 
   void add_servers();
@@ -164,6 +195,9 @@ class Run {
   Extension extension_;
   Time cut_off_at_ = Time::never();
   std::vector<ServerTraffic> traffic_;
+  PingPong ping_pong_;
+  Cloned<Adversary> adversary_;
+  std::map<OperationId, NodeId> directed_;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

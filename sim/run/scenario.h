@@ -59,6 +59,17 @@ struct SwarmItem {
   std::vector<std::string> without;                      // faults and paths that are not drawn
 };
 
+/// `adversary:` (sim/run/adversary/README.md).
+struct AdversaryConfig {
+  Duration round = 300_ms;           // A first guess of the time to replace a leader.
+  std::vector<std::string> without;  // The faults and actions that it must not use.
+  bool sends_requests = true;
+  bool ends_early = false;  // The run ends as soon as the service is seen to have recovered.
+  /// If `clocks.drift` is large, the reader moves it here, and the adversary decides how the clocks
+  /// drift within that bound.
+  std::int64_t drift_ppb = 0;
+};
+
 /// How a run took its process with it, as whoever outlived that knows.
 struct Breakdown {
   std::string check;        // one of kWithoutEnd: what it violates
@@ -113,7 +124,10 @@ struct Scenario {
   bool allows_lost_writes = false;  // Otherwise the loss of an acknowledged write fails a check.
   /// `recovery` is checked even without `calm`. The reader sets this for plugins and real programs.
   bool always_checks_recovery = false;
+  std::optional<AdversaryConfig> adversary;
 
+  /// Whether the scenario can inject a fault.
+  bool has_faults() const { return !chaos.empty() || adversary; }
   Time clients_stop() const { return Time{} + duration + calm; }
   Time final_reads_at() const { return clients_stop() + settle / 2; }
   Time end() const { return clients_stop() + settle; }

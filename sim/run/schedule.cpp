@@ -64,6 +64,7 @@ ChaosEntry crash_of(NodeId n, Time at) {
 
 void set_schedule(Scenario& scenario, std::vector<ScheduleStep> steps) {
   scenario.chaos.clear();
+  scenario.adversary.reset();
   scenario.triggers.clear();
   scenario.always_checks_recovery = false;
   Time at;

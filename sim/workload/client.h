@@ -31,8 +31,8 @@ namespace seedbed {
 /// `Attempt` is the client's own state for each operation in flight. `Messages` are the responses
 /// and timers that it handles, other than NextOperation and GiveUp.
 template <class Derived, class Attempt, class... Messages>
-class ClientDriver
-    : public Process<Derived, NextOperation, GiveUp, Indeterminate, Extend, Messages...> {
+class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminate, Extend,
+                                    ExtraOperation, Messages...> {
  public:
   /// `number` is the client's zero-based index.
   ClientDriver(std::shared_ptr<const ClientPlan> plan, std::uint32_t number)
@@ -46,8 +46,15 @@ class ClientDriver
   }
   void on(Context& ctx, const NextOperation&) {
     if ((Derived::kStopsAtReadBack && reading_back_) || !may_start(ctx)) return;
+    if (plan_->is_listed() && scripted()->server) derived().prefer(scripted()->server);
     derived().issue(ctx);
     if (plan_->open_loop()) await_arrival(ctx);
+  }
+  /// In a closed loop, the end of an extra operation would start a second loop.
+  void on(Context& ctx, const ExtraOperation& m) {
+    if (!plan_->open_loop() || plan_->is_listed() || reading_back_ || !may_start(ctx)) return;
+    if (m.server) derived().prefer(m.server);
+    derived().issue(ctx);
   }
   /// By default, the outcome of an operation that times out is unknown.
   void on(Context& ctx, const GiveUp& m) { complete(ctx, m.sequence, Completion::kInfo); }

@@ -5,6 +5,7 @@
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/interfaces/kv.h"
 
 namespace seedbed {
 
@@ -35,6 +36,16 @@ struct Extend {
   constexpr void describe(auto& d) const {
     d("by", by)("reduces_load", reduces_load)("try_server", try_server);
   }
+};
+
+/// Tells a client to start one operation now, in addition to its load.
+struct ExtraOperation {
+  static constexpr auto kName = "ExtraOperation";
+  NodeId server = {};  // If set, the request goes there. A `kv` client does not retry it.
+  /// A `kv` client reads or writes this key. Other clients draw the operation as usual.
+  kv::Key key = 0;
+  bool writes = false;
+  constexpr void describe(auto& d) const { d("server", server)("key", key)("writes", writes); }
 };
 
 }  // namespace seedbed

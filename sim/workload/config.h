@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/ids.h"
 #include "sim/base/parameters.h"
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
@@ -45,6 +46,7 @@ struct ListedOperation {
   /// Starts a saga: `command` has its item, its amount, and as what is expected the step that will
   /// be refused (kNil: none).
   bool starts_saga = false;
+  NodeId server = {};  // If set, the request goes there. A `kv` client does not retry it.
   bool operator==(const ListedOperation&) const = default;
 };
 

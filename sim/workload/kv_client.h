@@ -32,6 +32,7 @@ struct KvAttempt {
   bool reads_back = false;               // at the end, when nobody writes any more
   bool turned_away = false;              // by whom it asked last, who knows nobody better
   bool is_probe = false;                 // It is extra, and not a step of a closed loop.
+  bool is_directed = false;              // It goes to one given server, and is not retried.
   std::uint32_t asks = 0;
   std::vector<std::pair<NodeId, kv::Reply>> heard;  // where one answer is not believed
 };
@@ -55,6 +56,7 @@ class KvClient
   void on(Context& ctx, const GiveUp& m);
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const ProbeKey& m);
+  void on(Context& ctx, const ExtraOperation& m);
   void on(Context& ctx, const Envelope& from, const versioned::Siblings& m);
   void identity(auto& h) const {
     ClientDriver::identity(h);
@@ -64,7 +66,9 @@ class KvClient
 
  private:
   kv::Command draw_command();
-  void invoke(Context& ctx, const kv::Command& command, bool is_probe = false);
+  void invoke(Context& ctx, const kv::Command& command, bool is_probe = false,
+              NodeId server = kNobody);
+  kv::Value unique_value() const;
   void probe(Context& ctx, std::uint64_t write, kv::Key key);
   NodeId first_server(const kv::Command& command) const;
   void prefer(NodeId server, NodeId hint);

@@ -1,4 +1,5 @@
-// How soon the general swarm of each protocol finds each of its listed mutants.
+// How soon the general swarm of each protocol finds each of its listed mutants: first without rule
+// invariants, which a user's protocol does not have, and then with them.
 //
 // Filter patterns that are protocol names restrict the table to those protocols:
 //
@@ -72,13 +73,13 @@ std::vector<const Protocol*> protocols_in_filter() {
 
 class MutantTableLong : public ::testing::TestWithParam<std::uint64_t> {};
 
-TEST_P(MutantTableLong, SwarmsFind96PercentInTenSecondsEach) {
+void expect_found(std::size_t percent, bool rules, std::uint64_t first) {
   constexpr std::string_view kRow = "{:<52} {:>6} {:>6}  {}\n";
-  const std::uint64_t first = GetParam();
   std::size_t mutants = 0, found = 0;
   fmt::print(kRow, "mutant", "seeds", "CPU s", "violated check");
   for (const Protocol* protocol : protocols_in_filter()) {
-    const std::string swarm = fmt::format("scenarios/{}/swarm.yaml --swarm", protocol->name);
+    const std::string swarm =
+        fmt::format("scenarios/{}/swarm.yaml --swarm --set rules={}", protocol->name, rules);
     for (const MutantInfo& mutant : protocol->mutants) {
       const MutantHunt hunt = hunt_mutant(swarm, mutant.name, first);
       const bool in_time = !hunt.check.empty() && hunt.cpu_seconds <= kCpuSecondsPerMutant;
@@ -93,10 +94,17 @@ TEST_P(MutantTableLong, SwarmsFind96PercentInTenSecondsEach) {
       found += is_the_mutants ? 1 : 0;
     }
   }
-  fmt::print("{} of {} mutants were found, from seed {}\n", found, mutants, first);
+  fmt::print("{} of {} mutants were found {} rule invariants, from seed {}\n", found, mutants,
+             rules ? "with" : "without", first);
   ASSERT_GT(mutants, 0U);
-  EXPECT_GE(100 * found, 96 * mutants);
+  EXPECT_GE(100 * found, percent * mutants);
 }
+
+TEST_P(MutantTableLong, WithoutRules90PercentInTenSecondsEach) {
+  expect_found(90, false, GetParam());
+}
+
+TEST_P(MutantTableLong, WithRules96PercentInTenSecondsEach) { expect_found(96, true, GetParam()); }
 
 INSTANTIATE_TEST_SUITE_P(Swarm, MutantTableLong, ::testing::Values(1, 2'000'001),
                          [](const auto& tested) { return fmt::format("from_{}", tested.param); });

@@ -33,8 +33,24 @@ TEST(Exercised, APartCountsOnceItWasUsedOrHasHadTwoValues) {
   backwards.add(second);
   backwards.add(first);
   EXPECT_EQ(forwards.record(), backwards.record());
-  EXPECT_THAT(forwards.gaps().at(0).names,
-              ElementsAre(IsEmpty(), ElementsAre("fixed"), IsEmpty(), IsEmpty(), IsEmpty()));
+  EXPECT_THAT(forwards.gaps().at(0).names, ElementsAre(IsEmpty(), ElementsAre("fixed"), IsEmpty(),
+                                                       IsEmpty(), IsEmpty(), IsEmpty()));
+}
+
+TEST(Exercised, FeaturesThatOccurredOnlySeparatelyAreListed) {
+  const std::string counter = "p\tcounters\ta\t\n";
+  Exercised exercised;
+  exercised.add(counter + "p\tpairs\t\ta,b,\n");
+  EXPECT_TRUE(exercised.add("p\tpairs\t\tc,b,\n"));
+  EXPECT_FALSE(exercised.add("p\tpairs\t\tb,a,\n"));
+  EXPECT_THAT(exercised.gaps().at(0).names[5], ElementsAre("a + c"));
+
+  Exercised stored;
+  stored.add(exercised.record());
+  EXPECT_EQ(stored.record(), exercised.record());
+  EXPECT_THAT(stored.gaps().at(0).names[5], ElementsAre("a + c"));
+  stored.add("p\tpairs\t\ta,c,\n");
+  EXPECT_THAT(stored.gaps().at(0).names[5], IsEmpty());
 }
 
 class SwarmSweep : public ::testing::Test {

@@ -36,8 +36,9 @@ SweepHeader header_expecting(const std::string& check) {
 }
 
 TEST(RunDetails, SurviveThePipeAndTheDatabase) {
-  const RunRow row = detailed_row(
-      3, Ending::kFail, {true, true, {1, ~0ULL}, {7}, {{"n1", 1, 1, 2, 3, 5, 4}, {.name = "n2"}}});
+  const RunRow row =
+      detailed_row(3, Ending::kFail,
+                   {true, true, true, {1, ~0ULL}, {7}, {{"n1", 1, 1, 2, 3, 5, 4}, {.name = "n2"}}});
   EXPECT_EQ(decode(encode(row)), row);
   ResultStore store = ResultStore::create("", header_expecting(""));
   store.add(row);

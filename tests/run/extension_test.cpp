@@ -97,6 +97,47 @@ TEST(Extension, IsNotNeededIfTheServiceHasVisiblyRecovered) {
   EXPECT_EQ(result.simulated, Time{} + 6_s);
 }
 
+struct Chunk {
+  static constexpr auto kName = "Chunk";
+  std::uint32_t number = 0;
+  constexpr void describe(auto& d) const { d("number", number); }
+};
+
+/// After a restart, n1 fetches so many chunks from n2, one per round trip, before it serves again.
+template <std::uint32_t chunks>
+struct Fetching : Process<Fetching<chunks>, kv::Request, Chunk> {
+  void start(Context& ctx, const Recovered& durable) {
+    const auto log = durable.log<kv::Request>();
+    for (auto i = log.first_index(); i <= log.last_index(); ++i) store.apply(log[i]);
+    is_fetching = !log.empty();
+    if (is_fetching) ctx.send(NodeId{2}, Chunk{});
+  }
+  void on(Context& ctx, const Envelope& from, const Chunk& m) {
+    if (ctx.self() == NodeId{2}) return ctx.reply(from, m);
+    is_fetching = m.number < chunks;
+    if (is_fetching) ctx.reply(from, Chunk{m.number + 1});
+  }
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (ctx.self() == NodeId{2}) {
+      return ctx.reply(from, kv::Reply{m.id, kv::Outcome::kRedirected, kv::kNil, NodeId{1}});
+    }
+    if (is_fetching) return;
+    ctx.append(m);
+    if (const auto reply = store.apply(m)) ctx.reply(from, *reply);
+  }
+  bool is_fetching = false;
+  kv::Store store;
+};
+
+TEST(Extension, WaitsForALongTransferButNotForAnEndlessOne) {
+  const std::string rest = std::string("calm: 5s\nnetwork: { latency: 5ms }\n") + kLateCrash;
+  const Result slow = run_plugin(kPlugin<Fetching<1000>, true>, rest, 2);
+  EXPECT_EQ(check_named(slow, "recovery").verdict, Verdict::kPass);
+  EXPECT_THAT(check_named(slow, "recovery").note, HasSubstr("one message per round trip"));
+  const Result endless = run_plugin(kPlugin<Fetching<~0U>, true>, rest, 2);
+  EXPECT_EQ(check_named(endless, "recovery").verdict, Verdict::kFail);
+}
+
 TEST(Extension, EndsAsSoonAsTheServiceWorksAgain) {
   const Result result = run_plugin(kPlugin<Healthy>, kLateCrash);
   EXPECT_EQ(result.verdict, Verdict::kPass) << testing::failures(result);

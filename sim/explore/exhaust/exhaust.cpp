@@ -81,6 +81,7 @@ Scenario without_timing(Scenario scenario, const Checks& checks) {
 std::vector<std::string> ignored_keys(const Scenario& scenario) {
   std::vector<std::string> keys;
   if (!scenario.chaos.empty()) keys.emplace_back("chaos");
+  if (scenario.adversary) keys.emplace_back("adversary");
   if (scenario.world.network.decisions) keys.emplace_back("decisions");
   if (scenario.world.fault_points.chance) keys.emplace_back("fault_points");
   return keys;

@@ -5,6 +5,7 @@
 
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/adversary_form.h"
 #include "sim/scenario/keys/chaos_form.h"
 #include "sim/scenario/keys/compare_form.h"
 #include "sim/scenario/keys/decisions_form.h"
@@ -189,6 +190,10 @@ void fields(F& f, Draft& d) {
   f("network", s.world.network, "network conditions: latency, loss, topology and more",
     NetworkForm{&d});
   f("chaos", s.chaos, "faults to inject, and their schedule", ChaosForm{who_of(d)});
+  f("adversary", s,
+    "an adversary that starts and ends faults at the protocol's own steps, and sends requests to "
+    "every server that claims to lead; --swarm sets it for most seeds (default: false)",
+    AdversaryForm{});
   verdict_fields(f, d);
   f("published", s.published, "published results for `bench` to compare against",
     PublishedForm{s.protocol});

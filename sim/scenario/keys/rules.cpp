@@ -212,9 +212,10 @@ void check_workload(const Cursor& root, Draft& draft) {
 }
 
 /// Once it is known how long the run settles.
-void check_operations(const Cursor& root, const Scenario& s) {
+void check_operations(const Cursor& root, Scenario& s) {
   if (s.workload && root.errors().clean("workload") && root.errors().clean("duration")) {
     check_listed(root.nearest("workload"), *s.workload, s.end());
+    resolve_listed_servers(root.nearest("workload"), *s.workload, s.node_names());
   }
 }
 

@@ -58,6 +58,8 @@ struct OperationsForm {
 /// Of listed operations: each is of its workload, has a client, and starts before the end; nothing
 /// else is said of what is drawn.
 void check_listed(const Cursor& workload, const WorkloadConfig& config, Time end);
+/// Gives the `server` of each scripted operation its id, once the servers are known.
+void resolve_listed_servers(const Cursor& workload, WorkloadConfig& config, const NodeNames& names);
 
 inline constexpr Choice<Asks> kAsks[] = {
     {"any", Asks::kAny, "the server that responded last, regardless of distance"},

@@ -61,9 +61,26 @@ struct ClientForm {
   }
 };
 
+/// Reads a server's name as if the first were n0. `resolve_listed_servers` corrects that.
+struct ListedServerForm {
+  void read(const Cursor& at, NodeId& out) const {
+    const auto text = at.scalar("a server name (n1, n2, ...)");
+    if (!text) return;
+    const auto number =
+        text->starts_with('n') ? parse_integer(text->substr(1), 0, 10'000'000).value : std::nullopt;
+    if (!number) return at.error(in_quotes(*text) + " is not a server name: expected n1, n2, ...");
+    out = {static_cast<std::uint32_t>(*number + 1)};
+  }
+  Shape shape() const { return shape_of(UnitForm{"a server", "n1, n2, ...", "^n[0-9]+$", "n1"}); }
+};
+constexpr std::string_view kAboutListedServer =
+    "server that gets the request, which a `kv` client then does not retry (default: the client "
+    "chooses)";
+
 struct ListedDraft {
   Duration at{};
   std::uint32_t client = 0;
+  NodeId server;
   std::optional<kv::Key> read, write, cas, deletes, start;
   std::optional<kv::Value> value, expected, refuse;
 };
@@ -71,6 +88,7 @@ template <class F>
 void fields(F& f, ListedDraft& d) {
   f("at", d.at, "start time of the operation", Need::kRequired);
   f("client", d.client, "client that issues the operation", ClientForm{}, Need::kRequired);
+  f("server", d.server, kAboutListedServer, ListedServerForm{});
   f("read", d.read, "key to read", kKeyForm);
   f("write", d.write, "key to write", kKeyForm);
   f("cas", d.cas, "key to compare and set", kKeyForm);
@@ -101,6 +119,7 @@ struct ListedForm {
     }
     out.at = Time{} + d.at;
     out.client = d.client;
+    out.server = d.server;
     out.command.function = d.read    ? kv::Function::kRead
                            : d.write ? kv::Function::kWrite
                            : d.cas   ? kv::Function::kCas
@@ -122,6 +141,7 @@ struct ListedForm {
 struct ListedText {
   Duration at{};
   std::uint32_t client = 0;
+  NodeId server;
   std::vector<std::optional<std::string>> values;  // one for each function
 };
 struct TextListedForm {
@@ -132,6 +152,10 @@ struct TextListedForm {
     d.values.resize(kind->functions.size());
     f("at", d.at, "start time of the operation", DurationForm{}, Need::kRequired);
     f("client", d.client, "client that issues the operation", ClientForm{}, Need::kRequired);
+    // A plugin's workload may have an operation of that name.
+    if (std::ranges::count(kind->functions, "server") == 0) {
+      f("server", d.server, kAboutListedServer, ListedServerForm{});
+    }
     for (std::size_t i = 0; i < d.values.size(); ++i) {
       f(kind->functions[i], d.values[i],
         fmt::format("arguments of the operation, such as {}", kind->examples[i]), TextForm{true});
@@ -148,6 +172,7 @@ struct TextListedForm {
     if (!expect_one_key(at, "operations", {functions.begin(), functions.end()})) return;
     out.at = Time{} + d.at;
     out.client = d.client;
+    out.server = d.server;
     for (std::size_t i = 0; i < d.values.size(); ++i) {
       if (!d.values[i]) continue;
       out.function = functions[i];
@@ -315,6 +340,19 @@ void check_saga(const Cursor& at, const WorkloadConfig& config, const ListedOper
   if (!sagas || op.command.expected == kv::kNil) return;
   const std::string wrong = config.kind->refusal_error(config, op.command.expected);
   if (!wrong.empty()) at.nearest("refuse").error(wrong);
+}
+
+void resolve_listed_servers(const Cursor& workload, WorkloadConfig& config,
+                            const NodeNames& names) {
+  for (std::size_t i = 0; i < config.listed.size(); ++i) {
+    NodeId& server = config.listed[i].server;
+    if (!server) continue;
+    server = names.server(server.value - 1);
+    if (server) continue;
+    const Cursor at = workload.nearest("operations").item(i).nearest("server");
+    at.error(fmt::format("unknown server; the servers are {} to {}", names({1}),
+                         names({names.servers})));
+  }
 }
 
 void check_listed(const Cursor& workload, const WorkloadConfig& config, Time end) {

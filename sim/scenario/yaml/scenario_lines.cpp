@@ -111,23 +111,21 @@ std::string line_of(Time at, const Fault& fault, const NodeNames& names) {
   return line + " }";
 }
 
-std::string line_of(const ListedOperation& operation) {
+std::string line_of(const ListedOperation& operation, const NodeNames& names) {
+  std::string line =
+      fmt::format("{{ at: {}, client: c{}", to_text(operation.at - Time{}), operation.client + 1);
+  if (operation.server) line += ", server: " + names(operation.server);
   if (!operation.function.empty()) {
-    return fmt::format("{{ at: {}, client: c{}, {}: {} }}", to_text(operation.at - Time{}),
-                       operation.client + 1, operation.function, text_to_line(operation.value));
+    return fmt::format("{}, {}: {} }}", line, operation.function, text_to_line(operation.value));
   }
   const kv::Command& command = operation.command;
   if (operation.starts_saga) {
     const bool refused = command.expected != kv::kNil;
-    return fmt::format("{{ at: {}, client: c{}, start: {}, value: {}{} }}",
-                       to_text(operation.at - Time{}), operation.client + 1, command.key,
-                       command.value,
+    return fmt::format("{}, start: {}, value: {}{} }}", line, command.key, command.value,
                        refused ? fmt::format(", refuse: {}", command.expected + 1) : "");
   }
   const bool deletes = command.function == kv::Function::kWrite && command.value == kv::kNil;
-  std::string line = fmt::format("{{ at: {}, client: c{}, {}: {}", to_text(operation.at - Time{}),
-                                 operation.client + 1,
-                                 deletes ? "delete" : kv::name_of(command.function), command.key);
+  line += fmt::format(", {}: {}", deletes ? "delete" : kv::name_of(command.function), command.key);
   if (deletes) return line + " }";
   const bool expects = command.function == kv::Function::kCas && command.expected != kv::kNil;
   if (expects) line += fmt::format(", expected: {}", command.expected);

@@ -16,7 +16,7 @@ namespace seedbed {
 
 /// `fault` at that time.
 std::string line_of(Time at, const Fault& fault, const NodeNames& names);
-std::string line_of(const ListedOperation& operation);
+std::string line_of(const ListedOperation& operation, const NodeNames& names = {~0U});
 std::string line_of(const Decision& decision, const NodeNames& names);
 
 }  // namespace seedbed

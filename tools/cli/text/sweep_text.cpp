@@ -86,7 +86,7 @@ std::string gaps_text(const SweepReport& report) {
     std::string lists;
     for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
       if (gaps.names[i].empty()) continue;
-      lists += fmt::format("  {}: {}\n", kPartKinds[i].heading, fmt::join(gaps.names[i], ", "));
+      lists += fmt::format("  {}: {}\n", kPartKinds[i].heading, gaps.listed(i));
     }
     text +=
         fmt::format("not exercised{}:{}\n{}", report.gaps.size() > 1 ? " in " + gaps.protocol : "",

@@ -1,0 +1,22 @@
+// The network, clocks, processors and disks of one swarm run.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/explore/swarm_draws.h"
+#include "sim/protocol/protocol.h"
+#include "sim/scenario/settings.h"
+
+namespace seedbed {
+
+/// Draws one of the swarm values of a path. Returns no setting if the path stays as it is.
+using ChooseSetting =
+    std::function<std::vector<Setting>(const std::string& path, std::string_view values)>;
+
+std::vector<Setting> draw_weather(const Protocol& protocol, bool is_episode,
+                                  const SwarmDraws& draws, const ChooseSetting& choose);
+
+}  // namespace seedbed

@@ -1,0 +1,51 @@
+#include "sim/run/adversary/requests.h"
+
+#include <algorithm>
+
+#include "sim/run/adversary/moves.h"
+#include "sim/workload/workload.h"
+
+namespace seedbed::adversary {
+
+namespace {
+
+bool is_kv(const Scenario& scenario) { return scenario.workload->kind == &kKvWorkload; }
+
+/// Clients with `routing: near` stay with one server, and the protocol's guarantees may need that.
+NodeId unless_bound(const Scenario& scenario, NodeId server) {
+  return scenario.workload->asks == Asks::kNear ? kNobody : server;
+}
+
+}  // namespace
+
+Requests for_claimants(const Run& run, std::uint32_t reads, Dice& dice) {
+  constexpr std::size_t kMostServers = 4;
+  const Scenario& scenario = run.scenario();
+  Nodes servers = claimants(run);
+  if (servers.empty() && (scenario.protocol->roles.empty() || dice.percent(20))) {
+    servers = {is_kv(scenario) ? dice.among(joined_servers(run.world())) : kNobody};
+  }
+  dice.shuffle(servers);
+  servers.resize(std::min(servers.size(), kMostServers));
+  Requests requests;
+  for (const NodeId server : servers) {
+    for (int i = dice.among({1, 1, 1, 2, 4}); i > 0; --i) {
+      const bool writes = scenario.workload->mix.write && !dice.percent(reads);
+      requests.push_back({.server = unless_bound(scenario, server), .writes = writes});
+    }
+  }
+  return requests;
+}
+
+Requests after_write(const Run& run, Dice& dice) {
+  constexpr std::size_t kMostServers = 7;
+  if (!is_kv(run.scenario())) return {};
+  Nodes servers = claimants(run);
+  if (servers.size() < 2) servers = dice.percent(5) ? joined_servers(run.world()) : Nodes{};
+  servers.resize(std::min(servers.size(), kMostServers));
+  Requests requests;
+  for (const NodeId n : servers) requests.push_back({.server = unless_bound(run.scenario(), n)});
+  return requests;
+}
+
+}  // namespace seedbed::adversary

@@ -1,0 +1,40 @@
+// What an adversary, or a test, can do to a run between two events.
+#include "sim/run/recovery.h"
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+std::optional<std::size_t> Run::begin_fault(const Fault& fault, bool keeps_majority) {
+  const auto record = chaos_.begin_fault(world_, fault, keeps_majority);
+  tell_faults();
+  return record;
+}
+
+void Run::start_operation(std::uint32_t client, const ExtraOperation& operation) {
+  const NodeId node{world_.servers() + 1 + client};
+  if (!world_.is_up(node) || world_.is_paused(node)) return;
+  if (!world_.prototype(node).handles(kPayloadType<ExtraOperation>)) return;
+  const OperationId id = world_.history().invocations();
+  world_.tell(node, operation);
+  if (operation.server && world_.history().invocations() > id) directed_[id] = operation.server;
+}
+
+bool Run::end_if_recovered() {
+  const bool has_bound = why_no_recovery(*this).empty();
+  // Once the bound has passed, only the complete recovery phase can tell whether it was kept.
+  if (has_bound && world_.now() > recovery_window(*this).from) return false;
+  const bool has_recovered = is_seen_to_have_recovered(*this);
+  if (!has_recovered && (has_bound || recovery_time_if_relieved(*this))) return false;
+  // The liveness invariants are not due yet, but one that does not hold deserves the full wait.
+  Report report;
+  for (Cloned<WatchBase> trial : watches_) {
+    trial->end(world_, report);
+    if (has_recovered) trial->settled(world_, report);
+  }
+  if (!report.empty()) return false;
+  extension_.recovered_early = has_recovered;
+  end_at(world_.now());
+  return true;
+}
+
+}  // namespace seedbed
