@@ -81,9 +81,9 @@ std::vector<std::string> notes(const World& world) {
           "replay not possible: programs cannot be traced here ({}), so they use real time and "
           "real randomness (see `explain maelstrom`)",
           diary.untraced);
-    } else if (!diary.doubts.empty()) {
+    } else if (!diary.nondeterminism.empty()) {
       all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                           fmt::join(diary.doubts, "; "));
+                           fmt::join(diary.nondeterminism, "; "));
     }
     if (!diary.refused.empty()) {
       all.push_back(fmt::format(

@@ -185,7 +185,8 @@ void Server::give(Context& ctx, std::string_view line) {
 }
 
 void Server::on(Context& ctx, const Processed&) {
-  for (const std::string& line : std::exchange(arrived_, {})) ProgramNode(ctx)->give(line + '\n');
+  for (const std::string& line : std::exchange(arrived_, {}))
+    ProgramNode(ctx)->write_stdin(line + '\n');
   let_run(ctx);
 }
 
@@ -223,7 +224,7 @@ void Server::attend(Context& ctx) {
   for (const std::string& line : node->take_log())
     ctx.after({}, Said{shown(line, kLongestLogLine)});
   if (!node->untraced().empty()) diary_->untraced = node->untraced();
-  if (!node->doubts().empty()) diary_->doubts.insert(node->doubts());
+  if (!node->nondeterminism().empty()) diary_->nondeterminism.insert(node->nondeterminism());
   if (!node->refused().empty()) diary_->refused.insert(node->refused());
   if (!node->alive()) {
     misbehaves(node->end(), "the program " + node->end() + last_words(node->log_tail()));

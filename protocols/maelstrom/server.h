@@ -63,9 +63,9 @@ inline constexpr std::string_view kClientMessages = "client_messages";
 
 /// Observations about a run's programs that appear in no message. No event depends on them.
 struct Diary {
-  std::set<std::string> doubts;   // Reasons why a replay may differ.
-  std::set<std::string> refused;  // Connections that were refused.
-  std::string untraced;           // The reason why programs run in real time.
+  std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
+  std::set<std::string> refused;         // Connections that were refused.
+  std::string untraced;                  // The reason why programs run in real time.
 };
 
 /// The timer that fires when the program has started, and sends it `init`.

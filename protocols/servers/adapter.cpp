@@ -82,7 +82,7 @@ void Adapter::on(Context& ctx, const NextRequest&) {
   was_asked_ = true;
   if (!std::exchange(current_->was_sent, true)) record_request(ctx, *current_);
   stuck_ = ctx.after(current_->timeout, AdapterStuck{});
-  ProgramNode(ctx)->give(current_->line + '\n');
+  ProgramNode(ctx)->write_stdin(current_->line + '\n');
   run(ctx);
 }
 

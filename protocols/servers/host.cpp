@@ -95,7 +95,8 @@ void Host::attend(Context& ctx) {
     ctx.after({}, Said{printable(line)});
     on_log(ctx, line);
   }
-  if (!node->doubts().empty()) server_journal(ctx).doubts.insert(node->doubts());
+  if (!node->nondeterminism().empty())
+    server_journal(ctx).nondeterminism.insert(node->nondeterminism());
   if (!node->refused().empty()) server_journal(ctx).refused.insert(node->refused());
   on_incidents(ctx, node->incidents());
   node.schedule(wake_, Wake{});

@@ -135,9 +135,9 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
   program.processors = processors;
   program.shuffle = parameters.shuffle;
   program.memory = std::uint64_t{parameters.memory} << 20;
-  program.patience = 60;  // Some servers compute for a long time when they start.
-  program.nap = parameters.nap.count();
-  program.lane = parameters.lane;
+  program.cpu_limit = 60;  // Some servers compute for a long time when they start.
+  program.go_monitor_sleep = parameters.nap.count();
+  program.go_direct_io = parameters.lane;
   check_needs(parameters, program.environment);
   return launch;
 }

@@ -77,9 +77,9 @@ bool knows_role(std::span<const Value> values, std::string_view role) {
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
   std::vector<std::string> all = {std::string(kReplaysExactly)};
-  if (!journal.doubts.empty()) {
+  if (!journal.nondeterminism.empty()) {
     all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                         fmt::join(journal.doubts, "; "));
+                         fmt::join(journal.nondeterminism, "; "));
   }
   if (!journal.refused.empty()) {
     all.push_back(fmt::format("refused connections to {}; programs can reach only the nodes",

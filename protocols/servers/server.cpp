@@ -70,7 +70,7 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
         exit_now(ctx, (is_child ? "had a child process that " : "") + death_by(signal)));
     record.fatal_signals.back().is_abort = signal == SIGABRT;
   }
-  record.declined_calls.insert(incidents.declined_calls.begin(), incidents.declined_calls.end());
+  for (const external::Gap& gap : incidents.gaps) record.declined_calls.insert(gap.name);
   for (const std::string& path : incidents.outside_paths) {
     if (record.outside_paths.size() < kMostPaths) record.outside_paths.insert(printable(path));
   }

@@ -7,7 +7,7 @@
 //   void on(Context& ctx, const SyncFailed& m) { ProgramNode(ctx).resume(m); ... }
 //
 //   ProgramNode node(ctx);
-//   node->give("a line\n");
+//   node->write_stdin("a line\n");
 //   node.run();
 //   for (const std::string& line : node->take_lines()) ...
 #pragma once

@@ -21,6 +21,7 @@
 #include "sim/chaos/fault.h"
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
+#include "sim/external/gap.h"
 #include "sim/metrics/write_counts.h"
 #include "sim/world/config.h"
 #include "sim/world/process.h"
@@ -185,6 +186,22 @@ class CannotRun : public std::runtime_error {
 inline constexpr std::string_view kReplaysExactly =
     "exact replay expected but not verified (use --verify)";
 
+/// What the engine must know about a protocol's nodes. The defaults describe a model.
+struct ProtocolTraits {
+  /// A process holds all of its state, so the engine can copy, compare and print it.
+  bool can_copy = true;
+  /// Its messages are bytes or text, without types and fields that a fault could select.
+  bool opaque_messages = false;
+  /// A run or a restart takes seconds, so searches make few of them.
+  bool costly_runs = false;
+  /// Servers recognise a repeated request, so clients may retry.
+  bool has_request_ids = true;
+  /// Clients generate their operations, and results count them, as the tool Maelstrom does.
+  bool maelstrom_workloads = false;
+};
+inline constexpr ProtocolTraits kProgramTraits = {
+    .can_copy = false, .opaque_messages = true, .costly_runs = true, .has_request_ids = false};
+
 struct Protocol {
   std::string_view name;
   std::string_view title;
@@ -281,6 +298,14 @@ struct Protocol {
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
   std::span<const MessageAlias> message_aliases = {};
+  /// Replaces the traits that follow from `real_programs`.
+  std::optional<ProtocolTraits> own_traits = {};
+  /// Returns what its programs have used in a run that Seedbed does not simulate.
+  std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
+
+  constexpr ProtocolTraits traits() const {
+    return own_traits.value_or(real_programs ? kProgramTraits : ProtocolTraits{});
+  }
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -339,7 +364,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 25;
+constexpr unsigned kPluginAbi = 26;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

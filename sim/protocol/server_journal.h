@@ -53,8 +53,8 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
-  std::set<std::string> doubts;   // Reasons why a replay may differ.
-  std::set<std::string> refused;  // Connections that were refused.
+  std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
+  std::set<std::string> refused;         // Connections that were refused.
 
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }

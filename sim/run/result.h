@@ -98,6 +98,7 @@ struct Result {
   std::vector<calls::ServiceLoad> services;  // empty unless the workload is `calls`
   std::optional<MaelstromFigures> maelstrom;  // only of that protocol, if it had operations
   std::vector<ServerStatus> servers;  // Empty unless the nodes are real servers.
+  std::vector<external::Gap> gaps;    // Sorted. Only real programs have any.
 };
 
 class Run;

@@ -155,6 +155,8 @@ struct ClockConfig {
   Duration skew;
   std::int64_t drift_ppb = 0;  // parts per billion, at most 10^8
   NtpConfig ntp;
+  /// The date that real programs see at time 0, in seconds since 1970.
+  std::int64_t start = 1'700'000'000;
 };
 
 struct CpuConfig {
@@ -172,6 +174,8 @@ struct DiskConfig {
   Duration restart{
       1'000'000'000};  // until a node that a failed sync or read brought down starts again
   Duration writeback{30'000'000'000};  // until a real program's unsynced data is durable; 0: never
+  /// A real program's sync of a file does not make that file's name durable.
+  bool strict_names = false;
 };
 
 enum class TieBreak : std::uint8_t { kFifo, kRandom };

@@ -1,6 +1,8 @@
 // Observers see what happens in a world without affecting it.
 #pragma once
 
+#include <algorithm>
+#include <string_view>
 #include <vector>
 
 #include "sim/world/network.h"
@@ -30,6 +32,10 @@ class Observer {
   virtual void on_drop(const Event&) {}
   /// A schedule duplicates a message that is in flight.
   virtual void on_duplicate(const Event&) {}
+  /// Whether real programs that start from now on must log their system calls.
+  virtual bool wants_syscalls() const { return false; }
+  /// A real program has made the system call that `line` describes.
+  virtual void on_syscall(NodeId, Time, std::string_view /*line*/) {}
 };
 
 /// The observers of a world. The list does not own them, and a copy of it is empty.
@@ -58,6 +64,7 @@ class ObserverList {
     all_.assign(any_ ? 1 : 0, only);
   }
   bool any() const { return any_; }
+  bool wants_syscalls() const { return std::ranges::any_of(all_, &Observer::wants_syscalls); }
   /// Calls `method` on each observer in order. The loop uses an index, as one may change the list.
   void notify(auto method, const auto&... arguments) const {
     for (std::size_t i = 0; any_ && i < all_.size(); ++i) (all_[i]->*method)(arguments...);

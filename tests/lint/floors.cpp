@@ -13,7 +13,7 @@ namespace {
 /// Higher floors include lower ones; two folders on one floor never include each other.
 const std::map<std::string, int>& floors() {
   static const std::map<std::string, int> kFloors = {
-      {"sim/base", 0},     {"sim/external", 1}, {"sim/hashing", 1}, {"sim/interfaces", 1},
+      {"sim/base", 0},     {"sim/external", 2}, {"sim/hashing", 1}, {"sim/interfaces", 1},
       {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 4},
       {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
       {"sim/protocol", 5}, {"protocols", 6},    {"sim/run", 6},     {"sim/scenario", 7},
