@@ -1,2 +1,2 @@
-seedbed_protocol(maelstrom SOURCES client.cpp generator.cpp json.cpp protocol.cpp server.cpp
-                                   services.cpp storm_limit.cpp topology.cpp translate.cpp)
+seedbed_protocol(maelstrom SOURCES client.cpp generator.cpp protocol.cpp server.cpp
+                                   services.cpp storm_limit.cpp topology.cpp wire.cpp)

@@ -7,7 +7,7 @@
 #include <limits>
 #include <vector>
 
-#include "protocols/maelstrom/translate.h"
+#include "sim/programs/translate.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"
 
@@ -68,9 +68,9 @@ std::string completed_txn(std::string_view asked, const Value& result, bool zero
   for (std::size_t at; (at = asked.find(":r")) != asked.npos; ++next) {
     const std::int64_t key = numbers_in(asked.substr(at + 2)).at(0);
     if (next == reads.size() || reads[next][1] != Value::of(key)) {
-      throw AssertionFailed(
-          "txn: a read is missing",
-          fmt::format("expected the read of key {} in `txn`, got {}", key, shown(json_of(result))));
+      throw AssertionFailed("txn: a read is missing",
+                            fmt::format("expected the read of key {} in `txn`, got {}", key,
+                                        printable(json_of(result))));
     }
     const Value& seen = reads[next][2];
     const bool is_zero = zero_is_nil && seen == Value::of(std::int64_t{0});
@@ -292,8 +292,9 @@ void Client::request(Context& ctx, Open& open, std::string_view type, std::strin
   if (is_side_request(type)) ++ctx.history().side_requests(type).sent;
   if (open.server.value > ctx.most_servers()) return;  // A script named a server that is not there.
   const std::string body =
-      is(kKvWorkload) ? request_body(open.call.command, open.message_id)
-                      : request_body(plan_->config.kind->service, type, value, open.message_id);
+      is(kKvWorkload)
+          ? programs::request_body(open.call.command, open.message_id)
+          : programs::request_body(plan_->config.kind->service, type, value, open.message_id);
   ctx.send(open.server, Line{fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})",
                                          ctx.names()(ctx.self()), ctx.names()(open.server), body)});
 }
@@ -316,15 +317,15 @@ void Client::on(Context& ctx, const Line& line) {
 void Client::on_response(Context& ctx, Open& open, const Value& body) {
   const std::string_view type = open.request;
   ctx.cancel(open.give_up);
-  if (const auto code = error_in(body)) return on_error(ctx, open, *code);
+  if (const auto code = programs::error_in(body)) return on_error(ctx, open, *code);
   Value result;
   try {
-    result = check_response(body, type, plan_->config.kind->service);
+    result = programs::check_response(body, type, plan_->config.kind->service);
     if (is(kTxnWorkload))
-      check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
+      programs::check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
   } catch (const AssertionFailed& wrong) {
     History::Malformed& malformed = ctx.history().malformed(type);
-    if (malformed.count++ == 0) malformed.first = shown(wrong.what());
+    if (malformed.count++ == 0) malformed.first = printable(wrong.what());
     return finish_unknown(ctx, open);
   }
   if (is_side_request(type)) ++ctx.history().side_requests(type).succeeded;
@@ -333,22 +334,23 @@ void Client::on_response(Context& ctx, Open& open, const Value& body) {
 }
 
 void Client::on_error(Context& ctx, Open& open, std::int64_t code) {
-  if (is(kKvWorkload) && open.request == "read" && code == kNoSuchKey) {
+  if (is(kKvWorkload) && open.request == "read" && code == programs::kNoSuchKey) {
     return finish(ctx, open, Completion::kOk);
   }
-  if (open.request == "cas" && (code == kNoSuchKey || code == kOtherValue)) {
+  if (open.request == "cas" && (code == programs::kNoSuchKey || code == programs::kOtherValue)) {
     return finish(ctx, open, Completion::kFail);
   }
   // Maelstrom's checks allow for an add or a broadcast that takes effect despite any error.
   const bool may_happen = open.request == "add" || open.request == "broadcast";
-  if (!is_definite(code) || may_happen) return finish_unknown(ctx, open);
+  if (!programs::is_definite(code) || may_happen) return finish_unknown(ctx, open);
   ctx.history().note_refusal(open.operation);
   finish(ctx, open, Completion::kFail);
 }
 
 void Client::on_result(Context& ctx, Open& open, const Value& result) {
   const std::string_view type = open.request;
-  if (is(kKvWorkload)) return finish(ctx, open, Completion::kOk, "", register_value(result));
+  if (is(kKvWorkload))
+    return finish(ctx, open, Completion::kOk, "", programs::register_value(result));
   if (is(kTxnWorkload)) {
     const auto writes_zero = [](const Call& call) {
       return call.value.find(" 0]") != call.value.npos;

@@ -14,7 +14,6 @@
 #include <utility>
 
 #include "protocols/maelstrom/generator.h"
-#include "protocols/maelstrom/json.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/workload/client_timers.h"
 #include "sim/world/context.h"

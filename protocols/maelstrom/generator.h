@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/protocol/observations.h"
 #include "sim/workload/plan.h"
 #include "sim/world/history.h"
 
@@ -89,6 +90,7 @@ struct Shared {
   std::uint64_t envelopes = 0;
   /// Clients that have completed their final reads.
   std::set<NodeId> finished;
+  Observations observations;
 };
 
 }  // namespace seedbed::maelstrom

@@ -1,7 +1,6 @@
 #include "sim/protocol/protocol.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -64,36 +63,34 @@ void note_dashes(const CommandLine& command, std::vector<std::string>& notes) {
       notes.push_back(fmt::format(
           "'{}' has a typographic dash, so it was passed to the program and had no effect on the "
           "test; an option begins with two hyphens",
-          shown(word)));
+          printable(word)));
     }
   }
 }
 
+Observations observations_of(const World& world) {
+  History history = world.history();
+  return std::move(history.shared<Shared>().observations);
+}
+
 /// Returns notes on whether the run can be replayed, on refused connections and on the command.
 std::vector<std::string> notes(const World& world) {
-  for (std::uint32_t n = 1; n <= world.servers(); ++n) {
-    const ProcessBase* const process = world.process(NodeId{n}, {});
-    if (process == nullptr || &process->type() != &Server::kType) continue;
-    const Diary& diary = static_cast<const Server*>(process)->diary();
-    std::vector<std::string> all = {std::string(kReplaysExactly)};
-    if (!diary.untraced.empty()) {
-      all[0] = fmt::format(
-          "replay not possible: programs cannot be traced here ({}), so they use real time and "
-          "real randomness (see `explain maelstrom`)",
-          diary.untraced);
-    } else if (!diary.nondeterminism.empty()) {
-      all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                           fmt::join(diary.nondeterminism, "; "));
-    }
-    if (!diary.refused.empty()) {
-      all.push_back(fmt::format(
-          "refused connections to {}; nodes must communicate through standard input and output",
-          fmt::join(diary.refused, ", ")));
-    }
-    note_dashes(static_cast<const Server*>(process)->settings().command, all);
-    return all;
+  std::vector<std::string> all =
+      programs::notes_on(observations_of(world), kProtocol.name,
+                         "nodes must communicate through standard input and output");
+  const ProcessBase& server = world.prototype(NodeId{1});
+  if (&server.type() == &Server::kType) {
+    note_dashes(static_cast<const Server&>(server).settings().command, all);
   }
-  return {};
+  return all;
+}
+
+std::vector<external::Gap> gaps(const World& world) { return observations_of(world).all_gaps(); }
+
+constexpr ProtocolTraits traits() {
+  ProtocolTraits traits = kProgramTraits;
+  traits.maelstrom_workloads = true;
+  return traits;
 }
 
 }  // namespace
@@ -123,6 +120,8 @@ constinit const Protocol kProtocol = {
     .helper = make_services,
     .client = make_client<Client>,
     .message_aliases = kMessageAliases,
+    .own_traits = traits(),
+    .gaps = gaps,
 };
 
 }  // namespace seedbed::maelstrom

@@ -2,20 +2,16 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <optional>
 
 #include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/services.h"
-#include "protocols/maelstrom/translate.h"
-#include "sim/base/text_encoding.h"
 #include "sim/external/environment.h"
+#include "sim/programs/translate.h"
 
 namespace seedbed::maelstrom {
 
 namespace {
-
-constexpr std::size_t kLongestLogLine = 65'536;
 
 /// Returns the number after the prefix `kind`, such as 3 for "n3".
 std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
@@ -29,10 +25,10 @@ std::optional<std::uint32_t> number_of(std::string_view name, char kind) {
 }
 
 /// Quotes the end of a program's standard error, where the reason for its exit usually is.
-std::string last_words(const std::deque<std::string>& lines) {
-  if (lines.size() <= 1) return lines.empty() ? "" : ": " + shown(lines.front());
+std::string last_words(const std::vector<std::string>& lines) {
+  if (lines.size() <= 1) return lines.empty() ? "" : ": " + lines.front();
   std::string text = " after it wrote";
-  for (const std::string& line : lines) text += "\n  | " + shown(line);
+  for (const std::string& line : lines) text += "\n  | " + line;
   return text + "\nto its standard error";
 }
 
@@ -67,26 +63,6 @@ std::string without_number(const Value& message) {
 
 }  // namespace
 
-std::string shown(std::string_view text, std::size_t most) {
-  std::string out;
-  while (!text.empty() && out.size() < most) {
-    const std::size_t size = utf8_size(text);
-    out += size == 0 ? fmt::format("\\x{:02x}", static_cast<unsigned char>(text[0]))
-                     : std::string(text.substr(0, size));
-    text.remove_prefix(std::max<std::size_t>(size, 1));
-  }
-  return out;
-}
-
-std::string brief_text(const Line& line) {
-  std::string text;
-  read_object(line.text, [&](const Value& message) {
-    const Value* const body = message.get("body");
-    text = body == nullptr ? line.text : json_of(*body);
-  });
-  return text;
-}
-
 void Server::deploy(const Deployment& deployment) { deployment_ = deployment; }
 
 // --- lifecycle
@@ -104,14 +80,26 @@ void Server::start(Context& ctx, const Recovered&) {
       .processors = processors,
       .shuffle = parameters_.shuffle,
       .memory = std::uint64_t{parameters_.memory} << 20};
-  try {
-    ProgramNode(ctx).start({.name = ctx.names()(ctx.self()), .processors = processors}, options);
-  } catch (const external::ProgramFailed& failed) {
-    throw CannotRun(failed.what());
-  }
+  launch(ctx, {.name = ctx.names()(ctx.self()), .processors = processors}, options);
+}
+
+Observations& Server::observations(Context& ctx) const {
+  return ctx.history().shared<Shared>().observations;
+}
+
+void Server::check_setup(Context& ctx, const external::ProgramFailed& failed,
+                         bool is_launch) const {
+  if (is_launch) throw CannotRun(failed.what() + own_gaps(ctx));
+}
+
+void Server::on_launch(Context& ctx) {
   ctx.history().shared<Shared>().starting.insert(ctx.self());
   ctx.after({}, Initialise{});
-  attend(ctx);
+}
+
+void Server::on_exit(Context& ctx, int) {
+  const std::string end = ProgramNode(ctx)->end();
+  misbehaves(end, "the program " + end + own_gaps(ctx) + last_words(log_excerpt()));
 }
 
 bool Server::is_test_over(Context& ctx) const {
@@ -135,12 +123,12 @@ void Server::send_setup(Context& ctx, std::string_view fields) {
                                  ctx.names()(ctx.self()), fields, static_cast<int>(awaits_))});
 }
 
-void Server::on(Context&, const InitOverdue&) {
+void Server::on(Context& ctx, const InitOverdue&) {
   if (awaits_ == Awaits::kNothing) return;
   const std::string_view request = awaits_ == Awaits::kInitOk ? "init" : "topology";
-  misbehaves(
-      fmt::format("no answer to {}", request),
-      fmt::format("the program did not respond to `{}` within {}", request, to_text(kInitWithin)));
+  misbehaves(fmt::format("no answer to {}", request),
+             fmt::format("the program did not respond to `{}` within {}{}", request,
+                         to_text(kInitWithin), own_gaps(ctx)));
 }
 
 void Server::on_setup_response(Context& ctx, const Value& body) {
@@ -148,9 +136,9 @@ void Server::on_setup_response(Context& ctx, const Value& body) {
   if (awaits_ == Awaits::kNothing || to == nullptr) return;
   if (*to != Value::of(static_cast<std::int64_t>(awaits_))) return;
   if (awaits_ == Awaits::kTopologyOk) {
-    check_response(body, "topology", deployment_.service);
+    programs::check_response(body, "topology", deployment_.service);
   } else if (const Value* const type = body.get("type"); type == nullptr || !type->is("init_ok")) {
-    misbehaves("no init_ok", fmt::format("expected `init_ok`, got {}", shown(json_of(body))));
+    misbehaves("no init_ok", fmt::format("expected `init_ok`, got {}", printable(json_of(body))));
   } else if (deployment_.service == "broadcast") {
     awaits_ = Awaits::kTopologyOk;
     return send_setup(ctx, R"("type":"topology","topology":)" +
@@ -171,10 +159,10 @@ void Server::on(Context& ctx, const Envelope& from, const Line& line) {
   const bool is_request =
       sender > deployment_.servers && sender <= deployment_.servers + deployment_.clients;
   if (is_request && awaits_ != Awaits::kNothing) return held_.push_back(line.text);
-  give(ctx, line.text);
+  deliver(ctx, line.text);
 }
 
-void Server::give(Context& ctx, std::string_view line) {
+void Server::deliver(Context& ctx, std::string_view line) {
   if (line.starts_with(R"({"src":"c)")) ctx.count(kClientMessages);
   ++given_;
   // Delivered messages carry an id, which is unique among all nodes.
@@ -187,52 +175,16 @@ void Server::give(Context& ctx, std::string_view line) {
 void Server::on(Context& ctx, const Processed&) {
   for (const std::string& line : std::exchange(arrived_, {}))
     ProgramNode(ctx)->write_stdin(line + '\n');
-  let_run(ctx);
+  run(ctx);
 }
 
 // --- output
 
-void Server::on(Context& ctx, const Wake&) {
-  if (!is_test_over(ctx)) let_run(ctx);
+void Server::on(Context& ctx, const programs::Wake&) {
+  if (!is_test_over(ctx)) run(ctx);
 }
 
-void Server::let_run(Context& ctx) {
-  take_turn(ctx, [](ProgramNode node) { node.run(); });
-}
-
-void Server::on(Context& ctx, const ProgramSynced& m) {
-  take_turn(ctx, [&](ProgramNode node) { node.resume(m); });
-}
-
-void Server::on(Context& ctx, const SyncFailed& m) {
-  take_turn(ctx, [&](ProgramNode node) { node.resume(m); });
-}
-
-void Server::take_turn(Context& ctx, const std::function<void(ProgramNode)>& turn) {
-  try {
-    turn(ProgramNode(ctx));
-  } catch (const external::ProgramFailed& failed) {
-    misbehaves("does not come to rest", fmt::format("the program {}", failed.what()));
-  }
-  attend(ctx);
-}
-
-/// Handles the program's output and state after a turn.
-void Server::attend(Context& ctx) {
-  ProgramNode node(ctx);
-  send_output(ctx);
-  for (const std::string& line : node->take_log())
-    ctx.after({}, Said{shown(line, kLongestLogLine)});
-  if (!node->untraced().empty()) diary_->untraced = node->untraced();
-  if (!node->nondeterminism().empty()) diary_->nondeterminism.insert(node->nondeterminism());
-  if (!node->refused().empty()) diary_->refused.insert(node->refused());
-  if (!node->alive()) {
-    misbehaves(node->end(), "the program " + node->end() + last_words(node->log_tail()));
-  }
-  node.schedule(wake_, Wake{});
-}
-
-void Server::send_output(Context& ctx) {
+void Server::send_traffic(Context& ctx) {
   for (const std::string& line : ProgramNode(ctx)->take_lines()) {
     ++written_;
     send_line(ctx, line);
@@ -248,16 +200,16 @@ void Server::send_line(Context& ctx, const std::string& line) {
       ctx.count(name.starts_with('c') ? kClientMessages : kServerMessages);
       if (name == "c0") return on_setup_response(ctx, body);
       const NodeId node = receiver(ctx, name);
-      if (!node) throw history::BadHistory(0, fmt::format("unknown node {}", shown(name)));
+      if (!node) throw history::BadHistory(0, fmt::format("unknown node {}", printable(name)));
       if (node.value <= deployment_.servers) {
         storm_limit_.count(ctx.true_now(), body, parameters_.message_limit);
       }
       ctx.send_unsynced(node, Line{message.get("id") == nullptr ? line : without_number(message)});
     });
   } catch (const history::BadHistory& wrong) {
-    misbehaves(
-        "a line that is no message",
-        fmt::format("the program wrote an invalid message ({}): {}", wrong.what(), shown(line)));
+    misbehaves("a line that is no message",
+               fmt::format("the program wrote an invalid message ({}): {}", wrong.what(),
+                           printable(line)));
   }
 }
 

@@ -4,16 +4,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "protocols/maelstrom/storm_limit.h"
 #include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/wire.h"
-#include "sim/protocol/program_node.h"
+#include "sim/programs/host.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 
@@ -61,33 +58,25 @@ struct Parameters {
 inline constexpr std::string_view kServerMessages = "server_messages";
 inline constexpr std::string_view kClientMessages = "client_messages";
 
-/// Observations about a run's programs that appear in no message. No event depends on them.
-struct Diary {
-  std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
-  std::set<std::string> refused;         // Connections that were refused.
-  std::string untraced;                  // The reason why programs run in real time.
-};
-
 /// The timer that fires when the program has started, and sends it `init`.
 struct Initialise {};
 
-class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Processed, ProgramSynced,
-                              SyncFailed, Said> {
+class Server final : public Process<Server, Line, Initialise, InitOverdue, programs::Wake,
+                                    Processed, ProgramSynced, SyncFailed, programs::Said>,
+                     public programs::Host {
  public:
+  Server() : Host(kLongestLogLine) {}
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void deploy(const Deployment& deployment);
   const Parameters& settings() const { return parameters_; }
-  const Diary& diary() const { return *diary_; }
 
   void start(Context& ctx, const Recovered& durable);
+  using Host::on;
   void on(Context& ctx, const Envelope& from, const Line& line);
   void on(Context& ctx, const Initialise&);
   void on(Context& ctx, const InitOverdue&);
-  void on(Context& ctx, const Wake&);
+  void on(Context& ctx, const programs::Wake&);
   void on(Context& ctx, const Processed&);
-  void on(Context& ctx, const ProgramSynced& m);
-  void on(Context& ctx, const SyncFailed& m);
-  void on(Context&, const Said&) {}
 
   void describe(auto& d) const { d("given", given_)("written", written_); }
 
@@ -95,21 +84,24 @@ class Server : public Process<Server, Line, Initialise, InitOverdue, Wake, Proce
   /// The response that the program owes. The values are the `msg_id` of its request.
   enum class Awaits : std::uint8_t { kNothing, kInitOk, kTopologyOk };
 
+  static constexpr std::size_t kLongestLogLine = 65'536;
+
+  Observations& observations(Context& ctx) const override;
+  void check_setup(Context& ctx, const external::ProgramFailed& failed,
+                   bool is_launch) const override;
+  void on_launch(Context& ctx) override;
+  void send_traffic(Context& ctx) override;
+  void on_exit(Context& ctx, int status) override;
+
   bool is_test_over(Context& ctx) const;
   void send_setup(Context& ctx, std::string_view fields);
-  void give(Context& ctx, std::string_view line);
-  void let_run(Context& ctx);
-  void take_turn(Context& ctx, const std::function<void(ProgramNode)>& turn);
-  void attend(Context& ctx);
-  void send_output(Context& ctx);
+  void deliver(Context& ctx, std::string_view line);
   void send_line(Context& ctx, const std::string& line);
   NodeId receiver(const Context& ctx, std::string_view name) const;
   void on_setup_response(Context& ctx, const Value& body);
 
   Parameters parameters_;
   Deployment deployment_;
-  std::shared_ptr<Diary> diary_ = std::make_shared<Diary>();
-  ProgramTimer wake_;
   Awaits awaits_ = Awaits::kInitOk;
   std::vector<std::string> held_;  // Requests of clients that wait for the program to be set up.
   StormLimit storm_limit_;

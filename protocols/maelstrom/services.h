@@ -7,7 +7,6 @@
 #include <map>
 #include <string>
 
-#include "protocols/maelstrom/json.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/world/context.h"
 

@@ -17,8 +17,8 @@ void StormLimit::count(Time now, const Value& body, std::uint32_t limit) {
   }
   if (++sent_ <= limit - limit / 10) return;
   const Value* const type = body.get("type");
-  Kind& kind = kinds_[type != nullptr && type->is_text() ? shown(type->text()) : "untyped"];
-  if (kind.count++ == 0) kind.example = shown(json_of(body));
+  Kind& kind = kinds_[type != nullptr && type->is_text() ? printable(type->text()) : "untyped"];
+  if (kind.count++ == 0) kind.example = printable(json_of(body));
   if (sent_ <= limit) return;
   const auto most =
       std::ranges::max_element(kinds_, {}, [](const auto& entry) { return entry.second.count; });

@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "protocols/maelstrom/json.h"
+#include "protocols/maelstrom/wire.h"
 #include "sim/base/time.h"
 
 namespace seedbed::maelstrom {

@@ -2,11 +2,19 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "sim/base/time.h"
+#include "sim/programs/json.h"
+#include "sim/programs/log.h"
 
 namespace seedbed::maelstrom {
+
+using history::Value;
+using programs::json_of;
+using programs::json_of_edn;
+using programs::json_text;
+using programs::printable;
+using programs::read_object;
 
 /// The time in which a program must respond to `init` and `topology`.
 inline constexpr Duration kInitWithin = 10_s;
@@ -19,20 +27,10 @@ struct Line {
 };
 /// Returns the body, for traces, which already show the sender and the receiver.
 std::string brief_text(const Line& line);
-/// Returns the start of the text as valid UTF-8, whatever the program wrote.
-std::string shown(std::string_view text, std::size_t most = 300);
 
 /// The deadline for the program to report that it is ready.
 struct InitOverdue {};
-/// The program's wake-up time has come, or its processing time has elapsed.
-struct Wake {};
+/// The program's processing time has elapsed.
 struct Processed {};
-/// A line that the program wrote to its standard error.
-struct Said {
-  static constexpr auto kName = "Said";
-  std::string text;
-  constexpr void describe(auto& d) const { d("text", text); }
-};
-inline std::string brief_text(const Said& said) { return said.text; }
 
 }  // namespace seedbed::maelstrom

@@ -20,7 +20,7 @@ void tell_client(Context& ctx, Reply reply) {
 
 /// Whether the response is an error other than "no such key", which is a result of a read.
 bool is_failure(const history::Value& body) {
-  return maelstrom::error_in(body).value_or(maelstrom::kNoSuchKey) != maelstrom::kNoSuchKey;
+  return programs::error_in(body).value_or(programs::kNoSuchKey) != programs::kNoSuchKey;
 }
 
 }  // namespace
@@ -43,23 +43,23 @@ void Adapter::enqueue(Context& ctx, const Adapted<M>& m, const std::string& body
       .is_final = m.is_final,
       .server = m.server,
       .type = ""};
-  maelstrom::read_object(body, [&](const history::Value& read) {
+  programs::read_object(body, [&](const history::Value& read) {
     request.msg_id = read.get("msg_id")->integer();
-    request.type = maelstrom::json_of(*read.get("type"));
+    request.type = programs::json_of(*read.get("type"));
   });
   waiting_.push_back(std::move(request));
   on(ctx, NextRequest{});
 }
 
 void Adapter::on(Context& ctx, const Adapted<kv::Request>& m) {
-  enqueue(ctx, m, maelstrom::body_of(m.request));
+  enqueue(ctx, m, programs::body_of(m.request));
 }
 
 void Adapter::on(Context& ctx, const Adapted<broadcast::Request>& m) {
   if (m.request.function == broadcast::Function::kRetract) {  // Maelstrom has no such request.
     return tell_client(ctx, broadcast::Reply{m.request.id, broadcast::Outcome::kRefused, {}});
   }
-  enqueue(ctx, m, maelstrom::body_of(m.request));
+  enqueue(ctx, m, programs::body_of(m.request));
 }
 
 void Adapter::on(Context& ctx, const Adapted<tx::Request>& m) {
@@ -67,11 +67,11 @@ void Adapter::on(Context& ctx, const Adapted<tx::Request>& m) {
     return tell_client(
         ctx, tx::Reply{.id = m.request.id, .outcome = tx::Outcome::kExpired, .session = kSession});
   }
-  enqueue(ctx, m, maelstrom::body_of(m.request));
+  enqueue(ctx, m, programs::body_of(m.request));
 }
 
 void Adapter::on(Context& ctx, const Adapted<values::Request>& m) {
-  enqueue(ctx, m, maelstrom::body_of(m.request, service_));
+  enqueue(ctx, m, programs::body_of(m.request, service_));
 }
 
 void Adapter::on(Context& ctx, const NextRequest&) {
@@ -99,7 +99,7 @@ void Adapter::on(Context& ctx, const AdapterStuck&) {
 
 void Adapter::on_output(Context& ctx, const std::string& line) {
   try {
-    maelstrom::read_object(line, [&](const history::Value& message) {
+    programs::read_object(line, [&](const history::Value& message) {
       const history::Value* const body = message.get("body");
       if (body == nullptr || !body->is_map()) throw history::BadHistory(0, "missing `body`");
       const history::Value* const id = body->get("in_reply_to");
@@ -113,15 +113,15 @@ void Adapter::on_output(Context& ctx, const std::string& line) {
     throw AssertionFailed("adapter: an invalid response",
                           fmt::format("the adapter wrote an invalid response ({}); it must log to "
                                       "standard error only: {}",
-                                      wrong.what(), printable(line.substr(0, 300))));
+                                      wrong.what(), programs::printable(line)));
   }
 }
 
 void Adapter::on_response(Context& ctx, const history::Value& body) {
-  maelstrom::Answer answer = maelstrom::answer_to(ctx.self(), service_, kSession, body);
+  programs::Answer answer = programs::answer_to(ctx.self(), service_, kSession, body);
   Request request = *std::exchange(current_, std::nullopt);
   ctx.cancel(stuck_);
-  if (!is_failure(body) || maelstrom::error_in(body) == maelstrom::kOtherValue) {
+  if (!is_failure(body) || programs::error_in(body) == programs::kOtherValue) {
     record_service(ctx, request);
   }
   // The checks depend on the final reads, which a stale connection must not spoil.
@@ -143,8 +143,10 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
 }
 
 void Adapter::on_exit(Context& ctx, int status) {
-  const std::string message = fmt::format("the adapter of {} {}{}", cluster_.name_of(ctx.self()),
-                                          exit_text(status), quoted_log(log_tail(ctx)));
+  kill(ctx);
+  const std::string message =
+      fmt::format("the adapter of {} {}{}{}", cluster_.name_of(ctx.self()),
+                  programs::exit_text(status), own_gaps(ctx), quoted_log(log_excerpt()));
   if (!was_asked_) throw CannotRun(message);
   throw AssertionFailed("adapter: ended by itself", message);
 }

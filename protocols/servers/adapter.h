@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
-#include "protocols/maelstrom/translate.h"
 #include "protocols/servers/host.h"
 #include "sim/interfaces/adapter.h"
+#include "sim/programs/translate.h"
 
 namespace seedbed::servers {
 

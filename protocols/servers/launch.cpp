@@ -136,8 +136,8 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
   program.shuffle = parameters.shuffle;
   program.memory = std::uint64_t{parameters.memory} << 20;
   program.cpu_limit = 60;  // Some servers compute for a long time when they start.
-  program.go_monitor_sleep = parameters.nap.count();
-  program.go_direct_io = parameters.lane;
+  program.go_monitor_sleep = parameters.go_monitor_sleep.count();
+  program.go_direct_io = parameters.go_direct_io;
   check_needs(parameters, program.environment);
   return launch;
 }

@@ -28,8 +28,8 @@ struct Parameters {
   Duration restart = 1_s;
   Duration recovery = 20_s;
   Probability split = Probability::percent(5);
-  Duration nap = 50_ms;
-  bool lane = true;
+  Duration go_monitor_sleep = 50_ms;
+  bool go_direct_io = true;
   std::uint32_t processors = 1;
   bool shuffle = false;
   std::uint32_t memory = 2'048;
@@ -59,11 +59,14 @@ struct Parameters {
       Duration{}, 3'600_s, kNotDrawn);
     p("split", split, "probability that a TCP segment is split in two, which causes short reads",
       Probability{}, Probability::percent(100), " | 0% | 50%");
-    p("nap", nap, "shortest sleep of the Go runtime's monitor thread; longer makes runs faster",
-      Duration{}, 1_s, kNotDrawn);
-    p("lane", lane,
+    p("nap", go_monitor_sleep,
+      "shortest sleep of the Go runtime's monitor thread; longer makes runs faster", Duration{},
+      1_s, kNotDrawn)
+        .known_as("go_monitor_sleep");
+    p("lane", go_direct_io,
       "whether Go programs read and write sockets without stopping, which is faster but makes a "
-      "reset read as the end of the file");
+      "reset read as the end of the file")
+        .known_as("go_direct_io");
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
     p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);

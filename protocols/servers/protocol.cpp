@@ -1,12 +1,12 @@
 #include "sim/protocol/protocol.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "protocols/servers/adapter.h"
 #include "protocols/servers/server.h"
+#include "sim/protocol/gap_names.h"
 #include "sim/protocol/server_status.h"
 
 namespace seedbed::servers {
@@ -76,25 +76,23 @@ bool knows_role(std::span<const Value> values, std::string_view role) {
 
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
-  std::vector<std::string> all = {std::string(kReplaysExactly)};
-  if (!journal.nondeterminism.empty()) {
-    all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                         fmt::join(journal.nondeterminism, "; "));
-  }
-  if (!journal.refused.empty()) {
-    all.push_back(fmt::format("refused connections to {}; programs can reach only the nodes",
-                              fmt::join(journal.refused, ", ")));
-  }
+  std::vector<std::string> all =
+      programs::notes_on(journal.observations, kProtocol.name, "programs can reach only the nodes");
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ServerRecord& record = journal.of(n);
     if (record.exits.empty()) continue;
     const ServerExit& last = record.exits.back();
     const std::size_t count = record.exits.size();
-    all.push_back(fmt::format("the server on {} exited {}; at {} it {}{}", world.names()(n),
+    all.push_back(fmt::format("the server on {} exited {}; at {} it {}{}{}", world.names()(n),
                               count == 1 ? "once" : fmt::format("{} times", count),
-                              to_text(last.at), last.how, quoted_log(last.log)));
+                              to_text(last.at), last.how,
+                              gaps_remark(journal.observations.gaps_of(n)), quoted_log(last.log)));
   }
   return all;
+}
+
+std::vector<external::Gap> gaps(const World& world) {
+  return server_journal(world).observations.all_gaps();
 }
 
 std::string idle(const World& world) {
@@ -121,7 +119,8 @@ std::vector<ServerStatus> status(const World& world) {
                    .served = record.served,
                    .first_served = record.first_served,
                    .last_served = record.last_served,
-                   .declined_calls = {record.declined_calls.begin(), record.declined_calls.end()},
+                   .declined_calls = gap_names(journal.observations.gaps_of(n),
+                                               external::Gap::Kind::kRefusedCall),
                    .outside_paths = {record.outside_paths.begin(), record.outside_paths.end()}});
     if (record.exits.empty()) continue;
     all.back().last_exit = record.exits.back().how;
@@ -161,6 +160,7 @@ constinit const Protocol kProtocol = {
     .notes = notes,
     .needs_every_server = true,
     .network_servers = &kNetworkServers,
+    .gaps = gaps,
 };
 
 }  // namespace seedbed::servers

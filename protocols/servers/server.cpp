@@ -4,6 +4,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <climits>
 #include <csignal>
 #include <span>
 
@@ -34,7 +35,7 @@ void Server::on(Context& ctx, const Terminate&) {
 }
 
 void Server::on(Context& ctx, const Relaunch&) {
-  if (is_running_) return;
+  if (is_running()) return;
   role_ = {};
   ServerJournal& journal = server_journal(ctx);
   journal.forbids_exits = parameters_.exits == Exits::kForbid;
@@ -53,13 +54,13 @@ void Server::on_log(Context& ctx, std::string_view line) {
   }
 }
 
-ServerExit Server::exit_now(Context& ctx, std::string how) {
+ServerExit Server::exit_now(Context& ctx, std::string how) const {
   const ServerRecord& record = server_journal(ctx).of(ctx.self());
   return {.at = ctx.true_now(),
           .started_at = record.started_at,
           .start = record.starts,
           .how = std::move(how),
-          .log = log_tail(ctx)};
+          .log = log_excerpt()};
 }
 
 void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
@@ -67,12 +68,12 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
     record.fatal_signals.push_back(
-        exit_now(ctx, (is_child ? "had a child process that " : "") + death_by(signal)));
+        exit_now(ctx, (is_child ? "had a child process that " : "") + programs::death_by(signal)));
     record.fatal_signals.back().is_abort = signal == SIGABRT;
   }
-  for (const external::Gap& gap : incidents.gaps) record.declined_calls.insert(gap.name);
   for (const std::string& path : incidents.outside_paths) {
-    if (record.outside_paths.size() < kMostPaths) record.outside_paths.insert(printable(path));
+    if (record.outside_paths.size() == kMostPaths) break;
+    record.outside_paths.insert(programs::printable(path, PATH_MAX));
   }
 }
 
@@ -106,9 +107,10 @@ bool Server::cannot_start(Context& ctx) const {
 }
 
 void Server::on_exit(Context& ctx, int status) {
+  kill(ctx);
   ctx.count("server_exits");
   ServerRecord& record = server_journal(ctx).of(ctx.self());
-  record.exits.push_back(exit_now(ctx, exit_text(status)));
+  record.exits.push_back(exit_now(ctx, programs::exit_text(status)));
   // These are the shell's codes for a program that is missing or not executable.
   const bool is_missing =
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
@@ -117,7 +119,7 @@ void Server::on_exit(Context& ctx, int status) {
     throw CannotRun(fmt::format(
         "the server on {} cannot start: it {}{}{}{}", cluster_.name_of(ctx.self()), last.how,
         record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
-        declined_text(record), quoted_log(last.log)));
+        own_gaps(ctx), quoted_log(last.log)));
   }
   ctx.after(parameters_.restart, Relaunch{});
 }

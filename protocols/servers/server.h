@@ -32,10 +32,10 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>
   void on(Context&, const Terminated&) {}
   void on(Context& ctx, const Relaunch&);
 
-  std::string_view role() const override { return is_running_ ? role_ : kDown; }
+  std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
   std::uint64_t epoch() const override { return announced_at_; }
-  void describe(auto& d) const { d("running", is_running_)("connections", tcp_.connections()); }
+  void describe(auto& d) const { d("running", is_running())("connections", tcp_.connections()); }
 
  private:
   void on_log(Context& ctx, std::string_view line) override;
@@ -43,7 +43,7 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>
   void on_segment(Context& ctx, const external::Segment& segment) override;
   void on_exit(Context& ctx, int status) override;
   /// Describes an end at the present time.
-  static ServerExit exit_now(Context& ctx, std::string how);
+  ServerExit exit_now(Context& ctx, std::string how) const;
   bool cannot_start(Context& ctx) const;
 
   /// Each is a part of a log line, and the role that it announces.

@@ -338,7 +338,7 @@ class SwarmBuilder {
     };
     draw("clients", is_episode_ ? " | | 2 | 3" : " | 1 | 3 | 10");
     // A real program is slow, and may not know every kind of operation.
-    if (protocol().real_programs || is_pinned("workload.kind")) return add_each(settings);
+    if (protocol().traits().costly_runs || is_pinned("workload.kind")) return add_each(settings);
     if (workload.rate_millihertz && workload.rates.empty() && !is_episode_)
       draw("rate", rates(*workload.rate_millihertz));
     for (const auto& [key, values] : workload.kind->swarm) {

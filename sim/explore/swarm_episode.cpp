@@ -40,7 +40,7 @@ bool can_end_early(const Scenario& scenario) {
 
 bool draws_episode(const Scenario& scenario, const SwarmDraws& draws) {
   // The adversary restarts servers far more often than a real program can afford.
-  if (scenario.protocol->real_programs || scenario.schedule) return false;
+  if (scenario.protocol->traits().costly_runs || scenario.schedule) return false;
   return draws.happens("episode", can_end_early(scenario) ? 92 : 75);
 }
 

@@ -122,7 +122,7 @@ class FaultDrawer {
   void add_outages(std::int64_t least, std::int64_t most, const std::string& condition = "") {
     using namespace faults;
     const std::string who =
-        !condition.empty() && percent(85) && !protocol_.real_programs ? "it" : victim();
+        !condition.empty() && percent(85) && !protocol_.traits().costly_runs ? "it" : victim();
     const FaultInfo* kind =
         pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
                       &kIsolate, &kPause, &kOneWay, &kPartition, &kTerminate, &kTerminate});
@@ -249,7 +249,7 @@ class FaultDrawer {
     const std::int64_t counts[] = {least, (2 * least + most) / 3, most};
     const Duration window = until_ - from_;
     // Each restart of a real program costs as much as a whole run of a simulated one.
-    if (protocol_.real_programs) pause = window;
+    if (protocol_.traits().costly_runs) pause = window;
     const Duration gap = std::max(window / pick(counts), std::min(pause, window / 4));
     return fmt::format("every: {}..{}, from: {}, until: {}", time_text(gap / 2),
                        time_text(gap * 3 / 2), to_text(from_), to_text(until_));
@@ -378,7 +378,7 @@ SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
   if (which < 20) return SwarmProfile::kLight;
   if (which < 42) return SwarmProfile::kChurn;
   if (which >= 80) return SwarmProfile::kStorm;
-  if (protocol.real_programs) return SwarmProfile::kAimed;
+  if (protocol.traits().costly_runs) return SwarmProfile::kAimed;
   return which < 60 ? SwarmProfile::kLight : SwarmProfile::kStorm;
 }
 

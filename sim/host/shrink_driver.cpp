@@ -14,7 +14,7 @@ using Clock = std::chrono::steady_clock;
 /// Many candidates may hang in an event, so they are abandoned sooner than in a sweep. A real
 /// program may need seconds for one event, such as its boot.
 Pool with_short_events(Pool pool, const Scenario& scenario) {
-  if (scenario.protocol->real_programs) return pool;
+  if (scenario.protocol->traits().costly_runs) return pool;
   pool.limits.event = std::min(pool.limits.event, std::chrono::seconds(2));
   return pool;
 }
@@ -72,13 +72,13 @@ bool can_be_written_down(const RunRow& failure) {
 Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Pool& pool,
                       const ShrinkBudget& budget, Listener* listener) {
   const std::shared_ptr<const Scenario> origin = scenario_of(start);
-  const bool has_programs = origin->protocol->real_programs;
+  const bool is_costly = origin->protocol->traits().costly_runs;
   Pool candidates = with_short_events(pool, *origin);
-  if (failure.ending != Ending::kTimeout && !budget.keep_timeout && !has_programs) {
+  if (failure.ending != Ending::kTimeout && !budget.keep_timeout && !is_costly) {
     const auto enough = std::chrono::seconds(20) + 2 * std::chrono::microseconds(failure.wall_us);
     candidates.limits.timeout = std::min<std::chrono::nanoseconds>(pool.limits.timeout, enough);
   }
-  const std::size_t runs = budget.runs.value_or(has_programs ? kRunsOfPrograms : SIZE_MAX);
+  const std::size_t runs = budget.runs.value_or(is_costly ? kRunsOfPrograms : SIZE_MAX);
   const std::chrono::nanoseconds time = budget.time.value_or(std::chrono::hours(24 * 365));
   const bool shows_progress = listener != nullptr && runs != SIZE_MAX;
   if (shows_progress) listener->begin(runs, 0, budget.time);
@@ -91,7 +91,7 @@ Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Po
   bool ran_out = false;
   const Failing failing = at_most(runs, std::ref(attempts), &ran_out);
   Reproduction found;
-  if (has_programs) {
+  if (is_costly) {
     found = shrink_programs(start, failing, runs, can_be_written_down(failure));
   } else {
     attempts.deadline = begun + time / 2;

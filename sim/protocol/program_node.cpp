@@ -46,18 +46,27 @@ void ProgramNode::power_on(external::MachineOptions machine) {
   machine.life = ctx_.world_.incarnation(ctx_.self());
   machine.sector = disk.sector;
   machine.writeback = disk.writeback.count();
+  machine.strict_names = disk.strict_names;
+  machine.epoch = ctx_.world_.config().clocks.start;
   node.emplace(std::move(machine));
 }
 
 void ProgramNode::start(external::MachineOptions machine, const external::ProgramOptions& program) {
   power_on(std::move(machine));
-  node().start(program, moment());
-  begin_syncs();
+  external::ProgramOptions options = program;
+  options.logs_syscalls = ctx_.world_.observers().wants_syscalls();
+  report_syscalls();  // Starting a program kills the previous one.
+  take_turn([&] { node().start(options, moment()); });
 }
 
 void ProgramNode::run() {
-  node().run(moment());
-  begin_syncs();
+  take_turn([&] { node().run(moment()); });
+}
+
+void ProgramNode::terminate() {
+  report_syscalls();
+  node().terminate();
+  run();
 }
 
 void ProgramNode::resume(const ProgramSynced& synced) {
@@ -85,6 +94,23 @@ external::RealNode::Moment ProgramNode::moment() const {
   return {{ctx_.now().count(), ctx_.wall().count()},
           ctx_.true_now().count(),
           ctx_.disk_condition().full};
+}
+
+void ProgramNode::take_turn(const std::function<void()>& turn) {
+  try {
+    turn();
+  } catch (...) {
+    report_syscalls();
+    throw;
+  }
+  report_syscalls();
+  begin_syncs();
+}
+
+void ProgramNode::report_syscalls() {
+  for (const std::string& line : node().take_syscalls()) {
+    ctx_.world_.observers().notify(&Observer::on_syscall, ctx_.self(), ctx_.true_now(), line);
+  }
 }
 
 void ProgramNode::begin_syncs() {

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <utility>
 
 #include "sim/external/real_node.h"
@@ -41,12 +42,14 @@ class ProgramNode {
  public:
   explicit ProgramNode(Context& ctx) : ctx_(ctx) {}
 
-  /// Creates the machine if the node has none. It sets `life`, `sector` and `writeback`.
+  /// Creates the machine if the node has none. It sets the options that the scenario determines.
   void power_on(external::MachineOptions machine);
   /// Calls `power_on`, then starts the program and runs it until it is idle.
   void start(external::MachineOptions machine, const external::ProgramOptions& program);
   /// Runs the program until it is idle, and passes the syncs that it began to the disk.
   void run();
+  /// Kills the program, and lets its sockets close.
+  void terminate();
   /// Tell the program the outcome of its syncs, and then run it.
   void resume(const ProgramSynced& synced);
   void resume(const SyncFailed& failed);
@@ -61,7 +64,7 @@ class ProgramNode {
     else ctx_.restart(timer.id, std::max(Duration(due - now), Duration(1)), tag);
   }
 
-  /// Input, output, sockets and `terminate`. The machine must exist.
+  /// Input, output and sockets. The machine must exist.
   external::RealNode* operator->() { return &node(); }
   /// Returns a node's machine, or null if it has none.
   static const external::RealNode* find(const World& world, NodeId node);
@@ -69,6 +72,8 @@ class ProgramNode {
  private:
   external::RealNode& node();
   external::RealNode::Moment moment() const;
+  void take_turn(const std::function<void()>& turn);
+  void report_syscalls();
   void begin_syncs();
 
   Context& ctx_;

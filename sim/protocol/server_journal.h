@@ -2,15 +2,13 @@
 // read it. It is part of the world, so it survives a lost disk, and a copy of a run has its own.
 #pragma once
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "sim/protocol/observations.h"
 #include "sim/world/context.h"
 
 namespace seedbed {
@@ -22,7 +20,7 @@ struct ServerExit {
   std::uint64_t start = 0;       // The number of the server's start that it followed, from 1.
   bool is_abort = false;         // The signal was SIGABRT, with which a program stops itself.
   std::string how;               // "died of SIGSEGV".
-  std::vector<std::string> log;  // The last lines of the log.
+  std::vector<std::string> log;  // An excerpt from the end of the log.
 };
 
 /// A request that the server has not served.
@@ -43,7 +41,7 @@ struct ServerRecord {
   bool has_called_peers = false;          // It has tried to reach another node.
   std::set<std::string> served_types;     // The types of the requests that it has served.
   std::vector<UnservedRequest> unserved;  // All requests since `last_served`.
-  std::set<std::string> declined_calls, outside_paths;
+  std::set<std::string> outside_paths;
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
@@ -53,8 +51,7 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
-  std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
-  std::set<std::string> refused;         // Connections that were refused.
+  Observations observations;  // They include those of the adapters.
 
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }
@@ -71,13 +68,6 @@ inline ServerJournal server_journal(const World& world) {
   auto journal = std::move(history.shared<ServerJournal>());
   journal.servers.resize(world.servers());
   return journal;
-}
-
-/// Returns a remark on the system calls that were refused, which may explain an exit, or "".
-inline std::string declined_text(const ServerRecord& record) {
-  if (record.declined_calls.empty()) return "";
-  return fmt::format(" (it tried system calls that are not simulated: {})",
-                     fmt::join(record.declined_calls, ", "));
 }
 
 /// Returns "; its log ends with:" and one indented line for each of `log`, or "" if that is empty.

@@ -132,7 +132,7 @@ bool has_success(const std::vector<Operation>& operations, const RecoveryWindow&
 /// Notes the first evidence of overload, and whether only a lower load can end it.
 void diagnose_overload(const Run& run, const std::vector<Operation>& operations,
                        const RecoveryWindow& window, Extension& extension) {
-  if (!extension.overload.empty() || run.scenario().protocol->real_programs) return;
+  if (!extension.overload.empty() || run.scenario().protocol->traits().costly_runs) return;
   extension.overload = evidence_of_overload(run, window.from);
   const bool has_shrunk = run.scenario().workload->kind->asks_once && has_lost_a_node(run) &&
                           has_success(operations, window);

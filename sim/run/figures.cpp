@@ -106,7 +106,7 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   }
   result.longest_gap = longest_gap(run, operations, {});
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
-  if (scenario.protocol->name == "maelstrom" && !operations.empty()) {
+  if (scenario.protocol->traits().maelstrom_workloads && !operations.empty()) {
     result.maelstrom = maelstrom_figures(run, operations);
   }
 }

@@ -79,6 +79,7 @@ Result judge(const Run& run) {
   if (run.meter() != nullptr) add_readings(run.meter()->read(world), result);
   result.fault_points = fault_points_of(run);
   result.servers = server_statuses(run);
+  if (const auto gaps = run.scenario().protocol->gaps) result.gaps = gaps(run.world());
   add_checks(run, operations, result);
   return result;
 }

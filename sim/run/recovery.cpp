@@ -241,7 +241,8 @@ RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& 
   const Operations late = owed_a_response(run, operations, window);
   RecoveryEvidence evidence{late.size()};
   if (late.empty()) return evidence;
-  const bool retries = !scenario.workload->kind->asks_once && !scenario.protocol->real_programs;
+  const bool retries =
+      !scenario.workload->kind->asks_once && scenario.protocol->traits().has_request_ids;
   const Operations early = retries || !scenario.always_checks_recovery
                                ? Operations{}
                                : before_the_faults(run, operations);

@@ -52,7 +52,7 @@ static bool is_constructed_at_each_boot(const Scenario& scenario) {
   constexpr std::uint32_t kMostDeployedAgain = 64;
   const Protocol& protocol = *scenario.protocol;
   const bool is_deployed = protocol.deploy != nullptr || protocol.use_groups != nullptr;
-  return !protocol.real_programs && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
+  return protocol.traits().can_copy && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
 }
 
 static Deployment deployment_of(const Scenario& scenario,
@@ -109,7 +109,7 @@ static Duration retry_at_every_server(const WorkloadConfig& config, const WorldC
 void Run::add_workload() {
   if (!scenario_->workload) return;
   WorkloadConfig config = *scenario_->workload;
-  if (scenario_->protocol->real_programs) config.retry = config.timeout * 2;  // never
+  if (!scenario_->protocol->traits().has_request_ids) config.retry = config.timeout * 2;  // never
   if (const auto believes = scenario_->protocol->believes; config.believes == 0 && believes) {
     config.believes = believes(scenario_->nodes);
   }

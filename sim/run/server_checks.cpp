@@ -58,6 +58,7 @@ class ServerChecks {
                                 std::move(message), std::move(shape)});
   }
   std::string name(NodeId node) const { return run_.world().names()(node); }
+  std::string gaps(NodeId node) const { return gaps_remark(journal_.observations.gaps_of(node)); }
   /// A correct server may refuse to work with damaged data.
   bool has_damaged_data(NodeId node, Time until = Time::never()) const {
     return has_suffered(run_, node, Harm::kDamaged, until) ||
@@ -106,7 +107,7 @@ CheckResult ServerChecks::no_crash() const {
     const ServerExit& end = has_signal ? *signal : record.exits.front();
     fail(check, end.at, {server.node}, "a server " + end.how,
          fmt::format("the server on {} {}{}{}{}", name(server.node), end.how,
-                     has_signal ? "" : ", which `exits: forbid` rules out", declined_text(record),
+                     has_signal ? "" : ", which `exits: forbid` rules out", gaps(server.node),
                      quoted_log(end.log)));
   }
   std::ranges::stable_sort(check.violations, {}, &Violation::at);
@@ -139,12 +140,12 @@ CheckOutcome ServerChecks::running() const {
     has_examined = true;
     if (has_failed && record.exits.back().at >= faults_end_) {
       const ServerExit& last = record.exits.back();
-      fail(check, last.at, {server.node}, "a server is not running at the end",
-           fmt::format("the server on {} {}: it {} ({} of its {} starts ended in an exit){}{}",
-                       name(server.node),
-                       record.has_exited() ? "is not running at the end" : "keeps exiting",
-                       last.how, record.exits.size(), record.starts, declined_text(record),
-                       quoted_log(last.log)));
+      fail(
+          check, last.at, {server.node}, "a server is not running at the end",
+          fmt::format("the server on {} {}: it {} ({} of its {} starts ended in an exit){}{}",
+                      name(server.node),
+                      record.has_exited() ? "is not running at the end" : "keeps exiting", last.how,
+                      record.exits.size(), record.starts, gaps(server.node), quoted_log(last.log)));
     } else if (!server.is_running) {
       doubt(check, fmt::format("the run ended before {} was started again; lengthen `settle`",
                                name(server.node)));
@@ -177,8 +178,9 @@ void ServerChecks::examine_service(NodeId node, CheckResult& check) const {
   const Scenario& scenario = run_.scenario();
   const ServerRecord& record = journal_.of(node);
   if (!record.last_served) {
-    return doubt(check, fmt::format("{} served none of its requests ({} in total){}", name(node),
-                                    record.requests, record.last_response ? kAdvice : ""));
+    return doubt(check,
+                 fmt::format("{} served none of its requests ({} in total){}{}", name(node),
+                             record.requests, gaps(node), record.last_response ? kAdvice : ""));
   }
   if (!has_stopped_serving(record)) return;
   const Time since = std::max(faults_end_, *record.last_served);
@@ -186,8 +188,8 @@ void ServerChecks::examine_service(NodeId node, CheckResult& check) const {
   const bool responds = record.last_response && *record.last_response >= last_request;
   const auto bound = scenario.protocol->recovery(scenario.parameters, scenario.world, false);
   const std::string finding =
-      fmt::format("{} has served no request since {}, although clients called it until {}",
-                  name(node), to_text(*record.last_served), to_text(last_request));
+      fmt::format("{} has served no request since {}, although clients called it until {}{}",
+                  name(node), to_text(*record.last_served), to_text(last_request), gaps(node));
   if (responds || !bound || last_request - since < *bound) {
     return doubt(check, finding + std::string(responds ? kAdvice : ""));
   }
@@ -220,7 +222,7 @@ CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) con
   if (!run_.scenario().workload) {
     const std::string why = run_.scenario().protocol->network_servers->idle(run_.world());
     if (why.empty()) return skipped(kServingCheck, "there is no workload");
-    doubt(check, why);
+    doubt(check, why + gaps_remark(journal_.observations.all_gaps()));
     return check;
   }
   const auto serves = [&](const ServerStatus& server) {

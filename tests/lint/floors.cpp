@@ -16,9 +16,9 @@ const std::map<std::string, int>& floors() {
       {"sim/base", 0},     {"sim/external", 2}, {"sim/hashing", 1}, {"sim/interfaces", 1},
       {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 4},
       {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
-      {"sim/protocol", 5}, {"protocols", 6},    {"sim/run", 6},     {"sim/scenario", 7},
-      {"sim/explore", 8},  {"sim/host", 9},     {"sim/report", 10}, {"sim/public", 11},
-      {"tools", 11}};
+      {"sim/protocol", 5}, {"sim/programs", 6}, {"protocols", 7},      {"sim/run", 7},
+      {"sim/scenario", 8}, {"sim/explore", 9},  {"sim/host", 10},      {"sim/report", 11},
+      {"sim/public", 12},  {"tools", 12}};
   return kFloors;
 }
 
@@ -44,7 +44,6 @@ bool is_built_on(const std::string& from, const std::string& target) {
       {"protocols/commit_over_raft", "protocols/two_phase_commit"},
       {"protocols/message_queue", "protocols/raft"},
       {"protocols/paxos_commit", "protocols/two_phase_commit"},
-      {"protocols/servers", "protocols/maelstrom"},
       {"protocols/three_phase_commit", "protocols/two_phase_commit"},
       {"protocols/workflow_engine", "protocols/saga"}};
   const auto [first, last] = kBuiltOn.equal_range(from);
@@ -130,7 +129,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
         "sim/base/identity.h", "sim/explore/exhaust/model.h"}},
       {"sqlite3.h", {"sim/explore/sqlite."}},
       {"zlib.h", {"sim/host/input/"}},
-      {"sys/prctl.h", {"sim/external/platform.cpp", "sim/external/tracer/"}},
+      {"sys/prctl.h", {"sim/external/"}},
       {"gtest/", {"tests/", "sim/public/"}},
       {"gmock/", {"tests/"}},
   };

@@ -23,7 +23,7 @@ void require_explorable(const Scenario& scenario) {
   const auto require = [](bool holds, const std::string& otherwise) {
     if (!holds) throw CannotRun("exhaust " + otherwise);
   };
-  require(!protocol.real_programs && protocol.helper == nullptr,
+  require(protocol.traits().can_copy && protocol.helper == nullptr,
           fmt::format("cannot explore {}, whose state lies outside its servers; use `sweep`",
                       protocol.name));
   require(!scenario.schedule, "cannot explore a scenario with a `schedule`; use `run`");

@@ -9,7 +9,7 @@ namespace seedbed {
 
 DescribedState state_of(const Run& run, NodeId server) {
   const ProcessBase* const process = run.world().process(server);
-  if (process == nullptr || run.scenario().protocol->real_programs) return {};
+  if (process == nullptr || !run.scenario().protocol->traits().can_copy) return {};
   return {*process, run.world().names()};
 }
 
@@ -77,7 +77,8 @@ bool Record::step() {
 void Record::await_disk() {
   constexpr int kMostEvents = 2'000;
   const bool threw = std::ranges::count(run_.violations(), "assert", &Violation::check) > 0;
-  if (effects_.empty() || threw || scenario().breakdown || scenario().protocol->real_programs)
+  if (effects_.empty() || threw || scenario().breakdown ||
+      scenario().protocol->traits().costly_runs)
     return;
   const NodeId node = handlers().back().node;
   World& world = run_.world();

@@ -194,9 +194,9 @@ void check_way(const Cursor& at, const Fault& fault, const Who& who) {
     return;
   }
   std::vector<std::string_view> ways = {kAsMute};
-  if (!who.protocol->real_programs) {  // those cannot be copied, and their messages are opaque
-    ways.insert(ways.end(), {kAsTwins, kAsForger, kAsReplayer});
-  }
+  const ProtocolTraits traits = who.protocol->traits();
+  if (traits.can_copy) ways.push_back(kAsTwins);
+  if (!traits.opaque_messages) ways.insert(ways.end(), {kAsForger, kAsReplayer});
   for (const TraitorInfo& traitor : who.protocol->traitors) ways.push_back(traitor.name);
   if (std::find(ways.begin(), ways.end(), how) != ways.end()) return;
   if (how == kAsLiar) return at.missing("field", "the message field to falsify");

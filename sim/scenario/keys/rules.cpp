@@ -227,11 +227,11 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
   if (!s.workload) return;
   const Cursor workload = root.nearest("workload");
   if (workload.node().find("timeout") == nullptr) s.workload->timeout = 5_s;
-  if (workload.node().find("retry") != nullptr) {
+  if (!s.protocol->traits().has_request_ids && workload.node().find("retry") != nullptr) {
     workload.nearest("retry").key_error(
         "has no effect, because requests to external programs are never retried");
   }
-  if (s.workload->kind->name == "bank") {
+  if (s.protocol->traits().opaque_messages && s.workload->kind->name == "bank") {
     workload.nearest("kind").error(
         "external programs do not support transfers; use `txn` for reads, writes and appends");
   }
@@ -306,7 +306,7 @@ void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !s.workload) return;
   const Cursor workload = root.nearest("workload");
   const auto has = [&](std::string_view key) { return workload.node().find(key) != nullptr; };
-  if (s.protocol->name != "maelstrom") {
+  if (!s.protocol->traits().maelstrom_workloads) {
     if (!has("max_writes_per_key")) return;
     return workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
   }

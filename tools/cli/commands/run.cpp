@@ -125,7 +125,7 @@ std::string end_of_story(const Run& run, const Violation& violation) {
   constexpr WhyBudget kQuick{.story = 300'000, .no_return = 600'000};
   constexpr std::size_t kLines = 5;
   const auto scenario = initial_scenario(run);
-  if (run.world().events() > kMostEvents || scenario->protocol->real_programs) return "";
+  if (run.world().events() > kMostEvents || scenario->protocol->traits().costly_runs) return "";
   if (violation.is_message_storm) return "";
   const Why found = seedbed::why(scenario, violation, kQuick);
   return why_end({.run = run, .command = "", .violation = violation, .found = found}, kLines);

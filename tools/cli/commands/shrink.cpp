@@ -150,7 +150,7 @@ ShrinkBudget budget_of(const ShrinkOptions& options, const Scenario& scenario) {
   ShrinkBudget budget{.runs = options.runs, .keep_timeout = !options.scenario.timeout.empty()};
   if (options.budget) {
     budget.time = duration_of(*options.budget, "--budget");
-  } else if (!options.runs && !scenario.protocol->real_programs) {
+  } else if (!options.runs && !scenario.protocol->traits().costly_runs) {
     budget.time = std::chrono::seconds(60);
   }
   return budget;

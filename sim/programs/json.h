@@ -11,7 +11,7 @@
 
 #include "sim/check/history/value.h"
 
-namespace seedbed::maelstrom {
+namespace seedbed::programs {
 
 using history::Value;
 
@@ -23,4 +23,4 @@ std::string json_of(const Value& value);
 std::string json_of_edn(std::string_view edn);
 std::string json_text(std::string_view text);
 
-}  // namespace seedbed::maelstrom
+}  // namespace seedbed::programs

@@ -1,4 +1,4 @@
-#include "protocols/maelstrom/translate.h"
+#include "sim/programs/translate.h"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 
 #include "sim/base/assert.h"
 
-namespace seedbed::maelstrom {
+namespace seedbed::programs {
 
 namespace {
 
@@ -360,4 +360,4 @@ Answer answer_to(NodeId client, std::string_view service, tx::SessionId session,
   return values_answer(meant, body);
 }
 
-}  // namespace seedbed::maelstrom
+}  // namespace seedbed::programs

@@ -12,14 +12,14 @@
 #include <string_view>
 #include <variant>
 
-#include "protocols/maelstrom/json.h"
 #include "sim/base/ids.h"
 #include "sim/interfaces/broadcast.h"
 #include "sim/interfaces/kv.h"
 #include "sim/interfaces/txn.h"
 #include "sim/interfaces/values.h"
+#include "sim/programs/json.h"
 
-namespace seedbed::maelstrom {
+namespace seedbed::programs {
 
 std::string body_of(const kv::Request& request);
 std::string body_of(const broadcast::Request& request);
@@ -57,4 +57,4 @@ bool is_definite(std::int64_t code);
 /// Translates a body with `in_reply_to`. Asserts that it is a valid response for this service.
 Answer answer_to(NodeId client, std::string_view service, tx::SessionId session, const Value& body);
 
-}  // namespace seedbed::maelstrom
+}  // namespace seedbed::programs

@@ -1,4 +1,4 @@
-#include "protocols/maelstrom/json.h"
+#include "sim/programs/json.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 
 #include "sim/check/history/map_reader.h"
 
-namespace seedbed::maelstrom {
+namespace seedbed::programs {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::string json_text(std::string_view text) {
   return out + '"';
 }
 
-}  // namespace seedbed::maelstrom
+}  // namespace seedbed::programs

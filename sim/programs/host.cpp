@@ -1,0 +1,123 @@
+#include "sim/programs/host.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <sys/wait.h>
+
+#include <csignal>
+#include <utility>
+
+#include "sim/protocol/protocol.h"
+
+namespace seedbed::programs {
+
+void Host::launch(Context& ctx, const external::MachineOptions& machine,
+                  const external::ProgramOptions& program) {
+  is_running_ = true;
+  log_ = {};
+  const auto start = [&](ProgramNode node) {
+    node.start(machine, program);
+    on_launch(ctx);
+  };
+  take_turn(ctx, start, true);
+}
+
+void Host::kill(Context& ctx) {
+  is_running_ = false;
+  take_turn(ctx, [](ProgramNode node) { node.terminate(); });
+}
+
+void Host::run(Context& ctx) {
+  take_turn(ctx, [](ProgramNode node) { node.run(); });
+}
+
+void Host::on(Context& ctx, const ProgramSynced& synced) {
+  take_turn(ctx, [&](ProgramNode node) { node.resume(synced); });
+}
+
+void Host::on(Context& ctx, const SyncFailed& failed) {
+  take_turn(ctx, [&](ProgramNode node) { node.resume(failed); });
+}
+
+std::string Host::own_gaps(Context& ctx) const {
+  return gaps_remark(observations(ctx).gaps_of(ctx.self()));
+}
+
+void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step, bool is_launch) {
+  try {
+    step(ProgramNode(ctx));
+    send_traffic(ctx);
+  } catch (const external::ProgramFailed& failed) {
+    record_turn(ctx);
+    check_setup(ctx, failed, is_launch);
+    throw AssertionFailed("program: does not come to rest",
+                          fmt::format("the program {}{}", failed.what(), own_gaps(ctx)));
+  } catch (...) {
+    record_turn(ctx);  // The run ends here, and the log of this turn may say why.
+    throw;
+  }
+  record_turn(ctx);
+  handle_output(ctx);
+}
+
+void Host::record_turn(Context& ctx) {
+  ProgramNode node(ctx);
+  const std::vector<std::string> lines = node->take_log();
+  log_.add(lines);
+  for (const std::string& line : lines) {
+    ctx.after({}, Said{printable(line, longest_log_line_)});
+    on_log(ctx, line);
+  }
+  Observations& seen = observations(ctx);
+  if (!node->untraced().empty()) seen.untraced = node->untraced();
+  if (!node->nondeterminism().empty()) seen.nondeterminism.insert(node->nondeterminism());
+  if (!node->refused().empty()) seen.refused.insert(node->refused());
+  for (const external::Gap& gap : node->incidents().gaps) {
+    seen.gaps[ctx.self()].insert({gap.kind, printable(gap.name)});
+  }
+  on_incidents(ctx, node->incidents());
+}
+
+void Host::handle_output(Context& ctx) {
+  ProgramNode node(ctx);
+  node.schedule(wake_, Wake{});
+  for (const std::string& line : node->take_lines()) on_output(ctx, line);
+  if (is_running_ && has_exited(ctx)) on_exit(ctx, node->ended().value_or(0));
+}
+
+std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
+                                  std::string_view reachable) {
+  std::vector<std::string> all = {std::string(kReplaysExactly)};
+  if (!observations.untraced.empty()) {
+    all[0] = fmt::format(
+        "replay not possible: programs cannot be traced here ({}), so they use real time and "
+        "real randomness (see `explain {}`)",
+        observations.untraced, protocol);
+  } else if (!observations.nondeterminism.empty()) {
+    all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
+                         fmt::join(observations.nondeterminism, "; "));
+  }
+  if (!observations.refused.empty()) {
+    all.push_back(fmt::format("refused connections to {}; {}",
+                              fmt::join(observations.refused, ", "), reachable));
+  }
+  return all;
+}
+
+std::string death_by(int signal) {
+  constexpr std::pair<int, std::string_view> kNames[] = {
+      {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},
+      {SIGILL, "SIGILL"},   {SIGFPE, "SIGFPE"},   {SIGTRAP, "SIGTRAP"},
+      {SIGKILL, "SIGKILL"}, {SIGTERM, "SIGTERM"}, {SIGPIPE, "SIGPIPE"}};
+  for (const auto& [number, name] : kNames) {
+    if (number == signal) return fmt::format("died of {}", name);
+  }
+  return fmt::format("died of signal {}", signal);
+}
+
+std::string exit_text(int status) {
+  return WIFSIGNALED(status) ? death_by(WTERMSIG(status))
+                             : fmt::format("exited with code {}", WEXITSTATUS(status));
+}
+
+}  // namespace seedbed::programs
