@@ -74,6 +74,23 @@ bool knows_role(std::span<const Value> values, std::string_view role) {
   });
 }
 
+/// If no request was served, this quotes the log of one server that has not exited.
+void note_silent_server(const World& world, const ServerJournal& journal,
+                        std::vector<std::string>& notes) {
+  if (std::ranges::any_of(journal.servers, [](const ServerRecord& r) { return r.served > 0; })) {
+    return;
+  }
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    const ProcessBase* const process = world.process(n);
+    if (process == nullptr || &process->type() != &Server::kType) continue;
+    const std::vector<std::string> log = static_cast<const Server*>(process)->log_excerpt();
+    if (journal.of(n).requests == 0 || !journal.of(n).exits.empty() || log.empty()) continue;
+    return notes.push_back(fmt::format("the server on {} served no request{}{}", world.names()(n),
+                                       gaps_remark(journal.observations.gaps_of(n)),
+                                       quoted_log(log)));
+  }
+}
+
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
   std::vector<std::string> all =
@@ -88,6 +105,7 @@ std::vector<std::string> notes(const World& world) {
                               to_text(last.at), last.how,
                               gaps_remark(journal.observations.gaps_of(n)), quoted_log(last.log)));
   }
+  note_silent_server(world, journal, all);
   return all;
 }
 

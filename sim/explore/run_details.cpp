@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
+#include "sim/protocol/gap_names.h"
 #include "sim/run/run.h"
 
 namespace seedbed {
@@ -22,6 +23,7 @@ ServerTally& ServerTally::operator+=(const ServerTally& other) {
 
 RunDetails details_of(const Result& result) {
   RunDetails details;
+  details.gaps = result.gaps;
   if (result.first_violation) {
     details.has_other_violations = !result.as_expected;
     details.is_message_storm = result.first_violation->is_message_storm;
@@ -71,20 +73,34 @@ std::string record_of(const RunDetails& details) {
     record += fmt::format("server {} {} {} {} {} {} {}\n", s.name, s.runs, s.runs_down, s.exits,
                           s.fatal_signals, s.requests, s.served);
   }
+  for (const GapKindInfo& kind : kGapKinds) {
+    for (std::string& name : gap_names(details.gaps, kind.kind)) {
+      std::ranges::replace(name, '\n', ' ');
+      record += fmt::format("{} {}\n", kind.key, name);
+    }
+  }
   return record;
 }
 
 RunDetails parse_details(std::string_view record) {
   RunDetails details;
   if (record.empty()) return details;
-  std::istringstream in{std::string(record)};
-  for (std::string key, rest; in >> key; std::getline(in, rest)) {
+  std::istringstream lines{std::string(record)};
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream in(line);
+    std::string key;
+    in >> key;
     std::uint64_t entry = 0;
     details.has_other_violations |= key == "other_violations";
     details.is_message_storm |= key == "message_storm";
     details.lacks_a_draw |= key == "lacks_a_draw";
     if (key == "applied" && in >> entry) details.applied_entries.insert(entry);
     if (key == "idle" && in >> entry) details.idle_entries.insert(entry);
+    for (const GapKindInfo& kind : kGapKinds) {
+      if (std::string name; key == kind.key && std::getline(in.ignore(), name)) {
+        details.gaps.push_back({kind.kind, std::move(name)});
+      }
+    }
     if (key != "server") continue;
     ServerTally& s = details.servers.emplace_back();
     in >> s.name >> s.runs >> s.runs_down >> s.exits >> s.fatal_signals >> s.requests >> s.served;

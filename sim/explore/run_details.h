@@ -36,6 +36,7 @@ struct RunDetails {
   /// The entries that did not, if the run is undecided for that reason alone; otherwise none.
   std::set<std::uint64_t> idle_entries;
   std::vector<ServerTally> servers;
+  std::vector<external::Gap> gaps;
 
   bool operator==(const RunDetails&) const = default;
 };

@@ -181,7 +181,7 @@ class ProgramShrinker {
       if (now_.root.find(map) == nullptr) continue;
       const std::vector<YamlNode> settings = now_.root.find(map)->children;
       for (const YamlNode& setting : settings) {
-        if (setting.key == "latency" || setting.key == "sync") continue;
+        if (setting.key == "latency" || setting.key == "sync" || setting.key == "start") continue;
         const YamlNode rest = without(*now_.root.find(map), setting.key);
         adopt({rest.children.empty() ? without(now_.root, map)
                                      : with(now_.root, map, to_line(rest))});

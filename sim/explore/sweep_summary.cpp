@@ -47,6 +47,7 @@ void SweepSummary::add_details(const RunRow& row) {
     if (i == all.servers.size()) all.servers.push_back({.name = servers[i].name});
     all.servers[i] += servers[i];
   }
+  all.gaps.insert(row.details.gaps.begin(), row.details.gaps.end());
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;
@@ -90,6 +91,16 @@ void SweepSummary::add(const RunRow& row) {
   group.unexpected += !is_expected(row);
   FailureGroup::Part& part = group.parts[row.job.scenario];
   if (++part.count == 1 || row.job < part.first.job) part.first = row;
+}
+
+std::vector<external::Gap> SweepSummary::gaps(std::uint32_t scenario) const {
+  return {details_[scenario].gaps.begin(), details_[scenario].gaps.end()};
+}
+
+std::vector<external::Gap> SweepSummary::gaps() const {
+  std::set<external::Gap> all;
+  for (const Details& details : details_) all.insert(details.gaps.begin(), details.gaps.end());
+  return {all.begin(), all.end()};
 }
 
 Tally SweepSummary::total() const {

@@ -89,6 +89,9 @@ class SweepSummary {
   const std::vector<ServerTally>& servers(std::uint32_t scenario) const {
     return details_[scenario].servers;
   }
+  /// The sorted gaps that any run has touched: of one scenario, and of all.
+  std::vector<external::Gap> gaps(std::uint32_t scenario) const;
+  std::vector<external::Gap> gaps() const;
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -108,6 +111,7 @@ class SweepSummary {
   };
   struct Details {
     std::vector<ServerTally> servers;
+    std::set<external::Gap> gaps;
     std::set<std::uint64_t> applied_entries;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;

@@ -189,6 +189,7 @@ std::string maelstrom_scenario(const MaelstromOptions& o) {
   text += fmt::format("nodes: {}\nfirst_node: n{}\nduration: {}s\n", cluster.nodes, cluster.first,
                       o.time_limit);
   text += network_lines(o);
+  text += kMaelstromClocks;
   text += workload_line(o, cluster);
   text += chaos_lines(o, cluster);
   return text + check_lines(o);

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace seedbed::host {
@@ -30,6 +31,9 @@ struct MaelstromOptions {
   std::uint32_t max_txn_length = 4;
   std::uint32_t max_writes_per_key = 16;
 };
+
+/// The date is fixed, so that the same command gives the same run on any day.
+inline constexpr std::string_view kMaelstromClocks = "clocks: { start: 2027-01-01 }\n";
 
 /// Returns the text of a scenario file. Throws BadInput, which names the option.
 std::string maelstrom_scenario(const MaelstromOptions& options);

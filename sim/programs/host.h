@@ -27,6 +27,9 @@ class Host {
   void on(Context& ctx, const SyncFailed& failed);
   void on(Context&, const Said&) {}
 
+  /// Returns the lines of the latest program's log that best explain a failure.
+  std::vector<std::string> log_excerpt() const { return log_.lines(); }
+
  protected:
   /// Longer lines of the log are truncated to this number of bytes.
   explicit Host(std::size_t longest_log_line) : longest_log_line_(longest_log_line) {}
@@ -44,8 +47,6 @@ class Host {
 
   /// Whether the program was launched, and has not been killed since.
   bool is_running() const { return is_running_; }
-  /// Returns the lines that best explain why the latest program has ended.
-  std::vector<std::string> log_excerpt() const { return log_.lines(); }
   /// Returns `gaps_remark` for this node.
   std::string own_gaps(Context& ctx) const;
 

@@ -1,6 +1,7 @@
 // A sweep as JUnit's XML, for the pages of GitLab and Jenkins.
 #include <fmt/format.h>
 
+#include "sim/report/gap_report.h"
 #include "sim/report/sweep_report.h"
 
 namespace seedbed::host {
@@ -143,7 +144,7 @@ std::string sweep_junit(const SweepReport& report) {
         xml(report.summary->scenarios()[i].name), suite.tests, suite.failures, suite.errors,
         suite.skipped, properties_of(report, i), suite.cases,
         xml(checks_text(report.summary->checks(i)) + servers_text(report.summary->servers(i)) +
-            extent_text(report, i)));
+            gap_section(report.summary->gaps(i)) + extent_text(report, i)));
   }
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"seedbed sweep\" tests=\"{}\" "

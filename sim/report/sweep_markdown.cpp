@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "sim/host/format.h"
+#include "sim/report/gap_report.h"
 #include "sim/report/sweep_report.h"
 
 namespace seedbed::host {
@@ -99,6 +100,15 @@ std::string gaps_markdown(const SweepReport& report, std::size_t most) {
   return "\n| protocol | not exercised | names |\n|---|---|---|\n" + first_lines(rows, most, "| ");
 }
 
+std::string not_simulated_markdown(const SweepSummary& summary, std::size_t most) {
+  constexpr std::size_t kWidth = 200;
+  std::vector<std::string> rows;
+  for (const std::string& row : gap_rows(summary.gaps(), kWidth)) {
+    rows.push_back(fmt::format("| {} |\n", markdown_cell(row)));
+  }
+  return rows.empty() ? "" : "\n| not simulated |\n|---|\n" + first_lines(rows, most, "| ");
+}
+
 std::string page(const SweepReport& report, std::size_t most) {
   const SweepSummary& summary = *report.summary;
   const std::size_t part = most / 8;  // Seven lists, plus the surrounding text.
@@ -131,6 +141,7 @@ std::string page(const SweepReport& report, std::size_t most) {
     if (!like.empty()) commands.push_back("# More seeds with the same settings:\n" + like + "\n");
   }
   const std::string checks = checks_markdown(summary, part) + servers_markdown(summary, part) +
+                             not_simulated_markdown(summary, part / 2) +
                              gaps_markdown(report, part);
   if (groups.empty()) return text + checks;
   return fmt::format(

@@ -8,6 +8,7 @@
 
 #include "sim/host/format.h"
 #include "sim/host/workers.h"
+#include "sim/report/gap_report.h"
 
 namespace seedbed::host {
 
@@ -235,9 +236,11 @@ std::string sweep_json(const SweepReport& report) {
          {"verdict", name_of(verdict_of(report, i))},
          {"checks", checks_json(report.summary->checks(i))},
          {"servers", server_tallies_json(report.summary->servers(i))},
+         {"gaps", gap_list_json(report.summary->gaps(i))},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
   json["checks"] = checks_json(report.summary->checks());
+  json["gaps"] = gap_list_json(report.summary->gaps());
   json["not_exercised"] = gaps_json(report);
   json["like"] = report.header->like ? Json(*report.header->like) : Json(nullptr);
   json["stragglers"] = stragglers_json(report);

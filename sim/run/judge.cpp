@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/protocol/observations.h"
 #include "sim/run/checks.h"
 #include "sim/run/figures.h"
 #include "sim/run/notes.h"
@@ -41,6 +42,16 @@ void add_readings(calls::Readings readings, Result& result) {
   }
 }
 
+/// A gap in the simulation may be the reason why real programs made no progress at all.
+void name_gaps_if_nothing_succeeded(Result& result) {
+  if (result.ok > 0 || result.gaps.empty()) return;
+  const auto name_in = [remark = gaps_remark(result.gaps)](Violation& violation) {
+    if (violation.check == "progress" || violation.check == "recovery") violation.message += remark;
+  };
+  for (CheckResult& check : result.checks) std::ranges::for_each(check.violations, name_in);
+  if (result.first_violation) name_in(*result.first_violation);
+}
+
 }  // namespace
 
 std::string node_name(NodeId n, std::uint32_t servers) { return NodeNames{servers}(n); }
@@ -79,8 +90,9 @@ Result judge(const Run& run) {
   if (run.meter() != nullptr) add_readings(run.meter()->read(world), result);
   result.fault_points = fault_points_of(run);
   result.servers = server_statuses(run);
-  if (const auto gaps = run.scenario().protocol->gaps) result.gaps = gaps(run.world());
+  if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);
   add_checks(run, operations, result);
+  name_gaps_if_nothing_succeeded(result);
   return result;
 }
 

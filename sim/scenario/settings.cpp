@@ -115,6 +115,14 @@ std::optional<YamlNode> parse_setting(const std::string& value, int source, cons
   return parse_yaml(value, source, path, errors);
 }
 
+/// The date is no property of the clocks' quality, which swarms and comparisons set as a whole.
+void keep_start_date(const YamlNode& old_clocks, YamlNode& clocks) {
+  const YamlNode* const start = old_clocks.find("start");
+  if (start != nullptr && clocks.is_map() && clocks.find("start") == nullptr) {
+    clocks.children.push_back(*start);
+  }
+}
+
 void apply(const Setting& setting, int source, const Aliases& aliases, YamlNode& root,
            Errors& errors) {
   const Place place{1, 1, source};
@@ -141,6 +149,7 @@ void apply(const Setting& setting, int source, const Aliases& aliases, YamlNode&
     node = child;
     if (node->kind == YamlNode::Kind::kNull) node->written_key = (*steps)[i].key;
   }
+  if (path == "clocks") keep_start_date(*node, *value);
   value->key = node->key;
   value->written_key = steps->back().key;
   value->key_place = place;

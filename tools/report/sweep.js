@@ -3,7 +3,7 @@
 import { command, element, section, table } from "./dom.js";
 import { readRun } from "./run_data.js";
 import { showRun } from "./run_view.js";
-import { at, count, plural } from "./text.js";
+import { at, count, gapRows, plural } from "./text.js";
 import { headline } from "./verdict.js";
 
 const data = JSON.parse(document.querySelector("#data").textContent);
@@ -87,6 +87,12 @@ function checks() {
   return [section("Checks", table(headings, rows))];
 }
 
+/** The parts of Linux that real programs used in any run, and that are not simulated. */
+function notSimulated() {
+  const rows = gapRows(result.gaps);
+  return rows.length === 0 ? [] : [section("Not simulated", table(["kind", "names"], rows))];
+}
+
 /** The parts of each protocol that no run of a swarm exercised. */
 function gaps() {
   const rows = (result.not_exercised ?? []).flatMap((gap) =>
@@ -155,5 +161,5 @@ function readMessage(run, group) {
   return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.cheapest.message;
 }
 
-const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...gaps()];
+const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...notSimulated(), ...gaps()];
 document.querySelector("#page").replaceChildren(...sections);

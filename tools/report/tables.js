@@ -1,7 +1,7 @@
 // The sections below the diagram: checks, operations, metrics and the scenario.
 
 import { element, section, table } from "./dom.js";
-import { at, count, lasting, plural } from "./text.js";
+import { at, count, gapRows, lasting, plural } from "./text.js";
 import { notChecked } from "./verdict.js";
 
 const verdictCell = (name) => element("span", { class: `verdict ${name}` }, name);
@@ -153,6 +153,7 @@ function figures({ result, all_nodes }) {
     ["simulated", at(result.simulated_s, 1e-3)],
     ["events", count(result.events)],
     ["digest", element("code", {}, result.digest)],
+    ...gapRows(result.gaps).map(([kind, names]) => ["not simulated", `${kind}: ${names}`]),
     ...result.notes.map((note) => ["note", note]),
   ];
   return section("Metrics", table(undefined, rows.filter(Boolean)));

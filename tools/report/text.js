@@ -68,3 +68,11 @@ export function compared(before, after) {
   const still = new Set(rows.map(([name]) => name));
   return [...rows, ...[...old].filter(([name]) => !still.has(name)).map(([name, value]) => [name, value, undefined])];
 }
+
+/** Groups the gaps of a result into rows such as ["refused calls", "io_setup, msgget"]. */
+export function gapRows(gaps = []) {
+  return [...new Set(gaps.map((gap) => gap.kind))].map((kind) => {
+    const names = gaps.filter((gap) => gap.kind === kind).map((gap) => gap.name);
+    return [`${kind.replace("_", " ")}${names.length === 1 ? "" : "s"}`, names.join(", ")];
+  });
+}

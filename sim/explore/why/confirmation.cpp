@@ -46,7 +46,7 @@ bool confirms_clocks(const Record& record, Recurrence recurs, std::uint64_t budg
       clocks.drift_ppb += clocks.drift_ppb / 8 * number;
     } else {
       // This is too little to matter, but it moves timers, which changes the later random choices.
-      clocks = {};
+      clocks = {.skew = {}, .ntp = {}, .start = clocks.start};
       clocks.drift_ppb = std::int64_t{100} * number;
     }
     return Run(std::move(scenario));

@@ -61,7 +61,7 @@ bool needs_clocks(const Record& record, const Mattered& mattered, Recurrence& re
   const ClockConfig& clocks = record.scenario().world.clocks;
   if (clocks.skew == Duration{} && clocks.drift_ppb == 0) return false;
   const auto exact = record.scenario_to_replay();
-  exact->world.clocks = {};
+  exact->world.clocks = {.skew = {}, .ntp = {}, .start = clocks.start};
   return !recurs.in(Run(exact));
 }
 

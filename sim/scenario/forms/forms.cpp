@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/yaml/dates.h"
 
 namespace seedbed {
 
@@ -105,6 +106,11 @@ void DriftForm::read(const Cursor& at, std::int64_t& out) const {
   read_unit(at, out, kDriftForm, parse_drift);
 }
 Shape DriftForm::shape() const { return shape_of(kDriftForm); }
+
+void DateForm::read(const Cursor& at, std::int64_t& out) const {
+  read_unit(at, out, kDateForm, parse_date);
+}
+Shape DateForm::shape() const { return shape_of(kDateForm); }
 
 void DriftRangeForm::read(const Cursor& at, Range<std::int64_t>& out) const {
   read_unit(at, out, kDriftRangeForm, parse_drift_range);

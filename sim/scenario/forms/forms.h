@@ -76,6 +76,12 @@ struct DriftForm {
   Shape shape() const;
 };
 
+/// "2026-06-01T12:00:00Z", in seconds since 1970.
+struct DateForm {
+  void read(const Cursor& at, std::int64_t& out) const;
+  Shape shape() const;
+};
+
 /// "-200ppm..200ppm", or one drift, in parts per billion.
 struct DriftRangeForm {
   void read(const Cursor& at, Range<std::int64_t>& out) const;

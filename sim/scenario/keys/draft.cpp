@@ -180,7 +180,7 @@ void fields(F& f, Draft& d) {
   f("seed", s.world.seed, "random seed; --seed overrides it", IntegerForm{});
   f("tie_break", s.world.tie_break, "order of events that are scheduled for the same time",
     ChoiceForm<TieBreak>{kTieBreaks});
-  f("clocks", s.world.clocks, "clock skew, drift and synchronization");
+  f("clocks", s.world.clocks, "clock skew, drift, synchronization and start date");
   f("cpu", s.world.cpu, "CPU cost and cores of the nodes");
   f("disk", s.world.disk, "disk latency and crash behaviour");
   f("fault_points", s.world.fault_points,

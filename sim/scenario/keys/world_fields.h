@@ -50,6 +50,8 @@ void fields(F& f, ClockConfig& clocks) {
     DriftForm{});
   f("ntp", clocks.ntp, "time daemon on each server that synchronizes its clocks with true time",
     MapForm<NtpConfig>{"a map, such as { every: 64s }"});
+  f("start", clocks.start,
+    "date that real programs see when the run begins (default: 2023-11-14T22:13:20Z)", DateForm{});
 }
 
 template <class F>
@@ -74,6 +76,9 @@ void fields(F& f, DiskConfig& disk) {
     "delay before a node restarts after crashing on a failed fsync or read");
   f("writeback", disk.writeback,
     "age at which a real program's unsynced writes become durable (default: 30s; 0s: never)");
+  f("strict_names", disk.strict_names,
+    "for real programs: only the sync of a directory makes its entries durable; by default the "
+    "sync of a file also makes that file's own name durable, as on ext4, XFS and Btrfs");
 }
 
 }  // namespace seedbed

@@ -10,6 +10,7 @@
 #include "sim/host/process.h"
 #include "sim/protocol/protocol.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
 
@@ -116,12 +117,8 @@ std::shared_ptr<const Scenario> load(const ScenarioOptions& options,
 
 void open_logs(Outputs& outputs, const std::string& folder, const Scenario& scenario) {
   if (!outputs.open("--logs", folder, FileKind::kFolder)) return;
-  const NodeNames names = scenario.node_names();
-  const bool has_adapters = scenario.protocol->network_servers != nullptr && scenario.workload;
-  const std::uint32_t nodes = scenario.servers() + (has_adapters ? scenario.workload->clients : 0);
-  for (NodeId n{1}; n.value <= nodes; ++n.value) {
-    const std::filesystem::path log = std::filesystem::path(folder) / (names(n) + ".log");
-    outputs.open("--logs", log.string(), FileKind::kNodeLog);
+  for (const std::string& log : node_files(scenario, folder, ".log")) {
+    outputs.open("--logs", log, FileKind::kNodeLog);
   }
 }
 

@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 
+#include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/commands/new_files.h"
@@ -88,9 +90,19 @@ static int new_node(const NewNodeOptions& options) {
   return kAsExpected;
 }
 
+static void fill_in(std::string& text, std::string_view placeholder, const std::string& value) {
+  const std::size_t at = text.find(placeholder);
+  if (at != text.npos) text.replace(at, placeholder.size(), value);
+}
+
+/// A certificate that is made at any time today is valid when the next day begins.
+static std::string tomorrow() {
+  const auto then = std::chrono::system_clock::now() + std::chrono::days(1);
+  return date_text(std::chrono::system_clock::to_time_t(then));
+}
+
 static int new_server(const NewServerOptions& options) {
   constexpr std::string_view kNameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-";
-  constexpr std::string_view kPlaceholder = "@name@";
   const std::string& name = options.name;
   if (name.find_first_not_of(kNameCharacters) != name.npos || name.empty() || name[0] < 'a') {
     throw BadInput(fmt::format(
@@ -100,8 +112,8 @@ static int new_server(const NewServerOptions& options) {
   const fs::path folder = options.folder.empty() ? name : options.folder;
   std::vector<NewFile> files = templates_in("server/");
   for (NewFile& file : files) {
-    const std::size_t at = file.text.find(kPlaceholder);
-    if (at != file.text.npos) file.text.replace(at, kPlaceholder.size(), text_to_line(name));
+    fill_in(file.text, "@name@", text_to_line(name));
+    fill_in(file.text, "@start@", tomorrow());
   }
   std::string text = write_new(folder, files);
   text += fmt::format(

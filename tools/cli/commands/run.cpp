@@ -30,6 +30,7 @@
 #include "tools/cli/text/run_progress.h"
 #include "tools/cli/text/run_text.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/syscall_logs.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
 
@@ -55,13 +56,28 @@ struct RunOptions {
   std::string from, until;                   // what it looks at closely; "": the whole run
   std::string nodes;                         // the same: "n1,c2"
   LogOptions logs;
+  std::string syscalls;  // A directory.
 };
 
 struct RunFiles {
   Output history;
   Output trace;  // of --trace or --spans
   Output report;
+  Output syscalls;  // The directory.
 };
+
+Output open_syscalls(Outputs& outputs, const std::string& folder, const Scenario& scenario) {
+  if (folder.empty()) return {};
+  if (!scenario.protocol->real_programs) {
+    throw BadInput(fmt::format("--syscalls: expected real programs, got the protocol {}, whose "
+                               "nodes make no system calls", scenario.protocol->name));
+  }
+  Output opened = outputs.open("--syscalls", folder, FileKind::kFolder);
+  for (const std::string& file : node_files(scenario, folder, SyscallLogs::kExtension)) {
+    outputs.open("--syscalls", file, FileKind::kNodeLog);
+  }
+  return opened;
+}
 
 RunFiles open_run_files(Outputs& outputs, const RunOptions& options, const Scenario& scenario) {
   if (outputs.open("--data", options.data.directory, FileKind::kEmptyFolder)) {
@@ -74,7 +90,8 @@ RunFiles open_run_files(Outputs& outputs, const RunOptions& options, const Scena
   return {outputs.open("--history", options.history, FileKind::kHistory),
           options.spans.empty() ? outputs.open("--trace", options.trace, FileKind::kTrace)
                                 : outputs.open("--spans", options.spans, FileKind::kTrace),
-          outputs.open("--report", options.report, FileKind::kReport)};
+          outputs.open("--report", options.report, FileKind::kReport),
+          open_syscalls(outputs, options.syscalls, scenario)};
 }
 
 double seconds_since(std::chrono::steady_clock::time_point start) {
@@ -182,8 +199,9 @@ void run_copying_data(const DataOptions& options, Run& run, RunCosts& costs) {
 }
 
 /// Runs it to its end, and writes --trace or --spans meanwhile.
-void run_observed(const RunOptions& options, const Output& to, Run& run, RunCosts& costs,
+void run_observed(const RunOptions& options, const RunFiles& files, Run& run, RunCosts& costs,
                   bool repeated) {
+  const Output& to = files.trace;
   const bool may_crash = !loaded_plugins().empty() || options.break_at;
   const auto flush = may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull;
   // The process that ran this before has written to stdout all that there is.
@@ -206,10 +224,16 @@ void run_observed(const RunOptions& options, const Output& to, Run& run, RunCost
   // The process that ran this before has printed all that there is, but may have lost the files.
   const LogOptions logged = repeated ? LogOptions{options.logs.directory} : options.logs;
   if (logged.any()) run.observers().add(logs.emplace(run.world(), logged));
+  std::optional<SyscallLogs> syscalls;
+  if (files.syscalls) {
+    files.syscalls.create_folder();
+    run.observers().add(syscalls.emplace(run.scenario(), options.syscalls));
+  }
   // The process that ran this before may have made the copies, which are never overwritten.
   run_copying_data(repeated ? DataOptions{} : options.data, run, costs);
   run.observe(nullptr);
   if (logs) logs->close();
+  if (syscalls) syscalls->close();
   if (spans) spans->close();
   if (file) file->close();
 }
@@ -235,7 +259,7 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_all_states(simulation, *options.state_after);
   const std::vector<NodeId> nodes = nodes_of(options.nodes, simulation);
-  run_observed(options, files.trace, simulation, costs, repeated);
+  run_observed(options, files, simulation, costs, repeated);
   if (options.digest_only) return print_digest(simulation, options);
   const auto judging = std::chrono::steady_clock::now();
   Result result = judge(simulation);
@@ -319,6 +343,20 @@ static int run(const RunOptions& options) {
   return outputs.keep_on_bad_input([&] { return run_loaded(options, loaded); });
 }
 
+static void add_log_options(CLI::App& command, RunOptions& options) {
+  command
+      .add_option("--logs", options.logs.directory,
+                  "write the standard error of each real program to DIR/n1.log, DIR/n2.log, ...")
+      ->type_name("DIR");
+  command
+      .add_option("--syscalls", options.syscalls,
+                  "write the system calls of each real program to DIR/n1.syscalls, ...")
+      ->type_name("DIR");
+  command.add_flag("--log-stderr", options.logs.errors, kLogStderrHelp);
+  command.add_flag("--log-net-send", options.logs.sent, kLogSendHelp);
+  command.add_flag("--log-net-recv", options.logs.received, kLogReceiveHelp);
+}
+
 void add_run_command(CLI::App& app, int& exit_code) {
   auto [command, options] =
       add_command(app, "run", "Run a scenario once and check the result", run, exit_code);
@@ -360,13 +398,7 @@ void add_run_command(CLI::App& app, int& exit_code) {
       ->needs(report);
   command->add_option("--nodes", options.nodes, "with --report: nodes to include, such as n1,n3,c1")
       ->needs(report);
-  command
-      ->add_option("--logs", options.logs.directory,
-                   "write the standard error of each real program to DIR/n1.log, DIR/n2.log, ...")
-      ->type_name("DIR");
-  command->add_flag("--log-stderr", options.logs.errors, kLogStderrHelp);
-  command->add_flag("--log-net-send", options.logs.sent, kLogSendHelp);
-  command->add_flag("--log-net-recv", options.logs.received, kLogReceiveHelp);
+  add_log_options(*command, options);
   command->add_flag("--digest", options.digest_only, "print only the digest, without a verdict");
   command->add_option("--after", options.scenario.after,
                       "run this seed first in the same process, to detect leaked global state");

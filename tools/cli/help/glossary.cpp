@@ -43,6 +43,10 @@ constexpr GlossaryEntry kGlossary[] = {
      "The violated check together with the kind of violation, without details such as times, nodes "
      "and values. Its hash is the fingerprint. A sweep groups failures by signature, and shrinking "
      "preserves it. One bug can have several signatures."},
+    {"gap", "unsimulated",
+     "A part of Linux that a real program has used and that Seedbed does not simulate: a refused "
+     "system call, an ignored option or a missing system file. `run` and `sweep` list the gaps, "
+     "because one may explain a failure or hide a bug. They do not change the verdict."},
     {"sweep", "",
      "Runs of one or more scenarios with many seeds, in parallel, with the failures grouped by "
      "failure signature."},

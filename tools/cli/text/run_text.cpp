@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "sim/base/text.h"
+#include "sim/report/gap_report.h"
 #include "sim/run/write_audit.h"
 #include "tools/cli/text/impact_text.h"
 #include "tools/cli/text/table.h"
@@ -62,6 +63,15 @@ std::string server_table(const World& world, const std::vector<ServerStatus>& se
                      time(s.last_served)});
   }
   return '\n' + table(lines);
+}
+
+std::string unsimulated_lines(const std::vector<external::Gap>& gaps) {
+  constexpr std::size_t kWidth = 66;  // What the label leaves of 80 columns.
+  std::string text;
+  for (const std::string& row : gap_rows(gaps, kWidth)) {
+    text += fmt::format("  {:<11} {}\n", text.empty() ? "unsimulated" : "", row);
+  }
+  return text;
 }
 
 /// The labels are the keys of Maelstrom's results.
@@ -192,6 +202,7 @@ std::string render(const Run& run, const Result& result, const RunCosts& costs,
   text += impact_tables(run, impact) + service_table(result.services);
   text += server_table(run.world(), result.servers);
   text += '\n' + figures(run, result, impact, costs);
+  text += unsimulated_lines(result.gaps);
   for (const std::string& note : result.notes) {
     text += styled(Style::kDim, "  note        " + shown(note)) + '\n';
   }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/report/gap_report.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
 
@@ -147,7 +148,7 @@ std::string sweep_text(const SweepReport& report) {
                         scenarios[i].name, counts_text(summary.tallies()[i]));
   }
   text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
-  text += server_lines(summary) + gaps_text(report);
+  text += server_lines(summary) + gap_section(summary.gaps()) + gaps_text(report);
   text += counts_text(summary.total());
   if (report.here > 0) {
     text += fmt::format("; ran {} in {} ({:.0f} runs/s)", count_of(report.here, "seed"),
