@@ -1,0 +1,12 @@
+"""Loads all probes."""
+import importlib
+
+from probe import PROBES
+
+for module in "tcp options udp readiness local signals clocks files invalid faults".split():
+    importlib.import_module(module)
+
+
+def for_a_bare_node(accepted):
+    """Returns the probes that must agree with Linux on a single node without a scenario."""
+    return [name for name, probe in PROBES.items() if not probe.chaos and name not in accepted]
