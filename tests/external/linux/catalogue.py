@@ -3,7 +3,7 @@ import importlib
 
 from probe import PROBES
 
-for module in "tcp options udp readiness local signals clocks files invalid faults".split():
+for module in "tcp options udp ipv6 readiness local signals clocks files invalid faults".split():
     importlib.import_module(module)
 
 

@@ -8,11 +8,11 @@ import time
 from time import CLOCK_BOOTTIME, CLOCK_MONOTONIC, CLOCK_REALTIME
 
 from network import events
-from probe import (MOMENT, attempt, buffer, caught, in_child, lasts, libc, longs, probe, soon, timespec, until,
-                   variants)
+from probe import (MOMENT, attempt, buffer, caught, in_child, lasts, libc, longs, probe, soon, timespec,
+                   until, variants)
 
 CLOCKS = dict(realtime=CLOCK_REALTIME, monotonic=CLOCK_MONOTONIC, boottime=CLOCK_BOOTTIME)
-ABSOLUTE = 1
+ABSOLUTE, REALTIME_COARSE, SYS_TIME = 1, 5, 201
 
 
 def setting(first, interval=0):
@@ -29,7 +29,8 @@ def expirations(timer):
 
 @probe
 def all_clocks_exist():
-    yield [(libc("clock_gettime", clock, buffer()), libc("clock_getres", clock, buffer())) for clock in range(8)]
+    for call in "clock_gettime", "clock_getres":
+        yield [libc(call, clock, buffer()) for clock in range(8)]
     yield [time.clock_getres(clock) for clock in CLOCKS.values()]
 
 
@@ -37,7 +38,7 @@ def all_clocks_exist():
 def wall_clocks_agree():
     before, value = time.time(), longs(0, 0)
     libc("gettimeofday", value, 0)
-    readings = [value[0] + value[1] / 1e6, time.clock_gettime(5), libc("syscall", 201, 0)]  # Coarse, and time().
+    readings = [value[0] + value[1] / 1e6, time.clock_gettime(REALTIME_COARSE), libc("syscall", SYS_TIME, 0)]
     yield [before - 1.1 <= reading <= time.time() for reading in readings]
 
 
@@ -59,7 +60,8 @@ def semaphore_timeout(clock):
 @variants(probe, **CLOCKS)
 def timer_descriptor(clock):
     timer, old = libc("timerfd_create", clock, 0), setting(0)
-    yield events(timer), libc("timerfd_settime", timer, 0, setting(100, 7), 0), libc("read", timer, buffer(), 7)
+    yield events(timer), libc("timerfd_settime", timer, 0, setting(100, 7), 0)
+    yield libc("read", timer, buffer(), 7)
     end = deadline(clock, MOMENT)
     yield libc("timerfd_settime", timer, ABSOLUTE, longs(0, 0, *end), old), old[0], 80 <= old[2] <= 100
     yield expirations(timer), deadline(clock, 0) >= end, libc("timerfd_gettime", timer, old), list(old)
@@ -103,7 +105,8 @@ def posix_timer(clock):
     yield libc("sigwaitinfo", longs(1 << signal.SIGUSR1 - 1, *[0] * 15), information)
     code, overruns, value = struct.unpack_from("8xi8xil", information)
     yield code, value, overruns >= 9, libc("timer_getoverrun", timer) >= 9
-    yield libc("timer_gettime", timer, left), left[1], libc("timer_delete", timer), libc("timer_delete", timer)
+    yield libc("timer_gettime", timer, left), left[1]
+    yield libc("timer_delete", timer), libc("timer_delete", timer)
 
 
 CPU_CLOCKS = dict(process=time.process_time, thread=time.thread_time, times=lambda: sum(os.times()[:2]),

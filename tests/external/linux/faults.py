@@ -53,7 +53,8 @@ variants(under(FORWARD, (True, 3)), futex_forward=semaphore_until, timer_forward
 def other_waits_in_a_clock_jump():
     """A relative sleep ignores the jump, and TFD_TIMER_CANCEL_ON_SET reports it."""
     timer = libc("timerfd_create", time.CLOCK_REALTIME, 0)
-    libc("timerfd_settime", timer, ABSOLUTE | CANCEL_ON_SET, longs(0, 0, *deadline(time.CLOCK_REALTIME, 9)), 0)
+    end = deadline(time.CLOCK_REALTIME, 9)
+    libc("timerfd_settime", timer, ABSOLUTE | CANCEL_ON_SET, longs(0, 0, *end), 0)
     yield seconds_taken(libc, "clock_nanosleep", time.CLOCK_REALTIME, 0, longs(5, 0), 0)
     yield seconds_taken(expirations, timer)
 

@@ -32,11 +32,13 @@ def times(file="file"):
 CHANGES = dict(
     write=lambda file: os.write(file, b"x"), empty_write=lambda file: os.write(file, b""),
     read=lambda file: os.read(file, 1), sync=os.fsync, ftruncate=lambda file: os.ftruncate(file, 3),
-    truncate=lambda _: os.truncate("d/file", 30), open_truncate=lambda _: os.open("d/file", os.O_RDWR | os.O_TRUNC),
+    truncate=lambda _: os.truncate("d/file", 30),
+    open_truncate=lambda _: os.open("d/file", os.O_RDWR | os.O_TRUNC),
     open_existing=lambda _: os.open("d/file", os.O_CREAT),
     touch=lambda _: os.utime("d/file"), touch_descriptor=os.utime, chmod=lambda file: os.chmod(file, 0o600),
     link=lambda _: os.link("d/file", "d/new"), rename=lambda _: os.rename("d/file", "d/new"),
-    unlink=lambda _: os.unlink("d/file"), create=lambda _: created("d/new"), mkdir=lambda _: os.mkdir("d/new"),
+    unlink=lambda _: os.unlink("d/file"), create=lambda _: created("d/new"),
+    mkdir=lambda _: os.mkdir("d/new"),
     symlink=lambda _: os.symlink("file", "d/new"), failed_mkdir=lambda _: attempt(os.mkdir, "d/file"))
 
 
@@ -56,7 +58,8 @@ def times_after(change):
 def times_follow_the_wall_clock():
     before = time.time()
     status = os.stat(created())
-    yield [before - TICK <= value <= time.time() for value in (status.st_atime, status.st_mtime, status.st_ctime)]
+    for value in status.st_atime, status.st_mtime, status.st_ctime:
+        yield before - TICK <= value <= time.time()
 
 
 @probe
@@ -64,7 +67,8 @@ def setting_times():
     file = created()
     yield os.utime("file", ns=(5_000_000_001, 6_000_000_002)), times()
     yield libc("futimens", file, longs(0, UTIME_OMIT, 7, 0)), times(file)
-    yield libc("utimensat", AT_FDCWD, b"file", longs(8, 0, 0, UTIME_NOW), 0), times()[0], times()[1] != 7 * 10**9
+    yield libc("utimensat", AT_FDCWD, b"file", longs(8, 0, 0, UTIME_NOW), 0)
+    yield times()[0], times()[1] != 7 * 10**9
     yield libc("syscall", 235, b"file", longs(1, 2, 3, 4)), times()  # utimes
     yield libc("syscall", 132, b"file", longs(11, 12)), times()  # utime
     yield os.rename("file", "new"), os.fsync(file), times("new"), os.utime(".", (1, 2)), times(".")
@@ -93,7 +97,8 @@ def extended_attributes():
     yield attempt(os.getxattr, file, "user.a"), attempt(os.setxattr, file, "user.a", b"", os.XATTR_REPLACE)
     yield os.setxattr("file", "user.a", b"one"), attempt(os.setxattr, file, "user.a", b"", os.XATTR_CREATE)
     yield libc("fgetxattr", file, b"user.a", 0, 0), libc("fgetxattr", file, b"user.a", buffer(), 1)
-    yield os.setxattr(file, "user.b", b""), os.rename("file", "new"), listed("new"), os.getxattr("new", "user.a")
+    yield os.setxattr(file, "user.b", b""), os.rename("file", "new")
+    yield listed("new"), os.getxattr("new", "user.a")
     yield os.removexattr("new", "user.a"), attempt(os.removexattr, file, "user.a"), listed(file)
     yield attempt(os.setxattr, file, "other.a", b""), attempt(os.setxattr, file, "trusted.a", b"")
 
@@ -181,7 +186,8 @@ def modes():
     os.mkdir("d")
     yield [stat.filemode(os.stat(name).st_mode) for name in ("file", "d")]
     yield os.chmod(file, 0o400), stat.filemode(os.stat("file").st_mode), os.write(file, b"x")
-    yield os.access("file", os.X_OK), os.chown("file", os.getuid(), os.getgid()), attempt(os.chown, file, 0, 0)
+    yield os.access("file", os.X_OK), os.chown("file", os.getuid(), os.getgid())
+    yield attempt(os.chown, file, 0, 0)
 
 
 @probe
@@ -199,7 +205,7 @@ def path_resolution():
     os.symlink("d/e", "link")
     os.symlink("loop", "loop")
     os.symlink(os.getcwd() + "/file", "absolute")
-    for path in "", "file/", "file/x", "link/../e", "link/../../file", "loop", "absolute", "x" * 256, "d//./e/":
+    for path in ["", "x" * 256] + "file/ file/x link/../e link/../../file loop absolute d//./e/".split():
         yield attempt(lambda: stat.filemode(os.stat(path).st_mode))
     yield os.readlink("absolute") == os.getcwd() + "/file", attempt(os.readlink, "file")
     folder = os.open("d", os.O_RDONLY)

@@ -207,9 +207,12 @@ def address(family, port):
 
 VALUES = dict(
     # Descriptors. `sink` is the writing end of a pipe, and `fresh` and `unix` are unbound stream sockets.
-    closed=lambda: 999, cwd=lambda: AT_FDCWD, file=file, dir=lambda: os.open(".", os.O_RDONLY), tcp=readable_tcp,
-    udp=readable_udp, listener=ready_listener, fresh=near.socket, unix=lambda: near.socket(family=socket.AF_UNIX),
-    pipe=readable_pipe, sink=lambda: os.pipe()[1], epoll=ready_epoll, timer=lambda: libc("timerfd_create", 1, 0),
+    closed=lambda: 999, cwd=lambda: AT_FDCWD, file=file,
+    dir=lambda: os.open(".", os.O_RDONLY), tcp=readable_tcp,
+    udp=readable_udp, listener=ready_listener, fresh=near.socket,
+    unix=lambda: near.socket(family=socket.AF_UNIX),
+    pipe=readable_pipe, sink=lambda: os.pipe()[1], epoll=ready_epoll,
+    timer=lambda: libc("timerfd_create", 1, 0),
     random=lambda: os.open("/dev/urandom", os.O_RDONLY),
     # Paths.
     name=lambda: file() and b"name", missing=lambda: b"missing", dot=lambda: b".", empty=lambda: b"",
@@ -218,7 +221,8 @@ VALUES = dict(
     self=os.getpid, nobody=lambda: 1 << 30,
     # Memory.
     bad=lambda: UNMAPPED, buf=lambda: buffer(4096), size=lambda: longs(128), instant=lambda: longs(0, 0),
-    overflow=lambda: longs(0, 2 * 10**9, 0, 2 * 10**9), negative=lambda: longs(-1, 0), inverted=lambda: longs(9, 8),
+    overflow=lambda: longs(0, 2 * 10**9, 0, 2 * 10**9),
+    negative=lambda: longs(-1, 0), inverted=lambda: longs(9, 8),
     vec=lambda: longs(*[pointer(buffer()), 1] * 1025), badvec=lambda: longs(UNMAPPED, 1),
     hugevec=lambda: longs(pointer(buffer()), -1),
     badmsg=lambda: longs(0, 0, pointer(longs(UNMAPPED, 1)), 1, 0, 0, 0),

@@ -11,11 +11,12 @@ import time
 from socket import AF_UNIX, MSG_DONTWAIT, SOCK_DGRAM, SOCK_SEQPACKET, SOCK_STREAM, SOL_SOCKET
 
 from network import Socket, events, near
-from probe import LIBC, MOMENT, attempt, buffer, in_child, in_thread, lasts, libc, probe, soon, timeval, variants
+from probe import (LIBC, MOMENT, attempt, buffer, in_child, in_thread, lasts, libc, probe, soon, timeval,
+                   variants)
 
 KINDS = dict(stream=SOCK_STREAM, datagram=SOCK_DGRAM, packet=SOCK_SEQPACKET)
 PATTERN = bytes(range(251)) * 1600
-SYS_FUTEX = 202
+SYS_FUTEX, F_SETPIPE_SZ = 202, 1031
 
 
 def unix(kind=SOCK_STREAM):
@@ -50,7 +51,8 @@ def unix_datagram_names(kind):
 @probe
 def unix_socket_file():
     listener = unix()
-    yield listener.bind("name"), listener.listen(1), stat.filemode(os.stat("name").st_mode), attempt(open, "name")
+    yield listener.bind("name"), listener.listen(1)
+    yield stat.filemode(os.stat("name").st_mode), attempt(open, "name")
     yield os.rename("name", "new"), unix().connect("new"), unix().connect("name"), unix().bind("no/name")
 
 
@@ -105,7 +107,8 @@ def passed_files_share_their_offset():
     (first, second), file = socket.socketpair(), os.open("file", os.O_RDWR | os.O_CREAT)
     socket.send_fds(first, [b"x"], [file, near.udp().fileno()])
     passed = socket.recv_fds(second, 1, 2)[1]
-    yield os.write(passed[0], b"abc"), os.lseek(file, 0, os.SEEK_CUR), socket.socket(fileno=passed[1]).type.name
+    yield os.write(passed[0], b"abc"), os.lseek(file, 0, os.SEEK_CUR)
+    yield socket.socket(fileno=passed[1]).type.name
 
 
 @probe
@@ -133,7 +136,7 @@ def large_write_to_a_pipe():
 @probe
 def full_and_closed_pipes():
     reader, writer = os.pipe2(os.O_NONBLOCK)
-    yield attempt(os.read, reader, 1), fcntl.fcntl(writer, 1031, 8192), os.write(writer, PATTERN)  # F_SETPIPE_SZ
+    yield attempt(os.read, reader, 1), fcntl.fcntl(writer, F_SETPIPE_SZ, 8192), os.write(writer, PATTERN)
     yield attempt(os.write, writer, b"x"), os.close(reader), attempt(os.write, writer, b"x")
 
 
@@ -196,7 +199,8 @@ def process_ids_agree():
     child = in_child(lambda: os.write(writer, b"%d %d %d" % (os.getpid(), os.getppid(), os.getpgrp())))
     yield list(map(int, os.read(reader, 99).split())) == [child, os.getpid(), os.getpgrp()]
     seen = os.waitid(os.P_PID, child, os.WEXITED | os.WNOWAIT)
-    yield seen.si_pid == child, seen.si_uid == os.getuid(), seen.si_code, os.wait() == (child, 0), attempt(os.wait)
+    yield seen.si_pid == child, seen.si_uid == os.getuid()
+    yield seen.si_code, os.wait() == (child, 0), attempt(os.wait)
 
 
 @probe
@@ -217,7 +221,8 @@ def limit_on_descriptors():
     listener = near.listener()
     near.connection(listener.getsockname())
     yield max(iter(lambda: attempt(os.dup, 1), "EMFILE")), libc("socket", 2, 1, 0), libc("epoll_create1", 0)
-    yield libc("accept", listener, 0, 0), libc("pipe", buffer()), libc("timerfd_create", 1, 0), libc("dup2", 1, 32)
+    yield libc("accept", listener, 0, 0), libc("pipe", buffer())
+    yield libc("timerfd_create", 1, 0), libc("dup2", 1, 32)
     yield os.close(31), libc("accept", listener, 0, 0)
 
 

@@ -97,7 +97,8 @@ def waits_end_when_data_arrives(kind):
 @on_each_source
 def waits_time_out(kind):
     file, _, _ = source(kind)
-    yield lasts(MOMENT, ready, watching(file, EPOLLIN), MOMENT), lasts(MOMENT, events, file, select.POLLIN, 20)
+    yield lasts(MOMENT, ready, watching(file, EPOLLIN), MOMENT)
+    yield lasts(MOMENT, events, file, select.POLLIN, 20)
     left, bits = longs(0, 20_000), longs(1 << file, *[0] * 15)
     yield libc("select", file + 1, bits, 0, 0, left), list(left), bits[0]
 
@@ -198,7 +199,8 @@ def a_reused_number_is_not_registered():
     old = near.udp()
     epoll, number = watching(old, EPOLLOUT), old.fileno()
     os.dup2(near.udp().fileno(), number)
-    yield ready(epoll), attempt(epoll.modify, number, EPOLLOUT), epoll.register(number, EPOLLOUT), ready(epoll)
+    yield ready(epoll), attempt(epoll.modify, number, EPOLLOUT)
+    yield epoll.register(number, EPOLLOUT), ready(epoll)
 
 
 @probe

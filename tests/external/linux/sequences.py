@@ -15,6 +15,7 @@ from probe import AT_FDCWD, attempt, libc
 
 LENGTH = 50
 NAMES = ["a", "a", "b", "b", "c", "d", "d/a", "d/e", "e"]
+WANTED = ["EPOLLIN", "EPOLLOUT", "EPOLLIN|EPOLLRDHUP", "EPOLLIN|EPOLLONESHOT"]
 SIZES = [0, 1, 7, 512, 4096, 5000]
 
 
@@ -61,7 +62,7 @@ def step_on_socket(rng, slot, datagrams):
         (6, ["send", slot, data]), (3, ["events", slot]), (1, ["error", slot]), (1, ["unread", slot]),
         (5, ["recv", slot, rng.choice([1, 4, 99]), rng.choice(["", "", "", "MSG_PEEK", "MSG_WAITALL"])]),
         (1, ["peer", slot]), (1, ["close", slot]), (2, ["epoll_wait", ""]),
-        (2, ["watch", slot, rng.choice(["EPOLLIN", "EPOLLOUT", "EPOLLIN|EPOLLRDHUP", "EPOLLIN|EPOLLONESHOT"])])]
+        (2, ["watch", slot, rng.choice(WANTED)])]
     if slot[0] == "s":
         choices += [(2, ["shutdown", slot, rng.choice(["SHUT_WR", "SHUT_WR", "SHUT_RD", "SHUT_RDWR"])]),
                     (0.7, ["reset", slot])]
@@ -160,7 +161,7 @@ class SocketCalls:
             change(descriptor, flags(select, wanted))
 
     def epoll_wait(self, _):
-        return sorted((self.watched[descriptor], event_names(mask)) for descriptor, mask in self.epoll.poll(0))
+        return sorted((self.watched[file], event_names(mask)) for file, mask in self.epoll.poll(0))
 
 
 def file_steps(rng):

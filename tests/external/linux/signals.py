@@ -10,8 +10,8 @@ import time
 from signal import SIG_BLOCK, SIGALRM, SIGUSR1
 
 from network import near, pair
-from probe import (MOMENT, attempt, buffer, caught, in_child, in_thread, lasts, libc, longs, probe, signal_set,
-                   soon, timeval, until, variants)
+from probe import (MOMENT, attempt, buffer, caught, in_child, in_thread, lasts, libc, longs, probe,
+                   signal_set, soon, timeval, until, variants)
 from tcp import PATTERN, stalled
 
 # Each of these functions returns a call that blocks, and a function that lets it finish. The latter is None

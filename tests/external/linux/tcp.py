@@ -5,15 +5,14 @@ import socket
 import struct
 import termios
 import time
-from socket import (AF_INET6, IPPROTO_IPV6, IPPROTO_TCP, IPV6_V6ONLY, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL,
-                    SHUT_RD, SHUT_RDWR, SHUT_WR, SO_RCVBUF, SO_SNDBUF, SOL_SOCKET)
+from socket import (IPPROTO_TCP, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SHUT_RD, SHUT_RDWR, SHUT_WR, SO_RCVBUF,
+                    SO_SNDBUF, SOL_SOCKET)
 
-from network import LOOPBACK, REUSEADDR, REUSEPORT, far, fill, near, needs_ipv6, pair, settle
-from probe import (TRACED, attempt, buffer, caught, host_needs, in_child, lasts, libc, network_probe, probe,
-                   soon, timeval, until, variants)
+from network import LOOPBACK, REUSEADDR, REUSEPORT, far, fill, near, pair, settle
+from probe import (attempt, buffer, caught, in_child, lasts, libc, network_probe, probe, soon, timeval,
+                   until, variants)
 
 SMALL_WINDOW = (SOL_SOCKET, SO_RCVBUF, 8192)
-DUAL_STACK = (IPPROTO_IPV6, IPV6_V6ONLY, 0)
 PATTERN = bytes(range(251)) * 4200
 
 
@@ -52,7 +51,8 @@ def after(*steps):
 
 STATES = dict(
     fresh=fresh, listening=listening, connecting=connecting, refused=refused, established=established,
-    readable=after("far.send"), fin_sent=after("near.shutdown"), fin_received=after("far.send", "far.shutdown"),
+    readable=after("far.send"), fin_sent=after("near.shutdown"),
+    fin_received=after("far.send", "far.shutdown"),
     time_wait=after("near.shutdown", "far.send", "far.close"), closed=after("far.close", "near.shutdown"),
     reset=after("far.reset"), reset_after_data=after("far.send", "far.reset"),
     closed_unread=after("near.send", "far.close"), written_after_close=after("far.close", "near.send"))
@@ -75,7 +75,8 @@ def write_when(prepare):
 def shut_down_when(prepare):
     end = prepare()
     peer = end.getpeername()
-    yield from (isinstance(peer, tuple) or peer, end.error(), end.error(), end.shutdown(SHUT_RDWR), end.events())
+    yield from (isinstance(peer, tuple) or peer, end.error())
+    yield from (end.error(), end.shutdown(SHUT_RDWR), end.events())
 
 
 @network_probe
@@ -94,7 +95,8 @@ def nonblocking_connect():
     address, client = far.listener().getsockname(), near.socket()
     client.setblocking(False)
     yield from (client.connect(address), client.events(), client.error())
-    yield from (client.connect(address), client.connect(address), client.listen(1), client.bind((LOOPBACK, 0)))
+    yield from (client.connect(address), client.connect(address))
+    yield from (client.listen(1), client.bind((LOOPBACK, 0)))
 
 
 @network_probe
@@ -337,7 +339,8 @@ def corked_data_is_sent_later():
     client.setsockopt(IPPROTO_TCP, socket.TCP_CORK, 1)
     client.send(b"a")
     client.setsockopt(IPPROTO_TCP, socket.TCP_CORK, 0)
-    yield from (server.recv(9), client.send(b"b", socket.MSG_MORE), client.send(b"c"), server.recv(2, MSG_WAITALL))
+    yield from (server.recv(9), client.send(b"b", socket.MSG_MORE))
+    yield from (client.send(b"c"), server.recv(2, MSG_WAITALL))
 
 
 @network_probe
@@ -455,7 +458,8 @@ def sendfile():
     file = os.open("file", os.O_RDWR | os.O_CREAT)
     os.pwrite(file, b"0123456789", 0)
     yield os.sendfile(client.fileno(), file, 7, 9), os.sendfile(client.fileno(), file, None, 2)
-    yield os.lseek(file, 0, os.SEEK_CUR), os.sendfile(client.fileno(), file, 10, 1), server.recv(5, MSG_WAITALL)
+    yield os.lseek(file, 0, os.SEEK_CUR)
+    yield os.sendfile(client.fileno(), file, 10, 1), server.recv(5, MSG_WAITALL)
 
 
 @network_probe
@@ -466,45 +470,3 @@ def splice():
     yield libc("splice", client, 0, writer, 0, 9, 0), libc("splice", reader, 0, client, 0, 9, 0)
     settle()
     yield server.take()
-
-
-def ipv6_listener(host, address, *options):
-    needs_ipv6()
-    listener = host.socket(*options, family=AF_INET6)
-    if not TRACED:  # Nothing outside the host may reach a listener on the wildcard address.
-        host_needs(listener.setsockopt(SOL_SOCKET, socket.SO_BINDTODEVICE, b"lo") is None, "SO_BINDTODEVICE")
-    listener.bind((address, 0))
-    return listener, listener.getsockname()[1]
-
-
-@network_probe
-def dual_stack_listener():
-    listener, port = ipv6_listener(far, "::", DUAL_STACK)
-    yield listener.getsockname()[0], far.socket().bind((far.address, port)), listener.listen(1)
-    client, server = near.connection((far.address, port)), listener.accept()
-    listener.close()
-    yield server.getpeername() == ("::ffff:" + near.address, client.getsockname()[1], 0, 0)
-    yield server.getsockname()[0] == "::ffff:" + far.address, client.send(b"x"), server.take()
-
-
-@probe
-def ipv6_only_leaves_the_ipv4_port_free():
-    _, port = ipv6_listener(near, "::", (IPPROTO_IPV6, IPV6_V6ONLY, 1))
-    yield near.socket().bind((LOOPBACK, port)), near.socket(family=AF_INET6).bind(("::1", port))
-
-
-@probe
-def ipv6_loopback():
-    listener, port = ipv6_listener(near, "::1")
-    client = near.socket(family=AF_INET6)
-    yield client.getsockname(), listener.listen(1), client.connect(("::1", port))
-    server = listener.accept()
-    yield server.getpeername()[0], server.getsockname()[0], client.send(b"x"), server.take()
-
-
-@network_probe
-def mapped_address():
-    needs_ipv6()
-    listener, client = far.listener(), near.socket(DUAL_STACK, family=AF_INET6)
-    yield client.connect(("::ffff:" + far.address, listener.getsockname()[1]))
-    yield client.getsockname()[0] == "::ffff:" + near.address, listener.accepted_address()[0] == near.address

@@ -3,9 +3,9 @@ import ctypes
 import os
 import socket
 import struct
-from socket import AF_INET6, IPPROTO_IP, MSG_DONTWAIT, MSG_PEEK, SOCK_DGRAM, SOL_SOCKET
+from socket import IPPROTO_IP, MSG_DONTWAIT, MSG_PEEK, SOCK_DGRAM, SOL_SOCKET
 
-from network import LOOPBACK, REUSEADDR, REUSEPORT, far, near, needs_ipv6, settle, udp_pair
+from network import REUSEADDR, REUSEPORT, far, near, settle, udp_pair
 from probe import buffer, host_needs, lasts, libc, longs, network_probe, probe, timeval, variants
 
 IP_PKTINFO, SO_TIMESTAMP, SO_TIMESTAMPNS, UDP_SEGMENT, MSG_WAITFORONE = 8, 29, 35, 103, 0x10000
@@ -46,7 +46,8 @@ def truncation():
     for _ in range(3):
         sender.send(b"abcdef")
     yield receiver.recvmsg(2, 0, MSG_PEEK)[:3], receiver.recvmsg(3)[:3]
-    yield libc("recv", receiver, buffer(), 1, socket.MSG_TRUNC), libc("recv", receiver, 0, 0, 0), receiver.take()
+    yield libc("recv", receiver, buffer(), 1, socket.MSG_TRUNC)
+    yield libc("recv", receiver, 0, 0, 0), receiver.take()
 
 
 @network_probe
@@ -173,10 +174,12 @@ class Messages:
     def __init__(self, *contents):
         self.buffers = [ctypes.create_string_buffer(data, len(data)) for data in contents]
         self.vectors = [longs(ctypes.addressof(data), len(data)) for data in self.buffers]
-        self.array = longs(*[word for io in self.vectors for word in (0, 0, ctypes.addressof(io), 1, 0, 0, 0, 0)])
+        headers = [(0, 0, ctypes.addressof(vector), 1, 0, 0, 0, 0) for vector in self.vectors]
+        self.array = longs(*sum(headers, ()))
 
     def results(self):
-        return [(data.raw, self.array[8 * at + 6], self.array[8 * at + 7]) for at, data in enumerate(self.buffers)]
+        """Returns the contents, the flags and the length of each message."""
+        return list(zip([data.raw for data in self.buffers], self.array[6::8], self.array[7::8]))
 
 
 @network_probe
@@ -194,21 +197,3 @@ def several_messages_in_one_call():
     peer.sendto(b"a", end.getsockname())
     peer.soon("sendto", b"b", end.getsockname())
     yield libc("recvmmsg", end, received.array, 2, 0, 0)
-
-
-@probe
-def ipv6_loopback():
-    needs_ipv6()
-    receiver, sender = (near.socket(kind=SOCK_DGRAM, family=AF_INET6) for _ in range(2))
-    yield receiver.bind(("::1", 0)), sender.bind(("::1", 0)), sender.sendto(b"x", receiver.getsockname())
-    yield receiver.recvfrom(9) == (b"x", sender.getsockname()), receiver.getsockname()[0]
-
-
-@probe
-def mapped_address():
-    needs_ipv6()
-    receiver = near.socket((socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0), kind=SOCK_DGRAM, family=AF_INET6)
-    sender = near.udp()
-    yield receiver.bind(("::ffff:" + LOOPBACK, 0)), sender.sendto(b"x", (LOOPBACK, receiver.getsockname()[1]))
-    source = receiver.recvfrom(9)[1]
-    yield source[0], receiver.sendto(b"y", source), sender.take()
