@@ -234,6 +234,14 @@ def signal_to_a_group(number):
 
 
 @probe
+def signal_to_a_zombie():
+    child = in_child(lambda: os.setpgid(0, 0))
+    os.waitid(os.P_PID, child, os.WEXITED | os.WNOWAIT)
+    yield attempt(os.kill, child, 0), attempt(os.killpg, child, signal.SIGKILL)
+    yield os.wait()[1], attempt(os.kill, child, 0)
+
+
+@probe
 def a_broken_connection_kills_by_default():
     client, _ = pair()
     client.shutdown(socket.SHUT_WR)
