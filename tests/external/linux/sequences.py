@@ -50,8 +50,11 @@ def socket_steps(rng):
         elif with_tcp and rng.random() < 0.03:
             yield [rng.choice(["events", "events", "close"]), rng.choice(listeners)]
         else:
-            slot = rng.choice(streams[-4:] * 2 + datagrams)
-            yield step_on_socket(rng, slot, datagrams)
+            slot = rng.choice(streams[-4:] * 2 + datagrams or listeners)
+            step = step_on_socket(rng, slot, datagrams) if slot[0] != "l" else ["events", slot]
+            if step[0] in ("close", "reset") and slot in streams:
+                streams.remove(slot)
+            yield step
     for slot in streams + datagrams:
         yield from (["events", slot], ["recv", slot, 99, ""], ["error", slot])
 
@@ -165,6 +168,9 @@ class SocketCalls:
 
 
 def file_steps(rng):
+    yield ["mkdir", "d"]
+    for slot in range(3):
+        yield ["open", slot, rng.choice(["a", "b", "d/a"]), "O_RDWR|O_CREAT"]
     for _ in range(LENGTH):
         slot, name, other = rng.randrange(3), rng.choice(NAMES), rng.choice(NAMES)
         size, offset = rng.choice(SIZES), rng.choice(SIZES)
