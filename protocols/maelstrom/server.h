@@ -61,9 +61,10 @@ inline constexpr std::string_view kClientMessages = "client_messages";
 /// The timer that fires when the program has started, and sends it `init`.
 struct Initialise {};
 
-class Server final : public Process<Server, Line, Initialise, InitOverdue, programs::Wake,
-                                    Processed, ProgramSynced, SyncFailed, programs::Said>,
-                     public programs::Host {
+class Server final
+    : public Process<Server, Line, Initialise, InitOverdue, programs::Wake, Processed,
+                     ProgramSynced, SyncFailed, programs::Said, WallClockJumped>,
+      public programs::Host {
  public:
   Server() : Host(kLongestLogLine) {}
   void configure(const Parameters& parameters) { parameters_ = parameters; }

@@ -1,2 +1,1 @@
-seedbed_protocol(servers SOURCES adapter.cpp cluster.cpp host.cpp launch.cpp protocol.cpp server.cpp
-                                 tcp.cpp)
+seedbed_protocol(servers SOURCES adapter.cpp cluster.cpp host.cpp launch.cpp protocol.cpp server.cpp)

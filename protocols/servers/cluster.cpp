@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/external/machine/segment.h"
+#include "sim/external/net/address.h"
 #include "sim/interfaces/adapter.h"
 
 namespace seedbed::servers {

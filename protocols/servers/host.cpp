@@ -8,7 +8,6 @@ namespace seedbed::servers {
 
 void Host::deploy(const Deployment& deployment) {
   cluster_ = {deployment.nodes, deployment.servers, deployment.clients};
-  tcp_ = Tcp(cluster_, parameters_.split);
 }
 
 // --- The program
@@ -39,37 +38,27 @@ bool Host::has_exited(Context& ctx) const {
 // --- The network
 
 void Host::send_traffic(Context& ctx) {
-  for (external::Segment& out : ProgramNode(ctx)->take_segments()) {
-    on_segment(ctx, out);
-    if (out.kind != external::Segment::kDatagram) {
-      tcp_.send(ctx, out);
-    } else if (const auto peer = cluster_.find(out.to.ip)) {
-      ctx.send_unsynced(
-          *peer, ip::Datagram{
-                     {out.from.ip, out.from.port}, {out.to.ip, out.to.port}, std::move(out.bytes)});
+  constexpr Duration kRefusal = 20_us;  // For a connection to an address that no machine has.
+  for (ip::Packet& packet : ProgramNode(ctx)->take_packets()) {
+    const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
+    if (segment != nullptr && segment->is_retransmission) ctx.count("retransmissions");
+    else on_packet(ctx, packet);
+    if (const auto peer = cluster_.find(ip::destination_of(packet).address)) {
+      std::visit([&](auto& content) { ctx.send_unsynced(*peer, std::move(content)); }, packet);
+    } else if (segment != nullptr && segment->kind == ip::Segment::Kind::kOpen) {
+      ctx.after(kRefusal, ip::response_to(*segment, ip::Segment::Kind::kReset));
     }
   }
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
-  bool wakes = false;
-  for (const external::Segment& next : tcp_.receive(ctx, segment)) {
-    wakes |= ProgramNode(ctx)->deliver(next);
-  }
-  wakes ? run(ctx) : send_traffic(ctx);
+  ProgramNode(ctx)->deliver(segment);
+  run(ctx);
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
-  const bool wakes = ProgramNode(ctx)->deliver({.kind = external::Segment::kDatagram,
-                                                .from = {datagram.from.address, datagram.from.port},
-                                                .to = {datagram.to.address, datagram.to.port},
-                                                .bytes = datagram.bytes});
-  wakes ? run(ctx) : send_traffic(ctx);
-}
-
-void Host::on(Context& ctx, const Retransmit& timer) {
-  if (tcp_.retransmit(ctx, timer)) return;
-  if (ProgramNode(ctx)->time_out(timer.connection, timer.is_opener)) run(ctx);
+  ProgramNode(ctx)->deliver(datagram);
+  run(ctx);
 }
 
 }  // namespace seedbed::servers

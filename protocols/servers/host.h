@@ -3,7 +3,7 @@
 
 #include "protocols/servers/cluster.h"
 #include "protocols/servers/parameters.h"
-#include "protocols/servers/tcp.h"
+#include "sim/interfaces/packets.h"
 #include "sim/programs/host.h"
 #include "sim/protocol/protocol.h"
 #include "sim/protocol/server_journal.h"
@@ -18,8 +18,6 @@ class Host : public programs::Host {
   using programs::Host::on;
   void on(Context& ctx, const Envelope&, const ip::Segment& segment);
   void on(Context& ctx, const Envelope&, const ip::Datagram& datagram);
-  void on(Context& ctx, const Retransmit& timer);
-  void on(Context& ctx, const AckDue& timer) { tcp_.acknowledge(ctx, timer); }
 
  protected:
   Host() : programs::Host(kLongestLogLine) {}
@@ -30,11 +28,10 @@ class Host : public programs::Host {
   /// Starts the node's server or adapter, after killing the one that is running.
   void launch(Context& ctx);
 
-  virtual void on_segment(Context&, const external::Segment&) {}
+  virtual void on_packet(Context&, const ip::Packet&) {}
 
   Parameters parameters_;
   Cluster cluster_;
-  Tcp tcp_;
 
  private:
   static constexpr std::size_t kLongestLogLine = 4'000;
@@ -48,7 +45,7 @@ class Host : public programs::Host {
 
 /// The base of a process that is a Host and handles `More` besides.
 template <class Derived, class... More>
-using HostProcess = Process<Derived, ip::Segment, ip::Datagram, Retransmit, AckDue, programs::Wake,
+using HostProcess = Process<Derived, ip::Segment, ip::Datagram, programs::Wake, WallClockJumped,
                             ProgramSynced, SyncFailed, programs::Said, More...>;
 
 }  // namespace seedbed::servers

@@ -124,7 +124,9 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
                     .ip = cluster.ip_of(node),
                     .hosts = cluster.hosts(),
                     .scenario = mount_scenario(words),
-                    .processors = processors};
+                    .processors = processors,
+                    .seed = seed,
+                    .split = parameters.split};
   external::ProgramOptions& program = launch.program;
   // The shell finds the program on the machine's PATH, and logs why it cannot be started.
   program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};

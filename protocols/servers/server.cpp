@@ -77,13 +77,16 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   }
 }
 
-void Server::on_segment(Context& ctx, const external::Segment& segment) {
-  const auto peer = cluster_.find(segment.to.ip);
+void Server::on_packet(Context& ctx, const ip::Packet& packet) {
+  const auto peer = cluster_.find(ip::destination_of(packet).address);
   if (!peer) return;
   ServerRecord& record = server_journal(ctx).of(ctx.self());
+  const bool has_data =
+      std::visit([](const auto& content) { return !content.bytes.empty(); }, packet);
+  const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
   if (peer->node.value > cluster_.servers) {
-    if (!segment.bytes.empty()) record.last_response = ctx.true_now();
-  } else if (segment.kind == external::Segment::kOpen || !segment.bytes.empty()) {
+    if (has_data) record.last_response = ctx.true_now();
+  } else if (has_data || (segment != nullptr && segment->kind == ip::Segment::Kind::kOpen)) {
     record.has_called_peers = true;
   }
 }

@@ -35,12 +35,12 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>
   std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
   std::uint64_t epoch() const override { return announced_at_; }
-  void describe(auto& d) const { d("running", is_running())("connections", tcp_.connections()); }
+  void describe(auto& d) const { d("running", is_running()); }
 
  private:
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
-  void on_segment(Context& ctx, const external::Segment& segment) override;
+  void on_packet(Context& ctx, const ip::Packet& packet) override;
   void on_exit(Context& ctx, int status) override;
   /// Describes an end at the present time.
   ServerExit exit_now(Context& ctx, std::string how) const;

@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/chaos/common_fields.h"
+#include "sim/world/clock_jump.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -54,7 +55,7 @@ void end_clock_fault(World& world, const UnderWay& under_way) {
 void begin_clock_jump(World& world, Firing& firing) {
   for (const NodeId n : hit_living(world, firing)) {
     const Duration by = pick(hash_of(firing.rng.next(), n.value), firing.fault.by);
-    world.jump_wall_clock(n, by);
+    step_wall_clock(world, n, by);
     firing.record.detail += (firing.record.detail.empty() ? "" : " ") + to_text(by);
     if (firing.record.on.size() == 1) firing.exact.by = {by, by};
   }

@@ -27,8 +27,20 @@ std::string payload_text(std::string_view bytes) {
 
 }  // namespace
 
+Segment response_to(const Segment& segment, Segment::Kind kind) {
+  return {.kind = kind,
+          .from = segment.to,
+          .to = segment.from,
+          .connection = segment.connection,
+          .acceptance = segment.acceptance,
+          .number = segment.received,
+          .from_opener = !segment.from_opener,
+          .bytes = {}};
+}
+
 std::string brief_text(const Segment& segment) {
-  constexpr std::string_view kKinds[] = {"SYN", "SYN-ACK", "", "FIN", "RST", "window update"};
+  constexpr std::string_view kKinds[] = {"SYN", "SYN-ACK",       "", "FIN",
+                                         "RST", "window update", "", "probe"};
   const std::string ports = fmt::format("{} > {}", segment.from.port, segment.to.port);
   if (segment.kind == Segment::Kind::kAck) {
     return fmt::format("{} ACK of #{}", ports, segment.received - 1);
@@ -41,6 +53,9 @@ std::string brief_text(const Segment& segment) {
 }
 
 std::string brief_text(const Datagram& datagram) {
+  if (datagram.kind == Datagram::Kind::kRefusal) {
+    return fmt::format("{} > {}, port unreachable", datagram.from.port, datagram.to.port);
+  }
   return fmt::format("{} > {}, {}", datagram.from.port, datagram.to.port,
                      payload_text(datagram.bytes));
 }

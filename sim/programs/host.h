@@ -2,7 +2,8 @@
 // each one handles its traffic, its log, its next wake-up and its exit. The process models the
 // kernel, so it lives on when the program is killed or exits.
 //
-// A derived process lists Wake, ProgramSynced, SyncFailed and Said, and has `using Host::on`.
+// A derived process lists Wake, WallClockJumped, ProgramSynced, SyncFailed and Said, and has
+// `using Host::on`.
 #pragma once
 
 #include <cstddef>
@@ -14,6 +15,7 @@
 #include "sim/programs/log.h"
 #include "sim/protocol/observations.h"
 #include "sim/protocol/program_node.h"
+#include "sim/world/clock_jump.h"
 
 namespace seedbed::programs {
 
@@ -23,6 +25,7 @@ struct Wake {};
 class Host {
  public:
   void on(Context& ctx, const Wake&) { run(ctx); }
+  void on(Context& ctx, const WallClockJumped&) { run(ctx); }
   void on(Context& ctx, const ProgramSynced& synced);
   void on(Context& ctx, const SyncFailed& failed);
   void on(Context&, const Said&) {}

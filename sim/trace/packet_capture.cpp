@@ -7,7 +7,7 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::uint8_t kProtocolTcp = 6, kProtocolUdp = 17;
+constexpr std::uint8_t kProtocolIcmp = 1, kProtocolTcp = 6, kProtocolUdp = 17;
 constexpr std::size_t kIpHeader = 20, kUdpHeader = 8;
 constexpr std::size_t kLargestPacket = 65'535;
 
@@ -30,7 +30,7 @@ void put_checksum(std::string_view prefix, std::string& bytes, std::size_t offse
   bytes.replace(offset, 2, checksum);
 }
 
-/// Completes the checksum of a TCP or UDP `body`, and puts an IPv4 header before it.
+/// Completes the checksum of `body`, and puts an IPv4 header before it.
 std::string ip_packet(ip::Endpoint from, ip::Endpoint to, std::uint8_t protocol, std::string body) {
   std::string addresses;
   put_number(addresses, from.address, 4);
@@ -38,7 +38,8 @@ std::string ip_packet(ip::Endpoint from, ip::Endpoint to, std::uint8_t protocol,
   std::string pseudo_header = addresses;
   put_number(pseudo_header, protocol, 2);
   put_number(pseudo_header, body.size(), 2);
-  put_checksum(pseudo_header, body, protocol == kProtocolTcp ? 16 : 6);
+  if (protocol == kProtocolIcmp) put_checksum("", body, 2);
+  else put_checksum(pseudo_header, body, protocol == kProtocolTcp ? 16 : 6);
 
   std::string header;
   put_number(header, 0x4500, 2);  // Version 4, without options.
@@ -53,6 +54,12 @@ std::string ip_packet(ip::Endpoint from, ip::Endpoint to, std::uint8_t protocol,
 }
 
 std::string udp_packet(const ip::Datagram& datagram) {
+  if (datagram.kind == ip::Datagram::Kind::kRefusal) {
+    std::string header;
+    put_number(header, 0x0303'0000'0000'0000, 8);  // Port unreachable. The refused headers follow.
+    return ip_packet(datagram.from, datagram.to, kProtocolIcmp,
+                     header + udp_packet({datagram.to, datagram.from, ""}));
+  }
   const std::string bytes = datagram.bytes.substr(0, kLargestPacket - kIpHeader - kUdpHeader);
   std::string header;
   put_number(header, datagram.from.port, 2);
@@ -73,6 +80,7 @@ std::uint8_t tcp_flags(const ip::Segment& segment) {
     case Kind::kClose: return kFin | kAck;
     case Kind::kReset: return segment.received > 0 ? kRst | kAck : kRst;
     case Kind::kWindow:
+    case Kind::kProbe:
     case Kind::kAck: break;
   }
   return kAck;
@@ -113,9 +121,7 @@ std::string PacketCapture::tcp_packet(const ip::Segment& segment) {
   const std::uint8_t flags = tcp_flags(segment);
   std::vector<std::uint32_t>& own = sequence_numbers(segment, segment.from_opener);
   const std::vector<std::uint32_t>& peer = sequence_numbers(segment, !segment.from_opener);
-  const bool is_numbered =
-      segment.kind != ip::Segment::Kind::kAck && segment.kind != ip::Segment::Kind::kReset;
-  if (is_numbered && segment.number + 1 == own.size()) {
+  if (ip::is_numbered(segment) && segment.number + 1 == own.size()) {
     const std::size_t length = (flags & (kSyn | kFin)) != 0 ? 1 : segment.bytes.size();
     own.push_back(own.back() + static_cast<std::uint32_t>(length));
   }

@@ -2,6 +2,7 @@
 // A change of rate moves every timer of that node: it waits for a reading of its clock.
 #include <algorithm>
 
+#include "sim/world/clock_jump.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -89,7 +90,7 @@ void ClockRates::ask_for_time(World& w, NodeId n, Pace& pace) {
       hash_of(w.config_.seed ^ kPoll, n.value, static_cast<std::uint64_t>(w.now().count()));
   const Duration off = w.clock(n).wall(w.now()) - w.now() + pick(draw, {-ntp.error, ntp.error});
   if (off > ntp.step || off < -ntp.step) {
-    w.jump_wall_clock(n, -off);
+    step_wall_clock(w, n, -off);
     pace.slew_ppb = 0;
     return;
   }

@@ -19,7 +19,6 @@ done < <(grep -o 'SEEDBED_[A-Z_]*=' tests/CMakeLists.txt | sort -u)
 # group_of FILE: sets `group`. The files of a group include much the same headers.
 group_of() {
   case $1 in
-    sim/external/tracer/*) group=tracer ;;
     sim/base/* | sim/external/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
     sim/check/handled_event.h | sim/check/periodic_timer.h) group=invariants ;;
     sim/check/* | sim/lib/schema/*) group=checks ;;
