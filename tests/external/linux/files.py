@@ -187,7 +187,12 @@ def modes():
     yield [stat.filemode(os.stat(name).st_mode) for name in ("file", "d")]
     yield os.chmod(file, 0o400), stat.filemode(os.stat("file").st_mode), os.write(file, b"x")
     yield os.access("file", os.X_OK), os.chown("file", os.getuid(), os.getgid())
-    yield attempt(os.chown, file, 0, 0)
+
+
+@probe
+def giving_a_file_away():
+    host_needs(os.getuid() != 0, "a user other than root")
+    yield attempt(os.chown, created(), 0, 0)
 
 
 @probe

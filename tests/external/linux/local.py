@@ -214,9 +214,15 @@ def system_v_memory():
 
 
 @probe
+def raising_a_hard_limit():
+    resource.setrlimit(resource.RLIMIT_NOFILE, (32, 64))
+    yield libc("setrlimit", 7, struct.pack("ll", 32, 65))
+
+
+@probe
 def limit_on_descriptors():
     resource.setrlimit(resource.RLIMIT_NOFILE, (32, 64))
-    yield resource.getrlimit(resource.RLIMIT_NOFILE), libc("setrlimit", 7, struct.pack("ll", 32, 65))
+    yield resource.getrlimit(resource.RLIMIT_NOFILE)
     yield os.waitpid(in_child(lambda: os._exit(resource.getrlimit(resource.RLIMIT_NOFILE)[0])), 0)[1] >> 8
     listener = near.listener()
     near.connection(listener.getsockname())
