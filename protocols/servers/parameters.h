@@ -64,8 +64,8 @@ struct Parameters {
       1_s, kNotDrawn)
         .known_as("go_monitor_sleep");
     p("lane", go_direct_io,
-      "whether Go programs read and write sockets without stopping, which is faster but makes a "
-      "reset read as the end of the file")
+      "whether Go programs read and write sockets without stopping, which is faster but hides "
+      "these calls from --syscalls")
         .known_as("go_direct_io");
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
     p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
