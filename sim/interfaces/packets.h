@@ -43,6 +43,7 @@ struct Datagram {
   Endpoint to;
   std::string bytes;
   Kind kind = Kind::kPlain;
+  std::uint8_t hop_limit = 64, traffic_class = 0;  // In IPv4, the time to live and type of service.
 };
 
 using Packet = std::variant<Segment, Datagram>;
