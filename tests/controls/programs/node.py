@@ -34,6 +34,8 @@ class Node:
             self.responses[request_id] = self.services.apply(request)
             intact += len(line)
         self.log.truncate(intact)
+        with open(self.log.name, "r+b") as again:  # A failed sync has marked its pages as clean.
+            again.write(os.pread(self.log.fileno(), intact, 0))
         os.fsync(self.log.fileno())
         folder = os.open(".", os.O_RDONLY)
         os.fsync(folder)

@@ -129,7 +129,7 @@ class Naming:
     def persist(self):
         if not self.durable:
             self.durable = True
-            for other in self.needs:
+            for other in self.needs if STRICT else namings[:namings.index(self)]:
                 other.persist()
 
 
