@@ -7,6 +7,7 @@ import resource
 import socket
 import stat
 import struct
+import threading
 import time
 from socket import AF_UNIX, MSG_DONTWAIT, SOCK_DGRAM, SOCK_SEQPACKET, SOCK_STREAM, SOL_SOCKET
 
@@ -246,3 +247,50 @@ def system_files():
     for path in "sys/net/core/somaxconn", "sys/vm/overcommit_memory", "sys/fs/file-max", "uptime", "loadavg":
         yield float(open("/proc/" + path).read().split()[0]) >= 0
     yield open("/proc/meminfo").read().split()[0]
+
+
+def open_socket_pair():
+    return [end.detach() for end in socket.socketpair()]
+
+
+@variants(probe, pipe=os.pipe, socket=open_socket_pair)
+def close_during_a_read(open_ends):
+    """The call continues with its file, although the number now refers to another one."""
+    (reader, writer), (other_reader, other_writer), got = open_ends(), open_ends(), []
+    os.write(other_writer, b"other")
+    thread = threading.Thread(target=lambda: got.append(os.read(reader, 9)))
+    thread.start()
+    time.sleep(10 * MOMENT)
+    os.dup2(other_reader, reader)
+    os.write(writer, b"own")
+    thread.join()
+    yield got
+
+
+@probe
+def robust_mutex_of_a_killed_process():
+    memory, attributes = mmap.mmap(-1, 4096), buffer()
+    mutex, (locked, tell) = (ctypes.c_char * 64).from_buffer(memory), os.pipe()
+    LIBC.pthread_mutexattr_setpshared(attributes, 1)
+    LIBC.pthread_mutexattr_setrobust(attributes, 1)
+    LIBC.pthread_mutex_init(mutex, attributes)
+    child = in_child(lambda: (LIBC.pthread_mutex_lock(mutex), os.write(tell, b"x"), time.sleep(100)))
+    os.read(locked, 1)
+    soon(os.kill, child, 9)
+    yield LIBC.pthread_mutex_lock(mutex)
+
+
+@probe
+def record_locks_in_a_cycle():
+    """One of the two processes gets EDEADLK, and the other one then gets its lock."""
+    file, (locked, tell) = os.open("locks", os.O_RDWR | os.O_CREAT), os.pipe()
+
+    def lock(byte):
+        return attempt(fcntl.lockf, file, fcntl.LOCK_EX, 1, byte) == "EDEADLOCK"
+
+    lock(0)
+    child = in_child(lambda: (lock(1), os.write(tell, b"x"), os._exit(lock(0))))
+    os.read(locked, 1)
+    is_refused = lock(1)
+    os.close(file)
+    yield is_refused + (os.waitpid(child, 0)[1] >> 8)
