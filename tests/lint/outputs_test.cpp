@@ -17,9 +17,9 @@ using FileWrites = std::map<std::string, int>;
 
 /// Counts the names that create, change or remove a file.
 FileWrites file_writes_in(const Source& source) {
-  static const std::set<std::string> kNames = {"ofstream", "fstream",    "filebuf", "output_file",
-                                               "O_WRONLY", "O_RDWR",     "O_CREAT", "O_TRUNC",
-                                               "NodeLogs", "DataFolders"};
+  static const std::set<std::string> kNames = {
+      "ofstream", "fstream", "filebuf",  "output_file", "O_WRONLY",   "O_RDWR",
+      "O_CREAT",  "O_TRUNC", "NodeLogs", "DataFolders", "SyscallLogs"};
   static const std::set<std::string> kFunctions = {"write_file",       "fopen",
                                                    "freopen",          "creat",
                                                    "mkstemp",          "mkdir",
@@ -55,19 +55,17 @@ FileWrites file_writes_in(const Source& source) {
 
 TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   // These implement the outputs, or write to paths that the commands below have opened.
-  const std::set<std::string> writers = {"tools/cli/commands/outputs",
-                                         "tools/cli/text/output_file",
-                                         "tools/cli/text/node_logs",
-                                         "tools/cli/text/data_folders",
-                                         "sim/host/errors",
-                                         "sim/host/stored_runs",
-                                         "sim/host/sweep",
-                                         "sim/explore/result_store"};
+  const std::set<std::string> writers = {
+      "tools/cli/commands/outputs",  "tools/cli/text/output_file",
+      "tools/cli/text/node_logs",    "tools/cli/text/syscall_logs",
+      "tools/cli/text/data_folders", "sim/host/errors",
+      "sim/host/stored_runs",        "sim/host/sweep",
+      "sim/explore/result_store"};
   const std::map<std::string, FileWrites> expected = {
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
-      {"tools/cli/commands/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}}},
+      {"tools/cli/commands/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
       {"tools/cli/commands/sweep.cpp", {{"run_sweep", 1}}}};
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
