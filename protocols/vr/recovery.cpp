@@ -20,6 +20,18 @@ void Replica::remember(const Lives& lives) {
   for (std::uint32_t id = 1; id < lives.size(); ++id) remember({id}, lives[id]);
 }
 
+/// Before a disk was lost, an incarnation may have announced a higher number than the current one,
+/// and crashed before it recovered. If that announcement arrives late, the others ignore this
+/// replica's votes, so it votes under the higher number. It first waits until a majority knows that
+/// number, which forces its next incarnation to choose a still higher one.
+void Replica::adopt_higher_life(NodeId witness, const Nonce& life) {
+  if (life <= lives_[self_.value]) return;
+  higher_lives_[witness.value] = life;
+  std::size_t witnesses = 0;
+  for (const auto& [node, known] : higher_lives_) witnesses += known == life ? 1U : 0U;
+  if (witnesses + 1 >= quorums_.majority) lives_[self_.value] = life;
+}
+
 /// Its number is on the disk before anybody hears of it.
 void Replica::begin_life(Context& ctx, std::uint64_t number, bool fresh) {
   life_ = {{number, ctx.rng().next()}, fresh};

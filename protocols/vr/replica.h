@@ -174,6 +174,7 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   // recovery.cpp
   void remember(NodeId replica, const Nonce& life);
   void remember(const Lives& lives);
+  void adopt_higher_life(NodeId witness, const Nonce& life);
   void begin_life(Context& ctx, std::uint64_t number, bool fresh);
   void ask_who_i_was(Context& ctx);
   void try_to_recover(Context& ctx);
@@ -226,13 +227,14 @@ class Replica : public Process<Replica, Prepare, PrepareOk, Commit, StartViewCha
   ServerSet no_earlier_life_;  // who says so of us, ...
   ServerSet witnesses_;        // ... and has forgotten nothing
   FlatMap<std::uint32_t, RecoveryResponse> responses_;
+  FlatMap<std::uint32_t, Nonce> higher_lives_;  // By node id, the number under which it knows us.
 
   std::optional<Transfer> transfer_;
   /// Heartbeats since something came of what we repeat to each, or ask of all (our own place). A
   /// slow link must not fill up with what it is slow to carry.
   std::vector<std::uint32_t> beats_;
   TimerId view_timer_;
-  SEEDBED_IDENTITY(28);
+  SEEDBED_IDENTITY(29);
 };
 
 }  // namespace seedbed::vr

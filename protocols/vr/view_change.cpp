@@ -33,6 +33,7 @@ void Replica::ask_for_view(Context& ctx) {
 void Replica::on(Context& ctx, const Envelope& from, const StartViewChange& m) {
   if (!takes_part()) return;
   remember(m.lives);
+  adopt_higher_life(from.from.node, m.lives[self_.value]);
   if (m.view > view_) begin_view_change(ctx, m.view);
   if (m.view != view_ || status_ != Status::kViewChange) return;
   asked_by_[from.from.node.value] = m.lives[from.from.node.value];
