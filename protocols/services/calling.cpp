@@ -136,13 +136,15 @@ void Instance::on(Context&, const Envelope& from, const Load& m) {
 }
 
 /// The instance may be gone, so the connections to it are closed, and it counts as the most loaded
-/// until it reports its load again.
+/// until it reports its load again. Connections that were closed earlier now avoid this instance
+/// instead of their last peer, or each of them could fail another trial call of a breaker.
 void Instance::on(Context& ctx, const TimedOut& m) {
   ctx.count("timeouts");
   const Attempt& attempt = attempts_.at(m.attempt);
   Callee& callee = callees_[attempt.callee];
   for (Connection& connection : callee.connections) {
     if (connection.instance == attempt.instance) connection.is_open = false;
+    if (!connection.is_open) connection.instance = attempt.instance;
   }
   if (!callee.loads.empty()) callee.loads[attempt.instance] = std::ranges::max(callee.loads) + 1;
   end_attempt(ctx, m.attempt, Outcome::kFailed);

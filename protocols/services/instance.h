@@ -69,7 +69,7 @@ class Instance : public Process<Instance, Call, Answer, Worked, TimedOut, Retry,
 
   /// A persistent connection (layer 4).
   struct Connection {
-    std::optional<std::uint32_t> instance;  // its current or last peer
+    std::optional<std::uint32_t> instance;  // its peer; if closed, the instance to avoid
     bool is_open = false;
   };
   /// A service that this instance calls. Its instances are numbered from 0.
