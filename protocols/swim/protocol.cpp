@@ -105,9 +105,15 @@ std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/
   return "";
 }
 
-/// A member replies without waiting for another one, so it only has to restart.
-std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
-  return world.disk.restart + slowest_message(world);
+/// A member replies at once, but its view contains a lost member until a probe has failed and the
+/// suspicion has expired. The time covers both for a small group.
+std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
+  constexpr std::uint32_t kMembers = 10;
+  constexpr std::int64_t kProbes = 4;
+  const auto p = bind_parameters<Parameters>(values);
+  const Duration slowest_probe = p.period * (p.lha_probe ? p.most_health + 1 : 1);
+  return world.disk.restart + slowest_message(world) + slowest_probe * kProbes +
+         longest_suspicion(p, kMembers);
 }
 
 constexpr std::array kTopics = {
