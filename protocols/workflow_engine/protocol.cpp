@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "protocols/workflow_engine/rule_invariants.h"
 #include "sim/chaos/fault.h"
 #include "sim/workload/config.h"
+#include "sim/workload/workflow_client.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::workflow_engine {
@@ -186,6 +188,11 @@ void deploy(ProcessBase& process, const Deployment& deployment) {
   if (server != nullptr) server->use(deployment.workload->workflow.workflow);
 }
 
+std::shared_ptr<const ProcessBase> make_engine_client(std::shared_ptr<const ClientPlan> plan,
+                                                      std::uint32_t number) {
+  return std::make_shared<const WorkflowClient>(std::move(plan), number, kEngine);
+}
+
 /// A node cannot detect that its disk has silently lost acknowledged writes.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies,
                                                 &faults::kLoseTail};
@@ -220,6 +227,7 @@ constinit const Protocol kProtocol = {
     .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
+    .client = make_engine_client,
 };
 
 }  // namespace seedbed::workflow_engine

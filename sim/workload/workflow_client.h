@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <utility>
 
 #include "sim/interfaces/workflow.h"
 #include "sim/workload/client.h"
@@ -21,7 +23,11 @@ class WorkflowClient
     : public ClientDriver<WorkflowClient, WorkflowAttempt, workflow::Ended, workflow::Redirected,
                           AskAgain> {
  public:
-  using ClientDriver::ClientDriver;
+  /// If one server runs all sagas, the others only redirect. `engine` is then that server, to
+  /// which the client changes at its first retry, because its home may be gone.
+  WorkflowClient(std::shared_ptr<const ClientPlan> plan, std::uint32_t number,
+                 NodeId engine = kNobody)
+      : ClientDriver(std::move(plan), number), engine_(engine) {}
   using ClientDriver::on;
 
   void issue(Context& ctx);
@@ -34,6 +40,7 @@ class WorkflowClient
   workflow::Order draw_order() const;
   void ask(Context& ctx, std::uint64_t sequence);
 
+  NodeId engine_;
   NodeId home_;  // of all sagas, if there is one; nobody: home_of
 };
 
