@@ -91,15 +91,8 @@ std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& worl
   return world.disk.restart + 500_ms;
 }
 
-/// A user does not move to another device, and `recovery` needs half of all requests to succeed.
-std::string cannot_recover(const World& world) {
-  const std::uint32_t users = world.nodes() - world.servers();
-  std::uint32_t stranded = 0;
-  for (std::uint32_t i = 0; i < users; ++i) {
-    stranded += world.is_up({1 + i % world.initial_servers()}) ? 0U : 1U;
-  }
-  return 4 * stranded > users ? "the devices of too many users are permanently lost" : "";
-}
+/// A device works alone, so it needs no majority.
+std::string cannot_recover(const World&) { return ""; }
 
 void deploy(ProcessBase& process, const Deployment& deployment) {
   for (const Type type : {Type::kCounter, Type::kSet}) {

@@ -170,17 +170,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.give_up * 2 + 3_s + world.disk.restart + (streams ? streams->reset_after : Duration{});
 }
 
-/// A `set` client stays with one server, and `recovery` needs half of all requests to succeed.
-bool strands_set_clients(const World& world) {
-  const std::uint32_t clients = world.nodes() - world.servers();
-  std::uint32_t stranded = 0;
-  for (std::uint32_t i = 0; i < clients; ++i) {
-    stranded += world.is_up({1 + i % world.initial_servers()}) ? 0U : 1U;
-  }
-  const auto is_add = [](const Operation& op) { return op.function == "add"; };
-  return 4 * stranded > clients && std::ranges::any_of(world.history().operations(), is_add);
-}
-
 /// Without fallback servers, each key needs R and W live replicas.
 std::string cannot_recover(const World& world) {
   const Server* any = nullptr;
@@ -190,8 +179,6 @@ std::string cannot_recover(const World& world) {
     s != nullptr ? void(any = s) : void(++lost);
   }
   if (any == nullptr) return "all servers are permanently lost";
-  if (strands_set_clients(world))
-    return "too many `set` clients have permanently lost their server";
   const Parameters& p = any->parameters();
   const bool has_quorums = lost + std::max(p.read, p.write) <= p.copies;
   return has_quorums ? ""

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "sim/base/text.h"
 #include "sim/metrics/outcome.h"
 #include "sim/run/liveness.h"
 #include "sim/run/server_traffic.h"
+#include "sim/workload/values_client.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -22,13 +24,32 @@ constexpr std::size_t kEnoughOperations = 10;
 /// If this many operations of one kind fail in a row, contention does not explain it.
 constexpr std::size_t kEnoughOfOneKind = 20;
 
+/// The clients that can use only one server, which a fault has removed permanently.
+std::set<NodeId> stranded_clients(const Run& run) {
+  std::set<NodeId> gone;
+  for (const FaultRecord& fault : run.chaos().records()) {
+    for (const NodeId n : fault.on) {
+      const Harm harm = fault.info->harm;
+      if (harm == Harm::kGone || (harm == Harm::kDamaged && !run.world().is_up(n))) gone.insert(n);
+    }
+  }
+  std::set<NodeId> stranded;
+  for (NodeId n{run.world().servers() + 1}; n.value <= run.world().nodes(); ++n.value) {
+    const auto* const client = dynamic_cast<const ValuesClient*>(run.world().process(n));
+    if (client != nullptr && gone.contains(client->server())) stranded.insert(n);
+  }
+  return stranded;
+}
+
 /// The operations of the window that some server owes a response.
 Operations owed_a_response(const Run& run, const std::vector<Operation>& operations,
                            const RecoveryWindow& window) {
   const Workload& workload = *run.scenario().workload->kind;
+  const std::set<NodeId> stranded = stranded_clients(run);
   Operations owed;
   for (const Operation& op : operations) {
     if (!window.contains(op) || op.function == workload.of_one_server) continue;
+    if (stranded.contains(op.client)) continue;
     const NodeId server = workload.addressee != nullptr ? workload.addressee(op) : kNobody;
     if (server && (server.value > run.world().servers() || !run.world().is_up(server))) continue;
     owed.push_back(&op);

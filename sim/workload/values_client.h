@@ -68,6 +68,9 @@ class ValuesClient : public ClientDriver<ValuesClient, ValuesAttempt, values::Re
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const versioned::Siblings& m);
 
+  /// Returns the server that gets all of its requests. It never changes to another one.
+  NodeId server() const { return server_; }
+
  private:
   Asked next_operation() const;
   void invoke(Context& ctx, Asked asked, NodeId server, Duration patience);
