@@ -277,7 +277,9 @@ RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& 
 
 std::optional<Violation> find_kind_without_success(const Run& run,
                                                    const std::vector<Operation>& operations) {
-  const RecoveryWindow whole_run{{}, Time{} - 1_ns, run.world().now()};
+  RecoveryWindow whole_run{{}, Time{} - 1_ns, run.world().now()};
+  // An overload explains the failures until the servers had to have recovered from it.
+  if (!run.extension().overload.empty()) whole_run.from = recovery_window(run).from;
   Operations owed = owed_a_response(run, operations, whole_run);
   // A model or a rising load may be meant to show a collapse, so there one success is enough.
   if (!run.scenario().always_checks_recovery || !run.scenario().workload->rates.empty()) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <vector>
 
 #include "sim/base/text.h"
 #include "sim/metrics/outcome.h"
@@ -13,6 +14,7 @@ namespace seedbed {
 namespace {
 
 constexpr std::uint64_t kEnoughUnanswered = 10;
+constexpr std::uint64_t kEnoughRefused = 20;
 
 /// Whether a fault has given the server a reason to stop taking part.
 bool is_harmed(const Run& run, NodeId server) {
@@ -21,39 +23,60 @@ bool is_harmed(const Run& run, NodeId server) {
   });
 }
 
+struct Attempts {
+  std::uint64_t all = 0;
+  std::uint64_t succeeded = 0;
+  /// A failure says something about the client's own server only if other clients get responses.
+  std::uint64_t outside_outages = 0;
+
+  bool is_unserved() const { return succeeded == 0 && outside_outages >= kEnoughRefused; }
+};
+
+/// Counts by client. An outage lasts while the clients that have some success get no response.
+std::map<NodeId, Attempts> count_attempts(const std::vector<const Operation*>& operations,
+                                          bool (*is_success)(const Operation&)) {
+  std::map<NodeId, Attempts> clients;
+  for (const Operation* op : operations) clients[op->client].succeeded += is_success(*op) ? 1U : 0U;
+  bool is_outage = false;
+  for (const Operation* op : operations) {
+    Attempts& attempts = clients[op->client];
+    if (attempts.succeeded > 0) is_outage = !metrics::is_served(*op);
+    ++attempts.all;
+    if (!is_outage) ++attempts.outside_outages;
+  }
+  return clients;
+}
+
 /// Clients that do not retry stay with one server, so theirs may be one that refuses everything.
 std::string describe_unserved_client(const Run& run) {
-  constexpr std::uint64_t kEnoughRefused = 20;
   const auto is_permanent = [](const FaultRecord& fault) {
     return fault.info->harm != Harm::kNone;
   };
   if (std::ranges::any_of(run.chaos().records(), is_permanent)) return "";
-  std::map<NodeId, metrics::OutcomeCounts> clients;
+  const std::vector<Operation> operations = run.world().history().operations();
+  std::vector<const Operation*> all;
   // Some functions succeed without a server, so each is also counted by itself.
-  std::map<std::string_view, std::map<NodeId, metrics::OutcomeCounts>> functions;
-  for (const Operation& op : run.world().history().operations()) {
-    ++(metrics::succeeded(op) ? clients[op.client].succeeded : clients[op.client].unavailable);
-    metrics::OutcomeCounts& counts = functions[op.function][op.client];
-    ++(metrics::is_served(op) ? counts.succeeded : counts.unavailable);
+  std::map<std::string_view, std::vector<const Operation*>> functions;
+  for (const Operation& op : operations) {
+    all.push_back(&op);
+    functions[op.function].push_back(&op);
   }
-  const auto is_unserved = [](const auto& item) {
-    return item.second.succeeded == 0 && item.second.unavailable >= kEnoughRefused;
-  };
-  for (const auto& [function, of_clients] : functions) {
+  const std::map<NodeId, Attempts> clients = count_attempts(all, metrics::succeeded);
+  const auto is_unserved = [](const auto& item) { return item.second.is_unserved(); };
+  for (const auto& [function, of_function] : functions) {
+    const std::map<NodeId, Attempts> of_clients = count_attempts(of_function, metrics::is_served);
     const auto unserved = std::ranges::find_if(of_clients, is_unserved);
-    if (unserved == of_clients.end() || clients[unserved->first].succeeded == 0) continue;
+    if (unserved == of_clients.end() || clients.at(unserved->first).succeeded == 0) continue;
     const auto is_served = [](const auto& item) { return item.second.succeeded > 0; };
     if (std::ranges::none_of(of_clients, is_served)) continue;
     return fmt::format(
         "none of the {} `{}` requests of {} succeeded, so its server may take no part",
-        unserved->second.unavailable, function, run.world().names()(unserved->first));
+        unserved->second.all, function, run.world().names()(unserved->first));
   }
-  for (const auto& [client, counts] : clients) {
-    if (counts.succeeded > 0 || counts.unavailable < kEnoughRefused) continue;
-    return fmt::format("none of the {} operations of {} succeeded, so its server may take no part",
-                       counts.unavailable, run.world().names()(client));
-  }
-  return "";
+  const auto unserved = std::ranges::find_if(clients, is_unserved);
+  if (unserved == clients.end()) return "";
+  return fmt::format("none of the {} operations of {} succeeded, so its server may take no part",
+                     unserved->second.all, run.world().names()(unserved->first));
 }
 
 }  // namespace

@@ -25,6 +25,14 @@ TEST(CasPaxosExample, RecoversInSwarmsIfItsDiskKeepsUp) {
   EXPECT_EQ(o.code, 0) << o.out << o.err;
 }
 
+// No client is served during the overload, which casts no doubt on any one client's server.
+TEST(CasPaxosExample, PassesAfterAnOverloadOfItsDisk) {
+  const Outcome o = sweep_caspaxos(
+      "--seeds 1..3 --set disk.bandwidth=1Mbps --set calm=auto --set duration=10s --set chaos=[] "
+      "--set workload.keys=12 --set workload.rate=50/s --set workload.clients=4");
+  EXPECT_EQ(o.code, 0) << o.out << o.err;
+}
+
 TEST(CasPaxosExample, NeedsDurablePromises) {
   const Outcome o = sweep_caspaxos("--seeds 1..100 --mutant forgets-promise");
   EXPECT_EQ(o.code, 1) << o.err;
