@@ -245,6 +245,18 @@ TEST(Incarnations, ShareNothingThroughAPointer) {
             Verdict::kFail);
 }
 
+TEST(Recovery, IsNotOwedToAClientWhoseOnlyServerIsLost) {
+  const ReadResult read =
+      read_scenario("devices.yaml",
+                    "protocol: crdt\nnodes: 4\nduration: 2s\ncalm: auto\n"
+                    "workload: { kind: documents, clients: 4, rate: 30/s, removes: 0% }\n"
+                    "chaos: [{ at: 1s, kill: [n2, n3, n4] }]\n",
+                    {});
+  seedbed::Run run(std::make_shared<Scenario>(read.scenario.value()));
+  run.to_end();
+  EXPECT_EQ(check_named(judge(run), "recovery").verdict, Verdict::kPass);
+}
+
 TEST(Availability, CountsAMismatchAsServed) {
   const Result result = run_plugin(kPlugin<Healthy>, "availability: 100%");
   EXPECT_GT(result.outcomes.rejected, 0U);
