@@ -124,5 +124,10 @@ TEST_F(MutateLong, TellsTheThreeOutcomesApartForABuiltInProtocol) {
       << o.err;
 }
 
+TEST_F(MutateLong, KnowsTheStandardNamesOfParameters) {
+  const Outcome o = mutate("gossip --sample 1 --seeds 5");
+  EXPECT_EQ(o.code, 0) << o.err;
+}
+
 }  // namespace
 }  // namespace seedbed::testing
