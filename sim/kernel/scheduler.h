@@ -87,6 +87,9 @@ class Scheduler {
     return id && id.record < records_.size() && records_[id.record].generation == id.generation;
   }
 
+  /// The event must be pending.
+  Payload payload_of(EventId id) const { return records_[id.record].payload; }
+
   /// From now on it may be put off, too; `time` is what it was armed for.
   void may_be_put_off(EventId id, Time time) {
     if (id.record >= waits_.size()) waits_.resize(records_.size());

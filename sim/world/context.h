@@ -133,13 +133,13 @@ class Context {
   }
   /// False if it has fired or was cancelled already. O(1).
   bool cancel(TimerId timer) { return world_.disarm(site_.node, timer); }
-  /// Cancels `timer`, which is none or one that this made of a tag of this type, and makes another.
+  /// Cancels `timer`, if it is pending, and makes another, whose tag may be of a different type.
   /// Cheaper than to say so: one that is put off at every message, as election timeouts are, waits
   /// where it is until its first delay is over. (So it comes behind what was due at the same
   /// instant when that was.)
   template <Described T>
   void restart(TimerId& timer, Duration delay, T tag) requires std::is_empty_v<T> {
-    if (world_.put_off(site_, timer, delay)) return;
+    if (world_.is_armed_with<T>(timer) && world_.put_off(site_, timer, delay)) return;
     cancel(timer);
     timer = world_.arm(site_, delay, world_.pool_.make(std::move(tag)), true);
   }

@@ -316,6 +316,11 @@ class World {
   void send_now(const Site& from, Address to, Payload payload, const PayloadHeader& header);
   void note_backlog(Time until) { backlog_until_ = std::max(backlog_until_, until); }
   TimerId arm(const Site& at, Duration local, Payload tag, bool may_be_put_off = false);
+  template <Described T>
+  bool is_armed_with(TimerId timer) const {
+    return scheduler_.is_pending(timer) &&
+           pool_.header(scheduler_.payload_of(timer)).type == &kPayloadType<T>;
+  }
   bool put_off(const Site& at, TimerId timer, Duration local);
   bool disarm(Node& n, TimerId timer);
   void count(std::string_view metric, std::uint64_t by);
