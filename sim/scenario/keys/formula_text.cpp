@@ -419,7 +419,9 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   };
   for (const Workload* workload : all_workloads()) {
     if (!protocol.offers(workload->service)) continue;
-    if (protocol.client == nullptr) add(words.messages, workload->replies);
+    if (protocol.client == nullptr || !protocol.real_programs) {
+      add(words.messages, workload->replies);
+    }
     add(words.functions, workload->functions);
   }
   for (const MessageAlias& alias : protocol.message_aliases) add(words.messages, {&alias.name, 1});
