@@ -211,16 +211,17 @@ TEST_F(Maelstrom, TheWholeStackTraceOfACrashIsShown) {
               ::testing::AllOf(HasSubstr("in cause"), HasSubstr("KeyError: 7")));
 }
 
-/// Acknowledges each element after a write with O_SYNC. Each write needs a new 4 KiB block.
+/// Acknowledges each element after a write with O_SYNC. Each one needs a new block in `log`.
 constexpr auto kStore = R"(
 import json, os, sys
 file = os.open("set", os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_SYNC)
+log = os.open("log", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
 for line in sys.stdin:
     m = json.loads(line)
     b = m["body"]
     reply = {"type": b["type"] + "_ok", "in_reply_to": b["msg_id"]}
     if b["type"] == "read": reply["value"] = [int(e) for e in open("set").read().split("\n")[:-1]]
-    try: b["type"] == "add" and os.write(file, b"%4095d\n" % b["element"])
+    try: b["type"] == "add" and os.write(log, bytes(4096)) and os.write(file, b"%d\n" % b["element"])
     except OSError as e: reply.update(type="error", code=13); print(e.strerror, file=sys.stderr)
     print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
 )";
