@@ -40,7 +40,7 @@ std::vector<T> fewest(std::vector<T> items, const FirstFailing<std::vector<T>>& 
     const auto complement = [&](std::size_t i) { return without_part(items, i, parts); };
     if (const auto failing = first_failing(parts, complement)) {
       items = complement(*failing);
-      parts = std::clamp<std::size_t>(parts - 1, 2, items.size());
+      parts = std::min(std::max<std::size_t>(parts - 1, 2), items.size());
     } else if (parts == items.size()) {
       break;
     } else {

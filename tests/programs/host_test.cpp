@@ -179,8 +179,9 @@ TEST_F(HostedProgram, SeesTheDateOfTheScenario) {
 TEST_F(HostedProgram, ShrinkingKeepsTheDate) {
   write(kMaelstrom, "def echo(body): return body | {'type': body['type'] + '_ok', 'echo': 'no'}",
         "clocks: { skew: 1s, start: 2031-05-06T07:08:09Z }\n");
-  call("shrink", "-o {}/small.yaml");
-  EXPECT_THAT(read("small.yaml"), AllOf(HasSubstr("2031-05-06T07:08:09Z"), Not(HasSubstr("skew"))));
+  const testing::Outcome shrunk = call("shrink", "-o {}/small.yaml");
+  EXPECT_THAT(read("small.yaml"), AllOf(HasSubstr("2031-05-06T07:08:09Z"), Not(HasSubstr("skew"))))
+      << shrunk.err;
 }
 
 TEST(Gaps, FitIntoARowForEachKind) {
