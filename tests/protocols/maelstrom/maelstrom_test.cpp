@@ -221,7 +221,8 @@ for line in sys.stdin:
     b = m["body"]
     reply = {"type": b["type"] + "_ok", "in_reply_to": b["msg_id"]}
     if b["type"] == "read": reply["value"] = [int(e) for e in open("set").read().split("\n")[:-1]]
-    try: b["type"] == "add" and os.write(log, bytes(4096)) and os.write(file, b"%d\n" % b["element"])
+    try:
+        if b["type"] == "add": os.write(log, bytes(4096)); os.write(file, b"%d\n" % b["element"])
     except OSError as e: reply.update(type="error", code=13); print(e.strerror, file=sys.stderr)
     print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
 )";
