@@ -48,7 +48,7 @@ class HostedProgram : public ::testing::Test {
     std::ofstream(folder_ / "s.yaml") << scenario << keys;
     std::ofstream(folder_ / "program.py") << R"(import ctypes, json, os, sys, time
 ROLE = sys.argv[1]
-def io_setup(): ctypes.CDLL(None).syscall(206, 1, 0)
+def add_key(): ctypes.CDLL(None).syscall(248, 0, 0)
 def io_uring_setup(): ctypes.CDLL(None).syscall(425, 1, 0)
 def log(*lines): print(*lines, sep="\n", file=sys.stderr, flush=True)
 def echo(body): return body | {"type": body["type"] + "_ok"}
@@ -72,29 +72,29 @@ for line in sys.stdin:
 };
 
 TEST_F(HostedProgram, ARunListsTheGapsOfServersAndAdapters) {
-  write(kServers, "io_setup() if ROLE == 'server' else io_uring_setup()");
-  EXPECT_THAT(call("run").out, HasSubstr("unsimulated refused calls: io_setup, io_uring_setup"));
+  write(kServers, "add_key() if ROLE == 'server' else io_uring_setup()");
+  EXPECT_THAT(call("run").out, HasSubstr("unsimulated refused calls: add_key, io_uring_setup"));
   const std::string json = call("run", "--json").out;
   EXPECT_THAT(json, ContainsRegex(R"("kind": "refused_call",\s*"name": "io_uring_setup")"));
-  EXPECT_THAT(json, ContainsRegex(R"("declined_calls": \[\s*"io_setup"\s*\])"));
+  EXPECT_THAT(json, ContainsRegex(R"("declined_calls": \[\s*"add_key"\s*\])"));
 }
 
 TEST_F(HostedProgram, ASweepListsTheGapsOfAllRunsAlsoFromItsDatabase) {
-  write(kMaelstrom, "io_setup()");
-  const auto lists = HasSubstr("not simulated:\n  refused call: io_setup\n");
+  write(kMaelstrom, "add_key()");
+  const auto lists = HasSubstr("not simulated:\n  refused call: add_key\n");
   EXPECT_THAT(call("sweep", "--seeds 1..2 --out {}/s.db").out, lists);
   EXPECT_THAT(call("sweep", "--seeds 1..2 --out {}/s.db --resume").out, lists);
   EXPECT_THAT(call("sweep", "--seeds 1..2 --out {}/s.db --resume --json").out,
-              ContainsRegex(R"("kind": "refused_call",\s*"name": "io_setup")"));
+              ContainsRegex(R"("kind": "refused_call",\s*"name": "add_key")"));
 }
 
 TEST_F(HostedProgram, AnExitNamesTheGapsBesideBothEndsOfTheLog) {
   const auto explains =
-      AllOf(HasSubstr("(not simulated: refused call io_setup"), HasSubstr("the cause\n"),
+      AllOf(HasSubstr("(not simulated: refused call add_key"), HasSubstr("the cause\n"),
             HasSubstr("[79 lines omitted]"), HasSubstr("frame 99\n"), Not(HasSubstr("frame 50\n")));
   const std::string_view fails = R"(
 if ROLE != "adapter":
-    io_setup()
+    add_key()
     time.sleep(0.01)
     for _ in range(300): os.stat("/")
     log("the cause", *(f"frame {i}" for i in range(100)))
@@ -111,10 +111,10 @@ TEST_F(HostedProgram, AServerThatServesNothingShowsItsGapsAndItsLog) {
   write(kServers, R"(
 def echo(body): return {"type": "error", "code": 11}
 if ROLE == "server":
-    io_setup()
+    add_key()
     log("waiting for the disk"))");
   const std::string out = call("run").out;
-  EXPECT_THAT(out, ContainsRegex("n1 served no request \\(not simulated: refused call io_setup"
+  EXPECT_THAT(out, ContainsRegex("n1 served no request \\(not simulated: refused call add_key"
                                  "[^\n]*; its log ends with:\n +waiting for the disk"));
 }
 
@@ -124,11 +124,11 @@ TEST_F(HostedProgram, TheLogOfATurnThatEndsTheRunIsKept) {
   EXPECT_THAT(read("logs/n1.log"), HasSubstr("last words"));
 }
 
-/// System V message queues are not simulated.
+/// POSIX message queues are not simulated.
 constexpr std::string_view kEndsTheRun = R"(
 log("last words")
 os.open("/data/marker", os.O_CREAT)
-ctypes.CDLL(None).msgget(0, 0o600))";
+ctypes.CDLL(None).syscall(240))";
 
 TEST_F(HostedProgram, ATurnThatIsNotSimulatedKeepsItsLogAndItsSystemCalls) {
   write(kMaelstrom, kEndsTheRun);

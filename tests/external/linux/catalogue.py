@@ -3,7 +3,9 @@ import importlib
 
 from probe import PROBES
 
-for module in "tcp options udp ipv6 readiness local signals clocks files invalid faults".split():
+MODULES = "tcp options udp ipv6 readiness local signals clocks files aio ipc invalid faults"
+
+for module in MODULES.split():
     importlib.import_module(module)
 
 

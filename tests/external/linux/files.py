@@ -103,6 +103,32 @@ def extended_attributes():
     yield attempt(os.setxattr, file, "other.a", b""), attempt(os.setxattr, file, "trusted.a", b"")
 
 
+@probe
+def extended_attributes_follow_the_inode():
+    file = created()
+    host_needs(attempt(os.setxattr, file, "user.a", b"x") is None, "user xattrs in the temporary folder")
+    os.link("file", "hard")
+    os.symlink("file", "soft")
+    yield os.getxattr("hard", "user.a"), os.getxattr("soft", "user.a")
+    yield attempt(os.getxattr, "soft", "user.a", follow_symlinks=False)
+    yield attempt(os.setxattr, "soft", "user.a", b"", follow_symlinks=False)
+    yield attempt(os.getxattr, os.open("file", os.O_PATH), "user.a")
+    yield os.unlink("file"), attempt(os.getxattr, created(), "user.a"), os.getxattr(file, "user.a")
+    host_needs(os.getuid() != 0, "a user other than root")
+    yield os.chmod(file, 0o400), attempt(os.setxattr, file, "user.a", b""), os.getxattr(file, "user.a")
+    yield os.chmod(file, 0o200), attempt(os.getxattr, file, "user.a"), os.removexattr(file, "user.a")
+
+
+@probe
+def a_punched_hole_can_be_found():
+    file, page = created(contents=b"x" * (3 << 16)), 1 << 16
+    result = libc("fallocate", file, KEEP_SIZE | PUNCH_HOLE, page, page)
+    host_needs(result != "ENOTSUP", "punching holes in the temporary folder")
+    yield result, os.lseek(file, 0, os.SEEK_HOLE), os.lseek(file, page, os.SEEK_DATA)
+    yield os.pread(file, 2, page - 1)
+    yield libc("fallocate", file, PUNCH_HOLE, 0, 1), libc("fallocate", file, KEEP_SIZE | PUNCH_HOLE, 0, 0)
+
+
 @variants(probe, extend=0, keep_size=KEEP_SIZE, punch_hole=KEEP_SIZE | PUNCH_HOLE, zero_range=ZERO_RANGE)
 def fallocate(mode):
     file = created(contents=b"x" * 10000)
