@@ -56,10 +56,10 @@ def times_after(change):
 
 @probe
 def times_follow_the_wall_clock():
-    before = time.time()
+    before = time.time_ns()  # Floats would round the two kinds of time differently.
     status = os.stat(created())
-    for value in status.st_atime, status.st_mtime, status.st_ctime:
-        yield before - TICK <= value <= time.time()
+    for value in status.st_atime_ns, status.st_mtime_ns, status.st_ctime_ns:
+        yield before - round(TICK * 10**9) <= value <= time.time_ns()
 
 
 @probe
@@ -119,13 +119,24 @@ def extended_attributes_follow_the_inode():
     yield os.chmod(file, 0o200), attempt(os.getxattr, file, "user.a"), os.removexattr(file, "user.a")
 
 
+@variants(probe, flock=lambda file: libc("flock", file, 6),
+          open_file_lock=lambda file: libc("fcntl", file, 37, struct.pack("h30x", 1)))
+def a_lock_ends_with_the_last_duplicate(lock):
+    file, other = created(), created()
+    yield os.write(file, b"x"), lock(file), lock(other)
+    copy, high = os.dup(file), os.dup2(file, 50)
+    yield os.close(file), os.write(copy, b"y"), os.close(copy), os.write(high, b"z"), lock(other)
+    yield libc("dup2", 99, high), libc("dup3", other, high, 1), libc("dup2", other, 1 << 30), lock(other)
+    yield os.dup2(other, high), lock(other), contents()
+
+
 @probe
 def a_punched_hole_can_be_found():
     file, page = created(contents=b"x" * (3 << 16)), 1 << 16
     result = libc("fallocate", file, KEEP_SIZE | PUNCH_HOLE, page, page)
     host_needs(result != "ENOTSUP", "punching holes in the temporary folder")
     yield result, os.lseek(file, 0, os.SEEK_HOLE), os.lseek(file, page, os.SEEK_DATA)
-    yield os.pread(file, 2, page - 1)
+    yield os.fstat(file).st_blocks * 512 < 3 * page, os.pread(file, 2, page - 1)
     yield libc("fallocate", file, PUNCH_HOLE, 0, 1), libc("fallocate", file, KEEP_SIZE | PUNCH_HOLE, 0, 0)
 
 

@@ -200,10 +200,10 @@ TEST_F(Maelstrom, TheResultSaysHowFarItCanBeReplayed) {
 
 TEST_F(Maelstrom, ACallThatIsNotSimulatedMakesTheVerdictUnknown) {
   const Result result =
-      result_of(std::string("import ctypes\n") + kEcho + "    ctypes.CDLL(None).msgget(0, 0)\n");
+      result_of(std::string("import ctypes\n") + kEcho + "    ctypes.CDLL(None).syscall(240)\n");
   EXPECT_EQ(result.verdict, Verdict::kUnknown) << what_fails(result);
   EXPECT_EQ(result.checks.at(0).note,
-            "the program on n1 used the system call msgget, which is not simulated");
+            "the program on n1 used the system call mq_open, which is not simulated");
 }
 
 TEST_F(Maelstrom, TheWholeStackTraceOfACrashIsShown) {
