@@ -9,8 +9,12 @@ namespace seedbed::servers {
 
 namespace {
 
-constexpr std::uint32_t kServerNetwork = 0x7f000100;
-constexpr std::uint32_t kClientNetwork = 0x7f000200;
+constexpr std::uint32_t kServerSubnet = 0x100;
+constexpr std::uint32_t kClientSubnet = 0x200;
+
+std::uint32_t network_of(const Cluster& cluster) {
+  return (cluster.has_private_addresses ? 10U : 127U) << 24;
+}
 
 }  // namespace
 
@@ -20,16 +24,17 @@ std::string Cluster::name_of(NodeId node) const {
 }
 
 std::uint32_t Cluster::ip_of(NodeId node) const {
-  return node.value <= servers ? kServerNetwork + node.value
-                               : kClientNetwork + node.value - servers;
+  return network_of(*this) + (node.value <= servers ? kServerSubnet + node.value
+                                                    : kClientSubnet + node.value - servers);
 }
 
 std::optional<Address> Cluster::find(std::uint32_t ip) const {
-  if (ip > kServerNetwork && ip <= kServerNetwork + servers) {
-    return Address{NodeId{ip - kServerNetwork}, ServiceId{}};
+  ip -= network_of(*this);
+  if (ip > kServerSubnet && ip <= kServerSubnet + servers) {
+    return Address{NodeId{ip - kServerSubnet}, ServiceId{}};
   }
-  if (ip > kClientNetwork && ip <= kClientNetwork + clients) {
-    return Address{NodeId{servers + ip - kClientNetwork}, kAdapterService};
+  if (ip > kClientSubnet && ip <= kClientSubnet + clients) {
+    return Address{NodeId{servers + ip - kClientSubnet}, kAdapterService};
   }
   return std::nullopt;
 }

@@ -1,5 +1,5 @@
 // The names and IP addresses of a run's machines. Server N is `nN` at 127.0.1.N, and client N is
-// `cN` at 127.0.2.N.
+// `cN` at 127.0.2.N. Private addresses begin with 10 instead of 127.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,7 @@ struct Cluster {
   std::uint32_t nodes = 0;    // The servers that the run begins with.
   std::uint32_t servers = 0;  // These and the spares.
   std::uint32_t clients = 0;
+  bool has_private_addresses = false;
 
   std::string name_of(NodeId node) const;
   std::uint32_t ip_of(NodeId node) const;

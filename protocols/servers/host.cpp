@@ -7,14 +7,28 @@
 namespace seedbed::servers {
 
 void Host::deploy(const Deployment& deployment) {
-  cluster_ = {deployment.nodes, deployment.servers, deployment.clients};
+  cluster_ = {deployment.nodes, deployment.servers, deployment.clients,
+              parameters_.addresses == Addresses::kPrivate};
 }
 
 // --- The program
 
 void Host::launch(Context& ctx) {
-  const Launch how = launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next());
+  const Launch how =
+      launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), awaits_health_check(ctx));
+  if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
   programs::Host::launch(ctx, how.machine, how.program);
+}
+
+SkippedTime Host::skipped_time(Context& ctx) const {
+  const std::optional<Time> ready_at = server_journal(ctx).ready_at;
+  if (!ready_at) return {};
+  return {*ready_at, Time{} + parameters_.warmup - *ready_at};
+}
+
+bool Host::awaits_health_check(Context& ctx) const {
+  return parameters_.ready && ctx.self().value <= cluster_.nodes && !server_journal(ctx).ready_at &&
+         ctx.true_now() < Time{} + parameters_.warmup;
 }
 
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }

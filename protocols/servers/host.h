@@ -28,6 +28,13 @@ class Host : public programs::Host {
   /// Starts the node's server or adapter, after killing the one that is running.
   void launch(Context& ctx);
 
+  /// Whether this is one of the first servers, and the run still waits for all to become ready.
+  bool awaits_health_check(Context& ctx) const;
+  void check_setup(Context& ctx, const external::ProgramFailed& failed,
+                   bool is_launch) const override;
+
+  /// Called before the first program starts on an empty disk.
+  virtual void on_new_machine(Context&) {}
   virtual void on_packet(Context&, const ip::Packet&) {}
 
   Parameters parameters_;
@@ -37,8 +44,7 @@ class Host : public programs::Host {
   static constexpr std::size_t kLongestLogLine = 4'000;
 
   Observations& observations(Context& ctx) const override;
-  void check_setup(Context& ctx, const external::ProgramFailed& failed,
-                   bool is_launch) const override;
+  SkippedTime skipped_time(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
   void send_traffic(Context& ctx) override;
 };

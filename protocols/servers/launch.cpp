@@ -10,7 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "protocols/servers/health_check.h"
 #include "sim/external/environment.h"
+#include "sim/external/machine/disk_folder.h"
 #include "sim/external/platform.h"
 #include "sim/protocol/protocol.h"
 
@@ -54,10 +56,6 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
   set_variable(variables, "NODES", cluster.node_names());
   set_variable(variables, "ADDRESS", external::ip_text(cluster.ip_of(node)));
   for (const auto& [name, value] : parameters.env.entries()) set_variable(variables, name, value);
-  if (const std::string ours = python_modules(); node.value > cluster.servers && !ours.empty()) {
-    const std::string theirs = variable_in(variables, "PYTHONPATH");
-    set_variable(variables, "PYTHONPATH", theirs.empty() ? ours : theirs + ":" + ours);
-  }
   return variables;
 }
 
@@ -89,23 +87,80 @@ bool is_script(const std::string& word) {
   return magic != "\177ELF";
 }
 
-/// Returns the folder of the command's script, and renames the files in it to /scenario/NAME. A run
-/// then depends neither on where the scenario file is nor on where the project was checked out.
-std::string mount_scenario(std::vector<std::string>& words) {
+/// Returns the folder of the command's script, or "".
+std::string script_folder(const std::vector<std::string>& words) {
   const auto script = std::ranges::find_if(words, is_script);
-  if (script == words.end()) return "";
-  std::string folder = script->substr(0, script->rfind('/'));
-  if (folder.empty()) return "";
+  return script == words.end() ? "" : script->substr(0, script->rfind('/'));
+}
+
+/// Renames the files in a folder of the host to those in a mount. A run then depends neither on
+/// where the scenario file is nor on where the project was checked out.
+void rename_files(std::vector<std::string>& words, const std::string& folder, const char* mount) {
   for (std::string& word : words) {
-    if (word.starts_with(folder + '/')) word.replace(0, folder.size(), "/scenario");
+    if (!folder.empty() && word.starts_with(folder + '/')) word.replace(0, folder.size(), mount);
   }
-  return folder;
+}
+
+/// Scripts in subfolders keep their place in the project, so that they find its other files.
+std::vector<std::string> words_on(const external::MachineOptions& machine, CommandLine command) {
+  std::vector<std::string> words = command.words();
+  if (machine.project != machine.scenario) rename_files(words, machine.project, "/project");
+  rename_files(words, machine.scenario, "/scenario");
+  return words;
+}
+
+void append_to_path(Variables& variables, std::string_view name, const std::string& folder) {
+  const std::string before = variable_in(variables, name);
+  set_variable(variables, name, before.empty() ? folder : before + ":" + folder);
+}
+
+/// `own` is the node's server or adapter, which determines its mounts.
+Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId node,
+                   CommandLine own, CommandLine command, std::uint64_t seed) {
+  const bool is_server = node.value <= cluster.servers;
+  const auto processors = static_cast<int>(parameters.processors);
+  const std::vector<std::string>& project = parameters.project.words();
+  Launch launch;
+  launch.machine = {.name = cluster.name_of(node),
+                    .ip = cluster.ip_of(node),
+                    .hosts = cluster.hosts(),
+                    .scenario = script_folder(own.words()),
+                    .processors = processors,
+                    .seed = seed,
+                    .split = parameters.split};
+  if (is_server) launch.machine.disk = parameters.disk.words();
+  if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
+  external::ProgramOptions& program = launch.program;
+  // The shell finds the program on the machine's PATH, and logs why it cannot be started.
+  program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
+  for (std::string& word : words_on(launch.machine, command)) {
+    program.command.push_back(std::move(word));
+  }
+  program.output_to_log = is_server;
+  program.environment = environment_of(parameters, cluster, node);
+  if (const std::string ours = python_modules(); !is_server && !ours.empty()) {
+    append_to_path(program.environment, "PYTHONPATH", ours);
+  }
+  // Without a script, Python looks for modules in the working directory, which is /data here.
+  if (script_folder(command.words()).empty()) {
+    append_to_path(program.environment, "PYTHONPATH", "/project");
+  }
+  program.seed = seed;
+  program.processors = processors;
+  program.shuffle = parameters.shuffle;
+  program.memory = std::uint64_t{parameters.memory} << 20;
+  program.cpu_limit = 60;  // Some servers compute for a long time when they start.
+  program.go_monitor_sleep = parameters.go_monitor_sleep.count();
+  program.go_direct_io = parameters.go_direct_io;
+  if (is_server && parameters.durable_warmup) program.durable_at = parameters.warmup.count();
+  check_needs(parameters, program.environment);
+  return launch;
 }
 
 }  // namespace
 
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
-                 std::uint64_t seed) {
+                 std::uint64_t seed, bool checks_health) {
   if (!parameters.command) {
     throw CannotRun("missing command that starts a server: set `with: { command: ... }`");
   }
@@ -116,32 +171,22 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
     throw CannotRun(fmt::format("expected at most {0} servers and {0} clients, got {1} and {2}",
                                 kMostMachines, cluster.servers, cluster.clients));
   }
-  const bool is_server = node.value <= cluster.servers;
-  std::vector<std::string> words = (is_server ? parameters.command : parameters.client).words();
-  const auto processors = static_cast<int>(parameters.processors);
-  Launch launch;
-  launch.machine = {.name = cluster.name_of(node),
-                    .ip = cluster.ip_of(node),
-                    .hosts = cluster.hosts(),
-                    .scenario = mount_scenario(words),
-                    .processors = processors,
-                    .seed = seed,
-                    .split = parameters.split};
-  external::ProgramOptions& program = launch.program;
-  // The shell finds the program on the machine's PATH, and logs why it cannot be started.
-  program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
-  program.output_to_log = is_server;
-  program.command.insert(program.command.end(), words.begin(), words.end());
-  program.environment = environment_of(parameters, cluster, node);
-  program.seed = seed;
-  program.processors = processors;
-  program.shuffle = parameters.shuffle;
-  program.memory = std::uint64_t{parameters.memory} << 20;
-  program.cpu_limit = 60;  // Some servers compute for a long time when they start.
-  program.go_monitor_sleep = parameters.go_monitor_sleep.count();
-  program.go_direct_io = parameters.go_direct_io;
-  check_needs(parameters, program.environment);
+  for (const std::string& folder : parameters.disk.words()) {
+    const std::string problem = external::disk_folder_problem(folder);
+    if (!problem.empty()) throw CannotRun(fmt::format("with.disk: {}: {}", folder, problem));
+  }
+  const CommandLine own = node.value <= cluster.servers ? parameters.command : parameters.client;
+  Launch launch = launch_with(parameters, cluster, node, own, own, seed);
+  if (checks_health) {
+    std::string& script = launch.program.command[2];
+    script.insert(0, health_check_script(words_on(launch.machine, parameters.ready)));
+  }
   return launch;
+}
+
+Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node) {
+  cluster.clients = 0;
+  return launch_with(parameters, cluster, node, parameters.command, parameters.install, 0);
 }
 
 }  // namespace seedbed::servers

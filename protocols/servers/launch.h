@@ -18,6 +18,8 @@ struct Launch {
 /// The node runs `command` if it is a server, and `client` otherwise. Throws CannotRun if the
 /// scenario lacks that, or if this machine lacks something that `needs` lists.
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
-                 std::uint64_t seed);
+                 std::uint64_t seed, bool checks_health);
+/// The same for the command `install` on a server. It does not depend on the clients.
+Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node);
 
 }  // namespace seedbed::servers

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/base/parameters.h"
+#include "sim/protocol/word_list.h"
 
 namespace seedbed::servers {
 
@@ -16,6 +17,11 @@ constexpr std::string_view name_of(Exits exits) {
 enum class Serving : std::uint8_t { kAll, kAny };
 constexpr std::string_view name_of(Serving serving) {
   return serving == Serving::kAll ? "all" : "any";
+}
+
+enum class Addresses : std::uint8_t { kLoopback, kPrivate };
+constexpr std::string_view name_of(Addresses addresses) {
+  return addresses == Addresses::kLoopback ? "loopback" : "private";
 }
 
 struct Parameters {
@@ -35,6 +41,12 @@ struct Parameters {
   std::uint32_t memory = 2'048;
   Exits exits = Exits::kAllow;
   Serving serving = Serving::kAll;
+  CommandLine install;
+  CommandLine ready;
+  bool durable_warmup = true;
+  CommandLine disk;
+  CommandLine project;
+  Addresses addresses = Addresses::kLoopback;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -77,6 +89,27 @@ struct Parameters {
       "which servers must serve clients after the faults: `all`, or `any` if some correctly "
       "refuse requests, as followers may",
       Serving::kAll, Serving::kAny, kNotDrawn);
+    setup_parameters(p);
+  }
+
+  constexpr void setup_parameters(auto& p) {
+    p("install", install,
+      "a command that prepares each node's disk before the run, such as initdb; all seeds reuse "
+      "its result");
+    p("ready", ready,
+      "a health check that runs on each server; when it has passed on all, the programs skip the "
+      "rest of the warm-up");
+    p("durable_warmup", durable_warmup,
+      "whether everything that was written during the warm-up becomes durable at its end",
+      kNotDrawn);
+    declare_words(p, "disk", disk, WordList::kNodeFolders,
+                  "folders that are on each server's disk besides /data, such as /var/lib/mysql");
+    declare_words(p, "project", project, WordList::kHostFolder,
+                  "the folder that programs see as /project; by default, that of the scenario");
+    p("addresses", addresses,
+      "`loopback` gives server N the address 127.0.1.N; `private` gives it an eth0 with 10.0.1.N, "
+      "which requires network namespaces",
+      Addresses::kLoopback, Addresses::kPrivate, kNotDrawn);
   }
 };
 

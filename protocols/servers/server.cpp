@@ -8,6 +8,10 @@
 #include <csignal>
 #include <span>
 
+#include "protocols/servers/health_check.h"
+#include "protocols/servers/launch.h"
+#include "sim/external/installation.h"
+
 namespace seedbed::servers {
 
 const RoleInfo* find_role(std::string_view name) {
@@ -29,6 +33,51 @@ void Server::configure(const Parameters& parameters) {
   }
 }
 
+void Server::start(Context& ctx, const Recovered&) {
+  if (awaits_health_check(ctx)) {
+    ctx.after(Time{} + parameters_.warmup - ctx.true_now(), WarmupEnded{});
+  }
+  on(ctx, Relaunch{});
+}
+
+void Server::on_new_machine(Context& ctx) {
+  if (!parameters_.install) return;
+  const Launch how = installation_of(parameters_, cluster_, ctx.self());
+  const std::string subject = "the command `install` on " + cluster_.name_of(ctx.self());
+  std::shared_ptr<const external::Installation> done;
+  try {
+    done = external::install(ProgramNode(ctx).completed(how.machine), how.program);
+  } catch (const external::ProgramFailed& failed) {
+    if (dynamic_cast<const external::NotTraceable*>(&failed)) check_setup(ctx, failed, true);
+    throw CannotRun(fmt::format("{} {}", subject, failed.what()));
+  }
+  programs::observe(server_journal(ctx).observations, ctx.self(), done->nondeterminism,
+                    done->incidents.gaps);
+  on_incidents(ctx, done->incidents);
+  if (done->disk != nullptr) return ProgramNode(ctx)->load_disk(done->disk);
+  programs::LogExcerpt log;
+  for (const std::string& line : done->log) log.add({line});
+  throw CannotRun(fmt::format("{} {}{}{}", subject, programs::exit_text(done->status),
+                              own_gaps(ctx), quoted_log(log.lines())));
+}
+
+void Server::on_ready(Context& ctx) {
+  ServerJournal& journal = server_journal(ctx);
+  journal.of(ctx.self()).is_ready = true;
+  const bool are_all_ready = std::ranges::all_of(std::span(journal.servers).first(cluster_.nodes),
+                                                 &ServerRecord::is_ready);
+  if (are_all_ready && awaits_health_check(ctx)) journal.ready_at = ctx.true_now();
+}
+
+void Server::on(Context& ctx, const WarmupEnded&) {
+  const ServerJournal& journal = server_journal(ctx);
+  if (journal.ready_at || journal.of(ctx.self()).is_ready) return;
+  throw CannotRun(
+      fmt::format("the server on {} did not pass its health check within the warm-up of {}{}{}",
+                  cluster_.name_of(ctx.self()), to_text(parameters_.warmup), own_gaps(ctx),
+                  quoted_log(log_excerpt())));
+}
+
 void Server::on(Context& ctx, const Terminate&) {
   ctx.after({}, Terminated{});
   kill(ctx);
@@ -42,10 +91,12 @@ void Server::on(Context& ctx, const Relaunch&) {
   journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
   ++journal.of(ctx.self()).starts;
   journal.of(ctx.self()).started_at = ctx.true_now();
+  journal.of(ctx.self()).is_ready = false;
   launch(ctx);
 }
 
 void Server::on_log(Context& ctx, std::string_view line) {
+  if (parameters_.ready && line.ends_with(kHealthCheckPassed)) on_ready(ctx);
   for (const auto& [text, role] : announcements_) {
     if (line.find(text) == line.npos) continue;
     role_ = role;

@@ -21,16 +21,21 @@ const RoleInfo* find_role(std::string_view name);
 /// Marks in a trace that the fault `terminate` has killed the server.
 struct Terminated {};
 
-class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>, public Host {
+/// The server's health check must have passed by now.
+struct WarmupEnded {};
+
+class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded>,
+                     public Host {
  public:
   void configure(const Parameters& parameters);
 
-  void start(Context& ctx, const Recovered&) { on(ctx, Relaunch{}); }
+  void start(Context& ctx, const Recovered&);
   void leave(Context& ctx) override { kill(ctx); }
   using Host::on;
   void on(Context& ctx, const Terminate&);
   void on(Context&, const Terminated&) {}
   void on(Context& ctx, const Relaunch&);
+  void on(Context& ctx, const WarmupEnded&);
 
   std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
@@ -38,6 +43,8 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch>
   void describe(auto& d) const { d("running", is_running()); }
 
  private:
+  void on_new_machine(Context& ctx) override;
+  void on_ready(Context& ctx);
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;

@@ -45,7 +45,7 @@ std::string Host::own_gaps(Context& ctx) const {
 
 void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step, bool is_launch) {
   try {
-    step(ProgramNode(ctx));
+    step(ProgramNode(ctx, skipped_time(ctx)));
     send_traffic(ctx);
   } catch (const external::ProgramFailed& failed) {
     record_turn(ctx);
@@ -70,19 +70,22 @@ void Host::record_turn(Context& ctx) {
   }
   Observations& seen = observations(ctx);
   if (!node->untraced().empty()) seen.untraced = node->untraced();
-  if (!node->nondeterminism().empty()) seen.nondeterminism.insert(node->nondeterminism());
   if (!node->refused().empty()) seen.refused.insert(node->refused());
-  for (const external::Gap& gap : node->incidents().gaps) {
-    seen.gaps[ctx.self()].insert({gap.kind, printable(gap.name)});
-  }
+  observe(seen, ctx.self(), node->nondeterminism(), node->incidents().gaps);
   on_incidents(ctx, node->incidents());
 }
 
 void Host::handle_output(Context& ctx) {
-  ProgramNode node(ctx);
+  ProgramNode node(ctx, skipped_time(ctx));
   node.schedule(wake_, Wake{});
   for (const std::string& line : node->take_lines()) on_output(ctx, line);
   if (is_running_ && has_exited(ctx)) on_exit(ctx, node->ended().value_or(0));
+}
+
+void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
+             const std::set<external::Gap>& gaps) {
+  if (!nondeterminism.empty()) seen.nondeterminism.insert(nondeterminism);
+  for (const external::Gap& gap : gaps) seen.gaps[node].insert({gap.kind, printable(gap.name)});
 }
 
 std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,

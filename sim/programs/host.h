@@ -55,6 +55,7 @@ class Host {
 
   /// Returns the record that all hosts of the run share.
   virtual Observations& observations(Context& ctx) const = 0;
+  virtual SkippedTime skipped_time(Context&) const { return {}; }
   /// Throws CannotRun if the failure lies in the scenario or this machine. Any other failure is a
   /// violation.
   virtual void check_setup(Context& ctx, const external::ProgramFailed& failed,
@@ -85,6 +86,10 @@ class Host {
   ProgramTimer wake_;
   LogExcerpt log_;
 };
+
+/// Records a node's gaps, and a reason why its replay may differ unless that is empty.
+void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
+             const std::set<external::Gap>& gaps);
 
 /// Returns a run's notes on whether it can be replayed, and on refused connections. `reachable`
 /// says what the programs of this protocol can connect to.

@@ -39,16 +39,21 @@ class MachineStore : public DurableBase {
 
 }  // namespace
 
-void ProgramNode::power_on(external::MachineOptions machine) {
-  auto& node = ctx_.storage().store_of<MachineStore>(MachineStore::kKey).first.node;
-  if (node) return;
+external::MachineOptions ProgramNode::completed(external::MachineOptions machine) const {
   const DiskConfig& disk = ctx_.world_.disk_config();
   machine.life = ctx_.world_.incarnation(ctx_.self());
   machine.sector = disk.sector;
   machine.writeback = disk.writeback.count();
   machine.strict_names = disk.strict_names;
   machine.epoch = ctx_.world_.config().clocks.start;
-  node.emplace(std::move(machine));
+  return machine;
+}
+
+bool ProgramNode::power_on(external::MachineOptions machine) {
+  auto& node = ctx_.storage().store_of<MachineStore>(MachineStore::kKey).first.node;
+  if (node) return false;
+  node.emplace(completed(std::move(machine)));
+  return true;
 }
 
 void ProgramNode::start(external::MachineOptions machine, const external::ProgramOptions& program) {
@@ -91,7 +96,8 @@ external::RealNode& ProgramNode::node() {
 }
 
 external::RealNode::Moment ProgramNode::moment() const {
-  return {{ctx_.now().count(), ctx_.wall().count()},
+  const std::int64_t skipped = skipped_.until(ctx_.true_now()).count();
+  return {{ctx_.now().count() - skipped, ctx_.wall().count() - skipped},
           ctx_.true_now().count(),
           ctx_.disk_condition().full};
 }

@@ -35,15 +35,25 @@ struct ProgramTimer {
   std::int64_t due = external::kNever;
 };
 
+/// A stretch of true time during which the programs' clocks stand still.
+struct SkippedTime {
+  Duration until(Time now) const { return now <= from ? Duration{} : std::min(now - from, length); }
+
+  Time from;
+  Duration length;
+};
+
 /// `start`, `run` and `resume` throw external::ProgramFailed if the program cannot start or exceeds
 /// a limit. They also throw external::NotSimulated, which the caller must let pass: it ends the run
 /// with the verdict `unknown`.
 class ProgramNode {
  public:
-  explicit ProgramNode(Context& ctx) : ctx_(ctx) {}
+  explicit ProgramNode(Context& ctx, SkippedTime skipped = {}) : ctx_(ctx), skipped_(skipped) {}
 
-  /// Creates the machine if the node has none. It sets the options that the scenario determines.
-  void power_on(external::MachineOptions machine);
+  /// Returns the options with those that the scenario determines.
+  external::MachineOptions completed(external::MachineOptions machine) const;
+  /// Creates the machine if the node has none, and returns whether it has done so.
+  bool power_on(external::MachineOptions machine);
   /// Calls `power_on`, then starts the program and runs it until it is idle.
   void start(external::MachineOptions machine, const external::ProgramOptions& program);
   /// Runs the program until it is idle, and passes the syncs that it began to the disk.
@@ -57,7 +67,7 @@ class ProgramNode {
   /// Arranges for `on(ctx, Tag{})` at the program's next wake-up. Call it after every turn.
   template <class Tag>
   void schedule(ProgramTimer& timer, Tag tag) {
-    const std::int64_t due = node().wakes();
+    const std::int64_t due = external::later(node().wakes(), skipped_.length.count());
     const std::int64_t now = ctx_.now().count();
     if (due == std::exchange(timer.due, due) && due > now) return;
     if (due == external::kNever) ctx_.cancel(timer.id);
@@ -77,6 +87,7 @@ class ProgramNode {
   void begin_syncs();
 
   Context& ctx_;
+  SkippedTime skipped_;
 };
 
 }  // namespace seedbed

@@ -32,6 +32,7 @@ struct UnservedRequest {
 struct ServerRecord {
   std::uint64_t starts = 0;
   Time started_at;
+  bool is_ready = false;  // Its health check has passed since the latest start.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
   std::uint64_t requests = 0;
@@ -51,7 +52,8 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
-  Observations observations;  // They include those of the adapters.
+  std::optional<Time> ready_at;  // When all health checks had passed.
+  Observations observations;     // They include those of the adapters.
 
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }

@@ -6,11 +6,13 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "sim/protocol/word_list.h"
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
 #include "sim/run/server_checks.h"
 #include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/property_form.h"
 
 namespace seedbed {
@@ -73,7 +75,7 @@ void read_command(const Cursor& at, Value& out) {
     const std::filesystem::path beside = std::filesystem::path(at.directory()) / word;
     for (const std::filesystem::path& path : {beside, std::filesystem::path(word)}) {
       if (!std::filesystem::is_regular_file(path, failed)) continue;
-      word = std::filesystem::canonical(path, failed).string();
+      word = absolute_file(path, &word == words.data());
       break;
     }
   }
@@ -135,7 +137,10 @@ struct ParameterForm {
         return;
       }
       case ValueKind::kRate: return read_rate(at, out);
-      case ValueKind::kCommand: return read_command(at, out);
+      case ValueKind::kCommand:
+        if (holds(*parameter, WordList::kNodeFolders)) return read_node_folders(at, out);
+        if (holds(*parameter, WordList::kHostFolder)) return read_host_folder(at, out);
+        return read_command(at, out);
       case ValueKind::kTextMap: return read_text_map(at, out);
     }
   }
@@ -150,7 +155,9 @@ struct ParameterForm {
       case ValueKind::kProbability: return PercentForm{}.shape();
       case ValueKind::kWord: return shape_of(words());
       case ValueKind::kRate: return RateForm{}.shape();
-      case ValueKind::kCommand: return Shape::either({TextForm{true}.shape(), kWordsForm.shape()});
+      case ValueKind::kCommand:
+        if (holds(*parameter, WordList::kHostFolder)) return TextForm{true}.shape();
+        return Shape::either({TextForm{true}.shape(), kWordsForm.shape()});
       case ValueKind::kTextMap: return text_map_shape();
     }
     return {};

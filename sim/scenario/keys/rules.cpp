@@ -7,12 +7,14 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/protocol/word_list.h"
 #include "sim/run/liveness.h"
 #include "sim/run/server_checks.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/keys/message_resolver.h"
 #include "sim/scenario/keys/swarm_names.h"
@@ -166,7 +168,9 @@ void choose_parameters(const Cursor& root, Draft& draft) {
   if (s.protocol == nullptr) return;
   const auto& parameters = s.protocol->parameters;
   s.parameters.clear();
-  for (const Parameter& p : parameters) s.parameters.push_back(p.initial);
+  for (const Parameter& p : parameters) {
+    s.parameters.push_back(holds(p, WordList::kHostFolder) ? folder_of_document(root) : p.initial);
+  }
   for (const VariantInfo& variant : s.protocol->variants) {
     if (variant.name != s.variant) continue;
     for (const auto& setting : variant.settings) {

@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/chaos/fault.h"
 #include "sim/check/history/check_report.h"
+#include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
@@ -96,7 +97,7 @@ std::string explain_protocol(const Protocol& p) {
     text += fmt::format("  {}: {}\n      {} ({}{})\n",
                         Aliases(p.name).name("with", parameter.name, Spelling::kStandard),
                         to_text(parameter, parameter.initial), parameter.about,
-                        name_of(parameter.kind), bounds_of(parameter));
+                        type_name_of(parameter), bounds_of(parameter));
   }
   if (!p.variants.empty()) text += heading("variants (variant:)");
   for (const VariantInfo& v : p.variants) text += fmt::format("  {}: {}\n", v.name, v.about);

@@ -12,6 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
+#include "sim/external/turn_cache.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
 #include "sim/host/run_costs.h"
@@ -255,6 +256,9 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
     other->world.seed = *options.scenario.after;
     place.begin(other).to_end();
   }
+  // A report repeats the run several times.
+  std::optional<external::TurnCache> turns;
+  if (files.report) turns.emplace();
   RunCosts costs;
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_all_states(simulation, *options.state_after);

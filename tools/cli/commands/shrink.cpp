@@ -12,6 +12,7 @@
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
 #include "sim/host/shrink_driver.h"
+#include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
@@ -96,13 +97,26 @@ void move_command(YamlNode& command, const std::vector<std::string>& resolved,
   if (command.is_scalar()) command.text = to_text(words);
 }
 
+/// The key may be absent only if the document stays in that folder.
+void move_folder(YamlNode& with, std::string_view key, const std::string& folder,
+                 const std::string& out) {
+  YamlNode moved;
+  moved.kind = YamlNode::Kind::kScalar;
+  moved.key = key;
+  moved.text = out.empty() ? folder : std::filesystem::proximate(folder, folder_of(out)).string();
+  std::erase_if(with.children, [&](const YamlNode& child) { return child.key == key; });
+  if (moved.text != ".") with.children.push_back(std::move(moved));
+}
+
 void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
   YamlNode* with = r.root.find("with");
   for (std::size_t i = 0; with != nullptr && i < origin.parameters.size(); ++i) {
     const Parameter& parameter = origin.protocol->parameters[i];
     YamlNode* command = with->find(parameter.name);
-    if (parameter.kind != ValueKind::kCommand || command == nullptr) continue;
-    move_command(*command, CommandLine{origin.parameters[i].lo}.words(), out);
+    if (parameter.kind != ValueKind::kCommand) continue;
+    const std::vector<std::string>& words = CommandLine{origin.parameters[i].lo}.words();
+    if (holds(parameter, WordList::kHostFolder)) move_folder(*with, parameter.name, words[0], out);
+    else if (command != nullptr) move_command(*command, words, out);
   }
   if (out.empty()) return;
   if (YamlNode* network = r.root.find("network")) {

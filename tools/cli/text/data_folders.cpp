@@ -66,7 +66,10 @@ void DataFolders::copy() const {
     const external::RealNode* const machine = ProgramNode::find(world, n);
     if (machine == nullptr) continue;
     try {
-      copy_tree(machine->data(), std::filesystem::path(directory_) / world.names()(n));
+      const std::string to = std::filesystem::path(directory_) / world.names()(n);
+      copy_tree(machine->data(), to);
+      const std::string& further = machine->further_data();
+      if (std::filesystem::exists(further)) copy_tree(further, to + ".disk");
     } catch (const std::filesystem::filesystem_error& failed) {
       throw host::BadInput(fmt::format("--data: cannot copy {}: {}", failed.path1().string(),
                                        failed.code().message()));
