@@ -103,6 +103,17 @@ def relative():
     print(*(error_of(os.stat, path) for path in ("/proc/2", "/proc/05000000", "/proc/uptime/x")))
 
 
+def execute():
+    code = "import ctypes as c; f = c.CDLL(None).getauxval; f.restype = c.c_char_p; print(f(31).decode())"
+    os.execv("/proc/self/exe", [sys.executable, "-c", code])  # 31 is AT_EXECFN.
+
+
+def spawn():
+    command = ["sed", "-n", "/SigIgn/p", "/proc/self/status"]
+    os.waitpid(start(*command), 0)
+    os.waitpid(os.posix_spawnp("sed", command, os.environ), 0)
+
+
 def descriptors():
     named, gone = os.open("f", os.O_CREAT | os.O_RDWR), os.open("gone", os.O_CREAT | os.O_RDWR)
     os.write(named, b"abc")
