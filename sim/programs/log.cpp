@@ -8,6 +8,20 @@
 
 namespace seedbed::programs {
 
+namespace {
+
+/// Removes the escape sequences that set colours, such as ESC [ 1 ; 31 m.
+std::string without_colours(std::string line) {
+  for (std::size_t at = 0; (at = line.find("\x1b[", at)) != line.npos;) {
+    const std::size_t end = line.find_first_not_of("0123456789;", at + 2);
+    if (end != line.npos && line[end] == 'm') line.erase(at, end + 1 - at);
+    else ++at;
+  }
+  return line;
+}
+
+}  // namespace
+
 std::string printable(std::string_view text, std::size_t most) {
   std::string out;
   while (!text.empty() && out.size() < most) {
@@ -20,13 +34,16 @@ std::string printable(std::string_view text, std::size_t most) {
 }
 
 void LogExcerpt::add(const std::vector<std::string>& lines) {
-  constexpr std::size_t kColumns = 400;
+  constexpr std::size_t kColumns = 400, kMostBytes = 10 * kColumns;
   if (lines.empty()) return;
   Turn& turn = turns_.emplace_back();
   turn.first = count_;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (i < kFirstLines) turn.head.push_back(printable(lines[i], kColumns));
-    if (i + kLastLines >= lines.size()) tail_.push_back(printable(lines[i], kColumns));
+    const auto line = [&] {
+      return printable(without_colours(lines[i].substr(0, kMostBytes)), kColumns);
+    };
+    if (i < kFirstLines) turn.head.push_back(line());
+    if (i + kLastLines >= lines.size()) tail_.push_back(line());
   }
   count_ += lines.size();
   while (tail_.size() > kLastLines) tail_.pop_front();

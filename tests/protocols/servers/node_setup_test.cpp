@@ -130,7 +130,8 @@ TEST_F(NodeSetup, AnInstallationRunsOncePerProcess) {
 }
 
 TEST_F(NodeSetup, AFailedInstallationEndsTheRunWithItsLog) {
-  const Outcome failed = run("command: sleep 9, install: [sh, -c, 'echo no licence; exit 3']");
+  const Outcome failed =
+      run("command: sleep 9, install: [sh, -c, 'printf \"no \\033[1;31mlicence\"; exit 3']");
   EXPECT_EQ(failed.code, 2);
   EXPECT_THAT(unwrapped(failed),
               AllOf(HasSubstr("`install` on n1 exited with code 3"), HasSubstr("no licence")));
