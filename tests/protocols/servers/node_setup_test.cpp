@@ -166,6 +166,13 @@ TEST_F(NodeSetup, AHealthCheckThatNeverPassesEndsTheRunWithItsOutput) {
               HasSubstr("health check: cat: /run/absent"));
 }
 
+TEST_F(NodeSetup, ALoopThatWaitsForTheClockTicksEnds) {
+  write("test/calibrate.py",
+        "import os, time\nfirst = os.times().elapsed\nwhile os.times().elapsed == first: pass\n"
+        "print('calibrated', flush=True)\ntime.sleep(99)\n");
+  EXPECT_THAT(run("command: python3 calibrate.py").err, HasSubstr("calibrated"));
+}
+
 // --- Addresses
 
 class PrivateAddresses : public NodeSetup {
