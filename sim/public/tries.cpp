@@ -16,6 +16,8 @@
 #include "sim/check/history/check_report.h"
 #include "sim/external/platform.h"
 #include "sim/host/errors.h"
+#include "sim/host/named_files.h"
+#include "sim/host/output/output_guard.h"
 #include "sim/host/shrink_driver.h"
 #include "sim/report/exhaust_report.h"
 #include "sim/report/result_json.h"
@@ -130,6 +132,13 @@ std::string smallest_of(const Source& source, std::uint64_t seed, const Tries& t
 /// Writes the HTML report of a seed, if one is wanted. Returns a line that says where it is.
 std::string write_report(const Source& source, std::uint64_t seed, const Tries& tries) {
   if (tries.report.empty()) return "";
+  // It is opened only now, because a refused report must not hide the failure that it describes.
+  try {
+    host::OutputGuard guard(host::inputs_of(source.scenario));
+    guard.open("", tries.report, host::FileKind::kReport);
+  } catch (const host::BadInput& e) {
+    return fmt::format("\nreport: not written: {}\n", e.what());
+  }
   const RunRow written = host::run_once(pool_of(tries), [&](Job job, host::Workplace& place) {
     const host::RunCosts costs;
     Run& run = place.begin(with_seed(source.scenario, seed));

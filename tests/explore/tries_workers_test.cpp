@@ -104,7 +104,21 @@ TEST_F(TriesInWorkers, ACrashDoesNotKillAMutant) {
 TEST_F(TriesInWorkers, AnUnwritableReportDoesNotHideTheFailure) {
   const Tried tried = try_seeds(file_, {.budget = budget_, .report = folder_ / "absent/a.html"});
   EXPECT_THAT(tried.text, ::testing::HasSubstr("in the shrunk scenario: linearizable"));
-  EXPECT_THAT(tried.text, ::testing::HasSubstr("write failed"));
+  EXPECT_THAT(tried.text, ::testing::HasSubstr("cannot be written"));
+}
+
+TEST_F(TriesInWorkers, AReportReplacesOnlyAnEarlierReport) {
+  const std::string notes = folder_ / "notes.html";
+  std::ofstream(notes) << "notes";
+  for (const std::string& path : {notes, file_}) {
+    const auto size = std::filesystem::file_size(path);
+    const Tried tried = try_mutant(file_, "forgets", {.report = path});
+    EXPECT_THAT(tried.text, ::testing::HasSubstr("report: not written: "));
+    EXPECT_EQ(std::filesystem::file_size(path), size);
+  }
+  try_mutant(file_, "forgets", {.report = report_});
+  EXPECT_THAT(try_mutant(file_, "forgets", {.report = report_}).text,
+              ::testing::EndsWith("report: " + report_ + "\n"));
 }
 
 }  // namespace

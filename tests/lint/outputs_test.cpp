@@ -60,8 +60,9 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       "tools/cli/text/node_logs",    "tools/cli/text/syscall_logs",
       "tools/cli/text/data_folders", "sim/host/errors",
       "sim/host/stored_runs",        "sim/host/sweep",
-      "sim/explore/result_store"};
+      "sim/explore/result_store",    "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
+      {"sim/public/tries.cpp", {{"write_file", 1}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
@@ -70,7 +71,8 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
     const bool serves_commands = source.in("tools/cli/") || source.in("sim/host/") ||
-                                 source.in("sim/report/") || source.in("sim/explore/");
+                                 source.in("sim/report/") || source.in("sim/explore/") ||
+                                 source.in("sim/public/");
     const bool is_writer = writers.contains(source.path.substr(0, source.path.rfind('.')));
     if (!serves_commands || is_writer) continue;
     if (FileWrites writes = file_writes_in(source); !writes.empty()) found[source.path] = writes;

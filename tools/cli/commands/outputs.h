@@ -7,7 +7,6 @@
 //   if (report) report.write(page);
 #pragma once
 
-#include <filesystem>
 #include <functional>
 #include <ios>
 #include <memory>
@@ -16,20 +15,22 @@
 #include <utility>
 #include <vector>
 
-#include "tools/cli/commands/file_kinds.h"
+#include "sim/host/output/output_guard.h"
 #include "tools/cli/text/output_file.h"
 
 namespace seedbed::cli {
 
+using host::FileKind;
+
 /// A path that may be written. It is false if its option was not given.
 class Output {
  public:
-  explicit operator bool() const { return !path_.empty(); }
+  explicit operator bool() const { return !path().empty(); }
   /// The path as it was given, or "-" for stdout.
-  const std::string& path() const { return path_; }
-  bool is_stdout() const { return path_ == "-"; }
+  const std::string& path() const { return destination_.path; }
+  bool is_stdout() const { return path() == "-"; }
   /// Whether it can be read again, unlike a pipe or a device.
-  bool is_file() const { return is_file_; }
+  bool is_file() const { return destination_.is_file; }
 
   /// Replaces the contents, or appends with std::ios::app. Throws as fail_to_write does.
   void write(std::string_view text, std::ios::openmode mode = {}) const;
@@ -41,43 +42,21 @@ class Output {
  private:
   friend class Outputs;
 
-  std::string path_;
-  FileKind kind_ = FileKind::kNew;
-  bool is_file_ = false;
+  host::Destination destination_;
 };
 
+/// Its members are those of host::OutputGuard, which describes them.
 class Outputs {
  public:
-  /// `inputs` are the files that the command reads; "-" is stdin.
-  explicit Outputs(std::vector<std::string> inputs = {}) : inputs_(std::move(inputs)) {}
+  explicit Outputs(std::vector<std::string> inputs = {}) : guard_(std::move(inputs)) {}
 
-  /// Throws BadInput if the path is an input, another output or an existing file of another kind,
-  /// or if it cannot be written. It changes nothing on disk. A folder that does not exist yet must
-  /// be opened before the files in it. `option` names the output in messages, and may be empty.
   Output open(std::string_view option, const std::string& path, FileKind kind);
-
-  /// Returns the exit code of `run`, which empties traces and logs when it starts. If it then fails
-  /// on invalid input, such as a program that is not installed, they get their contents back.
-  int keep_on_bad_input(const std::function<int()>& run) const;
+  int keep_on_bad_input(const std::function<int()>& run) const {
+    return guard_.keep_on_bad_input(run);
+  }
 
  private:
-  struct Claim {
-    std::string option;
-    std::string path;
-    std::filesystem::path place;  // It is absolute and has no symbolic links.
-    FileKind kind = FileKind::kNew;
-
-    bool is_folder() const { return kind == FileKind::kFolder || kind == FileKind::kEmptyFolder; }
-    [[noreturn]] void refuse(std::string_view why) const;
-  };
-
-  void add(const Claim& claim);
-  void refuse_if_in_use(const Claim& claim) const;
-  static void refuse_other_contents(const Claim& claim);
-  void refuse_if_unwritable(const Claim& claim) const;
-
-  std::vector<std::string> inputs_;
-  std::vector<Claim> claims_;
+  host::OutputGuard guard_;
 };
 
 }  // namespace seedbed::cli

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace seedbed::cli {
+namespace seedbed::host {
 
 enum class FileKind : std::uint8_t {
   kReport,
@@ -35,4 +35,4 @@ bool is_earlier_output(FileKind kind, std::string_view text);
 /// edited by hand.
 std::string marked_as_generated(std::string_view scenario);
 
-}  // namespace seedbed::cli
+}  // namespace seedbed::host

@@ -1,4 +1,4 @@
-#include "tools/cli/commands/file_kinds.h"
+#include "sim/host/output/file_kinds.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 
 #include "sim/base/hash.h"
 
-namespace seedbed::cli {
+namespace seedbed::host {
 
 namespace {
 
@@ -104,4 +104,4 @@ std::string marked_as_generated(std::string_view scenario) {
                      hash_text(scenario) >> 32);
 }
 
-}  // namespace seedbed::cli
+}  // namespace seedbed::host
