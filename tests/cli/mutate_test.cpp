@@ -84,10 +84,12 @@ TEST_F(Mutate, SaysWhatIsWrong) {
   put("s.yaml", "");
   put("empty.cpp", "int f() { return 1; }\n");
   put("broken.cpp", "void f() {\n  undeclared();\n}\n");
+  put("mutation-0.so", "notes");
   for (const auto& [arguments, complaint] :
        {std::pair{"s.yaml empty.cpp", "no mutation was found in empty.cpp"},
         {"s.yaml broken.cpp", "broken.cpp:2:.*do not compile"},
         {"s.yaml broken.cpp --rerun 1", "numbered 0 to 0"},
+        {"s.yaml broken.cpp --rerun 0", "exists and is not a mutated plugin"},
         {"s.yaml", "must be followed by its C"},
         {"rafts", "not a built-in protocol"}}) {
     const Outcome o = mutate(arguments);
