@@ -141,7 +141,10 @@ class SwarmBuilder {
   }
 
   bool is_pinned(std::string_view path) const {
-    return std::ranges::any_of(pinned_, [&](const auto& pinned) { return overlap(pinned, path); });
+    return std::ranges::any_of(pinned_, [&](const std::string& pinned) {
+      // A setting of `clocks` keeps the start date.
+      return overlap(pinned, path) && !(path == "clocks" && pinned == "clocks.start");
+    });
   }
   bool is_drawn(std::string_view path) const {
     return !is_pinned(path) &&

@@ -54,6 +54,19 @@ TEST(SwarmPins, PinnedPathsAreNeverDrawn) {
   }
 }
 
+TEST(SwarmPins, AStartDateLeavesTheRestOfTheClocksToTheSwarm) {
+  const std::vector<Setting> pinned = {{"clocks.start", "2031-05-06T00:00:00Z"}};
+  const std::string file = testing::source_dir() + "/scenarios/raft/swarm.yaml";
+  const auto start = read_scenario_file(file, pinned).scenario.value().world.clocks.start;
+  int drawn = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    const Swarmed run = swarmed("raft/swarm.yaml", seed, pinned);
+    EXPECT_EQ(run.scenario.world.clocks.start, start);
+    drawn += std::ranges::count(run.draw.settings, "clocks", &Setting::path) > 0 ? 1 : 0;
+  }
+  EXPECT_GT(drawn, 0);
+}
+
 TEST(SwarmPins, NoVariantIsDrawnThatContradictsAPinnedParameter) {
   std::set<std::string> variants;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
