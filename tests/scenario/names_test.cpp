@@ -86,6 +86,12 @@ TEST(Names, AnOptionalEntryMayNameATimerButNotAnUnknownType) {
   EXPECT_THAT(errors_with("Nothing"), HasSubstr("unknown message 'Nothing'"));
 }
 
+TEST(Names, TheTimersOfAnExhaustiveSearchAreChecked) {
+  EXPECT_EQ(errors_of(raft("exhaust: { timers: [ElectionTimeout] }")), "");
+  EXPECT_THAT(errors_of(raft("exhaust: { timers: [ElectionTimeot] }")),
+              HasSubstr("unknown timer 'ElectionTimeot'; did you mean 'ElectionTimeout'?"));
+}
+
 TEST(Names, TheItemsOfASwarmAreChecked) {
   const auto errors_in = [](const std::string& item) {
     return errors_of(raft(fmt::format("swarm: [{{ {} }}]", item)));

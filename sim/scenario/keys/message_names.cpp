@@ -141,6 +141,15 @@ std::string MessageNames::objection_to(std::string_view name) {
                      near.empty() ? "" : fmt::format("did you mean '{}'? ", near), protocol, list);
 }
 
+std::string MessageNames::objection_to_timer(std::string_view name) const {
+  if (is_known(name)) return "";
+  std::vector<std::string_view> names(timers_.begin(), timers_.end());
+  names.insert(names.end(), undecided_.begin(), undecided_.end());
+  std::ranges::sort(names);
+  return fmt::format("unknown timer {}{}", in_quotes(name),
+                     suggestion(name, names, "expected one of:"));
+}
+
 const MessageAlias* find_message_alias(const Protocol& protocol, std::string_view name) {
   const auto found = std::ranges::find(protocol.message_aliases, name, &MessageAlias::name);
   return found == protocol.message_aliases.end() ? nullptr : &*found;

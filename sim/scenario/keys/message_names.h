@@ -23,6 +23,8 @@ class MessageNames {
   bool is_timer(std::string_view name);
   /// Returns why no message can have this name, with the names that exist, or "".
   std::string objection_to(std::string_view name);
+  /// Returns the same for a timer.
+  std::string objection_to_timer(std::string_view name) const;
 
  private:
   void add(const ProcessBase& process, std::set<std::string_view>& without_sender);

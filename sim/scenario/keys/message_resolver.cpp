@@ -102,12 +102,20 @@ void MessageResolver::resolve(const Cursor& at, Formula& formula, bool is_option
   }
 }
 
+void MessageResolver::check_timers(const Cursor& at, const std::vector<std::string>& timers) {
+  for (std::size_t i = 0; i < timers.size(); ++i) {
+    std::string wrong = names().objection_to_timer(timers[i]);
+    if (!wrong.empty()) at.item(i).error(std::move(wrong));
+  }
+}
+
 void resolve_messages(const Cursor& root, Scenario& scenario) {
   MessageResolver resolver(scenario);
   NetworkConfig& network = scenario.world.network;
   resolver.resolve(root.nearest("network").nearest("links"), network.links);
   resolver.resolve(root.nearest("chaos"), scenario.chaos);
   resolver.resolve(root.nearest("decisions"), network.decisions);
+  resolver.check_timers(root.nearest("exhaust").nearest("timers"), scenario.exhaust.timers);
   for (Trigger& trigger : scenario.triggers) {
     const Cursor entry = root.nearest("chaos").item(trigger.entry);
     resolver.resolve(entry.nearest(trigger.ends ? "ends_after" : "after"), trigger.when,

@@ -25,6 +25,7 @@ class MessageResolver {
   void resolve(const Cursor& at, Decisions& decisions);
   /// `is_optional` allows a timer in place of a message, because a swarm cannot tell them apart.
   void resolve(const Cursor& at, temporal::Formula& formula, bool is_optional);
+  void check_timers(const Cursor& at, const std::vector<std::string>& timers);
 
  private:
   /// Returns what the name at this place selects.
