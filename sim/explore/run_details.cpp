@@ -7,6 +7,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/protocol/gap_names.h"
+#include "sim/run/liveness.h"
 #include "sim/run/run.h"
 
 namespace seedbed {
@@ -45,18 +46,15 @@ void add_chaos_entries(RunDetails& details, const Run& run, const Result& result
   std::set<std::uint64_t> idle;
   for (std::size_t i = 0; i < plan.size(); ++i) {
     if (plan[i].is_generated) continue;
-    (run.chaos().took_effect(i) ? details.applied_entries : idle).insert(hash_text(plan[i].text));
+    const bool is_applied = run.chaos().took_effect(i) && describe_unused_field(run, i).empty();
+    (is_applied ? details.applied_entries : idle).insert(hash_text(plan[i].text));
   }
   // Of several entries with the same text, all must take effect.
   for (const std::uint64_t entry : idle) details.applied_entries.erase(entry);
   const auto is_excusable = [](const CheckResult& check) {
     return check.verdict == Verdict::kPass || check.name == "progress";
   };
-  const auto never_lied = [](const Traitor& traitor) {
-    return traitor.how.way == Betrayal::Way::kLies && !traitor.has_lied;
-  };
   if (result.verdict == Verdict::kUnknown && std::ranges::all_of(result.checks, is_excusable) &&
-      std::ranges::none_of(run.world().traitors(), never_lied) &&
       describe_silent_server(run).empty()) {
     details.idle_entries = std::move(idle);
   }

@@ -83,6 +83,11 @@ CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
 
 CheckOutcome progress_outcome(const Run& run, const std::vector<Operation>& operations) {
   if (!run.scenario().progress) {
+    // Field names are unknown until a message is sent, so only this finds a misspelled one.
+    for (std::size_t i = 0; i < run.scenario().chaos.size() && !run.stopped_early(); ++i) {
+      const std::string why = describe_unused_field(run, i);
+      if (!why.empty()) return undecided("progress", "run", why);
+    }
     const bool is_swarm = run.scenario().adversary ||
                           std::ranges::any_of(run.scenario().chaos, &ChaosEntry::is_generated);
     return unchecked("progress", "run",
@@ -130,15 +135,18 @@ std::string why_no_final_reads(const Run& run, const std::vector<Operation>& ope
 }
 
 /// Replicas may still differ if they are read before the protocol's recovery time has passed.
-std::string why_too_early_to_converge(const Run& run) {
+std::string why_too_early_to_converge(const Run& run, const WorkloadCheck& check) {
   const Scenario& scenario = run.scenario();
   const auto judged_as = scenario.workload->kind->judged_as;
-  if (judged_as == nullptr || judged_as(*scenario.workload) != "convergence") return "";
+  const bool of_data = judged_as != nullptr && judged_as(*scenario.workload) == "convergence";
+  if (!of_data && check.name != "view_agreement") return "";
   if (scenario.protocol->recovery == nullptr || !scenario.workload->listed.empty()) return "";
   const auto bound = scenario.protocol->recovery(scenario.parameters, scenario.world, false);
-  if (!bound || scenario.settle / 2 >= *bound) return "";
-  return fmt::format("the replicas differ, but may need {} to converge; increase `settle`",
-                     to_text(*bound));
+  // Clients change the data until they stop, but only faults change the membership.
+  const Time last_change = of_data ? scenario.clients_stop() : end_of_faults(run);
+  if (!bound || scenario.final_reads_at() - last_change >= *bound) return "";
+  return fmt::format("the {} differ, but may need {} to converge; increase `settle`",
+                     of_data ? "replicas" : "views", to_text(*bound));
 }
 
 /// The checks that are neither listed nor a default are not part of the run.
@@ -161,7 +169,7 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
       const CheckResult* const result = std::get_if<CheckResult>(&outcomes.back());
       if (result == nullptr || result->verdict == Verdict::kPass) continue;
       if (result->verdict == Verdict::kFail) {
-        const std::string why = why_too_early_to_converge(run);
+        const std::string why = why_too_early_to_converge(run, check);
         if (!why.empty()) outcomes.back() = undecided(check.name, "history", why);
       } else if (const std::string why = why_no_final_reads(run, operations); !why.empty()) {
         outcomes.back() = unchecked(check.name, "history", why);

@@ -15,6 +15,10 @@ namespace seedbed {
 /// waited longer than the scenario allows, and every entry of chaos took effect on some node.
 CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operations);
 
+/// Describes a Byzantine node of this entry of the user's `chaos` whose field no node has
+/// falsified, or returns "".
+std::string describe_unused_field(const Run& run, std::size_t entry);
+
 /// Once all faults have ended and the protocol's recovery time has passed, every operation gets a
 /// response. The scenario must have a workload.
 CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations);

@@ -200,6 +200,27 @@ void require_each_kind(const Run& run, const RecoveryWindow& window, const Opera
       not_recovered(run, window, fmt::format("no {} succeeds", kind), evidence.doubt);
 }
 
+/// After the loss of a server, half of the operations may fail. That must not hide a client that is
+/// never served, above all in a closed loop, where such a client starts few operations.
+void require_each_client(const Run& run, const RecoveryWindow& window, const Operations& late,
+                         RecoveryEvidence& evidence) {
+  const Scenario& scenario = run.scenario();
+  const bool tries_others = scenario.workload->retry_after() * 2 <= scenario.workload->timeout;
+  if (!tries_others || (scenario.calm == Duration{} && is_lossy(scenario.world.network))) return;
+  std::map<NodeId, Operations> clients;
+  for (const Operation* op : late) clients[op->client].push_back(op);
+  const auto has_answer = [](const Operation* op) { return is_answered(*op); };
+  for (const auto& [client, attempts] : clients) {
+    if (std::ranges::any_of(attempts, has_answer)) continue;
+    evidence.doubt = fmt::format("no operation of {} got a result ({} attempted)",
+                                 run.world().names()(client), attempts.size());
+    if (attempts.size() < kEnoughOperations) continue;
+    evidence.violation = not_recovered(run, window, "a client is never served", evidence.doubt);
+    evidence.violation->nodes = {client};
+    return;
+  }
+}
+
 /// How many requests of the window succeed without the faults and without peaks in the load; zero
 /// if the run had neither.
 std::size_t undisturbed_successes(const Run& run, const RecoveryWindow& window) {
@@ -273,6 +294,7 @@ RecoveryEvidence examine_recovery(const Run& run, const std::vector<Operation>& 
   evidence.violation = retries || was_flawless ? require_responses(run, window, late)
                                                : require_half(run, window, late, early);
   if (!evidence.violation) require_each_kind(run, window, late, evidence);
+  if (!evidence.violation && retries) require_each_client(run, window, late, evidence);
   return evidence;
 }
 

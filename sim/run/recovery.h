@@ -37,7 +37,7 @@ RecoveryWindow recovery_window(const Run& run);
 struct RecoveryEvidence {
   std::size_t operations = 0;
   std::optional<Violation> violation = {};
-  /// A kind of operation that has not succeeded, but has had too few attempts to be sure; or "".
+  /// A kind of operation or a client that has had no success in too few attempts to be sure; or "".
   std::string doubt = {};
 };
 

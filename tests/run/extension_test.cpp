@@ -257,6 +257,56 @@ TEST(Recovery, IsNotOwedToAClientWhoseOnlyServerIsLost) {
   EXPECT_EQ(check_named(judge(run), "recovery").verdict, Verdict::kPass);
 }
 
+/// Once it has restarted, the server ignores the first `ignored` clients.
+template <std::uint32_t ignored>
+struct Partial : Process<Partial<ignored>, kv::Request> {
+  void start(Context& ctx, const Recovered& durable) {
+    has_restarted = durable.saved<Chunk>() != nullptr;
+    ctx.save(Chunk{});
+  }
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) {
+    if (has_restarted && from.from.node.value <= ctx.most_servers() + ignored) return;
+    if (const auto reply = store.apply(m)) ctx.reply(from, *reply);
+  }
+  bool has_restarted = false;
+  kv::Store store;
+};
+
+TEST(Recovery, IsOwedToEveryClientAfterTheLossOfAServer) {
+  const std::string faults =
+      "calm: 12s\nchaos: [{ at: 1s, kill: n3 }, { at: 2s, crash: [n1, n2], for: 50ms }]\n";
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Partial<0>, true>, faults, 3), "recovery").verdict,
+            Verdict::kPass);
+  const Result result = run_plugin(kPlugin<Partial<1>, true>, faults, 3);
+  const CheckResult& recovery = check_named(result, "recovery");
+  ASSERT_EQ(recovery.verdict, Verdict::kFail);
+  EXPECT_THAT(recovery.violations.front().message, HasSubstr("no operation of c1 got a result"));
+}
+
+Result run_text(const std::string& text) {
+  seedbed::Run run(std::make_shared<Scenario>(read_scenario("a.yaml", text, {}).scenario.value()));
+  run.to_end();
+  return judge(run);
+}
+
+TEST(Settling, ViewsThatAreReadBeforeTheRecoveryTimeDecideNothing) {
+  const std::string text =
+      "protocol: swim\nnodes: 4\nduration: 2s\nworkload: { kind: membership, rate: 10/s }\n"
+      "chaos: [{ at: 1900ms, kill: n3 }]\nsettle: ";
+  const Result early = run_text(text + "100ms");
+  EXPECT_EQ(check_named(early, "view_agreement").verdict, Verdict::kUnknown);
+  EXPECT_THAT(check_named(early, "view_agreement").note, HasSubstr("increase `settle`"));
+  EXPECT_EQ(check_named(run_text(text + "60s"), "view_agreement").verdict, Verdict::kPass);
+}
+
+TEST(Progress, AFieldThatIsNeverFalsifiedIsNoPassEvenIfProgressIsOff) {
+  const std::string text =
+      "protocol: pbft\nnodes: 4\nduration: 2s\nworkload: { kind: kv, rate: 10/s }\nabout: A liar.\n"
+      "progress: off\nchaos:\n  - at: 1s\n    byzantine: n2\n    how: lies\n    field: ";
+  EXPECT_EQ(run_text(text + "value").verdict, Verdict::kPass);
+  EXPECT_EQ(run_text(text + "valeu").verdict, Verdict::kUnknown);
+}
+
 TEST(Availability, CountsAMismatchAsServed) {
   const Result result = run_plugin(kPlugin<Healthy>, "availability: 100%");
   EXPECT_GT(result.outcomes.rejected, 0U);
