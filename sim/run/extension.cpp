@@ -111,6 +111,21 @@ RecoveryWindow recent_operations(const std::vector<Operation>& operations, Time 
   return {faults_end, std::max(from, faults_end), last};
 }
 
+/// Operations that have ended can be examined before their timeout has passed. This saves most of a
+/// run whose timeout is longer than its recovery phase, unless operations are piling up.
+RecoveryWindow window_so_far(const Run& run, const std::vector<Operation>& operations) {
+  const Scenario& scenario = run.scenario();
+  RecoveryWindow window = recovery_window(run);
+  const Duration planned = scenario.calm - run.extension().calm;
+  const Duration timeout = scenario.workload->timeout;
+  if (planned == Duration{} || timeout <= planned || scenario.settle < timeout) return window;
+  const auto open = std::ranges::find(operations, Time::never(), &Operation::returned_at);
+  const Time now = run.world().now();
+  const Time ended = open == operations.end() ? now : open->invoked_at - Duration(1);
+  if (ended - window.from > now - ended) window.last = std::max(window.last, ended);
+  return window;
+}
+
 bool is_conclusive(const RecoveryEvidence& evidence) {
   return evidence.operations >= kFewestToDecide && (evidence.violation || evidence.doubt.empty());
 }
@@ -172,7 +187,7 @@ Extension await_recovery(const Run& run) {
     return extension;
   }
   const std::vector<Operation> operations = run.world().history().operations();
-  const RecoveryWindow window = recovery_window(run);
+  const RecoveryWindow window = window_so_far(run, operations);
   const RecoveryEvidence evidence = examine_recovery(run, operations, window);
   const bool all_served = have_all_served(run, window.faults_end);
 

@@ -289,6 +289,14 @@ Result run_text(const std::string& text) {
   return judge(run);
 }
 
+TEST(Extension, DoesNotWaitOutALongTimeoutIfTheOperationsHaveEnded) {
+  const Result result = run_text(
+      "protocol: raft\nnodes: 3\nduration: 1s\ncalm: auto\nsettle: 60s\n"
+      "workload: { kind: kv, rate: 20/s, timeout: 60s }\n");
+  EXPECT_EQ(check_named(result, "recovery").verdict, Verdict::kPass);
+  EXPECT_LT(result.simulated, Time{} + 90_s);
+}
+
 TEST(Settling, ViewsThatAreReadBeforeTheRecoveryTimeDecideNothing) {
   const std::string text =
       "protocol: swim\nnodes: 4\nduration: 2s\nworkload: { kind: membership, rate: 10/s }\n"
