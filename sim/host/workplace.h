@@ -56,6 +56,7 @@ class Workplace {
 
   /// Returns the event in progress, or 0 if the run has not started or has finished.
   std::uint64_t event() const;
+  bool has_real_programs() const { return shared_->real_programs; }
   /// Fills in the run's progress, and whether it was in a message storm.
   void describe(Death& death) const;
   /// Returns the number of runs before the current one.
