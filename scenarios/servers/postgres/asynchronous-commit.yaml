@@ -2,6 +2,7 @@ name: postgres-asynchronous-commit
 about: With synchronous_commit off, PostgreSQL loses the last commits before a crash.
 protocol: servers
 with:
+  install: sh install.sh
   command: sh start.sh
   client: /usr/bin/python3 adapter.py
   env: { COMMIT: "off" }

@@ -2,6 +2,7 @@ name: postgres-synchronous-commit
 about: By default, PostgreSQL keeps every committed row through power failures with torn writes.
 protocol: servers
 with:
+  install: sh install.sh
   command: sh start.sh
   client: /usr/bin/python3 adapter.py
   env: { COMMIT: "on" }

@@ -1,0 +1,19 @@
+name: consul-consistent-reads
+about: With consistent reads, Consul's key-value store is linearizable under a partition and a power failure.
+protocol: servers
+with:
+  command: sh start.sh
+  client: /usr/bin/python3 adapter.py
+  env: { READS: consistent }
+  needs: { consul: micromamba install -c conda-forge consul }
+  roles: { leader: entering leader state, follower: entering follower state }
+  warmup: 6s
+nodes: 3
+duration: 17s
+settle: 6s
+network: { latency: 1ms..5ms }
+disk: { sync: 1ms..3ms }
+workload: { kind: kv, clients: 3, keys: 2, think: 200ms }
+chaos:
+  - { at: 7s..8s, isolate: leader, for: 4s }
+  - { at: 14s..15s, crash: leader, for: 1s }

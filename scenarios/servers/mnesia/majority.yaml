@@ -1,0 +1,18 @@
+name: mnesia-majority
+about: A Mnesia table that requires a majority keeps every write through a partition, after which the node that was cut off must restart.
+protocol: servers
+with:
+  command: sh start.sh
+  client: /usr/bin/python3 adapter.py
+  env: { MAJORITY: "true" }
+  needs: { escript: apt-get install erlang-base erlang-mnesia }
+  warmup: 3s
+nodes: 3
+duration: 14s
+settle: 4s
+network: { latency: 1ms..5ms }
+disk: { sync: 1ms..3ms }
+workload: { kind: set, clients: 3, think: 300ms }
+chaos:
+  - { at: 4s..5s, isolate: n1, for: 5s }
+  - { at: 11s..12s, crash: n1, for: 500ms }

@@ -1,0 +1,21 @@
+name: mongodb-majority-writes
+about: MongoDB keeps every write that a majority has acknowledged through a partition and a power failure.
+protocol: servers
+with:
+  command: sh start.sh
+  client: /usr/bin/python3 adapter.py
+  env: { W: majority }
+  needs:
+    mongod: micromamba install -c conda-forge mongodb=7.0
+    /usr/lib/python3/dist-packages/pymongo: apt-get install python3-pymongo
+  roles: { leader: Transition to primary complete }
+  warmup: 6s
+nodes: 3
+duration: 19s
+settle: 6s
+network: { latency: 1ms..5ms }
+disk: { sync: 1ms..3ms }
+workload: { kind: set, clients: 3, think: 300ms }
+chaos:
+  - { at: 7s..8s, isolate: leader, for: 4s }
+  - { at: 15s..16s, crash: leader, for: 1s }

@@ -1,0 +1,48 @@
+"""A set in RabbitMQ, through Pika. Each element is published to one queue per client.
+
+QUEUES is `quorum`, or `classic` for queues on one node whose messages are not persistent. The scenario
+must have as many clients as nodes.
+"""
+import os
+
+import pika  # type: ignore[import]
+from pika.adapters.utils.connection_workflow import AMQPConnectorException  # type: ignore[import]
+
+from seedbed_adapter import NAME, NODES, TIMEOUT, serve
+
+QUEUES = os.environ["QUEUES"]
+PROPERTIES = pika.BasicProperties(delivery_mode=2 if QUEUES == "quorum" else 1)
+
+
+class Client:
+    has_queues = False
+
+    def __init__(self, node: str) -> None:
+        parameters = pika.ConnectionParameters(node, socket_timeout=TIMEOUT, stack_timeout=2 * TIMEOUT)
+        self.connection = pika.BlockingConnection(parameters)
+        self.channel = self.connection.channel()
+        self.channel.confirm_delivery()
+        if not Client.has_queues:
+            for number in range(1, len(NODES) + 1):
+                self.channel.queue_declare(f"c{number}", durable=True, arguments={"x-queue-type": QUEUES})
+                self.channel.queue_bind(f"c{number}", "amq.fanout")
+            Client.has_queues = True
+
+    def add(self, element: int) -> None:
+        self.channel.basic_publish("amq.fanout", "", str(element), PROPERTIES, mandatory=True)
+
+    def read(self) -> list[int]:
+        # Reading removes the messages, so a file keeps them in case this adapter is restarted.
+        with open("received", "a+", buffering=1) as received:
+            while (message := self.channel.basic_get(NAME))[0] is not None:
+                delivery, _, body = message
+                print(int(body), file=received)
+                self.channel.basic_ack(delivery.delivery_tag)
+            received.seek(0)
+            return sorted({int(line) for line in received})
+
+    def close(self) -> None:
+        self.connection.close()
+
+
+serve(Client, errors=(pika.exceptions.AMQPError, AMQPConnectorException))

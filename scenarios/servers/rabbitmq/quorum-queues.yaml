@@ -1,0 +1,21 @@
+name: rabbitmq-quorum-queues
+about: RabbitMQ's quorum queues keep every confirmed message through a partition and a power failure.
+protocol: servers
+with:
+  command: sh start.sh
+  client: /usr/bin/python3 adapter.py
+  env: { QUEUES: quorum }
+  needs:
+    /usr/lib/rabbitmq/bin/rabbitmq-server: apt-get install rabbitmq-server
+    /usr/lib/python3/dist-packages/pika: apt-get install python3-pika
+  ready: "bash -c ': </dev/tcp/$NODE/5672'"
+  warmup: 60s
+nodes: 3
+duration: 72s
+settle: 15s
+network: { latency: 1ms..5ms }
+disk: { sync: 1ms..3ms }
+workload: { kind: set, clients: 3, think: 500ms, reads: 1% }
+chaos:
+  - { at: 63s, isolate: n1, for: 3s }
+  - { at: 69s, crash: n1, for: 1s }
