@@ -31,7 +31,8 @@ std::span<const seedbed::host::PageFile> seedbed::host::page_files() {
 endfunction()
 
 # seedbed_templates(OUT): does the same with tools/new, for tools/cli/help/templates.h. In these
-# files, @packages@ expands to Seedbed's build dependencies.
+# files, @packages@ expands to Seedbed's build dependencies. The systems of scenarios/servers are
+# added under servers/, for `new server --like`.
 function(seedbed_templates out)
   set(new ${PROJECT_SOURCE_DIR}/tools/new)
   file(GLOB_RECURSE new_files RELATIVE ${new} ${new}/*)
@@ -44,6 +45,14 @@ function(seedbed_templates out)
   string(REPLACE "\n" "" packages "${packages}")
   list(JOIN packages " " packages)
   string(REPLACE "@packages@" "${packages}" new_entries "${new_entries}")
+  set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
+  file(GLOB system_files RELATIVE ${scenarios} ${scenarios}/servers/*/*)
+  list(FILTER system_files INCLUDE REGEX "\\.(cnf|escript|py|sh|yaml)$")
+  list(FILTER system_files EXCLUDE REGEX "/issue-[^/]*$")
+  file(GLOB systems_watched ${scenarios}/servers/*/*)
+  seedbed_watch("${scenarios}/servers;${systems_watched}")
+  seedbed_embedded(system_entries ${scenarios} ${system_files})
+  string(APPEND new_entries "${system_entries}")
   set(source ${PROJECT_BINARY_DIR}/templates.cpp)
   file(CONFIGURE OUTPUT ${source} @ONLY CONTENT
        [[#include "tools/cli/help/templates.h"

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <optional>
 
 #include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/commands/new_files.h"
+#include "tools/cli/commands/new_like.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
 
@@ -24,6 +26,7 @@ struct NewNodeOptions {
 struct NewServerOptions {
   std::string name;
   std::string folder;  // "": the name
+  std::optional<std::string> like;
 };
 
 namespace fs = std::filesystem;
@@ -101,6 +104,23 @@ static std::string tomorrow() {
   return date_text(std::chrono::system_clock::to_time_t(then));
 }
 
+static int copy_server(const fs::path& folder, const std::vector<NewFile>& files) {
+  const auto command = [&](std::string_view verb, std::string_view scenario) {
+    return fmt::format("  {} {} {}", shell_quoted(program_called()), verb,
+                       shell_quoted((folder / scenario).string()));
+  };
+  std::string text = write_new(folder, files);
+  text += fmt::format("\nThe scenario passes, or says which packages to install:\n{}\n",
+                      command("run", kSafeScenario));
+  if (std::ranges::any_of(files, [](const NewFile& f) { return f.path == kUnsafeScenario; })) {
+    text += fmt::format("\nWith an unsafe setting, it expects a violation:\n{} --seeds 1..3\n",
+                        command("sweep", kUnsafeScenario));
+  }
+  text += "\nTo test your own server, start it in start.sh and call it in adapter.py.\n";
+  print_wrapped(stdout, text);
+  return kAsExpected;
+}
+
 static int new_server(const NewServerOptions& options) {
   constexpr std::string_view kNameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-";
   const std::string& name = options.name;
@@ -110,6 +130,7 @@ static int new_server(const NewServerOptions& options) {
         shown(name)));
   }
   const fs::path folder = options.folder.empty() ? name : options.folder;
+  if (options.like) return copy_server(folder, files_like(*options.like, name));
   std::vector<NewFile> files = templates_in("server/");
   for (NewFile& file : files) {
     fill_in(file.text, "@name@", text_to_line(name));
@@ -148,6 +169,10 @@ void add_new_command(CLI::App& app, int& exit_code) {
       new_server, exit_code);
   server->add_option("name", server_options.name, "name of the system, such as mydb")->required();
   server->add_option("folder", server_options.folder, "output directory (default: the name)");
+  server
+      ->add_option("--like", server_options.like,
+                   "copy the test of an included system, such as etcd, postgres or zookeeper")
+      ->type_name("SYSTEM");
 }
 
 }  // namespace seedbed::cli

@@ -135,7 +135,7 @@ constexpr ManText kManTexts[] = {
     {"new server",
      "Creates a script that starts a network server, an adapter through which clients use it, and "
      "a scenario with crashes. A small key-value server in Python stands in for yours, so the "
-     "scenario runs as it is.",
+     "scenario runs as it is. With --like, it copies the test of an included system instead.",
      {{{"Create the files in ./mydb", "new server mydb"},
        {"Run the scenario", "run mydb/scenario.yaml"}}}},
     {"help",
