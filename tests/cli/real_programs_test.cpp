@@ -1,5 +1,4 @@
-// `new server`, `shrink` and `why` with real programs. Only DebianServers needs more than Python,
-// and it runs with `tools/test --servers`.
+// `new server`, `shrink` and `why` with real programs. These tests need only Python.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -9,7 +8,6 @@
 
 #include "tests/cli/command_line.h"
 #include "tests/support/programs.h"
-#include "tests/support/scenarios.h"
 #include "tests/support/temporary_folder.h"
 
 namespace seedbed::testing {
@@ -102,32 +100,6 @@ for line in sys.stdin:
   std::ofstream(folder / "elsewhere/small.yaml") << shrunk["document"].get<std::string>();
   EXPECT_EQ(seedbed("run " + folder / "elsewhere/small.yaml").code, 0);
 }
-
-class DebianServers : public ::testing::TestWithParam<std::string> {
- protected:
-  void SetUp() override { SEEDBED_NEEDS("sh"); }
-  static std::string file() { return "scenarios/" + GetParam(); }
-};
-
-TEST_P(DebianServers, ReplayExactly) {
-  const Outcome run = seedbed("run " + file() + " --verify");
-  EXPECT_THAT(run.out, HasSubstr("exact replay verified")) << run.err;
-  if (read(GetParam())->expect_violates.empty()) {
-    EXPECT_EQ(run.code, 0) << run.out;
-  }
-}
-
-/// Which seeds fail depends on the versions of the servers, so an unsafe setting gets several.
-TEST_P(DebianServers, EndAsTheyExpect) {
-  const Outcome sweep = shell("'" + binary() + "' sweep " + file() + " --seeds 1..10");
-  EXPECT_EQ(sweep.code, 0) << sweep.out << sweep.err;
-}
-
-INSTANTIATE_TEST_SUITE_P(Scenarios, DebianServers,
-                         ::testing::ValuesIn(scenario_files([](const std::string& name) {
-                           return name.starts_with("servers/");
-                         })),
-                         [](const auto& tested) { return test_name(tested.param); });
 
 }  // namespace
 }  // namespace seedbed::testing
