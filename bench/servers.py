@@ -2,6 +2,7 @@
 import argparse
 import contextlib
 import json
+import re
 import resource
 import shutil
 import sqlite3
@@ -70,17 +71,17 @@ def native_cpu(program: str, scenario: Path, seeds: int, folder: Path) -> float:
 def for_older_release(scenario: Path, folder: Path) -> Path:
     """Returns a copy whose script replaces `install`, and the sync at the end of the warm-up."""
     copy = Path(shutil.copytree(scenario.parent, folder / "older"), scenario.name)
-    document = yaml.safe_load(scenario.read_text())
-    parameters = document["with"]
-    install = parameters.pop("install", "true").replace("install.sh", "/scenario/install.sh")
+    text = scenario.read_text()
+    parameters = yaml.safe_load(text)["with"]
+    install = parameters.get("install", "true").replace("install.sh", "/scenario/install.sh")
     (copy.parent / "first-boot.sh").write_text(
         f"if [ ! -f booted ]; then\n"
         f"  {install} && touch booted && sync\n"
         f"  (sleep {parameters['warmup']}; sync) &\n"
         f"fi\n"
         f"exec sh /scenario/start.sh\n")
-    parameters["command"] = "sh first-boot.sh"
-    copy.write_text(yaml.safe_dump(document))
+    # The text is edited directly, because PyYAML would turn the key `on` into `true`.
+    copy.write_text(re.sub(r"  install: .*\n", "", text).replace("sh start.sh", "sh first-boot.sh"))
     return copy
 
 
