@@ -1,0 +1,34 @@
+"""Registers as the rows of a table in MySQL, through PyMySQL. Every member accepts writes."""
+from typing import Any
+
+import pymysql  # type: ignore[import]
+
+from seedbed_adapter import TIMEOUT, Refused, serve
+
+IS_ONLINE = """SELECT 1 FROM performance_schema.replication_group_members
+               WHERE member_id = @@server_uuid AND member_state = 'ONLINE'"""
+
+
+class Client:
+    def __init__(self, node: str) -> None:
+        self.connection = pymysql.connect(host=node, user="test", database="test", autocommit=True,
+                                          connect_timeout=TIMEOUT, read_timeout=TIMEOUT)
+        self.cursor = self.connection.cursor()
+        # Until a restarted member has contacted the group, it serves stale reads at any consistency level.
+        if not self.cursor.execute(IS_ONLINE):
+            self.close()
+            raise Refused("the member is not online")
+
+    def read(self, key: int) -> Any:
+        self.cursor.execute("SELECT value FROM registers WHERE id = %s", [key])
+        return self.cursor.fetchone()[0] if self.cursor.rowcount else None
+
+    def write(self, key: int, value: int | None) -> None:
+        self.cursor.execute("INSERT INTO registers VALUES (%s, %s) ON DUPLICATE KEY UPDATE value = %s",
+                            [key, value, value])
+
+    def close(self) -> None:
+        self.connection.close()
+
+
+serve(Client, errors=(pymysql.Error,))
