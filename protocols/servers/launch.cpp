@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "protocols/servers/health_check.h"
+#include "sim/external/base/platform.h"
 #include "sim/external/environment.h"
 #include "sim/external/machine/disk_folder.h"
-#include "sim/external/platform.h"
 #include "sim/protocol/protocol.h"
 
 namespace seedbed::servers {

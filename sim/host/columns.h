@@ -1,38 +1,4 @@
-// The metrics by which settings are compared, and the wording for each.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <cstdint>
-#include <string>
-#include <string_view>
-#include <vector>
-
-#include "sim/explore/run_figures.h"
-
-namespace seedbed::host {
-
-struct Column {
-  enum class Unit : std::uint8_t { kTime, kRate, kShare, kNumber, kYesOrNo };
-  std::string key;  // The key in RunFigures.
-  std::string name;
-  std::string heading;
-  std::string about;
-  Unit unit = Unit::kNumber;
-  std::string lower, higher;  // Phrases for a difference: "recovers {} sooner".
-
-  bool is_measure() const { return key != name; }
-  /// It is meaningless for a protocol's own measure, whose direction is not known.
-  bool higher_is_better() const { return unit == Unit::kRate || unit == Unit::kShare; }
-  /// "ms", "per s", "%" or "".
-  std::string_view unit_name() const;
-  /// Converts a value to the unit of unit_name().
-  double plain(std::int64_t value) const;
-  std::string text(std::int64_t value) const;
-};
-
-/// Returns a column that converts the values of an objective.
-Column column_of(const Objective& objective);
-
-/// Returns the columns common to all runs, plus one for each entry of `wanted`.
-std::vector<Column> columns_with(const std::vector<Measurable>& wanted);
-
-}  // namespace seedbed::host
+#include "sim/host/comparison/columns.h"  // IWYU pragma: export

@@ -1,6 +1,6 @@
 #include "sim/host/installed.h"
 
-#include "sim/external/platform.h"
+#include "sim/external/base/platform.h"
 
 namespace seedbed::host {
 

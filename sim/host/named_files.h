@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/explore/sweep_summary.h"
+#include "sim/explore/results/sweep_summary.h"
 #include "sim/run/scenario.h"
 
 namespace seedbed::host {

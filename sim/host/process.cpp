@@ -7,7 +7,7 @@
 
 #include <cstdio>
 
-#include "sim/external/platform.h"
+#include "sim/external/base/platform.h"
 #include "sim/host/format.h"
 
 extern char** environ;

@@ -8,9 +8,10 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
-#include "sim/external/platform.h"
+#include "sim/external/base/platform.h"
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
+#include "sim/host/partial_build.h"
 #include "sim/run/plugin.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/text_file.h"
@@ -125,7 +126,7 @@ std::shared_ptr<Scenario> ScenarioSource::scenario_in(ReadResult read) const {
     for (const ScenarioError& error : read.errors) {
       text += (text.empty() ? "" : "\n") + error.text();
     }
-    throw BadInput(text);
+    throw BadInput(text + partial_build_note(read.errors));
   }
   auto scenario = std::make_shared<Scenario>(std::move(*read.scenario));
   if (options_.seed) scenario->world.seed = *options_.seed;

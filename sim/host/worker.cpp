@@ -18,7 +18,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/text.h"
-#include "sim/external/platform.h"
+#include "sim/external/base/platform.h"
 
 namespace seedbed::host {
 

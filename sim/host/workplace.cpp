@@ -9,7 +9,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/external/scratch.h"
+#include "sim/external/base/scratch.h"
 
 namespace seedbed::host {
 

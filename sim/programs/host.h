@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "sim/programs/log.h"
+#include "sim/programs/program_node.h"
 #include "sim/protocol/observations.h"
-#include "sim/protocol/program_node.h"
 #include "sim/world/clock_jump.h"
 
 namespace seedbed::programs {

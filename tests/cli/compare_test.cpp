@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/explore/sqlite.h"
+#include "sim/explore/results/sqlite.h"
 #include "sim/explore/statistics.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/scenarios.h"

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "sim/explore/exercised.h"
-#include "sim/explore/sqlite.h"
+#include "sim/explore/results/exercised.h"
+#include "sim/explore/results/sqlite.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/temporary_folder.h"
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "sim/explore/result_store.h"
+#include "sim/explore/results/result_store.h"
 #include "tests/cli/command_line.h"
 #include "tests/cli/sweep_rows.h"
 #include "tests/support/programs.h"

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/explore/sqlite.h"
+#include "sim/explore/results/sqlite.h"
 
 namespace seedbed::testing {
 

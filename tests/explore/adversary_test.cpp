@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "sim/explore/concrete.h"
-#include "sim/explore/shrink.h"
+#include "sim/explore/shrinking/concrete.h"
+#include "sim/explore/shrinking/shrink.h"
 #include "sim/explore/swarm.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"

@@ -12,7 +12,7 @@
 #include "sim/explore/why/why.h"
 #include "sim/interfaces/kv_store.h"
 #include "sim/protocol/builder.h"
-#include "sim/report/exhaust_report.h"
+#include "sim/report/analysis/exhaust_report.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/world/context.h"

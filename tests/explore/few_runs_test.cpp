@@ -1,7 +1,7 @@
 // The searches for expensive runs, tested on simulated protocols, whose runs are quick.
 #include <gtest/gtest.h>
 
-#include "sim/explore/shrink.h"
+#include "sim/explore/shrinking/shrink.h"
 #include "sim/explore/why/needed_faults.h"
 #include "sim/run/result.h"
 

@@ -1,4 +1,4 @@
-#include "sim/explore/result_store.h"
+#include "sim/explore/results/result_store.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/explore/result_store.h"
+#include "sim/explore/results/result_store.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
 #include "tests/support/paths.h"

@@ -1,4 +1,4 @@
-#include "sim/explore/survey.h"
+#include "sim/explore/results/survey.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/explore/sweep_summary.h"
+#include "sim/explore/results/sweep_summary.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

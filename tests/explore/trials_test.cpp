@@ -1,5 +1,5 @@
 // Trials of what papers published, and how they are judged.
-#include "sim/explore/trials.h"
+#include "sim/explore/results/trials.h"
 
 #include <gtest/gtest.h>
 

@@ -7,8 +7,8 @@
 
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
+#include "sim/host/input/maelstrom_options.h"
 #include "sim/host/input/unpack.h"
-#include "sim/host/maelstrom_options.h"
 #include "sim/lib/schema/encoding.h"
 #include "sim/scenario/files/graphml.h"
 #include "sim/scenario/files/latency_matrix.h"

@@ -1,4 +1,4 @@
-// A command writes files only through tools/cli/commands/outputs.h, which protects existing ones.
+// A command writes files only through tools/cli/common/outputs.h, which protects existing ones.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -56,17 +56,17 @@ FileWrites file_writes_in(const Source& source) {
 TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   // These implement the outputs, or write to paths that the commands below have opened.
   const std::set<std::string> writers = {
-      "tools/cli/commands/outputs",  "tools/cli/text/output_file",
-      "tools/cli/text/node_logs",    "tools/cli/text/syscall_logs",
-      "tools/cli/text/data_folders", "sim/host/errors",
-      "sim/host/stored_runs",        "sim/host/sweep",
-      "sim/explore/result_store",    "sim/host/output/output_guard"};
+      "tools/cli/common/outputs",         "tools/cli/text/output_file",
+      "tools/cli/text/node_logs",         "tools/cli/text/syscall_logs",
+      "tools/cli/text/data_folders",      "sim/host/errors",
+      "sim/host/drivers/stored_runs",     "sim/host/drivers/sweep",
+      "sim/explore/results/result_store", "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
       {"sim/public/tries.cpp", {{"write_file", 1}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
-      {"tools/cli/commands/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
+      {"tools/cli/run/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
       {"tools/cli/commands/sweep.cpp", {{"run_sweep", 1}}}};
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "sim/explore/survey.h"
+#include "sim/explore/results/survey.h"
 #include "sim/run/impact.h"
 #include "tests/support/scenarios.h"
 

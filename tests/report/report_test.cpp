@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/explore/result_store.h"
+#include "sim/explore/results/result_store.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/temporary_folder.h"
 

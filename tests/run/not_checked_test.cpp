@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/explore/reproduction.h"
+#include "sim/explore/shrinking/reproduction.h"
 #include "sim/run/declared_checks.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"

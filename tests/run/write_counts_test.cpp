@@ -4,8 +4,8 @@
 #include <array>
 #include <string>
 
-#include "sim/explore/run_figures.h"
-#include "sim/explore/survey.h"
+#include "sim/explore/results/run_figures.h"
+#include "sim/explore/results/survey.h"
 #include "sim/run/write_audit.h"
 #include "tests/support/scenarios.h"
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/explore/reproduction.h"
+#include "sim/explore/shrinking/reproduction.h"
 #include "sim/explore/swarm.h"
 #include "sim/scenario/keys/draft.h"
 #include "tests/scenario/support.h"

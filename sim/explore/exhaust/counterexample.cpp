@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/explore/exhaust/exhaust.h"
-#include "sim/explore/reproduction.h"
+#include "sim/explore/shrinking/reproduction.h"
 #include "sim/run/run.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/scenario_reader.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/host/bench_row.h"
+#include "sim/host/comparison/bench_row.h"
 
 namespace seedbed::host {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/host/bench_row.h"
+#include "sim/host/comparison/bench_row.h"
 
 namespace seedbed::host {
 

@@ -6,7 +6,7 @@
 
 #include "sim/host/format.h"
 #include "sim/report/comparison/comparison_summary.h"
-#include "sim/report/sweep_report.h"
+#include "sim/report/sweep/sweep_report.h"
 
 namespace seedbed::host {
 

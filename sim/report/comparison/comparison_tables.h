@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/host/recommendation.h"
+#include "sim/host/comparison/recommendation.h"
 
 namespace seedbed::host {
 

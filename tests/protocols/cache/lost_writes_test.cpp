@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "sim/explore/run_figures.h"
-#include "sim/explore/survey.h"
+#include "sim/explore/results/run_figures.h"
+#include "sim/explore/results/survey.h"
 #include "sim/run/run.h"
 #include "tests/support/scenarios.h"
 

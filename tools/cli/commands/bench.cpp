@@ -11,19 +11,19 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/host/comparison/variations.h"
+#include "sim/host/drivers/stored_runs.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
 #include "sim/host/named_files.h"
-#include "sim/host/stored_runs.h"
-#include "sim/host/variations.h"
 #include "sim/report/comparison/bench_data.h"
 #include "sim/report/comparison/comparison_page.h"
 #include "sim/report/comparison/comparison_tables.h"
 #include "sim/run/plugin.h"
 #include "sim/scenario/keys/protocol_forms.h"
-#include "tools/cli/commands/command.h"
-#include "tools/cli/text/bench_text.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/summaries/bench_text.h"
 
 namespace seedbed::cli {
 

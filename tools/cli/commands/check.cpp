@@ -12,9 +12,9 @@
 #include "sim/check/history/maelstrom.h"
 #include "sim/check/history/recorded.h"
 #include "sim/host/input/history_file.h"
-#include "sim/report/check_page.h"
+#include "sim/report/analysis/check_page.h"
 #include "sim/scenario/yaml/units.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {

@@ -6,9 +6,9 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "sim/host/run_trace.h"
-#include "tools/cli/commands/command.h"
-#include "tools/cli/text/parting_text.h"
+#include "sim/host/diff/run_trace.h"
+#include "tools/cli/common/command.h"
+#include "tools/cli/text/summaries/parting_text.h"
 
 namespace seedbed::cli {
 

@@ -11,13 +11,13 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "sim/explore/reproduction.h"
+#include "sim/explore/shrinking/reproduction.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
-#include "sim/report/exhaust_report.h"
+#include "sim/report/analysis/exhaust_report.h"
 #include "sim/run/plugin.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {

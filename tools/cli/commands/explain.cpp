@@ -12,7 +12,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/help/catalogue.h"
 #include "tools/cli/help/explanations.h"
 #include "tools/cli/help/glossary.h"

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/scenario/forms/aliases.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/help/catalogue.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"

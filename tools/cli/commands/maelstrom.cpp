@@ -6,9 +6,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/host/format.h"
-#include "sim/host/maelstrom_options.h"
+#include "sim/host/input/maelstrom_options.h"
 #include "sim/scenario/yaml/text_file.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "sim/explore/result_store.h"
-#include "tools/cli/commands/command.h"
+#include "sim/explore/results/result_store.h"
 #include "tools/cli/commands/sweep_results.h"
+#include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
 

@@ -8,9 +8,9 @@
 
 #include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/command.h"
 #include "tools/cli/commands/new_files.h"
 #include "tools/cli/commands/new_like.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
 

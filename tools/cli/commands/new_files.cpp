@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/host/scenario_source.h"
-#include "tools/cli/commands/outputs.h"
+#include "tools/cli/common/outputs.h"
 #include "tools/cli/help/templates.h"
 #include "tools/cli/text/terminal.h"
 

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {

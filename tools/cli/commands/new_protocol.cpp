@@ -8,8 +8,8 @@
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/command.h"
 #include "tools/cli/commands/new_files.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
 

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/scenario_reader.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
 

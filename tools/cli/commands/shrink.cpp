@@ -7,16 +7,16 @@
 
 #include "sim/base/command_line.h"
 #include "sim/base/text.h"
+#include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
-#include "sim/host/shrink_driver.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {

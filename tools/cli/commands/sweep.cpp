@@ -1,8 +1,8 @@
 // seedbed sweep SCENARIO...: runs many seeds and groups the failures.
-#include "sim/host/sweep.h"
+#include "sim/host/drivers/sweep.h"
 #include "sim/host/interrupts.h"
-#include "tools/cli/commands/command.h"
 #include "tools/cli/commands/sweep_results.h"
+#include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
 

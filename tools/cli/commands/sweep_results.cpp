@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <exception>
 
-#include "sim/report/sweep_page.h"
-#include "tools/cli/text/sweep_text.h"
+#include "sim/report/sweep/sweep_page.h"
+#include "tools/cli/text/summaries/sweep_text.h"
 
 namespace seedbed::cli {
 

@@ -1,8 +1,8 @@
 // The last step of `sweep` and `merge`: writes all requested outputs and computes the exit code.
 #pragma once
 
-#include "sim/report/sweep_report.h"
-#include "tools/cli/commands/command.h"
+#include "sim/report/sweep/sweep_report.h"
+#include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
 

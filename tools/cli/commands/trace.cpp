@@ -5,13 +5,13 @@
 #include <optional>
 
 #include "sim/host/limits.h"
-#include "sim/report/exports.h"
+#include "sim/report/analysis/exports.h"
 #include "sim/report/span_file.h"
 #include "sim/run/plugin.h"
 #include "sim/run/result.h"
 #include "sim/trace/packet_capture.h"
 #include "sim/trace/text_trace.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/output_file.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"

@@ -1,10 +1,10 @@
 // seedbed validate SCENARIO...: reads and checks scenarios without running them.
 #include <fmt/format.h>
 
+#include "sim/host/comparison/variations.h"
 #include "sim/host/installed.h"
-#include "sim/host/variations.h"
 #include "sim/scenario/scenario_reader.h"
-#include "tools/cli/commands/command.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {

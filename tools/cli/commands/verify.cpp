@@ -2,11 +2,11 @@
 // event that differs.
 #include <fmt/format.h>
 
+#include "sim/host/diff/run_trace.h"
 #include "sim/host/process.h"
-#include "sim/host/run_trace.h"
 #include "sim/run/plugin.h"
-#include "tools/cli/commands/command.h"
-#include "tools/cli/text/parting_text.h"
+#include "tools/cli/common/command.h"
+#include "tools/cli/text/summaries/parting_text.h"
 
 namespace seedbed::cli {
 

@@ -3,12 +3,12 @@
 
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
+#include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/limits.h"
-#include "sim/host/shrink_driver.h"
 #include "sim/run/result.h"
 #include "sim/workload/workload.h"
-#include "tools/cli/commands/command.h"
 #include "tools/cli/commands/why_faults.h"
+#include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
 

@@ -1,0 +1,149 @@
+#include "sim/explore/results/sweep_summary.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace seedbed {
+
+namespace {
+
+/// A run without an end has counted nothing: it is no cheap one.
+auto cost_of(const RunRow& row) {
+  return std::tuple(row.events == 0, row.events, row.job.scenario, row.job.seed);
+}
+
+}  // namespace
+
+Tally& Tally::operator+=(const Tally& other) {
+  runs += other.runs;
+  pass += other.pass;
+  fail += other.fail;
+  unknown += other.unknown;
+  crash += other.crash;
+  timeout += other.timeout;
+  memory += other.memory;
+  expected += other.expected;
+  partly += other.partly;
+  return *this;
+}
+
+SweepSummary::SweepSummary(std::vector<SweptScenario> scenarios)
+    : scenarios_(std::move(scenarios)),
+      tallies_(scenarios_.size()),
+      coverage_(scenarios_.size()),
+      details_(scenarios_.size()) {}
+
+bool SweepSummary::is_expected(const RunRow& row) const {
+  const std::string& wanted = scenarios_[row.job.scenario].expect_violates;
+  return row.ending == Ending::kFail && !wanted.empty() && row.check == wanted;
+}
+
+/// A run that is undecided only because some faults affected no node passes as soon as other runs
+/// have applied these faults.
+void SweepSummary::add_details(const RunRow& row) {
+  Details& all = details_[row.job.scenario];
+  const std::vector<ServerTally>& servers = row.details.servers;
+  for (std::size_t i = 0; i < servers.size(); ++i) {
+    if (i == all.servers.size()) all.servers.push_back({.name = servers[i].name});
+    all.servers[i] += servers[i];
+  }
+  all.gaps.insert(row.details.gaps.begin(), row.details.gaps.end());
+  if (row.ending == Ending::kUnknown) {
+    Undecided& same = all.undecided[row.details.idle_entries];
+    if (++same.count == 1 || row.job < same.first.job) same.first = row;
+  }
+  const std::set<std::uint64_t>& applied = row.details.applied_entries;
+  all.applied_entries.insert(applied.begin(), applied.end());
+  std::erase_if(all.undecided, [&](const auto& entry) {
+    const auto& [idle, runs] = entry;
+    if (idle.empty() || !std::ranges::includes(all.applied_entries, idle)) return false;
+    tallies_[row.job.scenario].unknown -= runs.count;
+    tallies_[row.job.scenario].pass += runs.count;
+    return true;
+  });
+}
+
+const RunRow* SweepSummary::first_undecided(std::uint32_t scenario) const {
+  const RunRow* first = nullptr;
+  for (const auto& [idle, runs] : details_[scenario].undecided) {
+    if (first == nullptr || runs.first.job < first->job) first = &runs.first;
+  }
+  return first;
+}
+
+void SweepSummary::add(const RunRow& row) {
+  Tally& tally = tallies_[row.job.scenario];
+  ++tally.runs;
+  coverage_[row.job.scenario].add(row.coverage);
+  tally.pass += row.ending == Ending::kPass;
+  tally.unknown += row.ending == Ending::kUnknown;
+  tally.crash += row.ending == Ending::kCrash;
+  tally.timeout += row.ending == Ending::kTimeout;
+  tally.memory += row.ending == Ending::kMemory;
+  add_details(row);
+  if (!is_failure(row.ending)) return;
+  ++tally.fail;
+  tally.expected += is_expected(row);
+  tally.partly += is_expected(row) && row.details.has_other_violations;
+
+  FailureGroup& group = groups_[row.fingerprint.value_or(0)];
+  if (++group.count == 1 || cost_of(row) < cost_of(group.cheapest)) group.cheapest = row;
+  group.unexpected += !is_expected(row);
+  FailureGroup::Part& part = group.parts[row.job.scenario];
+  if (++part.count == 1 || row.job < part.first.job) part.first = row;
+}
+
+std::vector<external::Gap> SweepSummary::gaps(std::uint32_t scenario) const {
+  return {details_[scenario].gaps.begin(), details_[scenario].gaps.end()};
+}
+
+std::vector<external::Gap> SweepSummary::gaps() const {
+  std::set<external::Gap> all;
+  for (const Details& details : details_) all.insert(details.gaps.begin(), details.gaps.end());
+  return {all.begin(), all.end()};
+}
+
+Tally SweepSummary::total() const {
+  Tally total;
+  for (const Tally& tally : tallies_) total += tally;
+  return total;
+}
+
+std::vector<CheckCoverage> SweepSummary::checks(std::uint32_t scenario) const {
+  return coverage_[scenario].checks();
+}
+
+std::vector<CheckCoverage> SweepSummary::checks() const {
+  SweepCoverage all;
+  for (const SweepCoverage& one : coverage_) all += one;
+  return all.checks();
+}
+
+std::vector<const FailureGroup*> SweepSummary::groups() const {
+  std::vector<const FailureGroup*> groups;
+  for (const auto& [fingerprint, group] : groups_) groups.push_back(&group);
+  std::stable_sort(groups.begin(), groups.end(), [](const auto* a, const auto* b) {
+    return std::tuple(a->unexpected == 0, b->count) < std::tuple(b->unexpected == 0, a->count);
+  });
+  return groups;
+}
+
+Verdict SweepSummary::verdict(std::uint32_t scenario) const {
+  const Tally& tally = tallies_[scenario];
+  if (tally.fail > tally.expected) return Verdict::kFail;
+  const auto is_its = [&](const Straggler& s) { return s.job.scenario == scenario; };
+  if (open_ || std::ranges::any_of(stragglers_, is_its)) return Verdict::kUnknown;
+  if (!scenarios_[scenario].expect_violates.empty()) {
+    if (tally.expected > tally.partly) return Verdict::kPass;
+    return tally.unknown > 0 || tally.runs == 0 ? Verdict::kUnknown : Verdict::kFail;
+  }
+  return tally.unknown > 0 || tally.runs == 0 ? Verdict::kUnknown : Verdict::kPass;
+}
+
+Verdict SweepSummary::verdict() const {
+  Verdict all = Verdict::kPass;
+  for (std::uint32_t i = 0; i < tallies_.size(); ++i) all = worse(all, verdict(i));
+  return all;
+}
+
+}  // namespace seedbed

@@ -1,0 +1,233 @@
+// Shrinking for real programs, where a run costs seconds and only about a hundred are affordable.
+// The steps that make runs cheaper come first, and other seeds are tried last. `with:` and `settle`
+// never change, because a misconfigured program, or one that had no time to recover, could fail the
+// same check for another reason.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/explore/delta_debugging.h"
+#include "sim/explore/shrinking/concrete.h"
+#include "sim/explore/shrinking/shrink.h"
+#include "sim/scenario/yaml/yaml_line.h"
+
+namespace seedbed {
+
+namespace {
+
+/// A longer list is harder to read than the workload that generated it.
+constexpr std::size_t kMostListedOperations = 50;
+constexpr std::size_t kOtherSeedsByPass[] = {2, 6};
+
+Duration nearest_multiple(Duration value, Duration unit) {
+  return unit * ((value + unit / 2).count() / unit.count());
+}
+
+YamlNode with_faults(const YamlNode& root, std::vector<YamlNode> faults) {
+  if (faults.empty()) return without(root, "chaos");
+  YamlNode changed = root;
+  changed.find("chaos")->children = std::move(faults);
+  return changed;
+}
+
+class ProgramShrinker {
+ public:
+  ProgramShrinker(Reproduction start, Failing failing)
+      : now_(std::move(start)), failing_(std::move(failing)) {
+    now_.root = without(std::move(now_.root), "swarm");
+    scenario_ = scenario_of(now_);
+  }
+
+  Reproduction run(std::size_t runs_with_other_seeds, bool can_list) {
+    shorter_run();
+    lower_rate();
+    fewer_clients();
+    fewer_nodes();
+    if (can_list) list_faults();
+    fewer_faults();
+    earlier_faults();
+    // Any change shifts the timing of all later events, so a smaller scenario that passed may
+    // still fail with another seed.
+    const Failing unlimited = failing_;
+    failing_ = at_most(runs_with_other_seeds, unlimited);
+    for (const std::size_t seeds : kOtherSeedsByPass) {
+      other_seeds_ = seeds;
+      fewer_faults();
+      earlier_faults();
+      fewer_clients();
+    }
+    other_seeds_ = 0;
+    failing_ = unlimited;
+    shorter_run();
+    fewer_random_faults();
+    round_fault_times();
+    if (can_list) list_operations();
+    return std::move(now_);
+  }
+
+ private:
+  /// Continues with the first candidate that fails, and returns its index. Invalid candidates and
+  /// those that have passed before cost no run.
+  std::optional<std::size_t> adopt(const std::vector<YamlNode>& candidates) {
+    std::vector<std::pair<std::size_t, std::shared_ptr<Scenario>>> tries;
+    for (std::size_t other = 0; other <= other_seeds_; ++other) {
+      for (std::size_t i = 0; i < candidates.size(); ++i) {
+        const Reproduction r{now_.file, candidates[i], other == 0 ? now_.seed : other, nullptr};
+        const bool repeats = other != 0 && other == now_.seed;
+        if (repeats || passed_.contains({to_line(r.root), r.seed})) continue;
+        if (auto scenario = scenario_of(r)) tries.emplace_back(i, std::move(scenario));
+      }
+    }
+    const auto found = failing_(tries.size(), [&](std::size_t i) { return tries[i].second; });
+    for (std::size_t i = 0; i < found.value_or(tries.size()); ++i) {
+      passed_.emplace(to_line(candidates[tries[i].first]), tries[i].second->world.seed);
+    }
+    if (!found) return std::nullopt;
+    scenario_ = tries[*found].second;
+    now_.root = candidates[tries[*found].first];
+    now_.seed = scenario_->world.seed;
+    return tries[*found].first;
+  }
+
+  YamlNode with_workload(std::string_view key, const std::string& value) const {
+    return with(now_.root, "workload", to_line(with(*now_.root.find("workload"), key, value)));
+  }
+
+  /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.
+  void shorter_run() {
+    Duration too_short;
+    for (;;) {
+      const Duration unit = scenario_->duration > 2_s ? 1_s : 250_ms;
+      const Duration length = nearest_multiple((too_short + scenario_->duration) / 2, unit);
+      if (length <= too_short || length >= scenario_->duration) return;
+      if (!adopt({cut_to(now_.root, *scenario_, length)})) too_short = length;
+    }
+  }
+
+  void lower_rate() {
+    if (!scenario_->workload || !scenario_->workload->rates.empty()) return;
+    const std::uint64_t per_second = scenario_->workload->rate_millihertz.value_or(0) / 1000;
+    for (std::uint64_t rate = per_second / 4; rate > 0; rate /= 4) {
+      if (!adopt({with_workload("rate", fmt::format("{}/s", rate))})) return;
+    }
+  }
+
+  void fewer_clients() {
+    if (!scenario_->workload) return;
+    std::vector<YamlNode> candidates;
+    for (std::uint32_t clients = 1; clients < scenario_->workload->clients; clients *= 2) {
+      candidates.push_back(with_workload("clients", fmt::format("{}", clients)));
+    }
+    adopt(candidates);
+  }
+
+  /// The start script of a server configures quorums and replicas for its number of nodes.
+  void fewer_nodes() {
+    if (scenario_->protocol->network_servers != nullptr) return;
+    std::vector<YamlNode> candidates;
+    for (std::uint32_t nodes = 1; nodes < std::min(scenario_->nodes, 4U); ++nodes) {
+      candidates.push_back(with(now_.root, "nodes", fmt::format("{}", nodes)));
+    }
+    adopt(candidates);
+  }
+
+  /// Replaces the fault schedule with the faults that it produced.
+  void list_faults() {
+    if (scenario_->chaos.empty()) return;
+    const std::vector<std::string> faults = write_down(scenario_).faults;
+    if (faults.empty()) return;
+    YamlNode root = with(now_.root, "chaos", fmt::format("[{}]", fmt::join(faults, ", ")));
+    if (scenario_->calm > Duration{}) root = with(root, "calm", to_text(scenario_->calm));
+    if (adopt({root})) first_fault_ = scenario_->chaos.front().at;
+  }
+
+  void fewer_faults() {
+    const YamlNode* chaos = now_.root.find("chaos");
+    if (chaos == nullptr) return;
+    const FirstFailing<std::vector<YamlNode>> first = [&](std::size_t count, const auto& faults) {
+      std::vector<YamlNode> candidates;
+      for (std::size_t i = 0; i < count; ++i) {
+        candidates.push_back(with_faults(now_.root, faults(i)));
+      }
+      // A failure that needs no fault at all rarely depends on the seed.
+      const bool is_futile = other_seeds_ > 0 && candidates[0].find("chaos") == nullptr;
+      return is_futile ? std::nullopt : adopt(candidates);
+    };
+    fewest(chaos->children, first);
+  }
+
+  bool has_listed_faults() const { return first_fault_ && !scenario_->chaos.empty(); }
+
+  /// Moves the remaining faults to where the first one was, which the programs were ready for.
+  void earlier_faults() {
+    if (!has_listed_faults()) return;
+    const Duration by =
+        1_s * ((*scenario_->chaos.front().at - *first_fault_).count() / (1_s).count());
+    if (by <= Duration{}) return;
+    std::vector<YamlNode> faults = now_.root.find("chaos")->children;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+      faults[i] = with(faults[i], "at", to_text(*scenario_->chaos[i].at - Time{} - by));
+    }
+    adopt({with(with_faults(now_.root, faults), "duration", to_text(scenario_->duration - by))});
+  }
+
+  /// Removes message loss, clock drift, torn writes and the like.
+  void fewer_random_faults() {
+    for (const std::string_view map : {"network", "clocks", "disk"}) {
+      if (now_.root.find(map) == nullptr) continue;
+      const std::vector<YamlNode> settings = now_.root.find(map)->children;
+      for (const YamlNode& setting : settings) {
+        if (setting.key == "latency" || setting.key == "sync" || setting.key == "start") continue;
+        const YamlNode rest = without(*now_.root.find(map), setting.key);
+        adopt({rest.children.empty() ? without(now_.root, map)
+                                     : with(now_.root, map, to_line(rest))});
+      }
+    }
+  }
+
+  void round_fault_times() {
+    if (!has_listed_faults()) return;
+    std::vector<YamlNode> candidates;
+    for (const Duration unit : {1_s, 100_ms, 1_ms}) {
+      std::vector<YamlNode> faults = now_.root.find("chaos")->children;
+      for (std::size_t i = 0; i < faults.size(); ++i) {
+        const ChaosEntry& entry = scenario_->chaos[i];
+        faults[i] = with(faults[i], "at", to_text(nearest_multiple(*entry.at - Time{}, unit)));
+        const auto& lasts = entry.one_of[0].lasts;
+        if (!lasts || lasts->min < unit) continue;
+        faults[i] = with(faults[i], "for", to_text(nearest_multiple(lasts->min, unit)));
+      }
+      YamlNode rounded = with_faults(now_.root, std::move(faults));
+      if (to_line(rounded) == to_line(now_.root)) break;
+      candidates.push_back(std::move(rounded));
+    }
+    adopt(candidates);
+  }
+
+  void list_operations() {
+    const std::optional<Reproduction> listed = write_down(now_, failing_);
+    if (!listed) return;
+    Reproduction few = minimize_operations(*listed, failing_);
+    if (few.lists->operations.size() <= kMostListedOperations) now_ = std::move(few);
+  }
+
+  Reproduction now_;
+  std::shared_ptr<const Scenario> scenario_;  // What `now_.root` means, with `now_.seed`.
+  Failing failing_;
+  std::size_t other_seeds_ = 0;  // Seeds 1 to this are tried after the current one.
+  std::set<std::pair<std::string, std::uint64_t>> passed_;  // Trees and seeds.
+  std::optional<Time> first_fault_;  // Set once each entry of `chaos:` is one fault at one time.
+};
+
+}  // namespace
+
+Reproduction shrink_programs(Reproduction start, const Failing& failing, std::size_t runs,
+                             bool can_list) {
+  return ProgramShrinker(std::move(start), failing).run(runs / 2, can_list);
+}
+
+}  // namespace seedbed

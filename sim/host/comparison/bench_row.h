@@ -1,0 +1,105 @@
+// A row of `bench`: one scenario with one set of settings. It is compared either with published
+// results or, over many seeds, with another row.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/explore/results/survey.h"
+#include "sim/explore/results/trials.h"
+#include "sim/explore/statistics.h"
+#include "sim/host/comparison/columns.h"
+#include "sim/host/scenario_source.h"
+
+namespace seedbed::host {
+
+/// The family-wise error rate: the probability that a table marks any difference falsely.
+inline constexpr double kFalseAlarms = 0.01;
+
+/// The worst value of a metric, and the first seed that has it.
+struct WorstRun {
+  std::int64_t value = 0;
+  std::uint64_t seed = 0;
+};
+
+/// How the seeds of a row did against one objective of its SLO.
+struct Attainment {
+  Objective objective;
+  std::vector<std::int64_t> values;  // Sorted and never empty.
+  std::int64_t median = 0;
+  WorstRun worst;
+  std::size_t missed = 0;  // The number of runs that missed the objective.
+};
+
+/// One metric, estimated over the seeds of a row.
+struct Estimate {
+  Column column;
+  std::vector<std::int64_t> values;  // Sorted and never empty.
+  std::int64_t median = 0;
+  WorstRun worst;  // For a protocol's own measure, this is the highest value.
+  std::optional<MedianInterval> interval;
+  std::optional<RankSumTest> test;  // Compares with the row's baseline.
+  bool real = false;
+  bool decidable = true;  // Whether there are enough runs to detect a difference.
+  bool at_least = false;  // The median is a lower bound, because the load was too low to find it.
+
+  std::string median_text() const { return (at_least ? "at least " : "") + column.text(median); }
+
+  std::string_view difference() const {
+    if (real) return test->higher ? "higher" : "lower";
+    return decidable ? "noise" : "too few runs";
+  }
+};
+
+struct BenchRow {
+  std::shared_ptr<Scenario> scenario;
+  ScenarioOptions options;  // The options with which `run` reproduces this row.
+  std::uint64_t text_hash = 0;
+  std::uint64_t seed_offset = 0;  // Nonzero if the seed itself is varied.
+  std::vector<Measurable> wanted;
+  std::string setting;  // "protocol=vr, nodes=5"; empty for the unmodified scenario.
+  std::string label;    // The shortest text that identifies the row: "vr, nodes=5".
+  /// The varied keys and their values. The first is the one compared; the others define the case.
+  std::vector<std::pair<std::string, std::string>> levels;
+  std::string contender, in_case;  // The first level and the others, as text.
+  double wall_s = 0;
+
+  Trials trials;
+  std::optional<Comparison> comparison;
+
+  std::vector<RunFigures> runs;  // Sorted by seed.
+  std::uint64_t missing = 0;
+  std::optional<Survey> survey;
+  struct Trouble {
+    std::uint64_t seed = 0;
+    std::string check, message;
+  };
+  std::optional<Trouble> trouble;       // The first run that did not pass, SLO misses aside.
+  std::optional<std::size_t> baseline;  // The first row of its case; unset in that row.
+  std::vector<Estimate> estimates;
+  std::optional<Duration> outage_threshold;  // The same in all rows.
+  std::vector<Attainment> objectives;        // Those that at least one run measured.
+  bool is_unsafe = false;  // A run failed a check other than `slo`, `progress` and `recovery`.
+
+  std::string title() const { return scenario->name + (setting.empty() ? "" : ", " + setting); }
+  bool holds() const {
+    return comparison ? comparison->holds
+                      : survey->unexpected == 0 && missing == 0 && !runs.empty();
+  }
+  bool has_slo() const { return !scenario->slo.empty(); }
+  bool always_passes() const { return !runs.empty() && survey->pass == runs.size(); }
+  bool meets_slo() const { return always_passes() && !objectives.empty(); }
+  /// These return null if no run has this metric.
+  const Attainment* attainment(Objective::Metric metric) const;
+  const Estimate* estimate(std::string_view key) const;
+};
+
+/// Computes the common outage threshold, baselines and estimates of all rows that have runs.
+void find_differences(std::vector<BenchRow>& rows);
+/// Returns the columns for which at least one row has an estimate.
+std::vector<Column> columns_in(const std::vector<BenchRow>& rows);
+
+}  // namespace seedbed::host

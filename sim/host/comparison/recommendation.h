@@ -1,0 +1,24 @@
+// Chooses the best row in each case of a comparison, or says why there is none.
+// scenarios/compare/README.md states the rules.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/host/comparison/bench_row.h"
+
+namespace seedbed::host {
+
+struct Recommendation {
+  std::string in_case;
+  bool by_slo = false;
+  std::vector<const BenchRow*> rows;  // If `by_slo` is set, the best comes first.
+  const BenchRow* winner = nullptr;
+  std::string headline;  // "Recommended: breaker"
+  std::vector<std::string> reasons;
+};
+
+/// Requires find_differences(). A case with a single row gets a result only if it has an SLO.
+std::vector<Recommendation> recommend(const std::vector<BenchRow>& rows);
+
+}  // namespace seedbed::host

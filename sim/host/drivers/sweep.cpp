@@ -1,0 +1,158 @@
+#include "sim/host/drivers/sweep.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/hash.h"
+#include "sim/explore/results/exercised.h"
+#include "sim/host/limits.h"
+#include "sim/host/named_files.h"
+#include "sim/run/plugin.h"
+#include "sim/run/run.h"
+
+namespace seedbed::host {
+
+namespace {
+
+/// The check in the row of a run that could not start, which ends the sweep.
+constexpr std::string_view kCannotRun = "cannot_run";
+
+std::string join_lines(const std::vector<std::string>& lines) {
+  return fmt::format("{}", fmt::join(lines, "\n"));
+}
+
+std::string join_lines(const std::vector<Setting>& settings) {
+  std::vector<std::string> lines;
+  for (const Setting& s : settings) lines.push_back(s.path + "=" + s.value);
+  return join_lines(lines);
+}
+
+std::vector<ScenarioSource> read_sources(const SweepOptions& options) {
+  std::vector<ScenarioSource> sources;
+  for (const std::string& file : options.files) {
+    if (std::count(options.files.begin(), options.files.end(), file) > 1) {
+      throw BadInput(file + ": specified more than once");
+    }
+    ScenarioOptions one = options.scenario;
+    one.file = file;
+    sources.emplace_back(std::move(one));
+  }
+  return sources;
+}
+
+/// All scenarios of a sweep, loaded: what a worker runs.
+class Loaded {
+ public:
+  explicit Loaded(const SweepOptions& options)
+      : swarm_(options.swarm), records_exercised_(options.swarm && !options.scenario.like) {
+    load_plugins(options.scenario.plugins);
+    std::string errors;
+    for (ScenarioSource& source : sources_ = read_sources(options)) {
+      try {
+        scenarios_.push_back(source.read());
+      } catch (const BadInput& e) {
+        errors += (errors.empty() ? "" : "\n") + std::string(e.what());
+      }
+    }
+    if (!errors.empty()) throw BadInput(errors);
+  }
+
+  std::vector<SweptScenario> described() const {
+    std::map<std::string, int> names;
+    for (const auto& scenario : scenarios_) ++names[scenario->name];
+    std::vector<SweptScenario> all;
+    for (std::size_t i = 0; i < scenarios_.size(); ++i) {
+      const Scenario& s = *scenarios_[i];
+      const ScenarioOptions& o = sources_[i].options();
+      const std::string settings = join_lines(o.settings);
+      const bool unique = names[s.name] == 1;
+      all.push_back(
+          {unique ? s.name : o.file, o.file, settings, o.mutant, s.expect_violates,
+           hash_of(hash_text(sources_[i].text()), hash_text(settings), hash_text(s.mutant))});
+      all.back().files = files_named_by(s);
+    }
+    return all;
+  }
+
+  RunRow run(Job job, Workplace& place) const {
+    std::shared_ptr<Scenario> scenario = scenarios_[job.scenario];
+    SwarmDraw draw;
+    if (swarm_) {
+      ScenarioSource::Swarmed swarmed = sources_[job.scenario].swarm(*scenario, job.seed);
+      draw = std::move(swarmed.draw);
+      scenario = std::move(swarmed.scenario);
+    }
+    scenario->world.seed = job.seed;
+    Run& run = place.begin(scenario);
+    std::optional<HandlerWatch> handlers;
+    if (records_exercised_) handlers.emplace(run);
+    try {
+      run.to_end();
+    } catch (const CannotRun& refused) {
+      RunRow row = row_without_end(job, Ending::kCrash, kCannotRun, refused.what());
+      row.check = kCannotRun;
+      return row;
+    }
+    const Result result = judge(run);
+    RunRow row = row_of(job, result);
+    if (!result.as_expected && !row.check.empty() && row.check == scenario->expect_violates &&
+        row.ending == Ending::kFail) {
+      row.message += kPartlyAsExpected;
+    }
+    add_chaos_entries(row.details, run, result);
+    row.settings = join_lines(draw.settings);
+    row.details.lacks_a_draw = !draw.rejected.empty();
+    if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);
+    return row;
+  }
+
+  /// Tells the user of the runs for which the scenario rejected a draw, with an example.
+  void note_lacking(const std::vector<Job>& jobs, Listener& listener) const {
+    if (jobs.empty()) return;
+    const auto [seed, i] = std::ranges::min(
+        jobs, {}, [](const Job& job) { return std::pair(job.scenario, job.seed); });
+    listener.note(fmt::format(
+        "note: runs in which a --swarm setting conflicted with the scenario: {}", jobs.size()));
+    listener.note(
+        fmt::format("note: the first is seed {} of {}", seed, sources_[i].options().file));
+    note_rejected(sources_[i].swarm(*scenarios_[i], seed).draw, listener);
+  }
+
+ private:
+  bool swarm_;
+  bool records_exercised_;
+  std::vector<ScenarioSource> sources_;
+  std::vector<std::shared_ptr<Scenario>> scenarios_;
+};
+
+}  // namespace
+
+Swept run_sweep(const SweepOptions& options, Listener& listener,
+                const std::function<void(const SweepHeader&)>& on_loaded) {
+  const Loaded loaded(options);
+  SweepHeader header{kVersion, 0, options.swarm, seeds_of(options), {}, loaded.described()};
+  header.plugins = options.scenario.plugins;
+  header.like = options.scenario.like;
+  if (on_loaded) on_loaded(header);
+  const unsigned jobs = jobs_of(options.jobs);
+  Workers workers(
+      jobs, limits_of(options.scenario, jobs),
+      [&](Job job, Workplace& place) { return loaded.run(job, place); }, !loaded_plugins().empty());
+  ResultStore store = open_store(options, std::move(header), listener);
+  SweepSummary summary(store.header().scenarios);
+  std::vector<Job> lacking;
+  const Completed completed = complete(store, workers, options, listener, [&](const RunRow& row) {
+    if (row.check == kCannotRun)
+      throw CannotRun(fmt::format("seed {}: {}", row.job.seed, row.message));
+    summary.add(row);
+    if (row.details.lacks_a_draw) lacking.push_back(row.job);
+  });
+  loaded.note_lacking(lacking, listener);
+  for (const Straggler& straggler : store.stragglers()) summary.add_straggler(straggler);
+  return {std::move(store), std::move(summary), completed};
+}
+
+}  // namespace seedbed::host

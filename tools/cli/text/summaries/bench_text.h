@@ -1,0 +1,16 @@
+// The results of `bench`, as text.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "sim/host/comparison/bench_row.h"
+#include "tools/cli/text/terminal.h"
+
+namespace seedbed::cli {
+
+/// `width`: of the terminal's line, or 0.
+std::string bench_text(const std::vector<BenchRow>& rows, std::size_t width);
+
+}  // namespace seedbed::cli

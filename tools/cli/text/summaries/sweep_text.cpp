@@ -1,0 +1,168 @@
+#include "tools/cli/text/summaries/sweep_text.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/report/gap_report.h"
+#include "tools/cli/text/progress.h"
+#include "tools/cli/text/screen.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+std::string counts_text(const Tally& t) {
+  std::string text = fmt::format("{}: {} passed", count_of(t.runs, "run"), grouped(t.pass));
+  const auto add = [&](std::uint64_t n, std::string_view what) {
+    if (n > 0) text += fmt::format(", {} {}", grouped(n), what);
+  };
+  add(t.expected, "failed as expected");
+  add(t.fail - t.expected - t.crash - t.timeout - t.memory, "failed");
+  add(t.crash, "crashed");
+  add(t.timeout, "timed out");
+  add(t.memory, "ran out of memory");
+  add(t.unknown, "undecided");
+  return text;
+}
+
+std::string group_text(const SweepReport& report, const FailureGroup& group) {
+  const RunRow& first = group.first();
+  std::string where = fmt::format("first seed {}{}", first.job.seed, of_scenario(report, first));
+  if (group.cheapest.job != first.job) {
+    where += fmt::format(", shortest run: seed {}{} ({} events)", group.cheapest.job.seed,
+                         of_scenario(report, group.cheapest), grouped(group.cheapest.events));
+  }
+  if (group.parts.size() > 1) where += fmt::format(", in {} scenarios", group.parts.size());
+  const std::string title = fmt::format(
+      "{}  {:016x}  {}", first.check, first.fingerprint.value_or(0), count_of(group.count, "seed"));
+  return fmt::format("{}{}\n  {}\n{}\n  {}\n",
+                     styled(group.unexpected > 0 ? Style::kRed : Style::kGreen, title),
+                     group.unexpected > 0 ? "" : "  (as expected)", where,
+                     wrapped("  " + group.cheapest.message, screen_width(stdout)),
+                     styled(Style::kDim, command_of(report, group.cheapest)));
+}
+
+std::string undecided_text(const SweepReport& report) {
+  std::string text;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    const RunRow* const row = report.summary->first_undecided(i);
+    if (row == nullptr || report.summary->verdict(i) == Verdict::kPass) continue;
+    const std::string title =
+        fmt::format("undecided  {}", count_of(report.summary->tallies()[i].unknown, "seed"));
+    text += fmt::format(
+        "{}\n  first seed {}{}\n{}\n  {}\n\n", styled(Style::kYellow, title), row->job.seed,
+        of_scenario(report, *row),
+        wrapped(shown(fmt::format("  {}: {}", row->check, row->message)), screen_width(stdout)),
+        styled(Style::kDim, command_of(report, *row)));
+  }
+  return text;
+}
+
+std::string server_lines(const SweepSummary& summary) {
+  std::string text;
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
+    if (summary.servers(i).empty()) continue;
+    if (summary.scenarios().size() > 1) text += summary.scenarios()[i].name + ":\n";
+    text += servers_text(summary.servers(i));
+  }
+  return wrapped(shown(text), screen_width(stdout));
+}
+
+/// Suggests --like for the first group, if that is an unexpected failure.
+std::string like_text(const SweepReport& report) {
+  const std::vector<const FailureGroup*> groups = report.summary->groups();
+  if (groups.empty() || groups[0]->unexpected == 0) return "";
+  const std::string command = like_command(report, *groups[0]);
+  if (command.empty()) return "";
+  return fmt::format("to try more seeds with the settings of seed {}:\n  {}\n\n",
+                     groups[0]->cheapest.job.seed, styled(Style::kDim, command));
+}
+
+std::string gaps_text(const SweepReport& report) {
+  constexpr std::size_t kWidthInALog = 80;
+  std::string text;
+  for (const ProtocolGaps& gaps : report.gaps) {
+    std::string lists;
+    for (std::size_t i = 0; i < kPartKinds.size(); ++i) {
+      if (gaps.names[i].empty()) continue;
+      lists += fmt::format("  {}: {}\n", kPartKinds[i].heading, gaps.listed(i));
+    }
+    text +=
+        fmt::format("not exercised{}:{}\n{}", report.gaps.size() > 1 ? " in " + gaps.protocol : "",
+                    lists.empty() ? " none" : "", lists);
+  }
+  const std::size_t width = screen_width(stdout);
+  return wrapped(shown(text), width == 0 ? kWidthInALog : width);
+}
+
+std::string missing_text(const SweepReport& report) {
+  const Tally total = report.summary->total();
+  if (!report.bounded || total.runs >= report.total) return "";
+  std::string text =
+      fmt::format("{} of {} runs completed", grouped(total.runs), grouped(report.total));
+  if (!report.out.empty()) text += fmt::format("; use --resume to complete {}", report.out);
+  return text + '\n';
+}
+
+/// What follows the verdict on its line.
+std::vector<std::string> remarks_of(const SweepReport& report) {
+  const SweepSummary& summary = *report.summary;
+  std::vector<std::string> remarks;
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
+    const SweptScenario& scenario = summary.scenarios()[i];
+    const Tally& tally = summary.tallies()[i];
+    if (scenario.expect_violates.empty() || tally.expected > tally.partly) continue;
+    const std::string wanted = tally.partly > 0 ? "every expected check" : scenario.expect_violates;
+    const bool others = tally.fail > tally.expected;
+    remarks.push_back(fmt::format("expected a seed of {} to violate {}{}, but none did",
+                                  scenario.name, wanted, others ? " and nothing else" : ""));
+    break;
+  }
+  if (report.interrupted) remarks.emplace_back("interrupted");
+  if (std::string extent = extent_text(report); !extent.empty()) remarks.push_back(extent);
+  if (const auto& cut_off = summary.stragglers(); !cut_off.empty()) {
+    remarks.push_back(cut_off.size() == 1
+                          ? fmt::format("seed {} did not finish", cut_off[0].job.seed)
+                          : fmt::format("{} runs did not finish", cut_off.size()));
+  }
+  return remarks;
+}
+
+}  // namespace
+
+std::string sweep_text(const SweepReport& report) {
+  const SweepSummary& summary = *report.summary;
+  std::string text;
+  for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
+  text += like_text(report) + undecided_text(report);
+  for (const Straggler& straggler : summary.stragglers()) {
+    text += fmt::format("{}\n  {}\n\n", styled(Style::kYellow, straggler_text(report, straggler)),
+                        styled(Style::kDim, command_of(report, straggler.job)));
+  }
+  const auto& scenarios = summary.scenarios();
+  for (std::uint32_t i = 0; scenarios.size() > 1 && i < scenarios.size(); ++i) {
+    const Verdict verdict = verdict_of(report, i);
+    text += fmt::format("{} {}: {}\n", styled(verdict, fmt::format("{:<7}", name_of(verdict))),
+                        scenarios[i].name, counts_text(summary.tallies()[i]));
+  }
+  text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
+  text += server_lines(summary) + gap_section(summary.gaps()) + gaps_text(report);
+  text += counts_text(summary.total());
+  if (report.here > 0) {
+    text += fmt::format("; ran {} in {} ({:.0f} runs/s)", count_of(report.here, "seed"),
+                        rough_time(report.wall_s),
+                        static_cast<double>(report.here) / std::max(report.wall_s, 1e-6));
+  }
+  text += '\n' + missing_text(report);
+  if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
+  const Verdict verdict = verdict_of(report);
+  text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
+                          : verdict == Verdict::kFail ? "FAIL"
+                                                      : "UNKNOWN");
+  const std::vector<std::string> remarks = remarks_of(report);
+  return text + fmt::format("{}{}\n", remarks.empty() ? "" : "  ", fmt::join(remarks, "; "));
+}
+
+}  // namespace seedbed::cli
