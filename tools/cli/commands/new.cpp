@@ -1,11 +1,14 @@
 // seedbed new node and seedbed new server: create a starter program and its scenario.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <optional>
+#include <set>
 
+#include "sim/base/command_line.h"
 #include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/new_files.h"
@@ -104,12 +107,37 @@ static std::string tomorrow() {
   return date_text(std::chrono::system_clock::to_time_t(then));
 }
 
+/// Returns the Debian packages that the scenario's `needs` names.
+static std::set<std::string> packages_in(std::string_view scenario) {
+  constexpr std::string_view kInstall = "apt-get install ";
+  std::set<std::string> packages = {"python3"};
+  for (std::size_t at = 0; (at = scenario.find(kInstall, at)) != scenario.npos;) {
+    at += kInstall.size();
+    const std::string_view names = scenario.substr(at, scenario.find_first_of(",}#\n", at) - at);
+    for (std::string& name : split_command(names)) packages.insert(std::move(name));
+  }
+  return packages;
+}
+
+/// Adds the CI jobs that sweep the scenario, except where the folder already has such a file.
+static std::vector<NewFile> with_ci_jobs(const fs::path& folder, std::vector<NewFile> files) {
+  const auto scenario = std::ranges::find(files, fs::path(kSafeScenario), &NewFile::path);
+  const std::string packages = fmt::format("{}", fmt::join(packages_in(scenario->text), " "));
+  for (NewFile& job : templates_in("server_ci/")) {
+    std::error_code failed;
+    if (fs::exists(folder / job.path, failed)) continue;
+    fill_in(job.text, "@needs@", packages);
+    files.push_back(std::move(job));
+  }
+  return files;
+}
+
 static int copy_server(const fs::path& folder, const std::vector<NewFile>& files) {
   const auto command = [&](std::string_view verb, std::string_view scenario) {
     return fmt::format("  {} {} {}", shell_quoted(program_called()), verb,
                        shell_quoted((folder / scenario).string()));
   };
-  std::string text = write_new(folder, files);
+  std::string text = write_new(folder, with_ci_jobs(folder, files));
   text += fmt::format("\nThe scenario passes, or says which packages to install:\n{}\n",
                       command("run", kSafeScenario));
   if (std::ranges::any_of(files, [](const NewFile& f) { return f.path == kUnsafeScenario; })) {
@@ -136,7 +164,7 @@ static int new_server(const NewServerOptions& options) {
     fill_in(file.text, "@name@", text_to_line(name));
     fill_in(file.text, "@start@", tomorrow());
   }
-  std::string text = write_new(folder, files);
+  std::string text = write_new(folder, with_ci_jobs(folder, files));
   text += fmt::format(
       "\nThe scenario passes as it is, and fails if the server does not sync its log:\n"
       "  {0} run {1}\n"
