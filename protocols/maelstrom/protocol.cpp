@@ -68,10 +68,7 @@ void note_dashes(const CommandLine& command, std::vector<std::string>& notes) {
   }
 }
 
-Observations observations_of(const World& world) {
-  History history = world.history();
-  return std::move(history.shared<Shared>().observations);
-}
+Observations observations_of(const World& world) { return Server().observations_in(world); }
 
 /// Returns notes on whether the run can be replayed, on refused connections and on the command.
 std::vector<std::string> notes(const World& world) {

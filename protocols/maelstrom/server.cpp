@@ -7,6 +7,7 @@
 #include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/services.h"
 #include "sim/external/environment.h"
+#include "sim/external/machine/host_paths.h"
 #include "sim/programs/translate.h"
 
 namespace seedbed::maelstrom {
@@ -72,15 +73,29 @@ void Server::start(Context& ctx, const Recovered&) {
     throw CannotRun("missing program to run on each node: set `with: { command: ... }`");
   }
   const auto processors = static_cast<int>(parameters_.processors);
-  const external::ProgramOptions options = {
+  external::ProgramOptions options = {
       .command = parameters_.command.words(),
-      .environment = external::environment(),
+      .environment = external::node_environment(),
+      .directory = programs::only_word(parameters_.workdir),
       .seed = ctx.rng().next(),
       .first_id = 5'000'000 + 10'000 * static_cast<int>(ctx.self().value % 100'000),
       .processors = processors,
       .shuffle = parameters_.shuffle,
       .memory = std::uint64_t{parameters_.memory} << 20};
-  launch(ctx, {.name = ctx.names()(ctx.self()), .processors = processors}, options);
+  const std::string project = programs::only_word(parameters_.project);
+  const external::MachineOptions machine = {.name = ctx.names()(ctx.self()),
+                                            .processors = processors,
+                                            .seed = options.seed,
+                                            .project = project == "/" ? "" : project,
+                                            .nests_project = true,
+                                            .writable = parameters_.writable.words()};
+  programs::rename_files(options.command, machine.project, external::kNestedProject);
+  launch(ctx, machine, options);
+}
+
+Observations Server::observations_in(const World& world) const {
+  History history = world.history();
+  return std::move(history.shared<Shared>().observations);
 }
 
 Observations& Server::observations(Context& ctx) const {

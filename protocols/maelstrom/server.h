@@ -11,6 +11,7 @@
 #include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/programs/host.h"
+#include "sim/programs/project_parameters.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 
@@ -26,6 +27,7 @@ struct Parameters {
   std::uint32_t message_limit = 20'000;
   bool open_loop = true;  // The reader passes it on to the clients, in MaelstromConfig.
   bool stop_after_reads = false;
+  CommandLine project, workdir, writable;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -51,6 +53,9 @@ struct Parameters {
     p("stop_after_reads", stop_after_reads,
       "whether the programs stop running once the final reads are complete, as in Maelstrom",
       kNotDrawn);
+    declare_words(p, "project", project, WordList::kHostFolder,
+                  "the folder that programs see as /project; by default, that of the scenario");
+    programs::declare_project_access(p, workdir, writable);
   }
 };
 
@@ -64,7 +69,8 @@ struct Initialise {};
 class Server final
     : public Process<Server, Line, Initialise, InitOverdue, programs::Wake, Processed,
                      ProgramSynced, SyncFailed, programs::Said, WallClockJumped>,
-      public programs::Host {
+      public programs::Host,
+      public ObservedProgram {
  public:
   Server() : Host(kLongestLogLine) {}
   void configure(const Parameters& parameters) { parameters_ = parameters; }
@@ -79,6 +85,7 @@ class Server final
   void on(Context& ctx, const programs::Wake&);
   void on(Context& ctx, const Processed&);
 
+  Observations observations_in(const World& world) const override;
   void describe(auto& d) const { d("given", given_)("written", written_); }
 
  private:

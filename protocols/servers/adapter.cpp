@@ -23,6 +23,16 @@ bool is_failure(const history::Value& body) {
   return programs::error_in(body).value_or(programs::kNoSuchKey) != programs::kNoSuchKey;
 }
 
+void record_error(Context& ctx, const history::Value& body) {
+  constexpr std::size_t kMostErrors = 64;
+  const history::Value* const text = body.get("text");
+  const std::string error = text != nullptr && text->is_text()
+                                ? programs::printable(text->text())
+                                : fmt::format("code {}", programs::error_in(body).value_or(0));
+  auto& errors = server_journal(ctx).adapter_errors;
+  if (errors.size() < kMostErrors || errors.contains(error)) ++errors[error];
+}
+
 }  // namespace
 
 void Adapter::deploy(const Deployment& deployment) {
@@ -123,6 +133,8 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
   ctx.cancel(stuck_);
   if (!is_failure(body) || programs::error_in(body) == programs::kOtherValue) {
     record_service(ctx, request);
+  } else {
+    record_error(ctx, body);
   }
   // The checks depend on the final reads, which a stale connection must not spoil.
   if (request.is_final && is_failure(body) && ctx.now() + kBetweenFinalReads < request.expires) {

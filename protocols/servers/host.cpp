@@ -26,6 +26,10 @@ SkippedTime Host::skipped_time(Context& ctx) const {
   return {*ready_at, Time{} + parameters_.warmup - *ready_at};
 }
 
+bool Host::has_instant_syncs(Context& ctx) const {
+  return parameters_.instant_warmup_syncs && ctx.true_now() < Time{} + parameters_.warmup;
+}
+
 bool Host::awaits_health_check(Context& ctx) const {
   return parameters_.ready && ctx.self().value <= cluster_.nodes && !server_journal(ctx).ready_at &&
          ctx.true_now() < Time{} + parameters_.warmup;

@@ -37,14 +37,15 @@ class Host : public programs::Host {
   virtual void on_new_machine(Context&) {}
   virtual void on_packet(Context&, const ip::Packet&) {}
 
+  static constexpr std::size_t kLongestLogLine = 4'000;
+
   Parameters parameters_;
   Cluster cluster_;
 
  private:
-  static constexpr std::size_t kLongestLogLine = 4'000;
-
   Observations& observations(Context& ctx) const override;
   SkippedTime skipped_time(Context& ctx) const override;
+  bool has_instant_syncs(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
   void send_traffic(Context& ctx) override;
 };

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "protocols/servers/health_check.h"
-#include "sim/external/base/platform.h"
 #include "sim/external/environment.h"
 #include "sim/external/machine/disk_folder.h"
+#include "sim/external/machine/host_paths.h"
 #include "sim/protocol/protocol.h"
 
 namespace seedbed::servers {
@@ -28,17 +28,6 @@ void set_variable(Variables& variables, std::string_view name, std::string_view 
   variables.push_back(prefix + std::string(value));
 }
 
-/// Returns the folder of the module `seedbed_adapter`, in the build tree or an installation, or "".
-std::string python_modules() {
-  const std::filesystem::path here = external::program_path().parent_path();
-  std::error_code failed;
-  for (const auto& folder : {here / "python", here.parent_path() / "tools/python",
-                             here.parent_path() / "share/seedbed/python"}) {
-    if (std::filesystem::is_directory(folder, failed)) return folder;
-  }
-  return "";
-}
-
 std::string variable_in(const Variables& variables, std::string_view name) {
   const std::string prefix = fmt::format("{}=", name);
   for (const std::string& line : variables) {
@@ -48,10 +37,11 @@ std::string variable_in(const Variables& variables, std::string_view name) {
 }
 
 Variables environment_of(const Parameters& parameters, const Cluster& cluster, NodeId node) {
-  Variables variables = external::environment();
+  Variables variables = external::node_environment();
   set_variable(variables, "HOME", "/data");
   set_variable(variables, "TMPDIR", "/tmp");
-  set_variable(variables, "TZ", "UTC");
+  if (parameters.workdir) set_variable(variables, "PWD", programs::only_word(parameters.workdir));
+  if (parameters.user) set_variable(variables, "USER", programs::only_word(parameters.user));
   set_variable(variables, "NODE", cluster.name_of(node));
   set_variable(variables, "NODES", cluster.node_names());
   set_variable(variables, "ADDRESS", external::ip_text(cluster.ip_of(node)));
@@ -63,7 +53,8 @@ bool is_installed(const std::string& name, const Variables& variables) {
   if (name.starts_with('/')) return access(name.c_str(), F_OK) == 0;
   std::istringstream path(variable_in(variables, "PATH"));
   for (std::string folder; std::getline(path, folder, ':');) {
-    if (access(fmt::format("{}/{}", folder, name).c_str(), X_OK) == 0) return true;
+    const std::string file = fmt::format("{}/{}", folder, name);
+    if (access(external::callers_file(file).value_or(file).c_str(), X_OK) == 0) return true;
   }
   return false;
 }
@@ -93,19 +84,12 @@ std::string script_folder(const std::vector<std::string>& words) {
   return script == words.end() ? "" : script->substr(0, script->rfind('/'));
 }
 
-/// Renames the files in a folder of the host to those in a mount. A run then depends neither on
-/// where the scenario file is nor on where the project was checked out.
-void rename_files(std::vector<std::string>& words, const std::string& folder, const char* mount) {
-  for (std::string& word : words) {
-    if (!folder.empty() && word.starts_with(folder + '/')) word.replace(0, folder.size(), mount);
-  }
-}
-
 /// Scripts in subfolders keep their place in the project, so that they find its other files.
 std::vector<std::string> words_on(const external::MachineOptions& machine, CommandLine command) {
   std::vector<std::string> words = command.words();
-  if (machine.project != machine.scenario) rename_files(words, machine.project, "/project");
-  rename_files(words, machine.scenario, "/scenario");
+  if (machine.project != machine.scenario)
+    programs::rename_files(words, machine.project, "/project");
+  programs::rename_files(words, machine.scenario, "/scenario");
   return words;
 }
 
@@ -130,6 +114,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .split = parameters.split};
   if (is_server) launch.machine.disk = parameters.disk.words();
   if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
+  launch.machine.writable = parameters.writable.words();
+  if (parameters.user) launch.machine.user = programs::only_word(parameters.user);
   external::ProgramOptions& program = launch.program;
   // The shell finds the program on the machine's PATH, and logs why it cannot be started.
   program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
@@ -138,9 +124,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   }
   program.output_to_log = is_server;
   program.environment = environment_of(parameters, cluster, node);
-  if (const std::string ours = python_modules(); !is_server && !ours.empty()) {
-    append_to_path(program.environment, "PYTHONPATH", ours);
-  }
+  program.directory = programs::only_word(parameters.workdir);
+  if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
   // Without a script, Python looks for modules in the working directory, which is /data here.
   if (script_folder(command.words()).empty()) {
     append_to_path(program.environment, "PYTHONPATH", "/project");

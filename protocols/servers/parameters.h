@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/base/parameters.h"
+#include "sim/programs/project_parameters.h"
 #include "sim/protocol/word_list.h"
 
 namespace seedbed::servers {
@@ -47,6 +48,8 @@ struct Parameters {
   CommandLine disk;
   CommandLine project;
   Addresses addresses = Addresses::kLoopback;
+  CommandLine workdir, writable, user;
+  bool instant_warmup_syncs = false;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -110,6 +113,14 @@ struct Parameters {
       "`loopback` gives server N the address 127.0.1.N; `private` gives it an eth0 with 10.0.1.N, "
       "which requires network namespaces",
       Addresses::kLoopback, Addresses::kPrivate, kNotDrawn);
+    programs::declare_project_access(p, workdir, writable);
+    declare_words(p, "user", user, WordList::kName,
+                  "the name of the account that runs the programs, for a launcher that insists on "
+                  "its package's; by default, seedbed");
+    p("instant_warmup_syncs", instant_warmup_syncs,
+      "whether syncs take no time during the warm-up; swarms set it, so that a slow disk does not "
+      "keep a server from booting",
+      "true");
   }
 };
 

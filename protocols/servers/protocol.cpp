@@ -48,6 +48,9 @@ std::string_view validate(std::span<const Value> values, std::uint32_t) {
       return "expected the keys of `env` to be names of variables, without '='";
     }
   }
+  if (programs::only_word(parameters.user) == "root") {
+    return "`user` cannot be root, because programs run without privileges";
+  }
   return "";
 }
 
@@ -74,11 +77,19 @@ bool knows_role(std::span<const Value> values, std::string_view role) {
   });
 }
 
-/// If no request was served, this quotes the log of one server that has not exited.
+/// If no request was served, this quotes the adapters' most frequent error, and the log of one
+/// server that has not exited.
 void note_silent_server(const World& world, const ServerJournal& journal,
                         std::vector<std::string>& notes) {
   if (std::ranges::any_of(journal.servers, [](const ServerRecord& r) { return r.served > 0; })) {
     return;
+  }
+  const auto error = std::ranges::max_element(
+      journal.adapter_errors, [](const auto& a, const auto& b) { return a.second < b.second; });
+  if (error != journal.adapter_errors.end()) {
+    notes.push_back(fmt::format(
+        "the adapters' most frequent error ({}): {}",
+        error->second == 1 ? "once" : fmt::format("{} times", error->second), error->first));
   }
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ProcessBase* const process = world.process(n);
@@ -138,8 +149,11 @@ std::vector<ServerStatus> status(const World& world) {
                    .first_served = record.first_served,
                    .last_served = record.last_served,
                    .declined_calls = gap_names(journal.observations.gaps_of(n),
-                                               external::Gap::Kind::kRefusedCall),
-                   .outside_paths = {record.outside_paths.begin(), record.outside_paths.end()}});
+                                               external::Gap::Kind::kRefusedCall)});
+    const auto& changes = journal.observations.host_changes;
+    if (const auto own = changes.find(n); own != changes.end()) {
+      for (const auto& [path, change] : own->second) all.back().outside_paths.push_back(path);
+    }
     if (record.exits.empty()) continue;
     all.back().last_exit = record.exits.back().how;
     all.back().log = record.exits.back().log;

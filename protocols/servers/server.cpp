@@ -4,7 +4,6 @@
 #include <sys/wait.h>
 
 #include <algorithm>
-#include <climits>
 #include <csignal>
 #include <span>
 
@@ -52,8 +51,10 @@ void Server::on_new_machine(Context& ctx) {
     throw CannotRun(fmt::format("{} {}", subject, failed.what()));
   }
   programs::observe(server_journal(ctx).observations, ctx.self(), done->nondeterminism,
-                    done->incidents.gaps);
-  on_incidents(ctx, done->incidents);
+                    done->incidents);
+  for (const std::string& line : done->log) {
+    ctx.after({}, programs::Said{"install: " + programs::printable(line, kLongestLogLine)});
+  }
   if (done->disk != nullptr) return ProgramNode(ctx)->load_disk(done->disk);
   programs::LogExcerpt log;
   for (const std::string& line : done->log) log.add({line});
@@ -72,10 +73,34 @@ void Server::on_ready(Context& ctx) {
 void Server::on(Context& ctx, const WarmupEnded&) {
   const ServerJournal& journal = server_journal(ctx);
   if (journal.ready_at || journal.of(ctx.self()).is_ready) return;
+  // The check comes last, because a long log would hide it.
   throw CannotRun(
-      fmt::format("the server on {} did not pass its health check within the warm-up of {}{}{}",
+      fmt::format("the server on {} did not pass its health check within the warm-up of {}{}{}\n{}",
                   cluster_.name_of(ctx.self()), to_text(parameters_.warmup), own_gaps(ctx),
-                  quoted_log(log_excerpt())));
+                  quoted_log(log_excerpt()), health_check_text()));
+}
+
+void Server::note_health_check(std::string_view line) {
+  // The server may have left a line unfinished.
+  if (const std::size_t at = line.find(kHealthCheckFailed); at != line.npos) {
+    health_code_ = line.substr(at + kHealthCheckFailed.size());
+    health_output_ = {};
+  } else if (const std::size_t text = line.find(kHealthCheckOutput); text != line.npos) {
+    health_output_.add({std::string(line.substr(text + kHealthCheckOutput.size()))});
+  }
+}
+
+std::string Server::health_check_text() const {
+  if (health_code_.empty()) return "No run of the health check has ended.";
+  const std::vector<std::string> output = health_output_.lines();
+  std::string text = fmt::format("The health check last exited with code {}, and printed{}",
+                                 health_code_, output.empty() ? " nothing." : ":");
+  for (const std::string& line : output) text += "\n    " + line;
+  return text;
+}
+
+Observations Server::observations_in(const World& world) const {
+  return server_journal(world).observations;
 }
 
 void Server::on(Context& ctx, const Terminate&) {
@@ -97,6 +122,7 @@ void Server::on(Context& ctx, const Relaunch&) {
 
 void Server::on_log(Context& ctx, std::string_view line) {
   if (parameters_.ready && line.ends_with(kHealthCheckPassed)) on_ready(ctx);
+  if (parameters_.ready) note_health_check(line);
   for (const auto& [text, role] : announcements_) {
     if (line.find(text) == line.npos) continue;
     role_ = role;
@@ -115,16 +141,13 @@ ServerExit Server::exit_now(Context& ctx, std::string how) const {
 }
 
 void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
-  constexpr std::size_t kMostPaths = 16;
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
+    const std::string how =
+        signal == 0 ? "ended with a report of its sanitizer" : programs::death_by(signal);
     record.fatal_signals.push_back(
-        exit_now(ctx, (is_child ? "had a child process that " : "") + programs::death_by(signal)));
+        exit_now(ctx, (is_child ? "had a child process that " : "") + how));
     record.fatal_signals.back().is_abort = signal == SIGABRT;
-  }
-  for (const std::string& path : incidents.outside_paths) {
-    if (record.outside_paths.size() == kMostPaths) break;
-    record.outside_paths.insert(programs::printable(path, PATH_MAX));
   }
 }
 

@@ -25,7 +25,8 @@ struct Terminated {};
 struct WarmupEnded {};
 
 class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded>,
-                     public Host {
+                     public Host,
+                     public ObservedProgram {
  public:
   void configure(const Parameters& parameters);
 
@@ -40,11 +41,14 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
   std::uint64_t epoch() const override { return announced_at_; }
+  Observations observations_in(const World& world) const override;
   void describe(auto& d) const { d("running", is_running()); }
 
  private:
   void on_new_machine(Context& ctx) override;
   void on_ready(Context& ctx);
+  void note_health_check(std::string_view line);
+  std::string health_check_text() const;
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;
@@ -57,6 +61,8 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   std::vector<std::pair<std::string, std::string_view>> announcements_;
   std::string_view role_;
   std::uint64_t announced_at_ = 0;  // In milliseconds of true time.
+  std::string health_code_;         // Of the last health check that failed, if any.
+  programs::LogExcerpt health_output_;
 };
 
 }  // namespace seedbed::servers

@@ -10,6 +10,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/host/installed.h"
+#include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
 
 namespace seedbed::host {
@@ -62,6 +63,7 @@ std::vector<std::string> paths_named_by(const Scenario& scenario) {
   for (std::size_t i = 0; i < protocol.parameters.size(); ++i) {
     const ValueKind kind = protocol.parameters[i].kind;
     if (kind != ValueKind::kCommand && kind != ValueKind::kTextMap) continue;
+    if (holds(protocol.parameters[i], WordList::kHostPaths)) continue;  // These are outputs.
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
   }
   return paths;

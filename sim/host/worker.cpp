@@ -178,6 +178,8 @@ void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, cons
     const auto start = now();
     RunRow row = run_guarded(job, place, run_one);
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now() - start);
+    // A worker is killed in the end, and the CPU time of programs that still ran would be lost.
+    if (place.has_real_programs()) place.end_run();
     Alarm::stop();
     row.wall_us = static_cast<std::uint64_t>(took.count());
     const std::string bytes = encode(row);

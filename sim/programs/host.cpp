@@ -4,9 +4,12 @@
 #include <fmt/ranges.h>
 #include <sys/wait.h>
 
+#include <algorithm>
+#include <climits>
 #include <csignal>
 #include <utility>
 
+#include "sim/external/environment.h"
 #include "sim/protocol/protocol.h"
 
 namespace seedbed::programs {
@@ -15,6 +18,11 @@ void Host::launch(Context& ctx, const external::MachineOptions& machine,
                   const external::ProgramOptions& program) {
   is_running_ = true;
   log_ = {};
+  for (const std::string& variable : external::inherited_variables()) {
+    const auto has_its_value = [&](const std::string& own) { return own.starts_with(variable); };
+    if (std::ranges::none_of(program.environment, has_its_value)) continue;
+    observations(ctx).inherited.insert(variable.substr(0, variable.find('=')));
+  }
   const auto start = [&](ProgramNode node) {
     node.start(machine, program);
     on_launch(ctx);
@@ -45,7 +53,7 @@ std::string Host::own_gaps(Context& ctx) const {
 
 void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step, bool is_launch) {
   try {
-    step(ProgramNode(ctx, skipped_time(ctx)));
+    step(ProgramNode(ctx, skipped_time(ctx), has_instant_syncs(ctx)));
     send_traffic(ctx);
   } catch (const external::ProgramFailed& failed) {
     record_turn(ctx);
@@ -71,7 +79,7 @@ void Host::record_turn(Context& ctx) {
   Observations& seen = observations(ctx);
   if (!node->untraced().empty()) seen.untraced = node->untraced();
   if (!node->refused().empty()) seen.refused.insert(node->refused());
-  observe(seen, ctx.self(), node->nondeterminism(), node->incidents().gaps);
+  observe(seen, ctx.self(), node->nondeterminism(), node->incidents());
   on_incidents(ctx, node->incidents());
 }
 
@@ -83,9 +91,18 @@ void Host::handle_output(Context& ctx) {
 }
 
 void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
-             const std::set<external::Gap>& gaps) {
+             const external::Incidents& incidents) {
+  constexpr std::ptrdiff_t kMostPaths = 16;
   if (!nondeterminism.empty()) seen.nondeterminism.insert(nondeterminism);
-  for (const external::Gap& gap : gaps) seen.gaps[node].insert({gap.kind, printable(gap.name)});
+  for (const external::Gap& gap : incidents.gaps) {
+    seen.gaps[node].insert({gap.kind, printable(gap.name)});
+  }
+  for (const auto& changed : incidents.outside_paths) {
+    auto& changes = seen.host_changes[node];
+    const auto is_same_kind = [&](const auto& other) { return other.second == changed.second; };
+    if (std::ranges::count_if(changes, is_same_kind) == kMostPaths) continue;
+    changes.emplace(printable(changed.first, PATH_MAX), changed.second);
+  }
 }
 
 std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
@@ -99,6 +116,10 @@ std::vector<std::string> notes_on(const Observations& observations, std::string_
   } else if (!observations.nondeterminism.empty()) {
     all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
                          fmt::join(observations.nondeterminism, "; "));
+  }
+  if (!observations.inherited.empty()) {
+    all.push_back(fmt::format("the programs inherit {} from this shell; a replay needs the same",
+                              fmt::join(observations.inherited, ", ")));
   }
   if (!observations.refused.empty()) {
     all.push_back(fmt::format("refused connections to {}; {}",

@@ -56,6 +56,8 @@ class Host {
   /// Returns the record that all hosts of the run share.
   virtual Observations& observations(Context& ctx) const = 0;
   virtual SkippedTime skipped_time(Context&) const { return {}; }
+  /// Whether syncs complete at once, without the simulated disk.
+  virtual bool has_instant_syncs(Context&) const { return false; }
   /// Throws CannotRun if the failure lies in the scenario or this machine. Any other failure is a
   /// violation.
   virtual void check_setup(Context& ctx, const external::ProgramFailed& failed,
@@ -87,9 +89,10 @@ class Host {
   LogExcerpt log_;
 };
 
-/// Records a node's gaps, and a reason why its replay may differ unless that is empty.
+/// Records a node's gaps and changes to the host, and a reason why its replay may differ unless
+/// that is empty.
 void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
-             const std::set<external::Gap>& gaps);
+             const external::Incidents& incidents);
 
 /// Returns a run's notes on whether it can be replayed, and on refused connections. `reachable`
 /// says what the programs of this protocol can connect to.

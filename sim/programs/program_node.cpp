@@ -125,6 +125,11 @@ void ProgramNode::begin_syncs() {
   // A full disk fails the sync of a put. A program's writes have already reserved their space.
   const auto step = moment().disk_full ? DurableBase::Step::kTruncate : DurableBase::Step::kPut;
   for (const external::RealNode::Sync& sync : syncs) {
+    if (has_instant_syncs_) {
+      node().persist(sync.number);
+      ctx_.after(1_us, ProgramSynced{sync.number});
+      continue;
+    }
     storage.write({store, step, static_cast<std::uint64_t>(sync.number)}, sync.bytes);
     ctx_.when_synced(ProgramSynced{sync.number});
   }

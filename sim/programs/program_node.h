@@ -60,7 +60,9 @@ struct SkippedTime {
 /// with the verdict `unknown`.
 class ProgramNode {
  public:
-  explicit ProgramNode(Context& ctx, SkippedTime skipped = {}) : ctx_(ctx), skipped_(skipped) {}
+  /// With `has_instant_syncs`, the syncs that begin in its turns bypass the simulated disk.
+  explicit ProgramNode(Context& ctx, SkippedTime skipped = {}, bool has_instant_syncs = false)
+      : ctx_(ctx), skipped_(skipped), has_instant_syncs_(has_instant_syncs) {}
 
   /// Returns the options with those that the scenario determines.
   external::MachineOptions completed(external::MachineOptions machine) const;
@@ -103,6 +105,7 @@ class ProgramNode {
 
   Context& ctx_;
   SkippedTime skipped_;
+  bool has_instant_syncs_;
 };
 
 }  // namespace seedbed

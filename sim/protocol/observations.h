@@ -7,19 +7,38 @@
 #include <vector>
 
 #include "sim/base/ids.h"
+#include "sim/external/base/host_change.h"
 #include "sim/external/gap.h"
 
 namespace seedbed {
+
+class World;
 
 struct Observations {
   std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
   std::set<std::string> refused;         // Connections that were refused.
   std::string untraced;                  // The reason why programs run in real time.
   std::map<NodeId, std::set<external::Gap>> gaps;
+  /// The first few paths of each kind that each node has changed outside itself.
+  std::map<NodeId, std::map<std::string, external::HostChange>> host_changes;
+  std::set<std::string> inherited;  // The names of the caller's variables that programs have.
 
   /// Both return sorted gaps without duplicates.
   std::vector<external::Gap> gaps_of(NodeId node) const;
   std::vector<external::Gap> all_gaps() const;
+};
+
+/// A base of the process of each server that runs a real program.
+class ObservedProgram {
+ public:
+  /// Returns those of all nodes. It also works on the process's prototype.
+  virtual Observations observations_in(const World& world) const = 0;
+
+ protected:
+  ObservedProgram() = default;
+  ObservedProgram(const ObservedProgram&) = default;
+  ObservedProgram& operator=(const ObservedProgram&) = default;
+  ~ObservedProgram() = default;
 };
 
 /// Returns a remark in parentheses on gaps that may explain a program's failure, or "" if there

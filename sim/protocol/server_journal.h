@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -42,7 +43,6 @@ struct ServerRecord {
   bool has_called_peers = false;          // It has tried to reach another node.
   std::set<std::string> served_types;     // The types of the requests that it has served.
   std::vector<UnservedRequest> unserved;  // All requests since `last_served`.
-  std::set<std::string> outside_paths;
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
@@ -52,8 +52,9 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
-  std::optional<Time> ready_at;  // When all health checks had passed.
-  Observations observations;     // They include those of the adapters.
+  std::optional<Time> ready_at;                         // When all health checks had passed.
+  std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
+  Observations observations;                            // They include those of the adapters.
 
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }

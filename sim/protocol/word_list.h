@@ -14,6 +14,9 @@ enum class WordList : std::uint8_t {
   kCommand,      // A program and its arguments.
   kNodeFolders,  // Absolute paths on a node, which the host need not have.
   kHostFolder,   // One folder of the host. By default, it is the one that holds the scenario.
+  kHostPaths,    // Files and folders of the host, which need not exist.
+  kNodeFolder,   // One absolute path on a node.
+  kName,         // One word, such as the name of an account.
 };
 
 constexpr void declare_words(auto& p, std::string_view name, CommandLine& field, WordList list,
@@ -30,7 +33,11 @@ constexpr bool holds(const Parameter& parameter, WordList list) {
 /// The name of the parameter's type in the manual.
 inline std::string_view type_name_of(const Parameter& parameter) {
   if (holds(parameter, WordList::kNodeFolders)) return "list of folders";
-  return holds(parameter, WordList::kHostFolder) ? "folder" : name_of(parameter.kind);
+  if (holds(parameter, WordList::kHostPaths)) return "list of paths";
+  if (holds(parameter, WordList::kName)) return "name";
+  const bool is_folder =
+      holds(parameter, WordList::kHostFolder) || holds(parameter, WordList::kNodeFolder);
+  return is_folder ? "folder" : name_of(parameter.kind);
 }
 
 }  // namespace seedbed

@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/availability_check.h"
+#include "sim/run/containment.h"
 #include "sim/run/liveness.h"
 #include "sim/run/lost_writes_check.h"
 #include "sim/run/recovery.h"
@@ -233,7 +234,11 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(std::move(check));
   }
   if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
-  if (scenario.protocol->network_servers != nullptr) add_server_outcomes(run, operations, outcomes);
+  if (scenario.protocol->network_servers != nullptr) {
+    add_server_outcomes(run, operations, outcomes);
+  } else if (std::optional<CheckResult> containment = check_containment(run)) {
+    outcomes.emplace_back(std::move(*containment));
+  }
   return outcomes;
 }
 

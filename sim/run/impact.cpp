@@ -33,6 +33,7 @@ class ServiceRecord {
     std::sort(acknowledged_.begin(), acknowledged_.end());
     // The first election is not an outage, unless the service never responds.
     if (first_served < end) begin_ = std::min(first_served, first_fault);
+    has_never_served_ = first_served == end && !gaps_.empty();
     for (const metrics::Gap& gap : gaps_) {
       if (gap.is_outage(threshold_)) outages_.push_back(gap);
     }
@@ -44,7 +45,10 @@ class ServiceRecord {
     for (const metrics::Gap& gap : gaps_) {
       if (gap.is_outage(metrics::lowest_outage_threshold(timeout))) impact.long_gaps.push_back(gap);
     }
-    impact.availability = metrics::availability(outages_, begin_, end_, threshold_);
+    // The time before the first request, such as a warm-up, is no sign of service.
+    impact.availability = has_never_served_
+                              ? Probability{}
+                              : metrics::availability(outages_, begin_, end_, threshold_);
   }
 
   /// Returns the longest gap after cutting all gaps to this period.
@@ -119,6 +123,7 @@ class ServiceRecord {
   }
 
   Time begin_, end_;
+  bool has_never_served_ = false;
   Duration threshold_;
   std::vector<Time> acknowledged_;
   std::vector<metrics::Gap> gaps_, outages_;

@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/protocol/server_journal.h"
+#include "sim/run/containment.h"
 #include "sim/run/write_audit.h"
 
 namespace seedbed {
@@ -275,15 +276,7 @@ CheckOutcome ServerChecks::durability() const {
 }
 
 CheckResult ServerChecks::containment() const {
-  CheckResult check = passed(kContainmentCheck);
-  for (const ServerStatus& server : statuses_) {
-    if (server.outside_paths.empty()) continue;
-    doubt(check, fmt::format("{} changed {}{}", name(server.node), server.outside_paths.front(),
-                             server.outside_paths.size() == 1 ? "" : " and other paths"));
-  }
-  if (check.verdict == Verdict::kPass) return check;
-  doubt(check, "no fault reaches files outside the node's disk, so keep all data in /data");
-  return check;
+  return check_containment(run_).value_or(passed(kContainmentCheck));
 }
 
 /// One bug often fails a second check. That is omitted unless the scenario asks for it, so that a

@@ -17,7 +17,8 @@ struct ServerCheck {
 
 inline constexpr ServerCheck kNoCrashCheck = {
     "no_crash",
-    "No process of a real server dies of SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE or SIGTRAP. A "
+    "No process of a real server dies of SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE or SIGTRAP, or "
+    "with a report of AddressSanitizer. A "
     "server may abort while its disk fails, or after a fault has damaged its data. With `with: { "
     "exits: forbid }`, any other exit fails the check too."};
 inline constexpr ServerCheck kRunningCheck = {
@@ -37,8 +38,9 @@ inline constexpr ServerCheck kDurabilityCheck = {
     "`bank`, `documents`, `lookup` and `tables`. `lost_writes: allow` turns the check off."};
 inline constexpr ServerCheck kContainmentCheck = {
     "containment",
-    "A real server changes only the files of its own node, such as those in /data. Other files are "
-    "shared and survive every fault, so a change to them makes the verdict unknown."};
+    "A real program changes only the files of its own node, such as those in /data. Other files "
+    "survive every fault, so a change to them makes the verdict unknown, unless `with.writable` "
+    "lists them."};
 inline constexpr ServerCheck kServerChecks[] = {kNoCrashCheck, kRunningCheck, kServingCheck,
                                                 kDurabilityCheck, kContainmentCheck};
 

@@ -127,6 +127,20 @@ class DebianServers : public ::testing::TestWithParam<std::string> {
     return outcome.code == 2 && outcome.err.find("micromamba install") != std::string::npos;
   }
 
+  /// A run in which a spinning thread was preempted promises no replay, and must say so.
+  static void expect_replay_unless_it_spins() {
+    std::set<std::string> digests;
+    for (int i = 0; i < 2; ++i) {
+      const Outcome run = on_scenario("run --json");
+      if (lacks_conda_package(run)) GTEST_SKIP() << run.err;
+      ASSERT_LE(run.code, read(GetParam())->expect_violates.empty() ? 0 : 1) << run.out << run.err;
+      if (run.out.find("seemed to spin") != std::string::npos) continue;
+      EXPECT_THAT(run.out, ::testing::HasSubstr("exact replay expected"));
+      digests.insert(nlohmann::json::parse(run.out)["digest"].dump());
+    }
+    EXPECT_LE(digests.size(), 1U);
+  }
+
   /// A seed of the other systems costs several times as much.
   static int seed_count() {
     const std::set<std::string> cheap = {"etcd", "nats", "postgres", "redis"};
@@ -136,6 +150,7 @@ class DebianServers : public ::testing::TestWithParam<std::string> {
 };
 
 TEST_P(DebianServers, ReplayExactly) {
+  if (system_of(GetParam()) == "mysql") return expect_replay_unless_it_spins();
   const Outcome run = on_scenario("run --verify");
   if (lacks_conda_package(run)) GTEST_SKIP() << run.err;
   EXPECT_THAT(run.out, ::testing::HasSubstr("exact replay verified")) << run.err;

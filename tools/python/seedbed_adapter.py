@@ -119,8 +119,9 @@ class _Adapter:
 
 
 def _error(code: int, what: str, error: BaseException) -> Body:
-    print(f"{what}: {error!r}", file=sys.stderr, flush=True)
-    return {"type": "error", "code": code}
+    text = f"{what}: {error!r}"
+    print(text, file=sys.stderr, flush=True)
+    return {"type": "error", "code": code, "text": text}
 
 
 def serve(connect: Callable[[str], Connection], errors: tuple[type[Exception], ...] = (),

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/base/hash.h"
 #include "sim/explore/results/exercised.h"
+#include "sim/host/drivers/boot_failure.h"
 #include "sim/host/limits.h"
 #include "sim/host/named_files.h"
 #include "sim/run/plugin.h"
@@ -17,7 +19,7 @@ namespace seedbed::host {
 
 namespace {
 
-/// The check in the row of a run that could not start, which ends the sweep.
+/// The check in the row of a run whose scenario cannot start with any seed, which ends the sweep.
 constexpr std::string_view kCannotRun = "cannot_run";
 
 std::string join_lines(const std::vector<std::string>& lines) {
@@ -92,10 +94,17 @@ class Loaded {
     try {
       run.to_end();
     } catch (const CannotRun& refused) {
-      RunRow row = row_without_end(job, Ending::kCrash, kCannotRun, refused.what());
-      row.check = kCannotRun;
+      RunRow row = row_without_boot(job, refused.what());
+      row.settings = join_lines(draw.settings);
+      if (booted_.contains(job.scenario) ||
+          boots_with_other_seeds(*scenarios_[job.scenario], job.seed)) {
+        booted_.insert(job.scenario);
+      } else {
+        row.check = kCannotRun;
+      }
       return row;
     }
+    booted_.insert(job.scenario);
     const Result result = judge(run);
     RunRow row = row_of(job, result);
     if (!result.as_expected && !row.check.empty() && row.check == scenario->expect_violates &&
@@ -126,6 +135,7 @@ class Loaded {
   bool records_exercised_;
   std::vector<ScenarioSource> sources_;
   std::vector<std::shared_ptr<Scenario>> scenarios_;
+  mutable std::set<std::uint32_t> booted_;  // The scenarios that this worker has seen boot.
 };
 
 }  // namespace

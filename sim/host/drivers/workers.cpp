@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "sim/external/base/platform.h"
+#include "sim/external/base/shared_record.h"
 #include "sim/host/worker.h"
 
 namespace seedbed::host {
@@ -74,6 +75,7 @@ RunRow compared(RunRow alone, const std::optional<RunRow>& after_others) {
 
 Workers::Workers(unsigned count, WorkerLimits limits, RunOne run_one, bool doubts)
     : limits_(limits), run_one_(std::move(run_one)), doubts_(doubts) {
+  external::SharedRecord::share_with_children();
   for (unsigned i = 0; i < count; ++i) workers_.push_back(std::make_unique<Worker>());
 }
 

@@ -8,7 +8,7 @@ namespace seedbed {
 
 namespace {
 
-using WordList = std::span<const std::string_view>;
+using HeadingWords = std::span<const std::string_view>;
 
 /// A unit is a prefix and a spelling of "second": "ms", "usec", "nanos", "milliseconds".
 struct UnitPrefix {
@@ -50,7 +50,7 @@ constexpr std::string_view kBeforeUnits[] = {
     "mean", "avg",  "median", "min",    "max",    "total",   "delta", "t",      "dt"};
 constexpr std::string_view kCompassWords[] = {"east", "west", "north", "south", "central", "gov"};
 
-bool is_among(WordList words, std::string_view word) {
+bool is_among(HeadingWords words, std::string_view word) {
   return std::ranges::find(words, word) != words.end();
 }
 bool is_upper_ascii(char c) { return c >= 'A' && c <= 'Z'; }

@@ -4,11 +4,14 @@
 
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/base/text.h"
+#include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/forms.h"
+#include "sim/scenario/keys/shell_command.h"
 
 namespace seedbed {
 
@@ -19,30 +22,94 @@ Value folder_value(const std::filesystem::path& folder) {
   return {keep_command({std::filesystem::canonical(folder / ".", failed).string()}).number};
 }
 
-}  // namespace
+constexpr ListForm<TextForm> kListOfWords = {"a list of words", {true}, 1};
 
-std::string absolute_file(const std::filesystem::path& path, bool is_program) {
+/// Looks beside the scenario, and then in the current folder.
+std::optional<std::filesystem::path> find_named_file(const Cursor& at, const std::string& word) {
+  const std::filesystem::path beside = std::filesystem::path(at.directory()) / word;
+  for (const std::filesystem::path& path : {beside, std::filesystem::path(word)}) {
+    if (std::error_code failed; std::filesystem::is_regular_file(path, failed)) return path;
+  }
+  return std::nullopt;
+}
+
+/// Resolves the links in the path of a file. A link to a binary stays, because its name and place
+/// matter to programs such as the Python of a virtual environment.
+std::string absolute_file(const std::filesystem::path& path) {
   std::error_code failed;
   std::string magic(4, '\0');
-  if (is_program) std::ifstream(path, std::ios::binary).read(magic.data(), std::ssize(magic));
+  std::ifstream(path, std::ios::binary).read(magic.data(), std::ssize(magic));
   if (magic != "\177ELF") return std::filesystem::canonical(path, failed);
   return std::filesystem::canonical(path.parent_path() / ".", failed) / path.filename();
 }
 
-void read_node_folders(const Cursor& at, Value& out) {
-  std::vector<std::string> folders;
-  const auto read = [&](const Cursor& item) {
-    std::string& folder = folders.emplace_back();
-    TextForm{true}.read(item, folder);
-    if (!item.errors().clean(item.path()) || folder.starts_with('/')) return;
-    item.error(fmt::format("expected an absolute path, such as /var/lib/mysql, got {}",
-                           in_quotes(folder)));
-  };
-  if (!at.node().is_list()) read(at);
-  for (std::size_t i = 0; at.node().is_list() && i < at.node().children.size(); ++i) {
-    read(at.item(i));
+std::vector<std::string> words_of_command(const Cursor& at, const std::string& text) {
+  if (!has_shell_syntax(text)) return split_command(text);
+  return shell_command(text, [&](const std::string& word, bool is_program) {
+    using std::filesystem::perms;
+    const auto file = find_named_file(at, word);
+    return file &&
+           (!is_program || word.find('/') != word.npos ||
+            (std::filesystem::status(*file).permissions() & perms::owner_exec) != perms::none);
+  });
+}
+
+void read_command(const Cursor& at, Value& out) {
+  constexpr std::size_t kLongestCommand = 64 << 10;  // Linux limits one argument to 128 KiB.
+  std::vector<std::string> words;
+  std::string text;
+  if (at.node().is_list()) kListOfWords.read(at, words);
+  else TextForm{true}.read(at, text);
+  if (!at.errors().clean(at.path())) return;
+  if (text.size() + to_text(words).size() > kLongestCommand) {
+    return at.error("the command is longer than 64 KiB; put it in a script");
   }
-  if (!folders.empty()) out.lo = keep_command(std::move(folders)).number;
+  if (!at.node().is_list()) words = words_of_command(at, text);
+  if (words.empty()) return at.error("the command has an unterminated quote");
+  for (std::string& word : words) {
+    if (const auto file = find_named_file(at, word)) word = absolute_file(*file);
+  }
+  const std::string& program = words[0];
+  const bool is_on_node = program.starts_with("/data/") || program.starts_with("/project/") ||
+                          program.starts_with("/scenario/");
+  if (std::error_code failed; program.find('/') != program.npos && !is_on_node &&
+                              !std::filesystem::exists(program, failed)) {
+    return at.error(
+        fmt::format("{}: no such file in the scenario's directory or the current directory",
+                    in_quotes(program)));
+  }
+  out.lo = keep_command(std::move(words)).number;
+}
+
+/// Reads one word, or a list of them if `may_be_list`. `finish` checks or completes each.
+void read_each_word(const Cursor& at, bool may_be_list, Value& out,
+                    void (*finish)(const Cursor&, std::string&)) {
+  std::vector<std::string> words;
+  const auto read = [&](const Cursor& item) {
+    TextForm{true}.read(item, words.emplace_back());
+    if (item.errors().clean(item.path())) finish(item, words.back());
+  };
+  const bool is_list = may_be_list && at.node().is_list();
+  if (!is_list) read(at);
+  for (std::size_t i = 0; is_list && i < at.node().children.size(); ++i) read(at.item(i));
+  if (!words.empty()) out.lo = keep_command(std::move(words)).number;
+}
+
+void check_node_folder(const Cursor& at, std::string& folder) {
+  if (folder.starts_with('/')) return;
+  at.error(fmt::format("expected an absolute path, such as /project or /var/lib/mysql, got {}",
+                       in_quotes(folder)));
+}
+
+/// The machine replaces a tilde with the caller's home.
+void complete_host_path(const Cursor& at, std::string& path) {
+  if (path == "~" || path.starts_with("~/")) return;
+  path = std::filesystem::absolute(std::filesystem::path(at.directory()) / path);
+}
+
+void check_name(const Cursor& at, std::string& name) {
+  if (name.find_first_of(" \t\n:/") == name.npos) return;
+  at.error(fmt::format("expected a name without spaces, ':' or '/', got {}", in_quotes(name)));
 }
 
 void read_host_folder(const Cursor& at, Value& out) {
@@ -54,6 +121,27 @@ void read_host_folder(const Cursor& at, Value& out) {
     return at.error(fmt::format("{}: no such folder, relative to the scenario", in_quotes(text)));
   }
   out = folder_value(folder);
+}
+
+}  // namespace
+
+void read_words(const Parameter& parameter, const Cursor& at, Value& out) {
+  switch (static_cast<WordList>(parameter.bounds.lo)) {
+    case WordList::kCommand: return read_command(at, out);
+    case WordList::kNodeFolders: return read_each_word(at, true, out, check_node_folder);
+    case WordList::kNodeFolder: return read_each_word(at, false, out, check_node_folder);
+    case WordList::kHostFolder: return read_host_folder(at, out);
+    case WordList::kHostPaths: return read_each_word(at, true, out, complete_host_path);
+    case WordList::kName: return read_each_word(at, false, out, check_name);
+  }
+}
+
+Shape shape_of_words(const Parameter& parameter) {
+  const bool is_one_word = holds(parameter, WordList::kHostFolder) ||
+                           holds(parameter, WordList::kNodeFolder) ||
+                           holds(parameter, WordList::kName);
+  if (is_one_word) return TextForm{true}.shape();
+  return Shape::either({TextForm{true}.shape(), kListOfWords.shape()});
 }
 
 Value folder_of_document(const Cursor& at) { return folder_value(at.directory()); }

@@ -6,7 +6,6 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
-#include "sim/protocol/word_list.h"
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
@@ -52,39 +51,6 @@ void read_own_word(const Cursor& at, const Protocol& protocol, std::string_view 
   if (words.empty()) return at.error(fmt::format("{} has no {}s", protocol.name, noun));
   const auto i = read_word(at, words, fmt::format("{} {}", protocol.name, noun));
   if (i) out = words[*i].name;
-}
-
-constexpr ListForm<TextForm> kWordsForm = {"a list of words", {true}, 1};
-
-/// Words that name files beside the scenario, or in the current folder, are these files, wherever
-/// the program runs.
-void read_command(const Cursor& at, Value& out) {
-  std::vector<std::string> words;
-  if (at.node().is_list()) {
-    kWordsForm.read(at, words);
-  } else {
-    std::string text;
-    TextForm{true}.read(at, text);
-    if (!at.errors().clean(at.path())) return;
-    words = split_command(text);
-    if (words.empty()) return at.error("the command has an unterminated quote");
-  }
-  if (!at.errors().clean(at.path())) return;
-  std::error_code failed;
-  for (std::string& word : words) {
-    const std::filesystem::path beside = std::filesystem::path(at.directory()) / word;
-    for (const std::filesystem::path& path : {beside, std::filesystem::path(word)}) {
-      if (!std::filesystem::is_regular_file(path, failed)) continue;
-      word = absolute_file(path, &word == words.data());
-      break;
-    }
-  }
-  if (words[0].find('/') != std::string::npos && !std::filesystem::exists(words[0], failed)) {
-    return at.error(
-        fmt::format("{}: no such file in the scenario's directory or the current directory",
-                    in_quotes(words[0])));
-  }
-  out.lo = keep_command(std::move(words)).number;
 }
 
 void read_text_map(const Cursor& at, Value& out) {
@@ -137,10 +103,7 @@ struct ParameterForm {
         return;
       }
       case ValueKind::kRate: return read_rate(at, out);
-      case ValueKind::kCommand:
-        if (holds(*parameter, WordList::kNodeFolders)) return read_node_folders(at, out);
-        if (holds(*parameter, WordList::kHostFolder)) return read_host_folder(at, out);
-        return read_command(at, out);
+      case ValueKind::kCommand: return read_words(*parameter, at, out);
       case ValueKind::kTextMap: return read_text_map(at, out);
     }
   }
@@ -155,9 +118,7 @@ struct ParameterForm {
       case ValueKind::kProbability: return PercentForm{}.shape();
       case ValueKind::kWord: return shape_of(words());
       case ValueKind::kRate: return RateForm{}.shape();
-      case ValueKind::kCommand:
-        if (holds(*parameter, WordList::kHostFolder)) return TextForm{true}.shape();
-        return Shape::either({TextForm{true}.shape(), kWordsForm.shape()});
+      case ValueKind::kCommand: return shape_of_words(*parameter);
       case ValueKind::kTextMap: return text_map_shape();
     }
     return {};

@@ -13,6 +13,7 @@
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
 #include "sim/protocol/word_list.h"
+#include "sim/scenario/keys/shell_command.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
@@ -94,7 +95,34 @@ void move_command(YamlNode& command, const std::vector<std::string>& resolved,
                            : std::filesystem::proximate(resolved[i], folder_of(out)).string();
     if (!command.is_scalar()) command.children[i].text = words[i];
   }
-  if (command.is_scalar()) command.text = to_text(words);
+  if (!command.is_scalar()) return;
+  command.text = to_text(words);
+  // Without its quotes, a word such as 'a;b' would be read as shell syntax.
+  if (!has_shell_syntax(command.text)) return;
+  command.kind = YamlNode::Kind::kSequence;
+  for (const std::string& word : words) {
+    command.children.push_back({.kind = YamlNode::Kind::kScalar, .quoted = true, .text = word});
+  }
+}
+
+/// Replaces the node with a list of the words, in which those from `first_path` on are moved.
+void move_as_list(YamlNode& node, const std::vector<std::string>& resolved, std::size_t first_path,
+                  const std::string& out) {
+  node.kind = YamlNode::Kind::kSequence;
+  node.children.assign(resolved.size(), {.kind = YamlNode::Kind::kScalar, .quoted = true});
+  for (std::size_t i = 0; i < resolved.size(); ++i) {
+    const bool moves = i >= first_path && !out.empty() && resolved[i].starts_with('/');
+    node.children[i].text =
+        moves ? std::filesystem::proximate(resolved[i], folder_of(out)).string() : resolved[i];
+  }
+}
+
+void move_words(const Parameter& parameter, YamlNode& node,
+                const std::vector<std::string>& resolved, const std::string& out) {
+  if (holds(parameter, WordList::kHostPaths)) return move_as_list(node, resolved, 0, out);
+  if (!holds(parameter, WordList::kCommand)) return;
+  if (!node.is_scalar() || !has_shell_syntax(node.text)) return move_command(node, resolved, out);
+  if (resolved.size() > kFirstShellFile) move_as_list(node, resolved, kFirstShellFile, out);
 }
 
 /// The key may be absent only if the document stays in that folder.
@@ -116,7 +144,7 @@ void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
     if (parameter.kind != ValueKind::kCommand) continue;
     const std::vector<std::string>& words = CommandLine{origin.parameters[i].lo}.words();
     if (holds(parameter, WordList::kHostFolder)) move_folder(*with, parameter.name, words[0], out);
-    else if (command != nullptr) move_command(*command, words, out);
+    else if (command != nullptr) move_words(parameter, *command, words, out);
   }
   if (out.empty()) return;
   if (YamlNode* network = r.root.find("network")) {

@@ -1,0 +1,184 @@
+#include "sim/scenario/keys/shell_command.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <initializer_list>
+#include <span>
+
+namespace seedbed {
+
+namespace {
+
+struct ShellToken {
+  std::size_t from = 0, to = 0;
+  std::string text;          // Without quotes.
+  bool is_operator = false;  // A comment and a line break count as operators.
+  bool expands = false, expands_in_quotes = false, has_wildcard = false;
+};
+
+bool is_any_of(std::string_view text, std::initializer_list<std::string_view> choices) {
+  return std::ranges::find(choices, text) != choices.end();
+}
+
+/// Splits a script into words and operators. It omits the bodies of here-documents.
+class ShellScanner {
+ public:
+  explicit ShellScanner(std::string_view text) : text_(text) {}
+
+  /// Returns no tokens if a quote is unterminated.
+  std::vector<ShellToken> scan() {
+    while ((at_ = text_.find_first_not_of(" \t\r", at_)) != text_.npos) {
+      ShellToken token = {.from = at_};
+      if (!read_operator(token) && !read_word(token)) return {};
+      token.to = at_;
+      if (!tokens_.empty() && tokens_.back().is_operator && tokens_.back().text == "<<") {
+        delimiters_.push_back(token.text.substr(token.text.starts_with('-') ? 1 : 0));
+      }
+      if (token.is_operator && token.text == "\n") skip_here_documents();
+      tokens_.push_back(std::move(token));
+    }
+    return std::move(tokens_);
+  }
+
+ private:
+  static constexpr std::string_view kJoining = "|&;<>";
+
+  std::size_t end_of_line() const { return std::min(text_.find('\n', at_), text_.size()); }
+
+  bool read_operator(ShellToken& token) {
+    const char c = text_[at_];
+    if (c == '#') at_ = end_of_line();
+    else if (c == '\n' || c == '(' || c == ')' || c == '`') ++at_;
+    else at_ = std::min(text_.find_first_not_of(kJoining, at_), text_.size());
+    depth_ += c == '(' ? 1 : c == ')' && depth_ > 0 ? -1 : 0;
+    token.text = text_.substr(token.from, at_ - token.from);
+    return token.is_operator = at_ != token.from;
+  }
+
+  /// A parenthesis within a word, as in `print(1)`, is an ordinary character.
+  bool ends_word(char c) const {
+    return std::string_view(" \t\r\n`").find(c) != std::string_view::npos ||
+           kJoining.find(c) != kJoining.npos || (c == '(' && text_[at_ - 1] == '$') ||
+           (c == ')' && depth_ > 0);
+  }
+
+  bool read_word(ShellToken& token) {
+    char quote = 0;
+    for (; at_ < text_.size() && (quote != 0 || !ends_word(text_[at_])); ++at_) {
+      const char c = text_[at_], next = at_ + 1 < text_.size() ? text_[at_ + 1] : ' ';
+      if (c == quote || (quote == 0 && (c == '\'' || c == '"'))) {
+        quote = quote == 0 ? c : '\0';
+        continue;
+      }
+      token.text += c;
+      if (quote == '\'') continue;
+      const bool escapes = c == '\\' && (quote == 0 || next == '"' || next == '$' || next == '\\');
+      const bool substitutes = c == '`' || (c == '$' && next != ' ' && next != '"' && next != '\n');
+      if (escapes && at_ + 1 < text_.size()) ++at_;
+      if (escapes || substitutes) (quote == 0 ? token.expands : token.expands_in_quotes) = true;
+      token.expands |= c == '~' && at_ == token.from;
+      token.has_wildcard |= c == '*' && quote == 0;
+    }
+    return quote == 0;
+  }
+
+  void skip_here_documents() {
+    for (std::size_t open = 0; open < delimiters_.size() && at_ < text_.size();) {
+      const std::string_view line = text_.substr(at_, end_of_line() - at_);
+      if (line.substr(std::min(line.find_first_not_of('\t'), line.size())) == delimiters_[open])
+        ++open;
+      at_ += line.size() + 1;
+    }
+    delimiters_.clear();
+  }
+
+  std::string_view text_;
+  std::size_t at_ = 0;
+  int depth_ = 0;
+  std::vector<ShellToken> tokens_;
+  std::vector<std::string> delimiters_;
+};
+
+bool is_assignment(std::string_view word) {
+  constexpr std::string_view kName =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789";
+  const std::size_t end = word.find_first_not_of(kName);
+  return end != 0 && end != word.npos && word[end] == '=';
+}
+
+/// Such a word precedes a command.
+bool is_shell_keyword(std::string_view word) {
+  return is_any_of(word, {"!", "{", "do", "elif", "else", "exec", "if", "then", "until", "while"});
+}
+
+/// Some syntax is left to the program, because it is more likely meant for that.
+bool is_syntax(std::span<const ShellToken> tokens, std::size_t i) {
+  const ShellToken& token = tokens[i];
+  const std::string_view before = i > 0 ? std::string_view(tokens[i - 1].text) : "";
+  if (token.is_operator && token.text == "\n") {
+    // A line that begins with an option continues the command.
+    const ShellToken* const next = i + 1 < tokens.size() ? &tokens[i + 1] : nullptr;
+    return i > 0 && next != nullptr && next->text != "\n" && !next->text.starts_with('-');
+  }
+  const bool is_script = i > 1 && tokens[i - 2].text.ends_with("sh") && before.starts_with('-') &&
+                         before.ends_with('c');
+  const bool is_own_pattern = is_any_of(before, {"-cp", "-classpath", "--class-path"}) ||
+                              (token.text == "*" && before.starts_with("--"));
+  return token.is_operator || token.expands || (token.expands_in_quotes && !is_script) ||
+         (token.has_wildcard && !is_own_pattern);
+}
+
+}  // namespace
+
+bool has_shell_syntax(std::string_view text) {
+  const std::vector<ShellToken> tokens = ShellScanner(text).scan();
+  if (tokens.empty()) return false;
+  const std::string& first = tokens.front().text;
+  if (is_assignment(first) || is_shell_keyword(first) ||
+      is_any_of(first, {".", ":", "cd", "command", "eval", "exit"})) {
+    return true;
+  }
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    if (is_syntax(tokens, i)) return true;
+  }
+  return false;
+}
+
+std::vector<std::string> shell_command(
+    std::string_view text,
+    const std::function<bool(const std::string& path, bool is_program)>& is_file) {
+  std::vector<std::string> words = {"/bin/sh", "-c", "", "sh"};
+  std::string assignments, script;
+  std::size_t copied = 0;
+  bool is_program = true;  // Whether a command begins at the next word.
+  std::string redirection;
+  for (const ShellToken& token : ShellScanner(text).scan()) {
+    if (token.is_operator) {
+      const bool redirects = token.text.find_first_of("<>") != std::string::npos;
+      redirection = redirects ? token.text : "";
+      is_program |= !redirects;
+      continue;
+    }
+    if (is_program && token.text == "cd") break;  // Later names are relative to that folder.
+    const bool is_literal = !token.expands && !token.expands_in_quotes && !token.has_wildcard;
+    const bool is_input = redirection.empty() || redirection == "<";
+    if (is_literal && is_input && !token.text.starts_with('/') &&
+        is_file(token.text, is_program && redirection.empty())) {
+      const std::size_t number = words.size() - kFirstShellFile + 1;
+      assignments += fmt::format("seedbed_file_{0}=${{{0}}}; ", number);
+      script +=
+          fmt::format("{}\"$seedbed_file_{}\"", text.substr(copied, token.from - copied), number);
+      copied = token.to;
+      words.push_back(token.text);
+    }
+    if (redirection.empty())
+      is_program &= is_shell_keyword(token.text) || is_assignment(token.text);
+    redirection.clear();
+  }
+  words[2] = assignments + (assignments.empty() ? "" : "set --; ") + script;
+  words[2] += text.substr(copied);
+  return words;
+}
+
+}  // namespace seedbed

@@ -1,0 +1,29 @@
+// Commands that a scenario writes with shell syntax, as in a Dockerfile.
+//
+//   rm -f pid && sh start.sh
+//     becomes  /bin/sh -c 'seedbed_file_1=${1}; set --; rm -f pid && sh "$seedbed_file_1"' sh
+//     start.sh
+//
+// The scenario's files are arguments, so they are found and moved as those of any other command.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace seedbed {
+
+/// Whether the text means something else to a shell than a list of words.
+bool has_shell_syntax(std::string_view text);
+
+/// The index of the first file in the result of `shell_command`.
+inline constexpr std::size_t kFirstShellFile = 4;
+/// Returns a command that runs the text in a shell. `is_file` tells whether a relative path names
+/// one of the scenario's files, which must be executable if it stands where a program does.
+std::vector<std::string> shell_command(
+    std::string_view text,
+    const std::function<bool(const std::string& path, bool is_program)>& is_file);
+
+}  // namespace seedbed

@@ -1,0 +1,117 @@
+// No run destroys a file of the host. Every file here is in the test's own temporary folder.
+#include "tests/programs/project_fixture.h"
+
+namespace seedbed::testing {
+namespace {
+
+struct Destruction {
+  std::string name, script;
+  std::string seen;  // What the node then finds in /project/d, as `grep -r` prints it.
+};
+
+class HostFiles : public InProject, public ::testing::WithParamInterface<Destruction> {
+ protected:
+  std::string state_of_host() const {
+    return shell("cd " + path("") +
+                 " && find d -printf '%p %m\\n' -type f -printf '%T@\\n' "
+                 "-exec cat {} + | sort")
+        .out;
+  }
+};
+
+TEST_P(HostFiles, StayIntactWhileTheNodeSeesItsChange) {
+  write("d/f", "old\n");
+  const std::string before = state_of_host();
+  const std::string result = run_script("cd /project; " + GetParam().script +
+                                        "; cd /project; echo seen $(grep -rs '' d | sort) .");
+  EXPECT_EQ(state_of_host(), before);
+  EXPECT_THAT(result, HasSubstr("seen " + GetParam().seen + "."));
+  EXPECT_THAT(result, HasSubstr("unknown containment n1 changed /scenario/d"));
+  // Appending might have changed the host's file.
+  const bool appends = GetParam().script.find("O_APPEND") != std::string::npos;
+  EXPECT_EQ(result.find("the host's files are intact") == std::string::npos, appends) << result;
+}
+
+std::string in_python(const std::string& code) { return "python3 -S -c 'import os\n" + code + "'"; }
+
+INSTANTIATE_TEST_SUITE_P(
+    Ways, HostFiles,
+    ::testing::ValuesIn(std::vector<Destruction>{
+        {"remove", "rm d/f", ""},
+        {"remove_tree", "rm -rf d; ! [ -e d ] || echo >&2 seen wrongly", ""},
+        {"remove_and_create", "rm -r d; mkdir d; echo new >d/g", "d/g:new "},
+        {"overwrite", "echo new >d/f", "d/f:new "},
+        {"truncate", "truncate -s 1 d/f", "d/f:o "},
+        {"write_in_place", "printf n 1<>d/f", "d/f:nld "},
+        {"rename", "mv d/f d/g", "d/g:old "},
+        {"rename_folder", "mv d e; mkdir d; mv e d", "d/e/f:old "},
+        {"replace", "sed -i s/old/new/ d/f", "d/f:new "},
+        {"move_to_disk", "mv d/f /data", ""},
+        {"move_from_tmp", "echo new >/tmp/f; mv /tmp/f d/f", "d/f:new "},
+        {"through_link", "ln -s /project/d/f /data/l; echo new >/data/l", "d/f:new "},
+        {"through_parent_of_link", "ln -s /project/d /data/l; rm /data/l/../d/f", ""},
+        {"through_descriptor", "exec 3<d/f; echo new >/proc/self/fd/3", "d/f:new "},
+        {"through_stdin", "{ : >/dev/stdin; } <d/f", ""},
+        {"change_mode", "chmod 700 d/f d; touch d/f", "d/f:old "},
+        {"fchmod", in_python("os.fchmod(os.open(\"d/f\", 0), 0)"), "d/f:old "},
+        {"shorten_appended",
+         in_python("os.ftruncate(os.open(\"d/f\", os.O_WRONLY | os.O_APPEND), 2)"), "d/f:ol "}}),
+    [](const auto& tested) { return tested.param.name; });
+
+class OutsideTheNode : public InProject {};
+
+TEST_F(OutsideTheNode, OtherNodesKeepTheOriginal) {
+  write("f", "old");
+  EXPECT_THAT(run_script("[ $NODE = n2 ] || rm /project/f; sleep 1; echo $(cat /project/f 2>&-).",
+                         "", "nodes: 2\nduration: 3s\n"),
+              AllOf(HasSubstr("n1 ."), HasSubstr("n2 old.")));
+}
+
+TEST_F(OutsideTheNode, FilesThatTheRunCreatedMayChange) {
+  run_script("cd /project; echo 1 >a; echo 2 >a; echo >b; rm b; mkdir c; mv a c/d");
+  EXPECT_EQ(slurp(path("c/d")), "2\n");
+  EXPECT_FALSE(std::filesystem::exists(path("a")) || std::filesystem::exists(path("b")));
+}
+
+TEST_F(OutsideTheNode, AWritablePathReallyChangesAndIsNamed) {
+  write("out/a", "old");
+  write("out/b", "old");
+  EXPECT_THAT(run_script("echo new >/project/out/a; rm /project/out/b", "writable: out"),
+              HasSubstr("pass containment n1 changed /scenario/out/a and other paths, which"));
+  EXPECT_EQ(slurp(path("out/a")), "new\n");
+  EXPECT_FALSE(std::filesystem::exists(path("out/b")));
+}
+
+TEST_F(OutsideTheNode, AParentOfALinkIsFoundThroughTheLink) {
+  write("a/file", "");
+  EXPECT_THAT(run_script("ln -s /project/a link; mkdir link/../made"),
+              HasSubstr("unknown containment n1 changed /scenario/made"));
+}
+
+TEST_F(OutsideTheNode, AMaelstromProgramIsContainedToo) {
+  write("state", "old");
+  write("lib/module.py", "name = 'imported'");
+  write("test/node.py", R"(
+import json, os, sys
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))) + "/lib")
+import module
+print(module.name, os.listdir("."), file=sys.stderr)
+if len(sys.argv) > 1: open(sys.argv[1], "w").close()
+for line in sys.stdin:
+    m = json.loads(line)
+    body = {**m["body"], "type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+)");
+  write("test/s.yaml",
+        "protocol: maelstrom\nwith: { command: python3 node.py, workdir: /project }\nnodes: 1\n"
+        "duration: 1s\nworkload: { kind: echo }\n");
+  const std::string command = "run " + path("test/s.yaml") + " --log-stderr";
+  EXPECT_THAT(unwrapped(seedbed(command)),
+              AllOf(HasSubstr("imported ['node.py', 's.yaml']"), HasSubstr("PASS")));
+  EXPECT_THAT(unwrapped(seedbed(command + " --set 'with.command=python3 node.py ../state'")),
+              AllOf(HasSubstr("project/state"), HasSubstr("UNKNOWN")));
+  EXPECT_EQ(slurp(path("state")), "old");
+}
+
+}  // namespace
+}  // namespace seedbed::testing
