@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/forms.h"
+#include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/shell_command.h"
 
 namespace seedbed {
