@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/protocol/server_status.h"
+#include "sim/run/evidence.h"
 #include "sim/run/recovery.h"
 #include "sim/workload/workload.h"
 
@@ -13,7 +14,6 @@ namespace seedbed {
 
 namespace {
 
-constexpr std::size_t kFewestToDecide = 10;
 constexpr std::size_t kRecentOperations = 30;
 /// How long a run waits for a protocol that promises no recovery time, or for enough operations.
 constexpr Duration kLongestWait = 40_s;
@@ -98,7 +98,7 @@ bool have_all_served(const Run& run, Time since) {
 }
 
 /// The latest operations after the faults, none of which is still in flight.
-RecoveryWindow recent_operations(const std::vector<Operation>& operations, Time faults_end) {
+verdict::Window recent_operations(const std::vector<Operation>& operations, Time faults_end) {
   const auto open = std::ranges::find_if(operations, [&](const Operation& op) {
     return op.invoked_at > faults_end && op.returned_at == Time::never();
   });
@@ -113,9 +113,9 @@ RecoveryWindow recent_operations(const std::vector<Operation>& operations, Time 
 
 /// Operations that have ended can be examined before their timeout has passed. This saves most of a
 /// run whose timeout is longer than its recovery phase, unless operations are piling up.
-RecoveryWindow window_so_far(const Run& run, const std::vector<Operation>& operations) {
+verdict::Window window_so_far(const Run& run, const std::vector<Operation>& operations) {
   const Scenario& scenario = run.scenario();
-  RecoveryWindow window = recovery_window(run);
+  verdict::Window window = recovery_window(run);
   const Duration planned = scenario.calm - run.extension().calm;
   const Duration timeout = scenario.workload->timeout;
   if (planned == Duration{} || timeout <= planned || scenario.settle < timeout) return window;
@@ -126,8 +126,9 @@ RecoveryWindow window_so_far(const Run& run, const std::vector<Operation>& opera
   return window;
 }
 
-bool is_conclusive(const RecoveryEvidence& evidence) {
-  return evidence.operations >= kFewestToDecide && (evidence.violation || evidence.doubt.empty());
+verdict::Examination examine_recovery(const Run& run, const std::vector<Operation>& operations,
+                                      const verdict::Window& window) {
+  return verdict::examine(promise_of(run.scenario()), evidence_of(run, operations), window);
 }
 
 /// Whether an operation of the window has used up half of its time, and may well time out.
@@ -138,7 +139,7 @@ bool has_slow_operation(const Run& run, const std::vector<Operation>& operations
   });
 }
 
-bool has_success(const std::vector<Operation>& operations, const RecoveryWindow& window) {
+bool has_success(const std::vector<Operation>& operations, const verdict::Window& window) {
   return std::ranges::any_of(operations, [&](const Operation& op) {
     return window.contains(op) && op.completion == Completion::kOk;
   });
@@ -146,7 +147,7 @@ bool has_success(const std::vector<Operation>& operations, const RecoveryWindow&
 
 /// Notes the first evidence of overload, and whether only a lower load can end it.
 void diagnose_overload(const Run& run, const std::vector<Operation>& operations,
-                       const RecoveryWindow& window, Extension& extension) {
+                       const verdict::Window& window, Extension& extension) {
   if (!extension.overload.empty() || run.scenario().protocol->traits().costly_runs) return;
   extension.overload = evidence_of_overload(run, window.from);
   const bool has_shrunk = run.scenario().workload->kind->asks_once && has_lost_a_node(run) &&
@@ -159,8 +160,8 @@ void diagnose_overload(const Run& run, const std::vector<Operation>& operations,
 }
 
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
-void lengthen_the_bound(const Run& run, const RecoveryWindow& window, Extension& extension) {
-  const Duration so_far = window.from - window.faults_end;
+void lengthen_the_bound(const Run& run, const verdict::Window& window, Extension& extension) {
+  const Duration so_far = window.bound();
   const Duration waited = std::min(extension.calm, so_far);
   if (!extension.overload.empty()) {
     if (waited > longest_drain(run) * (extension.is_relieved ? 4 : 1)) return;
@@ -187,26 +188,26 @@ Extension await_recovery(const Run& run) {
     return extension;
   }
   const std::vector<Operation> operations = run.world().history().operations();
-  const RecoveryWindow window = window_so_far(run, operations);
-  const RecoveryEvidence evidence = examine_recovery(run, operations, window);
+  const verdict::Window window = window_so_far(run, operations);
+  const verdict::Examination evidence = examine_recovery(run, operations, window);
   const bool all_served = have_all_served(run, window.faults_end);
 
   // A service that has passed so far may be about to fail, or to serve its final reads too early.
   const bool is_slow = has_slow_operation(run, operations, window.from);
-  if (is_conclusive(evidence) && (evidence.violation || (is_slow && extension.overload.empty()))) {
+  if (evidence.is_conclusive() && (evidence.fails || (is_slow && extension.overload.empty()))) {
     diagnose_overload(run, operations, window, extension);
-    if (evidence.violation || !extension.overload.empty()) {
+    if (evidence.fails || !extension.overload.empty()) {
       lengthen_the_bound(run, window, extension);
       return extension;
     }
   }
   const bool may_fail =
-      evidence.violation || (is_slow && extension.calm < scenario.workload->timeout * 2);
-  if (is_conclusive(evidence) && all_served && !may_fail) return extension;
-  if (!has_own_phase && all_served && !is_conclusive(evidence)) {
-    const RecoveryEvidence recent =
+      evidence.fails || (is_slow && extension.calm < scenario.workload->timeout * 2);
+  if (evidence.is_conclusive() && all_served && !may_fail) return extension;
+  if (!has_own_phase && all_served && !evidence.is_conclusive()) {
+    const verdict::Examination recent =
         examine_recovery(run, operations, recent_operations(operations, window.faults_end));
-    extension.recovered_early = is_conclusive(recent) && !recent.violation;
+    extension.recovered_early = recent.is_conclusive() && !recent.fails;
     if (extension.recovered_early) return extension;
   }
   // Nothing is decided yet. Steps grow, because each one reads the whole history.
@@ -241,9 +242,9 @@ bool may_extend_recovery(const Scenario& scenario) {
 
 bool is_seen_to_have_recovered(const Run& run) {
   const std::vector<Operation> operations = run.world().history().operations();
-  const RecoveryEvidence recent =
+  const verdict::Examination recent =
       examine_recovery(run, operations, recent_operations(operations, end_of_faults(run)));
-  return is_conclusive(recent) && !recent.violation && describe_silent_server(run).empty();
+  return recent.is_conclusive() && !recent.fails && describe_silent_server(run).empty();
 }
 
 Extension extend_recovery(const Run& run) {

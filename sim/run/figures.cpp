@@ -70,11 +70,6 @@ std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& 
   return latencies;
 }
 
-bool is_answered(const Operation& op) {
-  if (metrics::is_served(op)) return true;
-  return op.completion == Completion::kFail && op.refused && metrics::can_be_rejected(op);
-}
-
 std::optional<Gap> longest_gap(const Run& run, const std::vector<Operation>& operations,
                                Time from) {
   const Time end = std::min(run.world().now(), Time{} + run.scenario().duration);

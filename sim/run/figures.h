@@ -10,10 +10,6 @@
 
 namespace seedbed {
 
-/// Returns whether the client received a definite response: the operation was served, or the
-/// service refused it. A refused key-value read or write does not count.
-bool is_answered(const Operation& op);
-
 /// Returns the longest gap (sim/metrics/availability.h) between `from` and the end of the workload,
 /// or nothing if no operation was pending in that period.
 std::optional<Gap> longest_gap(const Run& run, const std::vector<Operation>& operations, Time from);

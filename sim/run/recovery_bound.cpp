@@ -113,10 +113,6 @@ bool has_lost_a_node(const Run& run) {
   });
 }
 
-bool is_lossy(const NetworkConfig& network) {
-  return network.loss || network.corrupt || !network.links.empty() || network.decisions != nullptr;
-}
-
 /// The permanent loss of a node is over at once if the protocol claims to survive it. If not, it
 /// lasts as long as faults may.
 Time end_of_faults(const Run& run) {
@@ -145,7 +141,7 @@ std::optional<Duration> recovery_time_if_relieved(const Run& run) {
   return recovery_time(run.scenario(), relieved(calmed(run.scenario().world)), had_action(run));
 }
 
-RecoveryWindow recovery_window(const Run& run) {
+verdict::Window recovery_window(const Run& run) {
   const Time faults_end = end_of_faults(run);
   const Time due = faults_end + recovery_time(run).value_or(Duration{});
   return {faults_end, std::max(due, run.extension().examined_from),

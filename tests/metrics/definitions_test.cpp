@@ -9,6 +9,7 @@
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
 #include "sim/run/figures.h"
+#include "sim/verdict/evidence.h"
 
 namespace seedbed::metrics {
 namespace {
@@ -76,8 +77,8 @@ TEST(Outcome, ATransactionThatTimedOutIsNotAnAbort) {
   }
   const std::vector<Operation> operations = history.operations();
   EXPECT_EQ(count_outcomes(operations), (OutcomeCounts{.rejected = 1, .unavailable = 1}));
-  EXPECT_TRUE(is_answered(operations[0]));
-  EXPECT_FALSE(is_answered(operations[1]));
+  EXPECT_TRUE(verdict::is_answered(operations[0]));
+  EXPECT_FALSE(verdict::is_answered(operations[1]));
 }
 
 TEST(Gaps, DoNotIncludeIdleTime) {

@@ -16,6 +16,7 @@
 #include "tools/cli/help/catalogue.h"
 #include "tools/cli/help/explanations.h"
 #include "tools/cli/help/glossary.h"
+#include "tools/cli/help/rules.h"
 #include "tools/cli/help/topics.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
@@ -202,8 +203,8 @@ void explain_all(std::string_view name, const ExplainOptions& options,
   }
   for (const CheckInfo& c : general_checks()) {
     if (c.name != name) continue;
-    add(fmt::format("{}: {}\n{}{}", styled(Style::kBold, c.name), c.about, c.source,
-                    c.source.empty() ? "" : "\n"));
+    add(fmt::format("{}: {}\n{}{}{}", styled(Style::kBold, c.name), c.about, c.source,
+                    c.source.empty() ? "" : "\n", explain_rules(c.name)));
   }
   if (const HistoryCheck* c = find_history_check(name)) add(explain_history_check(*c));
   for (const Workload* w : all_workloads()) {

@@ -22,19 +22,16 @@ namespace seedbed::cli {
 const std::vector<CheckInfo>& general_checks() {
   static const std::vector<CheckInfo> checks = {
       {"progress",
-       "The run made progress: each kind of operation succeeded at least once, and every fault in "
-       "the scenario took effect (if one did not, the verdict is unknown). "
+       "The run made progress: each kind of operation succeeded, and every fault took effect. "
        "Enabled unless the scenario sets `progress: off` and gives a "
        "reason. `progress: { within: 3s, from: 10s }` also requires that, from 10s until the end "
        "of `duration`, no more than 3s passes without an acknowledged operation.",
        ""},
       {"recovery",
        "After the last fault ends and the protocol's recovery time has passed, every new operation "
-       "must get a response, and each kind of operation must succeed again. If clients do not "
-       "retry or servers are lost, half of them is enough. `calm: auto` adds a recovery phase with "
-       "a reliable network; plugins and real programs get one as needed. Overload lengthens the "
-       "recovery time. The check does not apply if the protocol promises no recovery, no operation "
-       "starts late enough, or a majority of the servers is permanently lost.",
+       "must get a response, and each kind of operation must succeed again. `calm: auto` adds a "
+       "recovery phase with a reliable network; plugins and real programs get one as needed. "
+       "Overload lengthens the recovery time.",
        "Dwork, Lynch, Stockmeyer 1988, Consensus in the Presence of Partial Synchrony"},
       {"availability",
        "At least the fraction of all operations that the scenario's `availability` gives was "

@@ -1,0 +1,19 @@
+// Describes a run in the terms of sim/verdict, and turns the decisions of its rules into results.
+#pragma once
+
+#include <span>
+#include <string_view>
+
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+#include "sim/verdict/rules.h"
+
+namespace seedbed {
+
+verdict::Promise promise_of(const Scenario& scenario);
+/// The evidence refers to `operations`, which must outlive it.
+verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operations);
+CheckOutcome outcome_of_rules(std::string_view check, const verdict::Promise& promise,
+                              const verdict::Evidence& evidence);
+
+}  // namespace seedbed
