@@ -27,6 +27,16 @@ Verdict verdict(std::string_view model, std::string_view text, std::string_view 
   return judge(model, text, format).verdict;
 }
 
+TEST(GuessFormat, RecognisesEdnWithoutCommas) {
+  const std::string text =
+      "{:type :invoke :f :read :value nil :process 0}\n"
+      "{:type :ok :f :read :value nil :process 0}\n";
+  EXPECT_EQ(history::guess_format(text), "jepsen-edn");
+  EXPECT_EQ(history::guess_format("[" + text + "]"), "jepsen-edn");
+  EXPECT_EQ(history::guess_format("(" + text + ")"), "jepsen-edn");
+  EXPECT_EQ(history::guess_format("0 :invoke :read nil\n0 :ok :read nil\n"), "jepsen-text");
+}
+
 std::string error(std::string_view model, std::string_view text) {
   try {
     return std::string("none, but ") + std::string(name_of(verdict(model, text)));

@@ -264,8 +264,9 @@ std::string_view guess_format(std::string_view text) {
   // Today's logs have a time in brackets after the level, and the usual meaning of a failure.
   if (line.starts_with("INFO ") && !line.starts_with("INFO [")) return "etcd-log";
   if (is_table(text)) return "table";
-  if (is_operation_line(line)) return "jepsen-text";
   const bool maps = line.substr(0, 2).find_first_of("{;#") != line.npos;
+  const bool edn = maps || line.starts_with('[') || line.starts_with('(');
+  if (!edn && is_operation_line(line)) return "jepsen-text";
   if (!maps && read_log_line(line).is_record) return "jepsen-text";
   if (begin.starts_with("r(") || begin.starts_with("w(")) return "plume";
   if (begin.starts_with("r ") || begin.starts_with("w ")) return "awdit";
