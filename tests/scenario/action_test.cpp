@@ -65,6 +65,11 @@ TEST(Actions, WhatIsWrongWithThemIsTold) {
           "'shake'?\n");
 }
 
+TEST(Actions, AValidKeyBesideAnUnknownFaultIsNoError) {
+  EXPECT_EQ(errors_of(raft("chaos:\n  - { at: 1s, crsh: n1, optional: true }\n")),
+            "test.yaml:3:15: chaos[0].crsh: unknown fault 'crsh'; did you mean 'crash'?\n");
+}
+
 TEST(Actions, ThoseOfAnotherProtocolAreNotThisOnes) {
   EXPECT_EQ(errors_of(raft("chaos:\n  - { at: 1s, wake: n1 }\n")),
             "test.yaml:3:15: chaos[0].wake: this action belongs to sleeper, but the scenario's "

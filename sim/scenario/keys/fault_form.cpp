@@ -211,6 +211,7 @@ void complain_of_none(Reader& reader, const Who& who) {
   bool explained = false;
   for (const YamlNode& child : at.node().children) {
     if (std::find(keys.begin(), keys.end(), child.key) != keys.end()) continue;
+    if (std::ranges::count(reader.known(), child.key) > 0) continue;
     std::vector<std::string_view> meant = fault_names(who.protocol);
     meant.insert(meant.end(), reader.known().begin(), reader.known().end());
     at.child(child).key_error("unknown fault " + in_quotes(child.key) +
