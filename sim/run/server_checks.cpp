@@ -317,7 +317,19 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
   const auto progress = std::ranges::find_if(outcomes, [](const CheckOutcome& outcome) {
     return std::visit([](const auto& o) { return o.name == "progress"; }, outcome);
   });
-  outcomes.insert(progress, {checks.no_crash(), checks.running()});
+  // It also explains an outage that the scenario expects, and is then no second bug.
+  const auto is_expected_outage = [&](const CheckResult& other) {
+    return (other.name == "progress" || other.name == "recovery") &&
+           scenario.expects_violation_of(other.name);
+  };
+  const CheckOutcome running = checks.running();
+  const auto* const result = std::get_if<CheckResult>(&running);
+  const bool is_down = result != nullptr && result->verdict == Verdict::kFail;
+  const CheckOutcome no_crash = checks.no_crash();
+  outcomes.insert(
+      progress,
+      {is_down ? unless_implied(scenario, no_crash, outcomes, is_expected_outage) : no_crash,
+       unless_implied(scenario, running, outcomes, is_expected_outage)});
   outcomes.push_back(
       unless_implied(scenario, checks.serving(operations), outcomes, [](const CheckResult& other) {
         return other.name == "progress" || other.name == "recovery" ||

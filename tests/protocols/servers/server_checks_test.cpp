@@ -123,6 +123,19 @@ TEST_F(TroubledServers, OneThatNeverRestartsFailsWhateverIsListed) {
               AllOf(StartsWith("fail"), HasSubstr("n1"), HasSubstr("directory is corrupt")));
 }
 
+TEST_F(TroubledServers, ADeadServerDoesNotSpoilTheOutageThatIsExpected) {
+  std::vector<Setting> settings = {trouble("no-restart"),
+                                   restart_,
+                                   no_progress_,
+                                   {"nodes", "1"},
+                                   {"expect", "{ violates: recovery }"}};
+  const Result result = run(settings);
+  EXPECT_THAT(outcome(result, "recovery"), StartsWith("fail"));
+  EXPECT_TRUE(result.as_expected);
+  settings.push_back({"check", "[recovery, running]"});
+  EXPECT_FALSE(run(settings).as_expected);
+}
+
 TEST_F(TroubledServers, OneThatKeepsExitingFailsEvenIfItIsUpAtTheEnd) {
   const Result result =
       run({script("test -e log && sleep 1.3 && exit 1; serve"), restart_, {"with.restart", "1ms"}});
