@@ -46,14 +46,14 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   }
   void on(Context& ctx, const NextOperation&) {
     if ((Derived::kStopsAtReadBack && reading_back_) || !may_start(ctx)) return;
-    if (plan_->is_listed() && scripted()->server) derived().prefer(scripted()->server);
+    if (plan_->is_listed() && scripted()->server) preferring().prefer(scripted()->server);
     derived().issue(ctx);
     if (plan_->open_loop()) await_arrival(ctx);
   }
   /// In a closed loop, the end of an extra operation would start a second loop.
   void on(Context& ctx, const ExtraOperation& m) {
     if (!plan_->open_loop() || plan_->is_listed() || reading_back_ || !may_start(ctx)) return;
-    if (m.server) derived().prefer(m.server);
+    if (m.server) preferring().prefer(m.server);
     derived().issue(ctx);
   }
   /// By default, the outcome of an operation that times out is unknown.
@@ -64,13 +64,16 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   void on(Context& ctx, const Extend& extension) {
     plan_ = plan_->extended(extension);
     if (ctx.cancel(read_back_)) await_read_back(ctx);
-    if (extension.try_server) derived().prefer(extension.try_server);
+    if (extension.try_server) preferring().prefer(extension.try_server);
   }
 
   // A client may hide these defaults with its own members.
   void prepare(Context&) {}
   /// A client that stays with a server that works hides this, and changes to the given one.
   void prefer(NodeId /*server*/) {}
+  /// The class whose `prefer` the driver calls. A base class of users' clients names itself here,
+  /// so that they remain free to have a member of that name.
+  using PreferringClass = Derived;
   /// The index of the next arrival in an open loop, which determines its time.
   std::uint64_t next_arrival() const { return next_sequence_; }
   /// Whether the final reads end the other operations even if the client's clock made them early.
@@ -175,6 +178,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   mutable TimerId read_back_;
 
   Derived& derived() { return static_cast<Derived&>(*this); }
+  auto& preferring() { return static_cast<typename Derived::PreferringClass&>(*this); }
   /// In an open loop, the next operation starts on schedule, regardless of responses.
   void await_arrival(Context& ctx) {
     if (plan_->is_listed() && next_sequence_ >= plan_->quota(number_)) return;

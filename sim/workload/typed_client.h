@@ -115,6 +115,7 @@ class Client : public ClientDriver<Derived, Attempt, DelayedCall, Response<Ops>.
   // The driver calls the remaining public members.
   using Driver::on;
   void prepare(Context& ctx) { server_ = {1 + this->number_ % ctx.initial_servers()}; }
+  using PreferringClass = Client;
   void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx) {
     if (const ListedOperation* const op = this->scripted()) {
