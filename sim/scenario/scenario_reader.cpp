@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "sim/run/plugin.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
@@ -29,13 +30,25 @@ bool refuse_stranger(const YamlNode& root, Errors& errors) {
   return true;
 }
 
+/// A plugin's parameters may have second names, which must be known before the settings are
+/// applied. If it cannot be loaded, the key `plugin` reports that when it is read.
+void load_plugin_early(const std::filesystem::path& folder, std::span<const Setting> settings,
+                       const YamlNode& root) {
+  const std::string file = final_text("plugin", settings, root);
+  if (file.empty()) return;
+  load_plugin_for(final_text("protocol", settings, root), (folder / file).string());
+}
+
 ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<const Setting> settings,
                      Errors& errors) {
   if (refuse_stranger(root, errors)) return {std::nullopt, errors.take()};
   Draft draft;
   draft.scenario.file = file_name;
   ReadContext context{errors, std::filesystem::path(file_name).parent_path().string()};
-  if (root.is_map()) apply_settings(settings, root, errors);
+  if (root.is_map()) {
+    load_plugin_early(context.directory, settings, root);
+    apply_settings(settings, root, errors);
+  }
   if (const YamlNode* protocol = root.find("protocol")) context.protocol = protocol->text;
   const Cursor cursor(root, context);
   read_keys(cursor, draft);

@@ -156,19 +156,19 @@ void apply(const Setting& setting, int source, const Aliases& aliases, YamlNode&
   *node = std::move(*value);
 }
 
-/// Returns the protocol that the scenario has once the settings are applied.
-std::string final_protocol(std::span<const Setting> settings, const YamlNode& root) {
-  const YamlNode* in_file = root.find("protocol");
+}  // namespace
+
+std::string final_text(std::string_view key, std::span<const Setting> settings,
+                       const YamlNode& root) {
+  const YamlNode* in_file = root.find(key);
   std::string name = in_file != nullptr ? in_file->text : "";
   for (const Setting& setting : settings) {
-    if (setting.path != "protocol") continue;
+    if (setting.path != key) continue;
     Errors ignored({""});  // They are reported when the setting is applied.
     name = parse_yaml(setting.value, 0, "", ignored).value_or(YamlNode{}).text;
   }
   return name;
 }
-
-}  // namespace
 
 std::vector<std::string> names_of_sources(const std::string& file,
                                           std::span<const Setting> settings) {
@@ -178,7 +178,7 @@ std::vector<std::string> names_of_sources(const std::string& file,
 }
 
 void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& errors) {
-  const Aliases aliases(final_protocol(settings, root));
+  const Aliases aliases(final_text("protocol", settings, root));
   aliases.convert(root, "", Spelling::kReleased, errors);
   for (std::size_t i = 0; i < settings.size(); ++i) {
     apply(settings[i], static_cast<int>(i) + 1, aliases, root, errors);

@@ -25,6 +25,10 @@ struct Setting {
 std::vector<std::string> names_of_sources(const std::string& file,
                                           std::span<const Setting> settings);
 
+/// Returns the text that a top-level key has once the settings are applied, or "".
+std::string final_text(std::string_view key, std::span<const Setting> settings,
+                       const YamlNode& root);
+
 /// In their order; a later one wins. The n-th one's nodes have the source n.
 /// Afterwards every key in the tree has its released name (see forms/aliases.h).
 void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& errors);

@@ -40,6 +40,15 @@ std::string failed_in_example(const std::string& name, const std::string& rest) 
   return failed;
 }
 
+TEST(PluginKey, MakesTheSecondNamesOfParametersKnown) {
+  const auto library = std::filesystem::path(lock_plugin()).replace_filename("libnaming_plugin.so");
+  const std::string run = "run tests/plugin/naming.yaml --set 'plugin=" + library.string() + "' ";
+  for (const std::string rest : {"", "--set with.request_cost=3ms", "--set with.cost=3ms"}) {
+    const Outcome o = seedbed(run + rest);
+    EXPECT_EQ(o.code, 0) << rest << o.out << o.err;
+  }
+}
+
 TEST(CustomWorkload, PassesWithFencing) {
   const Outcome o = on_example("run", "lease", "--verify");
   EXPECT_EQ(o.code, 0) << o.out << o.err;
