@@ -98,13 +98,14 @@ void Adapter::on(Context& ctx, const AdapterStuck&) {
   ctx.count("adapter_restarts");
   kill(ctx);
   current_.reset();
-  launch(ctx);
+  launch_adapter(ctx);
   on(ctx, NextRequest{});
 }
 
 // --- Responses
 
 void Adapter::on_output(Context& ctx, const std::string& line) {
+  if (is_sdk_banner(line)) return;
   try {
     programs::read_object(line, [&](const history::Value& message) {
       const history::Value* const body = message.get("body");

@@ -27,7 +27,7 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
  public:
   void deploy(const Deployment& deployment);
 
-  void start(Context& ctx, const Recovered&) { launch(ctx); }
+  void start(Context& ctx, const Recovered&) { launch_adapter(ctx); }
   using Host::on;
   void on(Context& ctx, const Adapted<kv::Request>& m);
   void on(Context& ctx, const Adapted<broadcast::Request>& m);
@@ -48,6 +48,9 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
     bool was_sent = false;
   };
 
+  void launch_adapter(Context& ctx) {
+    launch(ctx, launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next()));
+  }
   template <class M>
   void enqueue(Context& ctx, const Adapted<M>& m, const std::string& body);
   void on_output(Context& ctx, const std::string& line) override;

@@ -19,6 +19,7 @@ std::uint32_t network_of(const Cluster& cluster) {
 }  // namespace
 
 std::string Cluster::name_of(NodeId node) const {
+  if (const detail::ServiceSpec* service = service_of(node)) return service->host_name(node);
   return node.value <= servers ? fmt::format("n{}", node.value)
                                : fmt::format("c{}", node.value - servers);
 }
@@ -34,7 +35,8 @@ std::optional<Address> Cluster::find(std::uint32_t ip) const {
     return Address{NodeId{ip - kServerSubnet}, ServiceId{}};
   }
   if (ip > kClientSubnet && ip <= kClientSubnet + clients) {
-    return Address{NodeId{servers + ip - kClientSubnet}, kAdapterService};
+    return Address{NodeId{servers + ip - kClientSubnet},
+                   runs_commands ? ServiceId{} : kAdapterService};
   }
   return std::nullopt;
 }
@@ -42,14 +44,30 @@ std::optional<Address> Cluster::find(std::uint32_t ip) const {
 std::string Cluster::hosts() const {
   std::string text = "127.0.0.1 localhost\n";
   for (NodeId n{1}; n.value <= servers + clients; ++n.value) {
-    text += fmt::format("{} {}\n", external::ip_text(ip_of(n)), name_of(n));
+    text += fmt::format("{} {}", external::ip_text(ip_of(n)), name_of(n));
+    const detail::ServiceSpec* const service = service_of(n);
+    if (service != nullptr && service->count == 1) text += fmt::format(" {}-1", service->name);
+    text += service != nullptr ? fmt::format(" n{}\n", n.value) : "\n";
   }
   return text;
 }
 
-std::string Cluster::node_names() const {
+std::vector<std::string> Cluster::service_hosts() const {
+  std::vector<std::string> lines;
+  for (NodeId n{1}; n.value <= nodes; ++n.value) {
+    const detail::ServiceSpec* const service = service_of(n);
+    if (service == nullptr || service->count == 1) continue;
+    lines.push_back(fmt::format("{} {}\n", external::ip_text(ip_of(n)), service->name));
+  }
+  return lines;
+}
+
+std::string Cluster::node_names(NodeId node) const {
+  const detail::ServiceSpec* const own = service_of(node);
   std::string text;
-  for (NodeId n{1}; n.value <= nodes; ++n.value) text += (text.empty() ? "" : " ") + name_of(n);
+  for (NodeId n{1}; n.value <= nodes; ++n.value) {
+    if (own == nullptr || own->contains(n)) text += (text.empty() ? "" : " ") + name_of(n);
+  }
   return text;
 }
 

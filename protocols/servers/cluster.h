@@ -1,12 +1,16 @@
 // The names and IP addresses of a run's machines. Server N is `nN` at 127.0.1.N, and client N is
-// `cN` at 127.0.2.N. Private addresses begin with 10 instead of 127.
+// `cN` at 127.0.2.N. Private addresses begin with 10 instead of 127. The servers of an
+// application also have the names of their services.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/base/ids.h"
+#include "sim/protocol/application.h"
 
 namespace seedbed::servers {
 
@@ -18,15 +22,24 @@ struct Cluster {
   std::uint32_t servers = 0;  // These and the spares.
   std::uint32_t clients = 0;
   bool has_private_addresses = false;
+  bool runs_commands = false;  // The client is the machine of the test commands.
+  bool watches_logs = false;   // See Deployment.
+  std::shared_ptr<const detail::Application> application = {};
 
+  /// Returns null for a client, and for a server that belongs to no service.
+  const detail::ServiceSpec* service_of(NodeId node) const {
+    return application ? application->of(node) : nullptr;
+  }
   std::string name_of(NodeId node) const;
   std::uint32_t ip_of(NodeId node) const;
   /// Returns the service that has the sockets of this IP address, if there is one.
   std::optional<Address> find(std::uint32_t ip) const;
   /// The text of /etc/hosts.
   std::string hosts() const;
-  /// The value of NODES: "n1 n2 n3".
-  std::string node_names() const;
+  /// Its lines that give a service's name to each of its several instances.
+  std::vector<std::string> service_hosts() const;
+  /// The value of NODES on this node: "n1 n2 n3", or the instances of its own service.
+  std::string node_names(NodeId node) const;
 };
 
 }  // namespace seedbed::servers

@@ -2,22 +2,32 @@
 
 #include <fmt/format.h>
 
-#include "protocols/servers/launch.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed::servers {
 
 void Host::deploy(const Deployment& deployment) {
   cluster_ = {deployment.nodes, deployment.servers, deployment.clients,
               parameters_.addresses == Addresses::kPrivate};
+  cluster_.runs_commands = deployment.workload && deployment.workload->kind->runs_commands;
+  cluster_.watches_logs = deployment.watches_logs;
+  cluster_.application = deployment.application;
 }
 
 // --- The program
 
-void Host::launch(Context& ctx) {
-  const Launch how =
-      launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), awaits_health_check(ctx));
+void Host::launch(Context& ctx, const Launch& how) {
   if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
   programs::Host::launch(ctx, how.machine, how.program);
+}
+
+void Host::remark(Context& ctx, std::string_view text) {
+  ctx.after({}, programs::Said{"seedbed: " + programs::printable(text, kLongestLogLine)});
+}
+
+void Host::skip_warmup(Context& ctx) const {
+  std::optional<Time>& ready_at = server_journal(ctx).ready_at;
+  if (!ready_at && ctx.true_now() < Time{} + parameters_.warmup) ready_at = ctx.true_now();
 }
 
 SkippedTime Host::skipped_time(Context& ctx) const {
@@ -28,11 +38,6 @@ SkippedTime Host::skipped_time(Context& ctx) const {
 
 bool Host::has_instant_syncs(Context& ctx) const {
   return parameters_.instant_warmup_syncs && ctx.true_now() < Time{} + parameters_.warmup;
-}
-
-bool Host::awaits_health_check(Context& ctx) const {
-  return parameters_.ready && ctx.self().value <= cluster_.nodes && !server_journal(ctx).ready_at &&
-         ctx.true_now() < Time{} + parameters_.warmup;
 }
 
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }
@@ -47,35 +52,56 @@ void Host::check_setup(Context& ctx, const external::ProgramFailed& failed, bool
       fmt::format("the program {}{}{}", failed.what(), own_gaps(ctx), quoted_log(log_excerpt())));
 }
 
-/// A script that succeeds may leave a daemon behind.
+/// A start script that succeeds may leave a daemon behind. A service ends with its first process,
+/// as a container does.
 bool Host::has_exited(Context& ctx) const {
   ProgramNode node(ctx);
+  if (cluster_.service_of(ctx.self()) != nullptr) return node->ended().has_value();
   return !node->alive() || node->ended().value_or(0) != 0;
 }
 
 // --- The network
 
 void Host::send_traffic(Context& ctx) {
-  constexpr Duration kRefusal = 20_us;  // For a connection to an address that no machine has.
+  constexpr Duration kRefusal = 20_us;  // For a segment that does not get far.
+  using enum Connections::Action;
   for (ip::Packet& packet : ProgramNode(ctx)->take_packets()) {
     const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
     if (segment != nullptr && segment->is_retransmission) ctx.count("retransmissions");
     else on_packet(ctx, packet);
-    if (const auto peer = cluster_.find(ip::destination_of(packet).address)) {
+    const std::optional<Address> peer = cluster_.find(ip::destination_of(packet).address);
+    Connections::Action action = peer ? kForward : kDiscard;
+    if (segment != nullptr && peer) action = connections_.filter(*segment, peer->node, true);
+    if (segment != nullptr && !peer && segment->kind == ip::Segment::Kind::kOpen) {
+      action = kRespondWithReset;
+    }
+    if (action == kForward) {
       std::visit([&](auto& content) { ctx.send_unsynced(*peer, std::move(content)); }, packet);
-    } else if (segment != nullptr && segment->kind == ip::Segment::Kind::kOpen) {
+    } else if (action == kRespondWithReset) {
       ctx.after(kRefusal, ip::response_to(*segment, ip::Segment::Kind::kReset));
     }
   }
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
+  using enum Connections::Action;
+  const std::optional<Address> peer = cluster_.find(segment.from.address);
+  const auto action = peer ? connections_.filter(segment, peer->node, false) : kForward;
+  if (action == kRespondWithReset) {
+    ctx.send_unsynced(*peer, ip::response_to(segment, ip::Segment::Kind::kReset));
+  }
+  if (action != kForward) return;
   ProgramNode(ctx)->deliver(segment);
   run(ctx);
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
   ProgramNode(ctx)->deliver(datagram);
+  run(ctx);
+}
+
+void Host::on(Context& ctx, const detail::ResetConnections& m) {
+  for (const ip::Segment& reset : connections_.reset(m.peers)) ProgramNode(ctx)->deliver(reset);
   run(ctx);
 }
 

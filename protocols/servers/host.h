@@ -1,8 +1,12 @@
-// What servers and adapters have in common: a program's host that is connected to the network.
+// What servers, adapters and test commands have in common: a program's host that is connected to
+// the network, and that receives the assertions of its programs.
 #pragma once
 
 #include "protocols/servers/cluster.h"
+#include "protocols/servers/connections.h"
+#include "protocols/servers/launch.h"
 #include "protocols/servers/parameters.h"
+#include "protocols/servers/sdk_reader.h"
 #include "sim/interfaces/packets.h"
 #include "sim/programs/host.h"
 #include "sim/protocol/protocol.h"
@@ -10,7 +14,7 @@
 
 namespace seedbed::servers {
 
-class Host : public programs::Host {
+class Host : public programs::Host, public detail::Supervisor {
  public:
   void configure(const Parameters& parameters) { parameters_ = parameters; }
   void deploy(const Deployment& deployment);
@@ -18,6 +22,11 @@ class Host : public programs::Host {
   using programs::Host::on;
   void on(Context& ctx, const Envelope&, const ip::Segment& segment);
   void on(Context& ctx, const Envelope&, const ip::Datagram& datagram);
+  void on(Context& ctx, const detail::ResetConnections& m);
+  void on(Context&, const detail::DropConnections& m) { connections_.drop(m.peers, m.fault); }
+  void on(Context&, const detail::EndOfDrop& m) { connections_.end_drop(m.fault); }
+
+  bool is_connected_to(NodeId peer) const override { return connections_.has(peer); }
 
  protected:
   Host() : programs::Host(kLongestLogLine) {}
@@ -25,11 +34,13 @@ class Host : public programs::Host {
   Host& operator=(const Host&) = default;
   ~Host() = default;
 
-  /// Starts the node's server or adapter, after killing the one that is running.
-  void launch(Context& ctx);
+  /// Starts the node's program, after killing the one that is running.
+  void launch(Context& ctx, const Launch& how);
+  /// Adds a line of Seedbed's own to the node's log.
+  static void remark(Context& ctx, std::string_view text);
+  /// Lets the programs skip the rest of the warm-up, if there is any.
+  void skip_warmup(Context& ctx) const;
 
-  /// Whether this is one of the first servers, and the run still waits for all to become ready.
-  bool awaits_health_check(Context& ctx) const;
   void check_setup(Context& ctx, const external::ProgramFailed& failed,
                    bool is_launch) const override;
 
@@ -48,11 +59,21 @@ class Host : public programs::Host {
   bool has_instant_syncs(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
   void send_traffic(Context& ctx) override;
+  void on_sdk_output(Context& ctx, std::string_view bytes) override;
+  void record(Context& ctx, const SdkAssertion& assertion) const;
+  void record(Context& ctx, const SdkSetupComplete&) const;
+  static void record(Context& ctx, const SdkStopFaults& request);
+  static void record(Context& ctx, const SdkEvent& event);
+  void record(Context& ctx, const SdkMalformed& output) const;
+
+  Connections connections_;
+  SdkReader sdk_;
 };
 
 /// The base of a process that is a Host and handles `More` besides.
 template <class Derived, class... More>
 using HostProcess = Process<Derived, ip::Segment, ip::Datagram, programs::Wake, WallClockJumped,
-                            ProgramSynced, SyncFailed, programs::Said, More...>;
+                            ProgramSynced, SyncFailed, programs::Said, detail::ResetConnections,
+                            detail::DropConnections, detail::EndOfDrop, More...>;
 
 }  // namespace seedbed::servers

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "protocols/servers/health_check.h"
 #include "sim/external/environment.h"
 #include "sim/external/machine/disk_folder.h"
 #include "sim/external/machine/host_paths.h"
+#include "sim/external/machine/sdk_files.h"
 #include "sim/protocol/protocol.h"
 
 namespace seedbed::servers {
@@ -26,6 +26,10 @@ void set_variable(Variables& variables, std::string_view name, std::string_view 
   const std::string prefix = fmt::format("{}=", name);
   std::erase_if(variables, [&](const std::string& line) { return line.starts_with(prefix); });
   variables.push_back(prefix + std::string(value));
+}
+
+void set_variables(Variables& variables, TextMap more) {
+  for (const auto& [name, value] : more.entries()) set_variable(variables, name, value);
 }
 
 std::string variable_in(const Variables& variables, std::string_view name) {
@@ -43,9 +47,26 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
   if (parameters.workdir) set_variable(variables, "PWD", programs::only_word(parameters.workdir));
   if (parameters.user) set_variable(variables, "USER", programs::only_word(parameters.user));
   set_variable(variables, "NODE", cluster.name_of(node));
-  set_variable(variables, "NODES", cluster.node_names());
+  set_variable(variables, "NODES", cluster.node_names(node));
   set_variable(variables, "ADDRESS", external::ip_text(cluster.ip_of(node)));
-  for (const auto& [name, value] : parameters.env.entries()) set_variable(variables, name, value);
+  set_variable(variables, "ANTITHESIS_OUTPUT_DIR", external::kSdkFolder);
+  set_variable(variables, "ANTITHESIS_SDK_LOCAL_OUTPUT", external::kSdkFile);
+  set_variable(variables, "ANTITHESIS_STOP_FAULTS", external::kStopFaultsScript);
+  if (cluster.watches_logs) set_variable(variables, "PYTHONUNBUFFERED", "1");
+  if (cluster.application) {
+    set_variable(variables, "HOSTNAME", cluster.name_of(node));
+    set_variable(variables, "RESOLV_MULTI",
+                 "on");  // A lookup returns all of a service's addresses.
+  }
+  if (cluster.runs_commands && node.value > cluster.servers) {
+    set_variable(variables, "SHARED", "/data");
+    set_variable(variables, "PYTEST_ADDOPTS",
+                 "-p no:cacheprovider");  // It would write to /project.
+  }
+  set_variables(variables, parameters.env);
+  if (const detail::ServiceSpec* service = cluster.service_of(node)) {
+    set_variables(variables, service->env);
+  }
   return variables;
 }
 
@@ -85,8 +106,8 @@ std::string script_folder(const std::vector<std::string>& words) {
 }
 
 /// Scripts in subfolders keep their place in the project, so that they find its other files.
-std::vector<std::string> words_on(const external::MachineOptions& machine, CommandLine command) {
-  std::vector<std::string> words = command.words();
+std::vector<std::string> words_on(const external::MachineOptions& machine,
+                                  std::vector<std::string> words) {
   if (machine.project != machine.scenario)
     programs::rename_files(words, machine.project, "/project");
   programs::rename_files(words, machine.scenario, "/scenario");
@@ -98,9 +119,10 @@ void append_to_path(Variables& variables, std::string_view name, const std::stri
   set_variable(variables, name, before.empty() ? folder : before + ":" + folder);
 }
 
-/// `own` is the node's server or adapter, which determines its mounts.
+/// `scripts` is the folder that the node sees as /scenario.
 Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId node,
-                   CommandLine own, CommandLine command, std::uint64_t seed) {
+                   const std::string& scripts, const std::vector<std::string>& command,
+                   std::uint64_t seed) {
   const bool is_server = node.value <= cluster.servers;
   const auto processors = static_cast<int>(parameters.processors);
   const std::vector<std::string>& project = parameters.project.words();
@@ -108,10 +130,11 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   launch.machine = {.name = cluster.name_of(node),
                     .ip = cluster.ip_of(node),
                     .hosts = cluster.hosts(),
-                    .scenario = script_folder(own.words()),
+                    .scenario = scripts,
                     .processors = processors,
                     .seed = seed,
                     .split = parameters.split};
+  launch.machine.shuffled_hosts = cluster.service_hosts();
   if (is_server) launch.machine.disk = parameters.disk.words();
   if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
   launch.machine.writable = parameters.writable.words();
@@ -125,9 +148,10 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.output_to_log = is_server;
   program.environment = environment_of(parameters, cluster, node);
   program.directory = programs::only_word(parameters.workdir);
+  program.pauses_after_log_line = cluster.watches_logs;
   if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
   // Without a script, Python looks for modules in the working directory, which is /data here.
-  if (script_folder(command.words()).empty()) {
+  if (script_folder(command).empty()) {
     append_to_path(program.environment, "PYTHONPATH", "/project");
   }
   program.seed = seed;
@@ -144,12 +168,26 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
 
 }  // namespace
 
+Parameters parameters_for(Parameters parameters, const Cluster& cluster, NodeId node) {
+  const detail::ServiceSpec* const service = cluster.service_of(node);
+  if (service == nullptr) return parameters;
+  if (service->command) {
+    parameters.command = service->command;
+    parameters.install = parameters.ready = {};  // These belong to the other command.
+  }
+  if (service->install) parameters.install = service->install;
+  if (service->workdir) parameters.workdir = service->workdir;
+  if (service->disk) parameters.disk = service->disk;
+  return parameters;
+}
+
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
-                 std::uint64_t seed, bool checks_health) {
-  if (!parameters.command) {
+                 std::uint64_t seed, std::span<const detail::Upgrade> upgrades) {
+  const bool is_server = node.value <= cluster.servers;
+  if (is_server && !parameters.command) {
     throw CannotRun("missing command that starts a server: set `with: { command: ... }`");
   }
-  if (cluster.clients > 0 && !parameters.client) {
+  if (cluster.clients > 0 && !cluster.runs_commands && !parameters.client) {
     throw CannotRun("a workload needs an adapter for its clients: set `with: { client: ... }`");
   }
   if (std::max(cluster.servers, cluster.clients) > kMostMachines) {
@@ -160,18 +198,39 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
     const std::string problem = external::disk_folder_problem(folder);
     if (!problem.empty()) throw CannotRun(fmt::format("with.disk: {}: {}", folder, problem));
   }
-  const CommandLine own = node.value <= cluster.servers ? parameters.command : parameters.client;
-  Launch launch = launch_with(parameters, cluster, node, own, own, seed);
-  if (checks_health) {
-    std::string& script = launch.program.command[2];
-    script.insert(0, health_check_script(words_on(launch.machine, parameters.ready)));
+  const CommandLine own = is_server ? parameters.command : parameters.client;
+  CommandLine command = own;
+  for (const detail::Upgrade& upgrade : upgrades) {
+    if (upgrade.command) command = upgrade.command;
+  }
+  Launch launch =
+      launch_with(parameters, cluster, node, script_folder(own.words()), command.words(), seed);
+  for (const detail::Upgrade& upgrade : upgrades) {
+    set_variables(launch.program.environment, upgrade.env);
   }
   return launch;
 }
 
+Launch launch_of_commands(const Parameters& parameters, const Cluster& cluster, NodeId node,
+                          std::uint64_t seed, const std::string& folder) {
+  return launch_with(parameters, cluster, node, folder, {"/bin/sh", "-c", "read line"}, seed);
+}
+
+external::JobOptions job_of(const Launch& launch, std::vector<std::string> words) {
+  external::JobOptions job = {.command = {"/bin/sh", "-c", R"(exec "$@" </dev/null)", "sh"},
+                              .environment = launch.program.environment,
+                              .directory = launch.program.directory};
+  for (std::string& word : words_on(launch.machine, std::move(words))) {
+    job.command.push_back(std::move(word));
+  }
+  return job;
+}
+
 Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node) {
   cluster.clients = 0;
-  return launch_with(parameters, cluster, node, parameters.command, parameters.install, 0);
+  cluster.watches_logs = false;
+  return launch_with(parameters, cluster, node, script_folder(parameters.command.words()),
+                     parameters.install.words(), 0);
 }
 
 }  // namespace seedbed::servers

@@ -2,11 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
 
 #include "protocols/servers/cluster.h"
 #include "protocols/servers/parameters.h"
 #include "sim/external/machine/options.h"
 #include "sim/external/running_program.h"
+#include "sim/world/supervisor.h"
 
 namespace seedbed::servers {
 
@@ -15,10 +19,18 @@ struct Launch {
   external::ProgramOptions program;
 };
 
+/// Returns the parameters with the commands and folders of the node's service in their place.
+Parameters parameters_for(Parameters parameters, const Cluster& cluster, NodeId node);
+
 /// The node runs `command` if it is a server, and `client` otherwise. Throws CannotRun if the
 /// scenario lacks that, or if this machine lacks something that `needs` lists.
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
-                 std::uint64_t seed, bool checks_health);
+                 std::uint64_t seed, std::span<const detail::Upgrade> upgrades = {});
+/// The same for the machine of the test commands, whose program only keeps it alive.
+Launch launch_of_commands(const Parameters& parameters, const Cluster& cluster, NodeId node,
+                          std::uint64_t seed, const std::string& folder);
+/// Returns a job that runs the words on that machine, in the program's environment.
+external::JobOptions job_of(const Launch& launch, std::vector<std::string> words);
 /// The same for the command `install` on a server. It does not depend on the clients.
 Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node);
 

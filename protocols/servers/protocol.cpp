@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/servers/adapter.h"
+#include "protocols/servers/command_runner.h"
 #include "protocols/servers/server.h"
 #include "sim/protocol/gap_names.h"
 #include "sim/protocol/server_status.h"
@@ -29,6 +30,11 @@ constexpr MetricInfo kMetrics[] = {
 constexpr TopicInfo kTopics[] = {
     {"real-servers", "unmodified servers, TCP, UDP, sockets, client adapters, pcap, Wireshark", "",
      "scenarios/servers/etcd/serializable-reads.yaml: three etcd members that serve stale reads"},
+    {"applications",
+     "services, Compose, depends_on, healthcheck, Antithesis, test commands, pytest, SIGTERM, "
+     "graceful shutdown, upgrade, Toxiproxy",
+     "An application's own services and tests run as real servers, under everyday faults.",
+     "scenarios/applications/README.md: services, test commands and assertions"},
 };
 
 Parameters parameters_of(std::span<const Value> values) {
@@ -62,11 +68,17 @@ void deploy(ProcessBase& process, const Deployment& deployment) {
   static_cast<Server&>(process).deploy(deployment);
 }
 
+template <class ClientHost>
+std::unique_ptr<ProcessBase> make_client_host(const Deployment& deployment) {
+  auto host = std::make_unique<ClientHost>();
+  host->configure(parameters_of(deployment.parameters));
+  host->deploy(deployment);
+  return host;
+}
+
 std::unique_ptr<ProcessBase> make_adapter(const Deployment& deployment) {
-  auto adapter = std::make_unique<Adapter>();
-  adapter->configure(parameters_of(deployment.parameters));
-  adapter->deploy(deployment);
-  return adapter;
+  const bool runs_commands = deployment.workload && deployment.workload->kind->runs_commands;
+  return (runs_commands ? make_client_host<CommandRunner> : make_client_host<Adapter>)(deployment);
 }
 
 Duration warmup(std::span<const Value> values) { return parameters_of(values).warmup; }
@@ -103,10 +115,28 @@ void note_silent_server(const World& world, const ServerJournal& journal,
   }
 }
 
+void note_ungraceful_stops(const World& world, const ServerJournal& journal,
+                           std::vector<std::string>& notes) {
+  const auto note = [&](auto member, std::string_view text) {
+    std::string names;
+    for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+      if (journal.of(n).*member) names += (names.empty() ? "" : ", ") + world.names()(n);
+    }
+    if (!names.empty()) notes.push_back(fmt::format("{} {}", names, text));
+  };
+  note(&ServerRecord::forced_stops, "had to be killed at the end of a grace period");
+  note(&ServerRecord::dies_of_stop_signal,
+       "died of the stop signal; a graceful shutdown needs a handler, and `exec` in a script");
+}
+
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
   std::vector<std::string> all =
       programs::notes_on(journal.observations, kProtocol.name, "programs can reach only the nodes");
+  if (journal.setup_completed_at > journal.available_at && journal.available_at) {
+    all.push_back(fmt::format("the setup completed at {}, after the warm-up; raise `with.warmup`",
+                              to_text(*journal.setup_completed_at)));
+  }
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ServerRecord& record = journal.of(n);
     if (record.exits.empty()) continue;
@@ -117,6 +147,7 @@ std::vector<std::string> notes(const World& world) {
                               to_text(last.at), last.how,
                               gaps_remark(journal.observations.gaps_of(n)), quoted_log(last.log)));
   }
+  note_ungraceful_stops(world, journal, all);
   note_silent_server(world, journal, all);
   return all;
 }
@@ -151,6 +182,8 @@ std::vector<ServerStatus> status(const World& world) {
                    .last_served = record.last_served,
                    .declined_calls = gap_names(journal.observations.gaps_of(n),
                                                external::Gap::Kind::kRefusedCall)});
+    all.back().name = world.names()(n);
+    all.back().has_completed = record.has_completed;
     const auto& changes = journal.observations.host_changes;
     if (const auto own = changes.find(n); own != changes.end()) {
       for (const auto& [path, change] : own->second) all.back().outside_paths.push_back(path);
@@ -177,7 +210,7 @@ constinit const Protocol kProtocol = {
         "library. This is not a sandbox: run only programs that you trust. It requires Linux on "
         "x86-64 and permission to use ptrace: if kernel.yama.ptrace_scope is 2 or more, set it to "
         "1, and give a container that forbids ptrace --cap-add=SYS_PTRACE.",
-    .workload = "broadcast, counter, echo, kv, log, set, txn, unique-ids",
+    .workload = "broadcast, commands, counter, echo, kv, log, set, txn, unique-ids",
     .max_nodes = kMostMachines,
     .parameters = kParametersOf<Parameters>,
     .roles = kRoles,

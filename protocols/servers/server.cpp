@@ -7,7 +7,6 @@
 #include <csignal>
 #include <span>
 
-#include "protocols/servers/health_check.h"
 #include "protocols/servers/launch.h"
 #include "sim/external/installation.h"
 
@@ -30,13 +29,6 @@ void Server::configure(const Parameters& parameters) {
       rest.remove_prefix(std::min(text.size() + kOr.size(), rest.size()));
     }
   }
-}
-
-void Server::start(Context& ctx, const Recovered&) {
-  if (awaits_health_check(ctx)) {
-    ctx.after(Time{} + parameters_.warmup - ctx.true_now(), WarmupEnded{});
-  }
-  on(ctx, Relaunch{});
 }
 
 void Server::on_new_machine(Context& ctx) {
@@ -62,67 +54,11 @@ void Server::on_new_machine(Context& ctx) {
                               own_gaps(ctx), quoted_log(log.lines())));
 }
 
-void Server::on_ready(Context& ctx) {
-  ServerJournal& journal = server_journal(ctx);
-  journal.of(ctx.self()).is_ready = true;
-  const bool are_all_ready = std::ranges::all_of(std::span(journal.servers).first(cluster_.nodes),
-                                                 &ServerRecord::is_ready);
-  if (are_all_ready && awaits_health_check(ctx)) journal.ready_at = ctx.true_now();
-}
-
-void Server::on(Context& ctx, const WarmupEnded&) {
-  const ServerJournal& journal = server_journal(ctx);
-  if (journal.ready_at || journal.of(ctx.self()).is_ready) return;
-  // The check comes last, because a long log would hide it.
-  throw CannotRun(
-      fmt::format("the server on {} did not pass its health check within the warm-up of {}{}{}\n{}",
-                  cluster_.name_of(ctx.self()), to_text(parameters_.warmup), own_gaps(ctx),
-                  quoted_log(log_excerpt()), health_check_text()));
-}
-
-void Server::note_health_check(std::string_view line) {
-  // The server may have left a line unfinished.
-  if (const std::size_t at = line.find(kHealthCheckFailed); at != line.npos) {
-    health_code_ = line.substr(at + kHealthCheckFailed.size());
-    health_output_ = {};
-  } else if (const std::size_t text = line.find(kHealthCheckOutput); text != line.npos) {
-    health_output_.add({std::string(line.substr(text + kHealthCheckOutput.size()))});
-  }
-}
-
-std::string Server::health_check_text() const {
-  if (health_code_.empty()) return "No run of the health check has ended.";
-  const std::vector<std::string> output = health_output_.lines();
-  std::string text = fmt::format("The health check last exited with code {}, and printed{}",
-                                 health_code_, output.empty() ? " nothing." : ":");
-  for (const std::string& line : output) text += "\n    " + line;
-  return text;
-}
-
 Observations Server::observations_in(const World& world) const {
   return server_journal(world).observations;
 }
 
-void Server::on(Context& ctx, const Terminate&) {
-  ctx.after({}, Terminated{});
-  kill(ctx);
-}
-
-void Server::on(Context& ctx, const Relaunch&) {
-  if (is_running()) return;
-  role_ = {};
-  ServerJournal& journal = server_journal(ctx);
-  journal.forbids_exits = parameters_.exits == Exits::kForbid;
-  journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
-  ++journal.of(ctx.self()).starts;
-  journal.of(ctx.self()).started_at = ctx.true_now();
-  journal.of(ctx.self()).is_ready = false;
-  launch(ctx);
-}
-
 void Server::on_log(Context& ctx, std::string_view line) {
-  if (parameters_.ready && line.ends_with(kHealthCheckPassed)) on_ready(ctx);
-  if (parameters_.ready) note_health_check(line);
   for (const auto& [text, role] : announcements_) {
     if (line.find(text) == line.npos) continue;
     role_ = role;
@@ -184,21 +120,38 @@ bool Server::cannot_start(Context& ctx) const {
 }
 
 void Server::on_exit(Context& ctx, int status) {
+  using detail::RestartPolicy;
+  health_check_.reset();
   kill(ctx);
-  ctx.count("server_exits");
   ServerRecord& record = server_journal(ctx).of(ctx.self());
+  if (stop_) {
+    remark(ctx, "the server " + programs::exit_text(status));
+    // Some handlers end by raising the signal again.
+    record.dies_of_stop_signal |= WIFSIGNALED(status) && WTERMSIG(status) == service_.stop_signal &&
+                                  ctx.true_now() == stop_->signalled_at;
+    return finish_stop(ctx);
+  }
+  if (status == 0 && service_.restart != RestartPolicy::kAlways) {
+    remark(ctx, "the job has completed");
+    has_completed_ = record.has_completed = true;
+    return on_ready(ctx);
+  }
+  ctx.count("server_exits");
   record.exits.push_back(exit_now(ctx, programs::exit_text(status)));
   // These are the shell's codes for a program that is missing or not executable.
   const bool is_missing =
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
-  if ((is_missing && ctx.true_now() <= Time{} + parameters_.warmup) || cannot_start(ctx)) {
+  record.has_given_up = service_.restart == RestartPolicy::kNo;
+  const bool is_booting = ctx.true_now() <= Time{} + parameters_.warmup ||
+                          (cluster_.application && !server_journal(ctx).available_at);
+  if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {
     const ServerExit& last = record.exits.back();
     throw CannotRun(fmt::format(
         "the server on {} cannot start: it {}{}{}{}", cluster_.name_of(ctx.self()), last.how,
         record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
         own_gaps(ctx), quoted_log(last.log)));
   }
-  ctx.after(parameters_.restart, Relaunch{});
+  if (!record.has_given_up) ctx.after(parameters_.restart, Relaunch{});
 }
 
 }  // namespace seedbed::servers

@@ -1,13 +1,16 @@
 // A node that runs a real server. Like a supervisor, it starts the server again when that exits.
+// supervision.cpp starts and stops the server, and health_check.cpp runs its health check.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "protocols/servers/host.h"
+#include "protocols/servers/job_output.h"
 
 namespace seedbed::servers {
 
@@ -21,14 +24,21 @@ const RoleInfo* find_role(std::string_view name);
 /// Marks in a trace that the fault `terminate` has killed the server.
 struct Terminated {};
 
-/// The server's health check must have passed by now.
+/// The server must be available by now.
 struct WarmupEnded {};
+/// The next attempt of the health check is due, or the present one has taken too long.
+struct HealthCheckDue {};
+/// A server that is stopping must have exited by now.
+struct GracePeriodEnded {};
 
-class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded>,
+class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded,
+                                        HealthCheckDue, GracePeriodEnded, detail::StopGracefully,
+                                        detail::Upgrade, detail::LateEndOfWarmup>,
                      public Host,
                      public ObservedProgram {
  public:
   void configure(const Parameters& parameters);
+  void deploy(const Deployment& deployment);
 
   void start(Context& ctx, const Recovered&);
   void leave(Context& ctx) override { kill(ctx); }
@@ -37,7 +47,13 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   void on(Context&, const Terminated&) {}
   void on(Context& ctx, const Relaunch&);
   void on(Context& ctx, const WarmupEnded&);
+  void on(Context& ctx, const HealthCheckDue&);
+  void on(Context& ctx, const detail::StopGracefully& m);
+  void on(Context& ctx, const GracePeriodEnded&);
+  void on(Context& ctx, const detail::Upgrade& m);
+  void on(Context& ctx, const detail::LateEndOfWarmup&);
 
+  bool is_available(Time now, Duration margin) const override;
   std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
   std::uint64_t epoch() const override { return announced_at_; }
@@ -46,9 +62,11 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
 
  private:
   void on_new_machine(Context& ctx) override;
+  bool awaits_dependencies(Context& ctx) const;
+  void finish_stop(Context& ctx);
   void on_ready(Context& ctx);
-  void note_health_check(std::string_view line);
-  std::string health_check_text() const;
+  void begin_health_checks(Context& ctx, const Launch& how);
+  void on_job(Context& ctx, const external::JobReport& report) override;
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;
@@ -61,8 +79,32 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   std::vector<std::pair<std::string, std::string_view>> announcements_;
   std::string_view role_;
   std::uint64_t announced_at_ = 0;  // In milliseconds of true time.
-  std::string health_code_;         // Of the last health check that failed, if any.
-  programs::LogExcerpt health_output_;
+
+  detail::ServiceSpec service_;  // For a server without a service, it follows from the parameters.
+  Time must_be_available_at_;
+  Time started_at_;
+  bool has_completed_ = false;
+  bool was_stopped_ = false;  // A graceful stop has ended since the latest start.
+  bool is_checked_ = false;   // The latest start has a health check.
+
+  /// It exists from each start of the server until the check passes.
+  struct PendingHealthCheck {
+    external::JobOptions job;
+    Duration pause;  // Before the next attempt.
+    bool is_running = false, has_timed_out = false;
+    JobOutput output = {};
+  };
+  std::optional<PendingHealthCheck> health_check_;
+  TimerId health_timer_;
+  int last_job_ = 0;
+
+  /// It exists from the stop signal until the exit.
+  struct PendingStop {
+    Time signalled_at;
+    TimerId grace_period;
+    bool is_followed_by_start = false;
+  };
+  std::optional<PendingStop> stop_;
 };
 
 }  // namespace seedbed::servers

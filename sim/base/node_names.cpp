@@ -30,12 +30,15 @@ void replace_ids(std::string& text, const NodeNames& names, auto is_wanted) {
 
 std::string NodeNames::operator()(NodeId node) const {
   if (!node) return "nobody";
+  if (hosts && node.value <= servers) return hosts.words().at(node.value - 1);
   return node.value <= servers ? fmt::format("n{}", node.value - 1 + first)
                                : fmt::format("c{}", node.value - servers);
 }
 
 std::string NodeNames::rewritten(std::string text) const {
-  replace_ids(text, *this, [&](NodeId node, char) { return first != 1 || node.value > servers; });
+  const bool renames_servers = first != 1 || hosts;
+  replace_ids(text, *this,
+              [&](NodeId node, char) { return renames_servers || node.value > servers; });
   return text;
 }
 

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/command_line.h"
 #include "sim/base/ids.h"
 
 namespace seedbed {
@@ -23,6 +24,8 @@ struct NodeNames {
   std::uint32_t first = 1;
   /// The servers are real programs, which know the nodes by these names and not by their ids.
   bool of_programs = false;
+  /// If set, its words are the servers' names, such as "db" and "api-1".
+  CommandLine hosts = {};
 
   std::string operator()(NodeId node) const;
   /// Returns the server with this number in its name, or nobody.

@@ -35,7 +35,7 @@ using FaultMember =
                  Rate Fault::*, Probability Fault::*, HeldBack Fault::*, Range<Duration> Fault::*,
                  std::uint64_t Fault::*, Factor Fault::*, Range<std::int64_t> Fault::*,
                  Duration Fault::*, std::string Fault::*, bool Fault::*,
-                 std::optional<Range<Duration>> Fault::*>;
+                 std::optional<Range<Duration>> Fault::*, CommandLine Fault::*, TextMap Fault::*>;
 
 /// A key of a fault in a scenario.
 struct FaultField {
@@ -115,6 +115,8 @@ struct FaultInfo {
   Harm harm = Harm::kNone;
   bool weather = false;  // each message draws what becomes of it
   bool cuts = false;     // links, for as long as it lasts
+  bool needs_servers = false;  // It applies only to real network servers.
+  bool ends_itself = false;    // It is over when `move` returns no time.
 };
 
 /// All of them, family by family, in the order of the documentation.
@@ -126,6 +128,8 @@ namespace faults {
 
 // Nodes.
 extern const FaultInfo kCrash, kTerminate, kKill, kWipe, kPause, kSlow, kJoin, kLeave;
+// The processes and connections of real servers.
+extern const FaultInfo kStopGracefully, kRollingRestart, kResetConnections, kDropConnections;
 // Traitors.
 extern const FaultInfo kBetray;
 // Links.

@@ -21,6 +21,11 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kSlow,
     &faults::kJoin,
     &faults::kLeave,
+    // The processes and connections of real servers.
+    &faults::kStopGracefully,
+    &faults::kRollingRestart,
+    &faults::kResetConnections,
+    &faults::kDropConnections,
     // Traitors.
     &faults::kBetray,
     // Links.
@@ -101,6 +106,7 @@ constinit const FaultInfo faults::kAction = {
     .source = "",
     .begin = ask,
     .move = ask_again,
+    .ends_itself = true,
 };
 
 std::span<const FaultInfo* const> all_faults() { return kFaults; }

@@ -88,6 +88,12 @@ constexpr Duration kRightAfter{1};
 void Injector::trigger(World& world, std::size_t entry, std::vector<NodeId> subjects) {
   const ChaosEntry& planned = (*plan_)[entry];
   Wait& wait = waits_[entry];
+  if (wait.is_armed && planned.occurrence.max > 1) {
+    const auto [least, most] = planned.occurrence;
+    Rng rng = stream_of(hash_of(seed_, hash_text("occurrence")), planned, firings_[entry]);
+    const auto more = rng.below(static_cast<std::uint64_t>(most - least) + 1);
+    if (++wait.occurrences < least + static_cast<std::int64_t>(more)) return;
+  }
   if (!std::exchange(wait.is_armed, false) || world.now() >= planned.until) return;
   wait.is_triggered = true;
   wait.subjects = std::move(subjects);
@@ -155,6 +161,10 @@ void Injector::fire(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
   Wait& wait = waits_[index];
   if (rescheduled_ && !wait.is_triggered && wait.due != world.now()) return;
+  if (held_back_.first <= world.now() && world.now() < held_back_.second) {
+    constexpr Duration kPollInterval = 10_ms;  // The end of the hold may not be known yet.
+    return schedule(world, index, world.now() + kPollInterval);
+  }
   if (!entry.after.empty() && !wait.is_triggered) return void(wait.is_armed = true);
   Rng rng = stream_of(seed_, entry, firings_[index]);
   rng.next();  // when
@@ -217,7 +227,7 @@ void Injector::heal_now(World& world, Firing& firing) {
 
 void Injector::move(World& world, UnderWay& under_way) {
   const std::optional<Duration> next = under_way.fault->info->move(world, under_way);
-  if (!next && under_way.fault->action != nullptr) end_fault(world, under_way.record);
+  if (!next && under_way.fault->info->ends_itself) end_fault(world, under_way.record);
   if (!next) return;
   world.schedule_action(world.now() + *next,
                         kMoveOfFault | static_cast<std::uint32_t>(under_way.record));
@@ -234,7 +244,7 @@ void Injector::end(World& world, const UnderWay& under_way) {
   if (const auto undo = under_way.fault->info->end) undo(world, under_way);
 }
 
-void Injector::heal(World& world) {
+void Injector::end_all(World& world) {
   for (UnderWay& under_way : std::exchange(under_way_, {})) {
     if (under_way.fault == nullptr) continue;
     if (under_way.fault->persists) {
@@ -243,6 +253,10 @@ void Injector::heal(World& world) {
       end(world, under_way);
     }
   }
+}
+
+void Injector::heal(World& world) {
+  end_all(world);
   healed_ = true;
   // Only now is it certain that a fault with `only` has matched no message.
   effective_.assign(effective_.size(), false);

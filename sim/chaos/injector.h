@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/chaos/fault.h"
@@ -42,6 +43,11 @@ class Injector {
   void trigger(World& world, std::size_t entry, std::vector<NodeId> subjects = {});
   /// The condition `ends_after:` of an entry holds.
   void end_early(World& world, std::size_t entry);
+  /// Entries that become due between these two times wait until the second. A later call replaces
+  /// both.
+  void hold_back(Time from, Time until) { held_back_ = {from, until}; }
+  /// Ends every active fault that does not persist.
+  void end_all(World& world);
   /// Ends every active fault that does not persist, and fires no more.
   void heal(World& world);
   /// Whom it hits and when, from here on, is drawn anew; when each entry's next firing comes,
@@ -68,6 +74,7 @@ class Injector {
     bool is_armed = false;              // It fires as soon as its condition holds.
     bool is_triggered = false;          // The condition has held,
     std::vector<NodeId> subjects = {};  // at these servers.
+    std::int64_t occurrences = 0;       // How often it has held since the entry was armed.
   };
 
   void schedule(World& world, std::size_t entry, Time due);
@@ -88,6 +95,7 @@ class Injector {
   std::vector<FaultRecord> records_;
   std::vector<UnderWay> under_way_;
   std::size_t left_out_ = ~std::size_t{0};
+  std::pair<Time, Time> held_back_;
   bool healed_ = false;
   bool rescheduled_ = false;  // actions cannot be cancelled: some come when nothing is due
 };

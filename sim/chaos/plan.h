@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/command_line.h"
 #include "sim/base/ids.h"
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
@@ -130,6 +131,9 @@ struct Fault {
   detail::Direction direction = detail::Direction::kAny;  // It narrows `only`.
   /// The fault continues after `duration`. An action is repeated until it is done.
   bool persists = false;
+  Duration grace;       // The time between SIGTERM and SIGKILL. Zero leaves it to the service.
+  CommandLine command;  // An upgrade replaces the server's command with this one,
+  TextMap env;          // and adds these variables to its environment.
 };
 
 /// The role of a process that came back from a crash with nothing, and asks the others what it
@@ -157,6 +161,8 @@ struct ChaosEntry {
   /// `gap:`. The first fault begins at `from`, and `every` counts from the end of the previous one.
   bool alternates = false;
   bool is_generated = false;  // A swarm drew it, so it may well affect no node.
+  /// After each wait, `after` must hold this many times. The entry fires at the last of them.
+  Range<std::int64_t> occurrence = {1, 1};
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

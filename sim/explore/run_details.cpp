@@ -25,18 +25,21 @@ ServerTally& ServerTally::operator+=(const ServerTally& other) {
 RunDetails details_of(const Result& result) {
   RunDetails details;
   details.gaps = result.gaps;
+  details.goals.insert(result.goals.begin(), result.goals.end());
   if (result.first_violation) {
     details.has_other_violations = !result.as_expected;
     details.is_message_storm = result.first_violation->is_message_storm;
   }
   for (const ServerStatus& server : result.servers) {
-    details.servers.push_back({.name = node_name(server.node, server.node.value),
-                               .runs = 1,
-                               .runs_down = server.is_running || server.is_removed ? 0U : 1U,
-                               .exits = server.exits,
-                               .fatal_signals = server.fatal_signals,
-                               .requests = server.requests,
-                               .served = server.served});
+    const bool is_down = !server.is_running && !server.is_removed && !server.has_completed;
+    details.servers.push_back(
+        {.name = server.name.empty() ? node_name(server.node, server.node.value) : server.name,
+         .runs = 1,
+         .runs_down = is_down ? 1U : 0U,
+         .exits = server.exits,
+         .fatal_signals = server.fatal_signals,
+         .requests = server.requests,
+         .served = server.served});
   }
   return details;
 }
@@ -70,6 +73,9 @@ std::string record_of(const RunDetails& details) {
     record += fmt::format("server {} {} {} {} {} {} {}\n", s.name, s.runs, s.runs_down, s.exits,
                           s.fatal_signals, s.requests, s.served);
   }
+  for (const auto& [goal, is_met] : details.goals) {
+    record += fmt::format("{} {}\n", is_met ? "met" : "unmet", goal);
+  }
   for (const GapKindInfo& kind : kGapKinds) {
     for (std::string& name : gap_names(details.gaps, kind.kind)) {
       std::ranges::replace(name, '\n', ' ');
@@ -97,6 +103,9 @@ RunDetails parse_details(std::string_view record) {
       if (std::string name; key == kind.key && std::getline(in.ignore(), name)) {
         details.gaps.push_back({kind.kind, std::move(name)});
       }
+    }
+    if (std::string goal; (key == "met" || key == "unmet") && std::getline(in.ignore(), goal)) {
+      details.goals[goal] = key == "met";
     }
     if (key != "server") continue;
     ServerTally& s = details.servers.emplace_back();

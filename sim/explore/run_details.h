@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -37,6 +38,7 @@ struct RunDetails {
   std::set<std::uint64_t> idle_entries;
   std::vector<ServerTally> servers;
   std::vector<external::Gap> gaps;
+  std::map<std::string, bool> goals;  // As in Result.
 
   bool operator==(const RunDetails&) const = default;
 };

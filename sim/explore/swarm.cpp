@@ -13,6 +13,7 @@
 #include "sim/explore/swarm_weather.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
+#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -117,7 +118,10 @@ class SwarmBuilder {
     if (is_episode_) add_episode();
     add_chaos();
     // A script has no further operations for a calm phase.
-    if (!scenario_.workload || scenario_.workload->listed.empty()) add(choose("calm", "auto"));
+    // The final test commands take the place of one.
+    if ((!scenario_.workload || scenario_.workload->listed.empty()) && !runs_commands()) {
+      add(choose("calm", "auto"));
+    }
     const auto& invariants = protocol().invariants;
     if (std::ranges::count(invariants, InvariantKind::kRule, &InvariantInfo::kind) > 0) {
       add(choose("rules", "true"));
@@ -131,6 +135,8 @@ class SwarmBuilder {
 
  private:
   const Protocol& protocol() const { return *scenario_.protocol; }
+
+  bool runs_commands() const { return detail::runs_commands(scenario_.workload); }
 
   /// Whether the file has a deadline or an availability, and the command line asks for no target.
   bool has_other_targets() const {
@@ -250,7 +256,9 @@ class SwarmBuilder {
 
   void add_weather() {
     const auto pick = [this](const std::string& path, std::string_view values) {
-      return choose(path, values);
+      // These would also hit the `first_` command. Faults of the same kinds wait for it.
+      const bool loses = path == "network.loss" || path == "network.corrupt";
+      return loses && runs_commands() ? std::vector<Setting>{} : choose(path, values);
     };
     add_each(draw_weather(protocol(), is_episode_, draws_, pick));
   }
@@ -342,7 +350,7 @@ class SwarmBuilder {
       for (Setting& s : choose(fmt::format("workload.{}", key), values))
         settings.push_back(std::move(s));
     };
-    draw("clients", is_episode_ ? " | | 2 | 3" : " | 1 | 3 | 10");
+    draw("clients", is_episode_ || runs_commands() ? " | | 2 | 3" : " | 1 | 3 | 10");
     // A real program is slow, and may not know every kind of operation.
     if (protocol().traits().costly_runs || is_pinned("workload.kind")) return add_each(settings);
     if (workload.rate_millihertz && workload.rates.empty() && !is_episode_)

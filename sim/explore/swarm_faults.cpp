@@ -7,6 +7,7 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/swarm_services.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
 
@@ -49,6 +50,14 @@ class FaultDrawer {
   std::vector<std::string> draw() && {
     choose_window();
     rng_ = draws_.of("faults");
+    if (servers_ != nullptr && profile_ != SwarmProfile::kQuiet) {
+      // Most seeds of an application have only the faults of everyday operation.
+      const bool has_only_these =
+          detail::is_application(scenario_) && draws_.happens("only everyday", 70);
+      const int count = has_only_these ? 3 : draws_.happens("some everyday", 30) ? 1 : 0;
+      entries_ = detail::draw_everyday_faults(scenario_, duration_, count, without_, draws_);
+      if (has_only_these) return std::move(entries_);
+    }
     switch (profile_) {
       case SwarmProfile::kQuiet: break;
       case SwarmProfile::kLight: add_light_faults(); break;
@@ -176,6 +185,8 @@ class FaultDrawer {
   void add_losses() {
     using namespace faults;
     if (nodes_ == 1) return;  // Nothing would be left to check.
+    // An application's own checks expect all of its services back, unless it promises more.
+    if (detail::is_application(scenario_) && scenario_.promise.survives.value_or(0) == 0) return;
     // A minority of all servers may be the majority of a group, or serve most of the clients that
     // do not retry elsewhere.
     const bool asks_once = scenario_.workload && scenario_.workload->kind->asks_once;
@@ -303,7 +314,7 @@ class FaultDrawer {
   }
   bool is_transient(const FaultInfo& kind) const {
     return allows(kind) && kind.harm == Harm::kNone && &kind != &faults::kJoin &&
-           !kind.fields[0].swarm.empty();
+           !kind.needs_servers && !kind.fields[0].swarm.empty();
   }
   const FaultInfo* pick_allowed(FaultKinds kinds) {
     std::vector<const FaultInfo*> allowed(kinds);

@@ -10,6 +10,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/host/installed.h"
+#include "sim/protocol/application.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
 
@@ -65,6 +66,17 @@ std::vector<std::string> paths_named_by(const Scenario& scenario) {
     if (kind != ValueKind::kCommand && kind != ValueKind::kTextMap) continue;
     if (holds(protocol.parameters[i], WordList::kHostPaths)) continue;  // These are outputs.
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
+  }
+  if (scenario.workload) add_files_in(scenario.workload->only_command.words(), paths);
+  for (const ChaosEntry& entry : scenario.chaos) {
+    for (const Fault& fault : entry.one_of) add_files_in(fault.command.words(), paths);
+  }
+  if (scenario.application == nullptr) return paths;
+  for (const detail::ServiceSpec& service : scenario.application->services) {
+    for (const CommandLine command :
+         {service.command, service.install, service.health_check.test}) {
+      add_files_in(command.words(), paths);
+    }
   }
   return paths;
 }

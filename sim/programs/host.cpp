@@ -39,6 +39,24 @@ void Host::run(Context& ctx) {
   take_turn(ctx, [](ProgramNode node) { node.run(); });
 }
 
+void Host::send_signal(Context& ctx, int signal) {
+  ProgramNode(ctx)->send_signal(signal);
+  run(ctx);
+}
+
+void Host::start_job(Context& ctx, const external::JobOptions& job) {
+  run(ctx);  // This brings the clocks up to date.
+  take_turn(ctx, [&](ProgramNode node) {
+    node->start_job(job);
+    node.run();
+  });
+}
+
+void Host::kill_job(Context& ctx, int number) {
+  ProgramNode(ctx)->kill_job(number);
+  run(ctx);
+}
+
 void Host::on(Context& ctx, const ProgramSynced& synced) {
   take_turn(ctx, [&](ProgramNode node) { node.resume(synced); });
 }
@@ -76,6 +94,7 @@ void Host::record_turn(Context& ctx) {
     ctx.after({}, Said{printable(line, longest_log_line_)});
     on_log(ctx, line);
   }
+  if (const std::string bytes = node->take_sdk_output(); !bytes.empty()) on_sdk_output(ctx, bytes);
   Observations& seen = observations(ctx);
   if (!node->untraced().empty()) seen.untraced = node->untraced();
   if (!node->refused().empty()) seen.refused.insert(node->refused());
@@ -86,6 +105,7 @@ void Host::record_turn(Context& ctx) {
 void Host::handle_output(Context& ctx) {
   ProgramNode node(ctx, skipped_time(ctx));
   node.schedule(wake_, Wake{});
+  for (const external::JobReport& job : node->take_jobs()) on_job(ctx, job);
   for (const std::string& line : node->take_lines()) on_output(ctx, line);
   if (is_running_ && has_exited(ctx)) on_exit(ctx, node->ended().value_or(0));
 }
@@ -128,16 +148,18 @@ std::vector<std::string> notes_on(const Observations& observations, std::string_
   return all;
 }
 
-std::string death_by(int signal) {
+std::string signal_name(int signal) {
   constexpr std::pair<int, std::string_view> kNames[] = {
-      {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},
-      {SIGILL, "SIGILL"},   {SIGFPE, "SIGFPE"},   {SIGTRAP, "SIGTRAP"},
-      {SIGKILL, "SIGKILL"}, {SIGTERM, "SIGTERM"}, {SIGPIPE, "SIGPIPE"}};
+      {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},   {SIGILL, "SIGILL"},
+      {SIGFPE, "SIGFPE"},   {SIGTRAP, "SIGTRAP"}, {SIGKILL, "SIGKILL"}, {SIGTERM, "SIGTERM"},
+      {SIGPIPE, "SIGPIPE"}, {SIGINT, "SIGINT"},   {SIGQUIT, "SIGQUIT"}, {SIGHUP, "SIGHUP"}};
   for (const auto& [number, name] : kNames) {
-    if (number == signal) return fmt::format("died of {}", name);
+    if (number == signal) return std::string(name);
   }
-  return fmt::format("died of signal {}", signal);
+  return fmt::format("signal {}", signal);
 }
+
+std::string death_by(int signal) { return "died of " + signal_name(signal); }
 
 std::string exit_text(int status) {
   return WIFSIGNALED(status) ? death_by(WTERMSIG(status))

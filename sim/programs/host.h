@@ -47,6 +47,10 @@ class Host {
   void kill(Context& ctx);
   /// Lets the program run until it is idle.
   void run(Context& ctx);
+  /// Each of these runs the program afterwards. See external::RunningProgram.
+  void send_signal(Context& ctx, int signal);
+  void start_job(Context& ctx, const external::JobOptions& job);
+  void kill_job(Context& ctx, int number);
 
   /// Whether the program was launched, and has not been killed since.
   bool is_running() const { return is_running_; }
@@ -63,14 +67,17 @@ class Host {
   virtual void check_setup(Context& ctx, const external::ProgramFailed& failed,
                            bool is_launch) const = 0;
 
-  // These are called after a turn, in this order. After a turn that throws, only `on_log` and
-  // `on_incidents` are.
+  // These are called after a turn, in this order. After a turn that throws, only `on_log`,
+  // `on_sdk_output` and `on_incidents` are.
 
   virtual void on_launch(Context&) {}
   /// Sends what the program has for other nodes.
   virtual void send_traffic(Context& ctx) = 0;
   virtual void on_log(Context&, std::string_view /*line*/) {}
+  virtual void on_sdk_output(Context&, std::string_view /*bytes*/) {}
   virtual void on_incidents(Context&, const external::Incidents&) {}
+  /// It must not give the program another turn.
+  virtual void on_job(Context&, const external::JobReport&) {}
   /// Receives each line of standard output that `send_traffic` has not taken.
   virtual void on_output(Context&, const std::string& /*line*/) {}
   virtual bool has_exited(Context& ctx) const { return !ProgramNode(ctx)->alive(); }
@@ -99,6 +106,8 @@ void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
 std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
                                   std::string_view reachable);
 
+/// "SIGSEGV", or "signal 40".
+std::string signal_name(int signal);
 /// "died of SIGSEGV".
 std::string death_by(int signal);
 /// Describes a waitpid status: "exited with code 1".

@@ -32,6 +32,9 @@ namespace seedbed {
 struct Workload;
 struct WorkloadConfig;
 struct ServerStatus;
+namespace detail {
+struct Application;
+}
 namespace calls {
 class Meter;
 class ServiceGraph;
@@ -154,6 +157,10 @@ struct Deployment {
   /// The size of each of the scenario's groups, by rising id. Without groups, each node is one.
   std::span<const std::uint32_t> groups = {};
   const WorkloadConfig* workload = nullptr;  // The scenario's `workload:`, or null.
+  /// The services of real servers, or null if all nodes run the same command.
+  std::shared_ptr<const detail::Application> application = {};
+  Time clients_stop = {};
+  bool watches_logs = false;  // A fault may follow a line of a program's log.
 };
 
 /// A process class that some servers run instead of the one that `Protocol::make` creates.
@@ -165,7 +172,7 @@ struct NodeClass {
 /// What a protocol adds whose nodes are network servers, which know nothing of Seedbed's workloads.
 struct NetworkServers {
   /// Creates the process that runs beside each client, as its service kAdapterService, and passes
-  /// its requests on to the servers.
+  /// its requests on to the servers. For the workload `commands`, it is the client itself.
   std::unique_ptr<ProcessBase> (*adapter)(const Deployment& deployment);
   /// How long the servers get to start before clients and repeating faults begin.
   Duration (*warmup)(std::span<const Value> parameters);
@@ -329,6 +336,7 @@ struct Protocol {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
+    if (fault.needs_servers && network_servers == nullptr) return false;
     if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
@@ -367,7 +375,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 28;
+constexpr unsigned kPluginAbi = 29;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "sim/protocol/observations.h"
+#include "sim/protocol/test_record.h"
 #include "sim/world/context.h"
+#include "sim/world/supervisor.h"
 
 namespace seedbed {
 
@@ -34,6 +36,14 @@ struct ServerRecord {
   std::optional<Time> first_served, last_served;
   std::optional<Time> last_response;  // When it last sent any data to a client.
   bool has_called_peers = false;      // It has tried to reach another node.
+  bool has_been_ready = false;        // Its health check has passed after some start.
+  bool has_completed = false;         // It is a job that has exited with code 0.
+  bool has_given_up = false;          // It has failed, and its policy rules out a restart.
+  std::uint64_t forced_stops = 0;     // How often it was killed at the end of a grace period.
+  bool dies_of_stop_signal = false;   // It has had no handler for that signal.
+  /// Describes its health check from each start until that passes, and is otherwise empty.
+  std::string pending_health_check;
+  std::vector<detail::Upgrade> upgrades;  // The later ones take precedence.
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
@@ -46,10 +56,22 @@ struct ServerJournal {
   std::optional<Time> ready_at;                         // When all health checks had passed.
   std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
   Observations observations;                            // They include those of the adapters.
+  detail::TestRecord tests;
+  /// The run sets these two once all servers are available: after the warm-up, and after the last
+  /// fault or its recovery time.
+  std::optional<Time> available_at;
+  bool has_recovered = false;
+  std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
+  Time stops_ended_at;                     // When the latest graceful stop was over.
 
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }
 };
+
+namespace detail {
+/// Tells a server that the last one has become available after the end of the warm-up.
+struct LateEndOfWarmup {};
+}  // namespace detail
 
 /// Both require a run of real servers.
 inline ServerJournal& server_journal(Context& ctx) {

@@ -26,6 +26,8 @@ struct ServerStatus {
   std::vector<std::string> log = {};             // The lines that explain its last exit.
   std::vector<std::string> declined_calls = {};  // The system calls that are not simulated.
   std::vector<std::string> outside_paths = {};   // What it changed outside its own disk.
+  std::string name = {};                         // "n1", or a service's host name.
+  bool has_completed = false;                    // It is a job that has exited with code 0.
 };
 
 }  // namespace seedbed

@@ -13,10 +13,12 @@
 #include "sim/run/durability.h"
 #include "sim/run/liveness.h"
 #include "sim/run/measured.h"
+#include "sim/run/own_tests.h"
 #include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
 #include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
+#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -231,10 +233,14 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                   fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
                               text_of(step, scenario.node_names()))));
   }
-  if (scenario.workload) add_workload_outcomes(run, operations, outcomes);
-  if (scenario.workload) add_durability_once_converged(run, operations, outcomes);
+  const bool runs_commands = detail::runs_commands(scenario.workload);
+  if (scenario.protocol->network_servers != nullptr) detail::add_own_test_outcomes(run, outcomes);
+  if (scenario.workload && !runs_commands) {
+    add_workload_outcomes(run, operations, outcomes);
+    add_durability_once_converged(run, operations, outcomes);
+  }
   outcomes.push_back(progress_outcome(run, operations));
-  if (scenario.workload || scenario.protocol->recovery != nullptr) {
+  if ((scenario.workload || scenario.protocol->recovery != nullptr) && !runs_commands) {
     outcomes.push_back(recovery_outcome(run, operations));
   }
   if (scenario.availability && run.stopped_early()) {

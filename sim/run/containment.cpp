@@ -8,6 +8,7 @@
 
 #include "sim/protocol/observations.h"
 #include "sim/run/server_checks.h"
+#include "sim/workload/commands.h"
 
 namespace seedbed {
 
@@ -50,7 +51,9 @@ std::optional<CheckResult> check_containment(const Run& run) {
   for (const auto& [node, changes] : seen.host_changes) {
     for (const auto& [path, change] : changes) {
       // An adapter is not under test, so its files need no faults.
-      const bool is_tested = node.value <= world.servers();
+      // Files of the host would carry the state of test commands from one run to the next.
+      const bool is_tested =
+          node.value <= world.servers() || detail::runs_commands(run.scenario().workload);
       if (is_tested && change != HostChange::kAllowed) check.verdict = Verdict::kUnknown;
     }
   }

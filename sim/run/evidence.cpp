@@ -50,7 +50,7 @@ verdict::Conditions conditions_of(const Run& run) {
 verdict::Promise promise_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   const Protocol& protocol = *scenario.protocol;
-  if (!scenario.workload) return {};
+  if (!scenario.workload || scenario.workload->kind->runs_commands) return {};
   const WorkloadConfig& workload = *scenario.workload;
   const bool is_custom = std::ranges::count(protocol.workloads, workload.kind) > 0;
   verdict::Promise promise{

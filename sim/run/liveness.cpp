@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/run/evidence.h"
 #include "sim/run/overload.h"
+#include "sim/workload/commands.h"
 
 namespace seedbed {
 
@@ -81,7 +82,11 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
   }
   verdict::Promise promise = promise_of(run);
   promise.is_audited = false;
-  return outcome_of_rules(verdict::kProgress, {promise, evidence});
+  CheckOutcome outcome = outcome_of_rules(verdict::kProgress, {promise, evidence});
+  if (!detail::runs_commands(scenario.workload)) return outcome;
+  // The check `commands` judges the workload, which leaves only the faults to this one.
+  if (!evidence.faults.idle.empty()) return outcome;
+  return CheckResult{std::string(verdict::kProgress), "run", Verdict::kPass, "", {}};
 }
 
 CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/protocol/server_journal.h"
 #include "sim/run/liveness.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
@@ -32,6 +33,11 @@ std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig worl
 Duration longest_backlog(const WorldConfig& world) {
   const auto& streams = world.network.streams;
   return 1_s + (streams ? streams->reset_after / 2 : Duration{});
+}
+
+/// The server may take its grace period after the end of such a fault.
+bool is_graceful_stop(const FaultRecord& fault) {
+  return fault.info == &faults::kStopGracefully || fault.info == &faults::kRollingRestart;
 }
 
 bool had_action(const Run& run) {
@@ -102,6 +108,7 @@ bool is_audited(const Scenario& scenario) {
 
 bool checks_recovery(const Scenario& scenario) {
   if (!scenario.workload || !scenario.promise.recovers) return false;
+  if (scenario.workload->kind->runs_commands) return false;
   const bool has_bound = scenario.protocol->recovery != nullptr || scenario.calm > Duration{};
   return is_audited(scenario) || (has_bound && is_selected(scenario, "recovery"));
 }
@@ -152,6 +159,9 @@ Time end_of_faults(const Run& run) {
   }
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.exact->persists) last = std::max(last, fault.until.value_or(fault.at));
+  }
+  if (std::ranges::any_of(run.chaos().records(), is_graceful_stop)) {
+    last = std::max(last, server_journal(run.world()).stops_ended_at);
   }
   if (has_calm_phase(run) || run.extension().reliable_at) return std::max(last, healed);
   for (const FaultRecord& fault : run.chaos().records()) {

@@ -100,6 +100,8 @@ struct Result {
   std::optional<MaelstromFigures> maelstrom;  // only of that protocol, if it had operations
   std::vector<ServerStatus> servers;  // Empty unless the nodes are real servers.
   std::vector<external::Gap> gaps;    // Sorted. Only real programs have any.
+  /// The assertions that some run of a sweep must satisfy, and whether this one did.
+  std::vector<std::pair<std::string, bool>> goals;
 };
 
 class Run;

@@ -16,6 +16,7 @@
 #include "sim/run/liveness.h"
 #include "sim/run/result.h"
 #include "sim/run/server_traffic.h"
+#include "sim/workload/commands.h"
 #include "sim/workload/witnesses.h"
 #include "sim/workload/workload.h"
 
@@ -262,6 +263,8 @@ SEEDBED_HOT void Run::take_step() {
     if (temporal_->has_triggered()) fire_triggers(step);
     if (!report_.empty()) found_all(report_.take());
   }
+  if (has_real_servers_) [[unlikely]]
+    attend_to_servers();
   if (meter_) [[unlikely]]
     meter_->look(world_, step.node, chaos_.records().size());
   if (!measures_.empty() && !over_) take_measures(step.node);
@@ -321,17 +324,19 @@ bool Run::measured() const {
 }
 
 void Run::act(std::uint32_t action) {
+  if (has_real_servers_) attend_to_servers();  // It decides whether a fault must wait.
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kAdversaryActs) return adversary_->act(*this);
   if (action == kHeal) chaos_.heal(world_);
   if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
     stop_or_extend_clients();
   }
-  if (action == kHeal && scenario_->calm > Duration{}) {
+  const bool has_calm = scenario_->calm > Duration{} || detail::runs_commands(scenario_->workload);
+  if (action == kHeal && has_calm) {
     world_.calm_down();
     if (may_extend_recovery(*scenario_)) ping_pong_.start(world_);
   }
-  if (action == kEnd && !is_stale_end() && !extends_settling()) end();
+  if (action == kEnd && !is_stale_end() && !extends_settling() && !waits_for_servers()) end();
   if (action > kEnd && scenario_->schedule) act_on_schedule(action);
 }
 

@@ -166,6 +166,8 @@ class Run {
   void tell_changes(const Step& step);
   void fire_triggers(const Step& step);
   void tell_faults();
+  void attend_to_servers();
+  bool waits_for_servers();
   void stop_or_extend_clients();
   bool is_stale_end() const;
   bool extends_settling();
@@ -202,6 +204,7 @@ class Run {
   detail::PingPong ping_pong_;
   Cloned<detail::Adversary> adversary_;
   std::map<OperationId, NodeId> directed_;
+  bool has_real_servers_ = scenario_->protocol->network_servers != nullptr;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -3,6 +3,7 @@
 
 #include "sim/run/recovery.h"
 #include "sim/run/run.h"
+#include "sim/workload/commands.h"
 #include "sim/workload/plan.h"
 #include "sim/workload/workload.h"
 #include "sim/world/nearest.h"
@@ -56,11 +57,21 @@ static bool is_constructed_at_each_boot(const Scenario& scenario) {
   return protocol.traits().can_copy && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
 }
 
+static bool names_a_log_line(const temporal::Formula& formula) {
+  return formula.happens == temporal::Happens::kLogs ||
+         std::ranges::any_of(formula.parts, names_a_log_line);
+}
+
 static Deployment deployment_of(const Scenario& scenario,
                                 std::span<const std::uint32_t> groups = {}) {
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
   deployment.groups = groups;
+  deployment.application = scenario.application;
+  deployment.clients_stop = scenario.clients_stop();
+  deployment.watches_logs =
+      scenario.application || detail::runs_commands(scenario.workload) ||
+      std::ranges::any_of(scenario.triggers, names_a_log_line, &Trigger::when);
   if (scenario.workload) {
     deployment.clients = scenario.workload->clients;
     deployment.service = scenario.workload->kind->service;
@@ -125,6 +136,11 @@ void Run::add_workload() {
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
   const NetworkServers* const servers = scenario_->protocol->network_servers;
+  if (config.kind->runs_commands) {
+    world_.add_node({servers->adapter(deployment_of(*scenario_))},
+                    servers->warmup(scenario_->parameters));
+    return;
+  }
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
                                      scenario_->final_reads_at(), servers != nullptr);
   constexpr std::uint32_t kMostWatched = 64;

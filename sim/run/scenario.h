@@ -126,6 +126,9 @@ struct Scenario {
   bool always_checks_recovery = false;
   std::optional<AdversaryConfig> adversary;
   ScenarioPromise promise;
+  /// Both are set if `groups` defines services. The words of the second name the servers.
+  std::shared_ptr<const detail::Application> application;
+  CommandLine host_names;
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }
@@ -151,7 +154,7 @@ struct Scenario {
 
   std::uint32_t servers() const { return nodes + spares; }
   NodeNames node_names() const {
-    return {servers(), first_node, protocol != nullptr && protocol->real_programs};
+    return {servers(), first_node, protocol != nullptr && protocol->real_programs, host_names};
   }
   /// Without groups each node is one.
   std::vector<std::uint32_t> group_sizes() const {

@@ -8,11 +8,14 @@
 #include <string>
 
 #include "sim/base/text.h"
+#include "sim/protocol/application.h"
 #include "sim/protocol/server_journal.h"
 #include "sim/run/containment.h"
 #include "sim/run/evidence.h"
 #include "sim/run/implied.h"
+#include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
+#include "sim/workload/commands.h"
 
 namespace seedbed {
 
@@ -35,10 +38,12 @@ class ServerChecks {
       const Time end = std::min(fault.until.value_or(fault.at), Time{} + run.scenario().duration);
       faults_end_ = std::max(faults_end_, end);
     }
+    faults_end_ = std::max(faults_end_, journal_.stops_ended_at);
   }
 
   CheckResult no_crash() const;
   CheckOutcome running() const;
+  CheckOutcome healthy() const;
   CheckOutcome serving(const std::vector<Operation>& operations) const;
   static CheckResult passed(const ServerCheck& check) {
     return {std::string(check.name), "run", Verdict::kPass, "", {}};
@@ -133,7 +138,8 @@ CheckOutcome ServerChecks::running() const {
     const bool has_failed = record.has_exited() || keeps_exiting(record);
     if (server.is_removed || (has_failed && has_damaged_data(server.node))) continue;
     has_examined = true;
-    if (has_failed && record.exits.back().at >= faults_end_) {
+    if (server.has_completed) continue;
+    if (has_failed && (record.exits.back().at >= faults_end_ || record.has_given_up)) {
       const ServerExit& last = record.exits.back();
       fail(
           check, last.at, {server.node}, "a server is not running at the end",
@@ -148,6 +154,36 @@ CheckOutcome ServerChecks::running() const {
   }
   if (has_examined) return check;
   return skipped(kRunningCheck, "faults removed every server, or damaged its data");
+}
+
+// --- healthy
+
+CheckOutcome ServerChecks::healthy() const {
+  const ServerCheck& about = detail::kHealthyCheck;
+  if (run_.stopped_early() || run_.measured()) return skipped(about, std::string(kEndedEarly));
+  const auto is_harmed = [&](const ServerStatus& s) {
+    return s.is_removed || has_damaged_data(s.node);
+  };
+  if (std::ranges::any_of(statuses_, is_harmed) ||
+      std::ranges::any_of(run_.chaos().records(), detail::still_persists)) {
+    return skipped(about, "a fault has removed a server or damaged its data, or persists");
+  }
+  CheckResult check = passed(about);
+  const Duration bound = recovery_time(run_).value_or(Duration{});
+  for (const ServerStatus& server : statuses_) {
+    const std::string& pending = journal_.of(server.node).pending_health_check;
+    if (!server.is_running || pending.empty()) continue;
+    const std::string message =
+        fmt::format("the server on {} has not passed its health check since its start at {}",
+                    name(server.node), to_text(journal_.of(server.node).started_at));
+    if (run_.world().now() - faults_end_ < bound) {
+      doubt(check, message + "; lengthen `settle`");
+    } else {
+      fail(check, run_.world().now(), {server.node}, "a server is not healthy at the end",
+           fmt::format("{}{}\n{}", message, gaps(server.node), pending));
+    }
+  }
+  return check;
 }
 
 // --- serving
@@ -167,6 +203,8 @@ CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) con
   std::vector<std::string> uncalled;
   for (const ServerStatus& server : statuses_) {
     evidence.programs.push_back({journal_.of(server.node).last_response, gaps(server.node)});
+    const std::vector<NodeId>& called = run_.scenario().workload->servers;
+    if (!called.empty() && std::ranges::count(called, server.node) == 0) continue;
     if (server.requests == 0 && !server.is_removed) uncalled.push_back(name(server.node));
   }
   CheckOutcome outcome = outcome_of_rules(verdict::kServing, {promise, evidence});
@@ -212,11 +250,17 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
       progress,
       {is_down ? unless_implied(scenario, no_crash, outcomes, is_expected_outage) : no_crash,
        unless_implied(scenario, running, outcomes, is_expected_outage)});
-  outcomes.push_back(
-      unless_implied(scenario, checks.serving(operations), outcomes, [](const CheckResult& other) {
-        return other.name == "progress" || other.name == "recovery" ||
-               other.name == kRunningCheck.name;
-      }));
+  const auto has_check = [](const auto& service) { return bool(service.health_check.test); };
+  if (scenario.application && std::ranges::any_of(scenario.application->services, has_check)) {
+    outcomes.push_back(checks.healthy());
+  }
+  if (!detail::runs_commands(scenario.workload)) {
+    outcomes.push_back(unless_implied(
+        scenario, checks.serving(operations), outcomes, [](const CheckResult& other) {
+          return other.name == "progress" || other.name == "recovery" ||
+                 other.name == kRunningCheck.name;
+        }));
+  }
   // A server whose failure the scenario expects also leaves its clients without service.
   for (CheckOutcome& outcome : outcomes) {
     if (std::visit([](const auto& o) { return o.name != "recovery"; }, outcome)) continue;

@@ -42,8 +42,24 @@ inline constexpr ServerCheck kContainmentCheck = {
     "A real program changes only the files of its own node, such as those in /data. Other files "
     "survive every fault, so a change to them makes the verdict unknown, unless `with.writable` "
     "lists them."};
-inline constexpr ServerCheck kServerChecks[] = {kNoCrashCheck, kRunningCheck, kServingCheck,
-                                                kDurabilityCheck, kContainmentCheck};
+namespace detail {
+inline constexpr ServerCheck kHealthyCheck = {
+    "healthy",
+    "After the last fault, every service that has a `healthcheck` passes it within "
+    "`with.recovery`, unless a fault has removed a server or damaged its data."};
+inline constexpr ServerCheck kCommandsCheck = {
+    "commands",
+    "The test commands have shown something: a driver has finished, a command has ended after the "
+    "first fault, and a final check has run if there is one. Otherwise the verdict is unknown. "
+    "Each command is also a check of its own, which a non-zero exit fails."};
+inline constexpr ServerCheck kAssertionsCheck = {
+    "assertions",
+    "All that real programs write to the file of Antithesis's SDKs can be read. Otherwise the "
+    "verdict is unknown. Each assertion is also a check of its own, named by its message."};
+}  // namespace detail
+inline constexpr ServerCheck kServerChecks[] = {
+    kNoCrashCheck,     kRunningCheck,         kServingCheck,          kDurabilityCheck,
+    kContainmentCheck, detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

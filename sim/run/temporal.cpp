@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/programs/log.h"
 #include "sim/run/result.h"
 
 namespace seedbed {
@@ -18,8 +19,9 @@ Temporal::Temporal(const std::vector<temporal::Property>& properties, const Node
     for (const Happens kind : kinds) any |= state_.watch.asks_for(kind);
     return any;
   };
+  state_.of_logs = asks({Happens::kLogs});
   state_.of_messages =
-      breakdown || asks({Happens::kSent, Happens::kDelivered, Happens::kFired});
+      breakdown || state_.of_logs || asks({Happens::kSent, Happens::kDelivered, Happens::kFired});
   state_.of_faults = asks({Happens::kFault, Happens::kOver});
   state_.of_roles = asks({Happens::kBecomes});
   state_.of_operations = asks({Happens::kInvoke, Happens::kOk, Happens::kFail, Happens::kInfo});
@@ -32,6 +34,10 @@ void Temporal::after(const World& world, const Injector& chaos, const Step& step
   }
   if (step.kind == Event::Kind::kTimer && step.node && !arriving_.empty()) {
     state_.watch.happened({Happens::kFired, arriving_, &step.node, 1});
+  }
+  if (line_) [[unlikely]] {
+    if (step.node) happened(Happens::kLogs, *line_, step.node);
+    line_.reset();
   }
   arriving_ = {};
   if (state_.of_roles && state_.roles < world.role_changes().size()) see_roles(world);
@@ -115,6 +121,9 @@ void Temporal::arriving(const Event& event, const PayloadHeader* payload) {
   if (payload == nullptr) return;
   arriving_ = payload->type->name;
   sender_ = event.from;
+  if (state_.of_logs && payload->type == &kPayloadType<programs::Said>) {
+    line_ = static_cast<const programs::Said*>(payload->object())->text;
+  }
 }
 
 }  // namespace seedbed

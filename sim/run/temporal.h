@@ -60,6 +60,7 @@ class Temporal final : public Observer {
   struct State {
     temporal::Watch watch;
     bool of_messages = false, of_faults = false, of_roles = false, of_operations = false;
+    bool of_logs = false;
     std::size_t faults = 0;  // seen so far, of each
     std::size_t roles = 0;
     std::size_t invocations = 0;
@@ -79,6 +80,7 @@ class Temporal final : public Observer {
   State state_;
   std::string_view arriving_;  // the message or tag whose event is under way
   NodeId sender_;
+  std::optional<std::string> line_;  // The log line whose event is under way.
   bool breaks_down_ = false;  // in the event that is under way
 };
 

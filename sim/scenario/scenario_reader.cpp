@@ -50,6 +50,11 @@ ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<cons
     apply_settings(settings, root, errors);
   }
   if (const YamlNode* protocol = root.find("protocol")) context.protocol = protocol->text;
+  context.project = context.directory;
+  const YamlNode* const with = root.find("with");
+  if (const YamlNode* project = with != nullptr ? with->find("project") : nullptr) {
+    context.project = (std::filesystem::path(context.directory) / project->text).string();
+  }
   const Cursor cursor(root, context);
   read_keys(cursor, draft);
   settle_draft(cursor, draft);

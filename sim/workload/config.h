@@ -24,6 +24,9 @@ namespace seedbed {
 namespace calls {
 class ServiceGraph;
 }
+namespace detail {
+struct TestSuite;
+}
 namespace workflow {
 class Workflow;
 }
@@ -186,6 +189,13 @@ struct WorkloadConfig {
   /// The values that the scenario gives to `Workload::parameters`; see settings_of().
   std::vector<std::optional<Value>> settings;
   MaelstromConfig maelstrom;
+  /// If there are any, clients call only these servers. The reader finds them by `server_names`.
+  std::vector<NodeId> servers;
+  std::vector<std::string> server_names;
+  /// Of `commands`. They share one node, so the reader moves `clients` to `concurrency`.
+  std::shared_ptr<const detail::TestSuite> suite;
+  CommandLine only_command;
+  std::uint32_t concurrency = 1;
 
   Duration retry_after() const { return retry.value_or(std::max(timeout / 5, kLeastRetry)); }
   static constexpr Duration kLeastRetry = 1_us;

@@ -36,6 +36,14 @@ struct ClientPlan {
   /// Returns the plan with which a client continues after the run was extended.
   std::shared_ptr<const ClientPlan> extended(const detail::Extend& extension) const;
 
+  /// Returns the `turn`-th of the servers that `workload.servers` names, or else `usual`.
+  NodeId server_for(std::uint64_t turn, NodeId usual) const {
+    return config.servers.empty() ? usual : config.servers[turn % config.servers.size()];
+  }
+  bool may_call(NodeId server) const {
+    return config.servers.empty() || std::ranges::count(config.servers, server) > 0;
+  }
+
   bool is_listed() const { return !listed.empty(); }
   bool open_loop() const { return is_listed() || config.rate_millihertz.has_value(); }
   /// How many operations `client` may start.

@@ -5,7 +5,7 @@
 namespace seedbed {
 
 void TxnClient::prepare(Context& ctx) {
-  server_ = ctx.peers()[number_ % ctx.peers().size()];
+  server_ = plan_->server_for(number_, ctx.peers()[number_ % ctx.peers().size()]);
   if (number_ == 0 && !plan_->is_listed()) await_read_back(ctx);
 }
 

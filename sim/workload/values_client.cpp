@@ -21,7 +21,7 @@ constexpr std::string_view kListOffsets = "list_committed_offsets";
 }  // namespace
 
 void ValuesClient::prepare(Context& ctx) {
-  server_ = {1 + number_ % ctx.initial_servers()};
+  server_ = plan_->server_for(number_, {1 + number_ % ctx.initial_servers()});
   const bool reads_back = dialect_->read_of == nullptr
                               ? !dialect_->last.function.empty()
                               : detail::Witnesses::of(ctx.history()) != nullptr;
@@ -147,6 +147,12 @@ void ValuesClient::on(Context& ctx, const ReadBack&) {
   if (dialect_->read_of != nullptr) return read_next_write(ctx);
   const Duration patience = read_back_timeout();
   const Asked last = {dialect_->last.function, std::string(dialect_->last.value)};
+  if (const std::vector<NodeId>& servers = plan_->config.servers; !servers.empty()) {
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+      if (number_ == (i < plan_->config.clients ? i : 0)) invoke(ctx, last, servers[i], patience);
+    }
+    return;
+  }
   if (number_ < ctx.initial_servers()) invoke(ctx, last, server_, patience);
   for (std::uint32_t n = plan_->config.clients + 1; number_ == 0 && n <= ctx.most_servers(); ++n) {
     if (ctx.has_joined({n})) invoke(ctx, last, {n}, patience);

@@ -3,12 +3,15 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/workload/commands.h"
+
 namespace seedbed {
 
 namespace {
 
 constexpr const Workload* kBuiltIn[] = {
-    &kBankWorkload,      &kBroadcastWorkload,  &kCallsWorkload,     &kCounterWorkload,
+    &kBankWorkload,      &kBroadcastWorkload,  &kCallsWorkload,     &detail::kCommandsWorkload,
+    &kCounterWorkload,
     &kDocumentsWorkload, &kEchoWorkload,       &kKvWorkload,        &kLogWorkload,
     &kLookupWorkload,    &kMembershipWorkload, &kMessagesWorkload,  &kSetWorkload,
     &kTablesWorkload,    &kTxnWorkload,        &kUniqueIdsWorkload, &kWorkflowWorkload};
@@ -40,6 +43,10 @@ std::vector<Value> settings_of(const WorkloadConfig& config) {
 }
 
 bool add_workload(const Workload& workload) {
+  // Released plugins were free to use this name.
+  if (workload.name == detail::kCommandsWorkload.name) {
+    std::erase(workload_table(), &detail::kCommandsWorkload);
+  }
   if (find_workload(workload.name) != nullptr) return false;
   const auto by_name = [](const Workload* a, const Workload* b) { return a->name < b->name; };
   auto& all = workload_table();

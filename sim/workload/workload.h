@@ -55,7 +55,8 @@ struct WorkloadField {
   using Member = std::variant<In<std::uint32_t>, In<std::int64_t>, In<Probability>,
                               In<std::optional<Duration>>, In<KvMix>, In<Asks>, In<TxnModel>,
                               In<std::shared_ptr<const workflow::Workflow>>, In<WorkloadConfig>,
-                              In<std::shared_ptr<const calls::ServiceGraph>>>;
+                              In<std::shared_ptr<const calls::ServiceGraph>>,
+                              In<std::shared_ptr<const detail::TestSuite>>, In<CommandLine>>;
   std::string_view name;
   Member member;  // the whole configuration: how keys are distributed
   std::string_view about;
@@ -144,6 +145,8 @@ struct Workload {
                                      std::span<const Operation> operations, Time settled) = nullptr;
   /// Whether the client asked for this operation to be rejected. Its rejection is then a success.
   bool (*asks_for_rejection)(const Operation& op) = nullptr;
+  /// Its operations are the user's programs, which judge the system themselves. It has no `client`.
+  bool runs_commands = false;
 };
 
 /// Returns the value of each of `config.kind->parameters`: the scenario's, or else the default.

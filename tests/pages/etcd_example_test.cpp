@@ -5,10 +5,9 @@
 
 #include <filesystem>
 #include <regex>
-#include <sstream>
 
 #include "tests/cli/command_line.h"
-#include "tests/pages/page.h"
+#include "tests/pages/abridged_output.h"
 #include "tests/support/programs.h"
 #include "tests/support/scenarios.h"
 #include "tests/support/temporary_folder.h"
@@ -33,19 +32,6 @@ class DebianServers : public ::testing::TestWithParam<std::string> {
   Outcome run(const std::string& command) const {
     return shell("cd '" + folder_ / "." + "' && " +
                  std::regex_replace(command, std::regex("/tmp/old/bin/etcd"), "'" + etcd_ + "'"));
-  }
-
-  /// Numbers depend on the machine, and line breaks on the numbers.
-  static std::string words_of(const std::string& text) {
-    return std::regex_replace(text, std::regex(R"([\d\s.,]|nil)"), "");
-  }
-
-  static void expect_lines_of(const Command& command, const Outcome& outcome) {
-    const std::string printed = outcome.out + outcome.err;
-    std::istringstream shown(command.output.value_or(""));
-    for (std::string line; std::getline(shown, line);) {
-      EXPECT_THAT(words_of(printed), ::testing::HasSubstr(words_of(line))) << printed;
-    }
   }
 
   TemporaryFolder folder_;

@@ -115,6 +115,7 @@ BothVerdicts run_and_check(std::shared_ptr<const Scenario> scenario) {
 std::vector<std::string_view> workloads_with_checks(bool checks = true) {
   std::vector<std::string_view> names;
   for (const Workload* workload : all_workloads()) {
+    if (workload->runs_commands) continue;  // No model offers it.
     if (workload->checks.empty() != checks) names.push_back(workload->name);
   }
   return names;

@@ -123,6 +123,7 @@ TEST(Faults, ASwarmsValuesAreGoodOnes) {
   for (const FaultInfo* info : all_faults()) {
     for (const FaultField& field : info->fields) {
       if (info->fields[0].swarm.empty()) continue;  // not for swarms
+      if (info->needs_servers) continue;            // EverydayFaults reads what a swarm draws.
       for (const std::string_view value : swarm_values(field.swarm, 5)) {
         EXPECT_FALSE(field.required && value.empty()) << info->name << "." << field.name;
         EXPECT_EQ(plan_of(entry_with(*info, field, value)).size(), 1U);

@@ -132,7 +132,7 @@ std::map<std::string, Json> rules_by_fault(const Json& entry) {
 TEST(Schema, KnowsEachFaultsKeys) {
   const Json& entry = schema()["properties"]["chaos"]["items"];
   const Json& alone = entry["properties"]["one_of"]["items"];
-  const Keys timing = {"at",    "after", "ends_after", "every",    "gap",     "from",
+  const Keys timing = {"occurrence", "at",    "after", "ends_after", "every",    "gap",     "from",
                        "until", "id",    "keep",       "optional", "persists"};
   const auto rules = rules_by_fault(entry);
   const auto rules_alone = rules_by_fault(alone);

@@ -26,6 +26,11 @@ function summary() {
       result.unknown > 0 && ` ${plural(result.unknown, "run")} undecided.`,
       data.extent ? ` ${data.extent}.` : !result.complete && " Some runs are missing.",
     ),
+    result.scenarios.flatMap((scenario) =>
+      scenario.unsatisfied_assertions.map((name) =>
+        element("p", { class: "message" }, `No run of ${scenario.name} satisfied the assertion “${name}”.`),
+      ),
+    ),
     result.stragglers.map((straggler) => [
       element("p", { class: "message" }, `Not finished: ${straggler.message}.`),
       command(straggler.command, "Replay:"),

@@ -47,10 +47,11 @@ enum class Happens : std::uint8_t {
   kFail,
   kInfo,
   kChanged,  // a described field of a server
+  kLogs,     // A real program logs a line. The name is a part of that line.
 };
 inline constexpr std::string_view kHappensWords[] = {
     "sent",   "delivered", "fired", "fault", "over",   "becomes",
-    "invoke", "ok",        "fail",  "info",  "changed"};
+    "invoke", "ok",        "fail",  "info",  "changed", "logs"};
 /// Of the workload's functions: any of them.
 inline constexpr std::string_view kAnyOperation = "operation";
 

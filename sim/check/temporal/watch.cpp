@@ -22,6 +22,12 @@ std::string without_numbers(std::string_view text) {
   return out;
 }
 
+/// An empty text stands for any line that a server's own program logs.
+bool is_wanted_line(std::string_view text, const Happening& line, std::size_t servers) {
+  if (!text.empty()) return line.name.find(text) != line.name.npos;
+  return line.nodes[0].value <= servers && !line.name.starts_with("seedbed: ");
+}
+
 template <class Visit>
 void each_part(const Formula& formula, const Visit& visit) {
   visit(formula);
@@ -79,7 +85,11 @@ void Watch::happened(const Happening& happening) {
   for (Flag& flag : flags_) {
     const Formula& atom = *flag.atom;
     if (atom.happens != happening.what) continue;
-    if (atom.word != happening.name && atom.word != kAnyOperation) continue;
+    if (atom.happens == Happens::kLogs) {
+      if (!is_wanted_line(atom.word, happening, is_up_.size())) continue;
+    } else if (atom.word != happening.name && atom.word != kAnyOperation) {
+      continue;
+    }
     if (!has_direction_of(atom, happening)) continue;
     flag.up = lowers_ = changed_ = true;
     who_.insert(who_.end(), happening.nodes, happening.nodes + happening.count);

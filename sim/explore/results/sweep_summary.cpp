@@ -48,6 +48,7 @@ void SweepSummary::add_details(const RunRow& row) {
     all.servers[i] += servers[i];
   }
   all.gaps.insert(row.details.gaps.begin(), row.details.gaps.end());
+  for (const auto& [goal, is_met] : row.details.goals) all.goals[goal] |= is_met;
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;

@@ -92,6 +92,10 @@ class SweepSummary {
   /// The sorted gaps that any run has touched: of one scenario, and of all.
   std::vector<external::Gap> gaps(std::uint32_t scenario) const;
   std::vector<external::Gap> gaps() const;
+  /// The assertions that some run must satisfy, and whether one has.
+  const std::map<std::string, bool>& goals(std::uint32_t scenario) const {
+    return details_[scenario].goals;
+  }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -113,6 +117,7 @@ class SweepSummary {
     std::vector<ServerTally> servers;
     std::set<external::Gap> gaps;
     std::set<std::uint64_t> applied_entries;
+    std::map<std::string, bool> goals;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;
   };

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/scenario/yaml/scenario_lines.h"
+#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -117,6 +118,9 @@ std::vector<ListedOperation> operations_of(const Run& run) {
                       texts ? std::string(op.asked) : std::string(), sagas});
   }
   for (const auto& [id, server] : run.directed_operations()) listed[id].server = server;
+  if (detail::runs_commands(workload)) {  // The other commands run by themselves.
+    std::erase_if(listed, [](const auto& op) { return op.function != detail::kRunFunction; });
+  }
   return listed;
 }
 

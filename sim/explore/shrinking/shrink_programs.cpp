@@ -119,7 +119,9 @@ class ProgramShrinker {
   void fewer_clients() {
     if (!scenario_->workload) return;
     std::vector<YamlNode> candidates;
-    for (std::uint32_t clients = 1; clients < scenario_->workload->clients; clients *= 2) {
+    const std::uint32_t now =
+        std::max(scenario_->workload->clients, scenario_->workload->concurrency);
+    for (std::uint32_t clients = 1; clients < now; clients *= 2) {
       candidates.push_back(with_workload("clients", fmt::format("{}", clients)));
     }
     adopt(candidates);

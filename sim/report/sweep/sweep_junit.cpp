@@ -106,6 +106,11 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
   const SweptScenario& swept = summary.scenarios()[scenario];
   Suite suite;
   add_failures(report, scenario, suite);
+  for (const std::string& goal : unmet_goals(report, scenario)) {
+    ++suite.failures;
+    add_case(suite, swept.name, goal,
+             outcome("failure", "sometimes", "no run satisfied this assertion", ""));
+  }
   const std::string name = swept.expect_violates.empty()
                                ? "every seed ends as expected"
                                : "some seed violates " + swept.expect_violates;

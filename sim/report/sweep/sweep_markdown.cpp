@@ -125,6 +125,12 @@ std::string page(const SweepReport& report, std::size_t most) {
       "| verdict |\n|---|--:|--:|--:|--:|---|\n{}",
       name_of(verdict_of(report)), unfinished_markdown(report, part),
       first_lines(scenarios, part, "| "));
+  std::vector<std::string> unmet;
+  for (const std::string& line : unmet_goal_lines(report)) {
+    unmet.push_back(fmt::format("| {} |\n", markdown_cell(line)));
+  }
+  if (!unmet.empty())
+    text += "\n| failure of the sweep |\n|---|\n" + first_lines(unmet, part, "| ");
   std::vector<std::string> groups;
   std::vector<std::string> commands;
   for (const FailureGroup* group : summary.groups()) {

@@ -128,8 +128,35 @@ std::string utf8(std::string_view text) {
   return Json::parse(quoted).get<std::string>();
 }
 
+std::vector<std::string> unmet_goals(const SweepReport& report, std::uint32_t scenario) {
+  const SweepSummary& summary = *report.summary;
+  std::vector<std::string> unmet;
+  if (summary.verdict(scenario) != Verdict::kPass || report.header->shard.count > 1 ||
+      report.interrupted || !summary.scenarios()[scenario].expect_violates.empty()) {
+    return unmet;
+  }
+  for (const auto& [goal, is_met] : summary.goals(scenario)) {
+    if (!is_met) unmet.push_back(goal);
+  }
+  return unmet;
+}
+
+std::vector<std::string> unmet_goal_lines(const SweepReport& report) {
+  std::vector<std::string> lines;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    for (const std::string& goal : unmet_goals(report, i)) {
+      lines.push_back(fmt::format("no run{} satisfied the assertion '{}'",
+                                  of_scenario(report, RunRow{.job = {0, i}}), goal));
+    }
+  }
+  return lines;
+}
+
 Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scenario) {
   const SweepSummary& summary = *report.summary;
+  if (!(scenario ? unmet_goals(report, *scenario) : unmet_goal_lines(report)).empty()) {
+    return Verdict::kFail;
+  }
   const bool cut_short =
       report.interrupted && report.bounded && summary.total().runs < report.total;
   return worse(scenario ? summary.verdict(*scenario) : summary.verdict(),
@@ -189,10 +216,18 @@ std::string checks_text(const std::vector<CheckCoverage>& checks) {
 }
 
 std::string servers_text(const std::vector<ServerTally>& servers) {
+  // Only adapters count their requests.
+  const bool has_requests = std::ranges::any_of(servers, &ServerTally::requests);
   std::string text;
   for (const ServerTally& s : servers) {
-    text += fmt::format("server {}: served {} of {}; {}", s.name, grouped(s.served),
-                        count_of(s.requests, "request"), count_of(s.exits, "exit"));
+    if (has_requests) {
+      text += fmt::format("server {}: served {} of {}; {}", s.name, grouped(s.served),
+                          count_of(s.requests, "request"), count_of(s.exits, "exit"));
+    } else if (s.exits + s.fatal_signals + s.runs_down > 0) {
+      text += fmt::format("server {}: {}", s.name, count_of(s.exits, "exit"));
+    } else {
+      continue;
+    }
     if (s.fatal_signals > 0) text += "; " + count_of(s.fatal_signals, "fatal signal");
     if (s.runs_down > 0) {
       text += fmt::format("; down after {} of {}", grouped(s.runs_down), count_of(s.runs, "run"));
@@ -237,6 +272,7 @@ std::string sweep_json(const SweepReport& report) {
          {"checks", checks_json(report.summary->checks(i))},
          {"servers", server_tallies_json(report.summary->servers(i))},
          {"gaps", gap_list_json(report.summary->gaps(i))},
+         {"unsatisfied_assertions", unmet_goals(report, i)},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
   json["checks"] = checks_json(report.summary->checks());
@@ -272,7 +308,7 @@ std::string sweep_json(const SweepReport& report) {
 
 int exit_code_of(const SweepReport& report) {
   if (report.interrupted) return kInterrupted;
-  switch (report.summary->verdict()) {
+  switch (verdict_of(report)) {
     case Verdict::kPass: return kAsExpected;
     case Verdict::kFail: return kNotAsExpected;
     case Verdict::kUnknown: break;

@@ -68,6 +68,12 @@ std::string sweep_markdown(const SweepReport& report);
 std::string markdown_to_add(const std::string& path, const SweepReport& report);
 
 /// The contract's: 0, 1, 3 or 130.
+/// Returns the assertions that no run has satisfied although one must, if the scenario fails for
+/// that reason alone. A part of a sweep cannot tell, so only its merge does.
+std::vector<std::string> unmet_goals(const SweepReport& report, std::uint32_t scenario);
+/// "no run satisfied the assertion 'X'", for each of those of all scenarios.
+std::vector<std::string> unmet_goal_lines(const SweepReport& report);
+
 int exit_code_of(const SweepReport& report);
 
 }  // namespace seedbed::host

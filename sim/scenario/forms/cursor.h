@@ -22,6 +22,7 @@ struct ReadContext {
   std::string directory;  // of the scenario's file: files that it names are relative to it
   std::vector<std::string> data_files = {};  // that were read, in this order
   std::string protocol = {};                 // Selects the aliases of the keys under `with:`.
+  std::string project = {};                  // `with.project`, or else `directory`.
 };
 
 class Cursor {
@@ -31,7 +32,15 @@ class Cursor {
   const YamlNode& node() const { return *node_; }
   const std::string& path() const { return path_; }
   Errors& errors() const { return context_->errors; }
-  const std::string& directory() const { return context_->directory; }
+  const std::string& directory() const {
+    return is_in_project_ ? context_->project : context_->directory;
+  }
+  /// The same cursor, at and below which the names of files are relative to the project.
+  Cursor in_project() const {
+    Cursor moved = *this;
+    moved.is_in_project_ = true;
+    return moved;
+  }
   void note_data_file(const std::string& path) const { context_->data_files.push_back(path); }
 
   /// A complaint about the value here; about its key; about a key that is not here but should be.
@@ -59,12 +68,16 @@ class Cursor {
 
  private:
   Cursor(const YamlNode& node, const Cursor& parent, std::string path)
-      : node_(&node), context_(parent.context_), path_(std::move(path)) {}
+      : node_(&node),
+        context_(parent.context_),
+        path_(std::move(path)),
+        is_in_project_(parent.is_in_project_) {}
   void wrong_kind(std::string_view wanted) const;
 
   const YamlNode* node_;
   ReadContext* context_;
   std::string path_;
+  bool is_in_project_ = false;
 };
 
 }  // namespace seedbed

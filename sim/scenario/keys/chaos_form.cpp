@@ -22,6 +22,27 @@ constexpr Choice<Kept> kKept[] = {
     {"two_thirds", Kept::kTwoThirds, "more than two thirds of the servers stay up and are honest"},
 };
 
+/// "3", or "1..20".
+struct OccurrenceForm {
+  static constexpr IntegerForm kNumber{1, 1'000'000};
+  static constexpr UnitForm kRange = {"a range of occurrences", "1..20", "^[0-9]+\\.\\.[0-9]+$",
+                                      "1..20"};
+
+  void read(const Cursor& at, Range<std::int64_t>& out) const {
+    const auto text = at.scalar("a number, or a range such as 1..20");
+    if (!text) return;
+    const std::size_t dots = text->find("..");
+    const auto least = parse_integer(text->substr(0, dots), kNumber.min, kNumber.max);
+    if (!least.value) return at.error(least.error);
+    const auto most = dots == text->npos
+                          ? least
+                          : parse_integer(text->substr(dots + 2), *least.value, kNumber.max);
+    if (!most.value) return at.error(most.error);
+    out = {*least.value, *most.value};
+  }
+  Shape shape() const { return Shape::either({kNumber.shape(), shape_of(kRange)}); }
+};
+
 struct Timing {
   std::optional<Range<Duration>> at;
   std::optional<Range<Duration>> every;
@@ -29,6 +50,7 @@ struct Timing {
   std::optional<Range<Duration>> gap;
   std::optional<Latency> gap_law;
   std::string after;
+  std::optional<Range<std::int64_t>> occurrence;
   std::string ends_after;
   std::optional<Duration> from;
   std::optional<Duration> until;
@@ -51,6 +73,10 @@ void fields(F& f, Timing& timing) {
     "holds; with `every`, it fires when the condition next holds after each interval. `it` selects "
     "the server that met the condition",
     TextForm{true});
+  f("occurrence", timing.occurrence,
+    "with `after`: how often the condition must hold before the fault fires; a range is sampled "
+    "for each firing (default: 1)",
+    OccurrenceForm{});
   f("ends_after", timing.ends_after, "condition that ends the fault early", TextForm{true});
   f("from", timing.from, "with `every` or `gap`: start of the period in which the fault repeats");
   f("until", timing.until, "with `every` or `gap`: end of that period (exclusive)");
@@ -166,6 +192,10 @@ struct EntryForm {
     if (timing.every && repeats) out.every = *timing.every;
     out.every_law = timing.every_law;
     out.after = timing.after;
+    out.occurrence = timing.occurrence.value_or(out.occurrence);
+    if (timing.occurrence && at.node().find("after") == nullptr) {
+      at.nearest("occurrence").key_error("requires `after`");
+    }
     out.ends_after = timing.ends_after;
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;

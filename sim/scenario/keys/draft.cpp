@@ -10,6 +10,7 @@
 #include "sim/scenario/keys/compare_form.h"
 #include "sim/scenario/keys/decisions_form.h"
 #include "sim/scenario/keys/exhaust_form.h"
+#include "sim/scenario/keys/groups_form.h"
 #include "sim/scenario/keys/lost_writes_form.h"
 #include "sim/scenario/keys/progress_form.h"
 #include "sim/scenario/keys/promise_form.h"
@@ -70,6 +71,7 @@ Who who_of(const Draft& draft) {
   }
   who.spares = draft.scenario.spares;
   who.first_node = draft.scenario.first_node;
+  who.host_names = draft.scenario.host_names;
   if (topology.regions != nullptr) who.regions = topology.regions->places;
   who.clients = draft.workload ? draft.workload->clients : 0;
   who.protocol = draft.scenario.protocol;
@@ -85,23 +87,6 @@ constexpr Choice<std::uint32_t> kFirstNodes[] = {
     {"n0", 0, "servers are n0, n1, ..., as in Maelstrom"},
     {"n1", 1, "servers are n1, n2, ..."},
 };
-
-/// `role:` of a group has one word so far, so nothing stores it.
-enum class NodeRole : std::uint8_t { kServer };
-constexpr Choice<NodeRole> kNodeRoles[] = {
-    {"server", NodeRole::kServer, "the protocol's servers"},
-};
-
-template <class F>
-void fields(F& f, NodeGroup& group) {
-  NodeRole role = NodeRole::kServer;
-  if (group.count == 0) group.count = 1;
-  f("name", group.name, "name of the group, for use in selectors",
-    NameForm{"-_", false, false, "a group name"}, Need::kRequired);
-  f("count", group.count, "number of nodes", IntegerForm{1, kMostServers});
-  f("role", role, "role of the nodes; currently every protocol has only one",
-    ChoiceForm<NodeRole>{kNodeRoles, "role"});
-}
 
 /// The keys that determine the verdict of a run.
 template <class F>
@@ -150,9 +135,8 @@ void fields(F& f, Draft& d) {
   f("nodes", d.nodes, "number of servers, named n1, n2, ...", IntegerForm{1, kMostServers});
   f("first_node", s.first_node, "name of the first server (default: n1)",
     ChoiceForm<std::uint32_t>{kFirstNodes, "name"});
-  f("groups", d.groups, "named groups of servers; an alternative to `nodes`",
-    ListForm<MapForm<NodeGroup>>{
-        "a list of groups", {"a group, such as { name: east, count: 3 }"}, 1});
+  f("groups", d, "named groups of servers, or an application's services; an alternative to `nodes`",
+    detail::GroupsForm{});
   f("spares", s.spares,
     "number of spare servers that can join later; they are numbered after `nodes`",
     IntegerForm{0, kMostServers});

@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/chaos/common_fields.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/latency_form.h"
 
 namespace seedbed {
@@ -14,7 +15,7 @@ namespace {
 
 // The keys of an entry that say when; a fault has none of these names.
 constexpr std::string_view kTiming[] = {"at",    "after", "every",  "gap",       "from",
-                                        "until", "id",    "one_of", "ends_after"};
+                                        "until", "id",    "one_of", "ends_after", "occurrence"};
 
 constexpr Choice<bool> kEverything[] = {{"all", true, "every active fault"}};
 
@@ -126,6 +127,8 @@ struct FieldVisitor {
   void operator()(Range<std::int64_t> Fault::*m) const { take(fault.*m, DriftRangeForm{}); }
   void operator()(Duration Fault::*m) const { take(fault.*m, DurationForm{}); }
   void operator()(std::string Fault::*m) const { take(fault.*m, TextForm{true}); }
+  void operator()(CommandLine Fault::*m) const { take(fault.*m, WordsForm{}); }
+  void operator()(TextMap Fault::*m) const { take(fault.*m, VariablesForm{}); }
   void operator()(bool Fault::*m) const { take(fault.*m, ChoiceForm<bool>{kEverything}); }
 };
 
@@ -274,6 +277,9 @@ void read_fault(Reader& reader, const Who& who, Fault& out) {
   if (joins) who.named = known.named;
   if (joins) check_joiners(at.nearest(faults::kJoin.name), out.who, who);
   if (meant.fault == &faults::kBetray) check_way(at, out, who);
+  if (out.info->needs_servers && who.protocol != nullptr && !who.protocol->tolerates(*out.info)) {
+    at.nearest(meant.name()).key_error("requires `protocol: servers`");
+  }
   if (good) reader.finish(written, keys_of_entries());
 }
 

@@ -145,6 +145,40 @@ Shape shape_of_words(const Parameter& parameter) {
   return Shape::either({TextForm{true}.shape(), kListOfWords.shape()});
 }
 
+static Parameter parameter_of(WordList list) {
+  const auto bound = static_cast<std::int64_t>(list);
+  return {"", "", ValueKind::kCommand, {}, {bound, bound}};
+}
+
+void WordsForm::read(const Cursor& at, CommandLine& out) const {
+  Value value;
+  read_words(parameter_of(list), at.in_project(), value);
+  out = {value.lo};
+}
+Shape WordsForm::shape() const { return shape_of_words(parameter_of(list)); }
+
+void VariablesForm::read(const Cursor& at, TextMap& out) const {
+  if (!at.node().is_list() && !at.expect_map("a map from names to strings")) return;
+  std::vector<std::string> words;
+  for (std::size_t i = 0; i < at.node().children.size(); ++i) {
+    const Cursor entry = at.node().is_list() ? at.item(i) : at.child(at.node().children[i]);
+    std::string name = entry.node().key, value;
+    TextForm{}.read(entry, value);
+    if (const std::size_t equals = value.find('='); at.node().is_list() && equals != value.npos) {
+      name = value.substr(0, equals);
+      value.erase(0, equals + 1);
+    }
+    if ((name.empty() || name.find('=') != name.npos) && at.errors().clean(entry.path())) {
+      entry.error(at.node().is_list() ? "expected NAME=VALUE" : "expected a name without '='");
+    }
+    words.insert(words.end(), {name, value});
+  }
+  out.number = keep_command(std::move(words)).number;
+}
+Shape VariablesForm::shape() const {
+  return Shape::either({{.kind = Shape::Kind::kMap, .open = true}, kListOfWords.shape()});
+}
+
 Value folder_of_document(const Cursor& at) { return folder_value(at.directory()); }
 
 }  // namespace seedbed

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/base/parameters.h"
+#include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/forms/forms.h"
 
@@ -10,6 +11,19 @@ namespace seedbed {
 /// Reads a parameter of any kind in word_list.h.
 void read_words(const Parameter& parameter, const Cursor& at, Value& out);
 Shape shape_of_words(const Parameter& parameter);
+/// The same as a form. Files are relative to the project.
+struct WordsForm {
+  WordList list = WordList::kCommand;
+  void read(const Cursor& at, CommandLine& out) const;
+  Shape shape() const;
+};
+
+/// Environment variables: a map, or a list of NAME=VALUE.
+struct VariablesForm {
+  void read(const Cursor& at, TextMap& out) const;
+  Shape shape() const;
+};
+
 /// The value that names the folder of the document that holds `at`.
 Value folder_of_document(const Cursor& at);
 

@@ -235,6 +235,7 @@ class FormulaParser {
 
   Formula happening(Happens happens) {
     const Token name = tokens_.take();
+    if (happens == Happens::kLogs) return log_line(name);
     const bool is_fault = happens == Happens::kFault || happens == Happens::kOver;
     const std::string_view word =
         is_fault ? Aliases().name("chaos", name.text, Spelling::kReleased) : name.text;
@@ -247,6 +248,17 @@ class FormulaParser {
           name, fmt::format("expected {}, got {}{}", noun, found, suggestion(name.text, known)));
     }
     return {.kind = Formula::Kind::kHappens, .happens = happens, .word = std::string(word)};
+  }
+
+  Formula log_line(const Token& text) const {
+    if (!words_.has_logs) {
+      Tokens::complain(text, fmt::format("{} has no logs; only real programs do", words_.protocol));
+    }
+    if (text.kind != Token::Kind::kText) {
+      Tokens::complain(text, "expected a part of a log line in quotes, as in logs \"charged\"");
+    }
+    return {
+        .kind = Formula::Kind::kHappens, .happens = Happens::kLogs, .word = std::string(text.text)};
   }
 
   std::pair<std::string, std::vector<std::string_view>> names_of(Happens happens) const {
@@ -406,6 +418,7 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
 PropertyWords words_of_properties(const Protocol& protocol) {
   PropertyWords words;
   words.protocol = protocol.name;
+  words.has_logs = protocol.real_programs;
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   std::vector<Value> defaults;
   for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);

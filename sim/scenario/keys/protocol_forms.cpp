@@ -209,6 +209,11 @@ struct CheckNameForm {
   void read(const Cursor& at, std::string& out) const {
     if (judged.protocol == nullptr) return;
     const std::string& name = at.node().text;
+    const auto is_property = [&](const temporal::Property& p) { return p.name == name; };
+    if (built_in && std::ranges::none_of(properties, is_property) &&
+        detail::may_name_own_test(judged, name)) {
+      return TextForm{true}.read(at, out);
+    }
     const auto& invariants = judged.protocol->invariants;
     const bool own = std::any_of(invariants.begin(), invariants.end(),
                                  [&](const InvariantInfo& i) { return i.name == name; });
@@ -278,6 +283,16 @@ void fault_point_fields(F& f, FaultPointConfig& points, const Protocol* protocol
 constexpr Word kPass[] = {{"pass", "no check fails"}};
 
 }  // namespace
+
+/// A name that resembles that of a known check is taken for a misspelling.
+bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
+  if (judged.protocol == nullptr || judged.protocol->network_servers == nullptr) return false;
+  std::vector<std::string_view> known;
+  for (const Word& word : check_words(judged, true)) known.push_back(word.name);
+  return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&
+         (nearest(name, known).empty() || name.find_first_of(" .") != name.npos ||
+          (judged.workload != nullptr && judged.workload->runs_commands));
+}
 
 void PluginForm::read(const Cursor& at, std::string& out) const {
   std::string file;

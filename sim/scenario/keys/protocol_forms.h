@@ -73,6 +73,11 @@ struct Judged {
   std::vector<const Workload*> workloads() const;
 };
 
+namespace detail {
+/// Whether the name may be that of an assertion or a test command, which only a run can tell.
+bool may_name_own_test(const Judged& judged, std::string_view name);
+}  // namespace detail
+
 /// `check:`: invariants of the protocol, and the checks of the workload; and properties of the
 /// scenario's own, which leave it to the names beside them whether only those are asked.
 struct CheckForm {

@@ -12,6 +12,7 @@
 #include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
 #include "sim/scenario/forms/forms.h"
+#include "sim/scenario/keys/application_rules.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
@@ -403,6 +404,8 @@ void check_expectation(const Cursor& root, const Scenario& s) {
     if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;
     if (std::ranges::count(kServerChecks, name, &ServerCheck::name) > 0) continue;
     if (name == kRecoveryCheck && s.protocol != nullptr && is_audited(s)) continue;
+    const Judged judged{s.protocol, s.workload ? s.workload->kind : nullptr};
+    if (detail::may_name_own_test(judged, name)) continue;
     const bool own = std::any_of(s.properties.begin(), s.properties.end(),
                                  [&](const auto& property) { return property.name == name; });
     if (!own && !s.names(name)) {
@@ -455,6 +458,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_workload(root, draft);
   choose_for_programs(root, draft.scenario);
   choose_for_servers(root, draft.scenario);
+  detail::settle_application(root, draft);
   choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);

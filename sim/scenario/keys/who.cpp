@@ -2,6 +2,7 @@
 #include "sim/world/network.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <limits>
@@ -61,7 +62,8 @@ std::optional<std::uint32_t> numbered(std::string_view name, char prefix) {
 
 std::string everybody(const Who& who) {
   std::string text = who.names()({1});
-  if (who.servers() > 1) text += " to " + who.names()({who.servers()});
+  if (who.host_names) text = fmt::to_string(fmt::join(who.host_names.words(), ", "));
+  else if (who.servers() > 1) text += " to " + who.names()({who.servers()});
   if (who.clients == 1) text += ", c1";
   if (who.clients > 1) text += fmt::format(", c1 to c{}", who.clients);
   return text;
@@ -70,7 +72,9 @@ std::string everybody(const Who& who) {
 /// What may be said beside n1 and c1.
 std::vector<std::string_view> words_for(const Who& who, bool nodes_only) {
   std::vector<std::string_view> words;
-  for (const NodeGroup& g : who.groups) words.push_back(g.name);
+  for (const NodeGroup& g : who.groups) {
+    if (!who.host_names || g.count > 1) words.push_back(g.name);  // Host names are listed anyway.
+  }
   for (const Regions::Place& r : who.regions) words.push_back(r.name);
   if (nodes_only) return words;
   if (who.protocol != nullptr) {
@@ -117,6 +121,10 @@ Named add_named(const Cursor& at, std::string_view name, const Who& who, std::ve
     if (r.name == name) return add(first, r.nodes);
     first += r.nodes;
   }
+  const std::vector<std::string>& hosts = who.host_names.words();
+  if (const auto host = std::ranges::find(hosts, name); host != hosts.end()) {
+    return add(static_cast<std::uint32_t>(host - hosts.begin()) + 1, 1);
+  }
   if (name == "clients" && who.clients > 0) return add(who.servers() + 1, who.clients);
   return Named::kNo;
 }
@@ -125,7 +133,9 @@ void unknown_name(const Cursor& at, std::string_view name, const Who& who, bool 
   if (!who.certain) return;
   const std::vector<std::string_view> words = words_for(who, nodes_only);
   const std::string others = words.empty() ? "" : ", " + listed(words);
-  const std::string hint = suggestion(name, words);
+  std::vector<std::string_view> all(who.host_names.words().begin(), who.host_names.words().end());
+  all.insert(all.begin(), words.begin(), words.end());
+  const std::string hint = suggestion(name, all);
   const bool near = hint.starts_with("; did");
   at.error(fmt::format("unknown node, group or {} {}{}", nodes_only ? "region" : "role",
                        in_quotes(name),

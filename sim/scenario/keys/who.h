@@ -37,6 +37,7 @@ struct Who {
   /// The entry that is being read has an `after`, so `it` means a server.
   mutable bool has_subject = false;
   std::uint32_t first_node = 1;
+  CommandLine host_names = {};  // As in Scenario.
 
   std::uint32_t servers() const { return nodes + spares; }
   NodeNames names() const { return {servers(), first_node}; }

@@ -5,8 +5,11 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/protocol_forms.h"
+#include "sim/scenario/keys/service_forms.h"
 #include "sim/scenario/keys/services_form.h"
+#include "sim/scenario/keys/suite_form.h"
 #include "sim/scenario/keys/workflow_form.h"
 #include "sim/workload/workload.h"
 
@@ -107,6 +110,10 @@ struct WorkloadFieldVisitor {
       f(field.name, out, field.about, WorkflowForm{});
     } else if constexpr (std::same_as<T, std::shared_ptr<const calls::ServiceGraph>>) {
       f(field.name, out, field.about, ServicesForm{});
+    } else if constexpr (std::same_as<T, std::shared_ptr<const detail::TestSuite>>) {
+      f(field.name, out, field.about, detail::SuiteForm{});
+    } else if constexpr (std::same_as<T, CommandLine>) {
+      f(field.name, out, field.about, WordsForm{});
     } else if constexpr (std::same_as<T, WorkloadConfig>) {
       f(field.name, out, field.about, DistributionForm{});
     } else {
@@ -148,6 +155,12 @@ void workload_fields(F& f, WorkloadConfig& config, const Workload* kind) {
     "with `rate`: rate of the first client as a multiple of each other client's rate (default: 1)",
     IntegerForm{1, 1'000'000});
   f("think", config.think, "without `rate`: think time after each response (default: 0s)");
+  // A plugin's workload may have a setting of this name.
+  if (kind == nullptr || std::ranges::count(kind->parameters, "servers", &Parameter::name) == 0) {
+    f("servers", config.server_names,
+      "with real servers: the services or servers that clients call (default: all)",
+      detail::NamesForm{});
+  }
   own_fields(f, config, kind);
   f("operations", config,
     "maximum number of operations, or a list of scripted operations to run instead of random ones",

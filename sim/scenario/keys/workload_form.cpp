@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/base/text.h"
+#include "sim/scenario/keys/application_rules.h"
 #include "sim/scenario/keys/workload_fields.h"
 
 namespace seedbed {
@@ -275,6 +276,7 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
+  if (kind->runs_commands) detail::settle_commands(at, out);
   const std::vector<std::string_view> known = reader.known();
   const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
   if (std::ranges::all_of(at.node().children, is_known)) return;
@@ -361,7 +363,7 @@ void check_listed(const Cursor& workload, const WorkloadConfig& config, Time end
   for (const FieldShape& field : keys_of(*config.kind)) {
     const std::string_view key = field.name;
     const bool counts = key == "clients" || key == "timeout" || key == "retry" ||
-                        key == "operations" ||
+                        key == "operations" || key == "servers" ||
                         std::find(lasting.begin(), lasting.end(), key) != lasting.end();
     const Cursor at = workload.nearest(key);
     if (!counts && &at.node() != &workload.node()) {

@@ -89,6 +89,18 @@ struct FieldText {
     const bool is_directed = m == &Fault::only && fault.direction != detail::Direction::kAny;
     return text_to_line(is_directed ? only_text(fault) : fault.*m);
   }
+  std::string operator()(CommandLine Fault::*m) const {
+    std::vector<std::string> words;
+    for (const std::string& word : (fault.*m).words()) words.push_back(text_to_line(word));
+    return words.empty() ? "" : fmt::format("[{}]", fmt::join(words, ", "));
+  }
+  std::string operator()(TextMap Fault::*m) const {
+    std::vector<std::string> entries;
+    for (const auto& [key, value] : (fault.*m).entries()) {
+      entries.push_back(text_to_line(key) + ": " + text_to_line(value));
+    }
+    return entries.empty() ? "" : fmt::format("{{ {} }}", fmt::join(entries, ", "));
+  }
   std::string operator()(bool Fault::*) const { return "all"; }
   std::string operator()(std::optional<Range<Duration>> Fault::*m) const {
     return fault.*m ? text_of(*(fault.*m)) : "";

@@ -1,4 +1,4 @@
-// seedbed new node and seedbed new server: create a starter program and its scenario.
+// seedbed new node, new server and new app: create a starter program and its scenario.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -149,22 +149,53 @@ static int copy_server(const fs::path& folder, const std::vector<NewFile>& files
   return kAsExpected;
 }
 
-static int new_server(const NewServerOptions& options) {
+/// `kind` is the subcommand.
+static fs::path folder_for(std::string_view kind, const NewServerOptions& options) {
   constexpr std::string_view kNameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-";
   const std::string& name = options.name;
   if (name.find_first_not_of(kNameCharacters) != name.npos || name.empty() || name[0] < 'a') {
     throw BadInput(fmt::format(
-        "new server: expected a name of a-z, 0-9, _ and - that starts with a letter, got '{}'",
+        "new {}: expected a name of a-z, 0-9, _ and - that starts with a letter, got '{}'", kind,
         shown(name)));
   }
-  const fs::path folder = options.folder.empty() ? name : options.folder;
-  if (options.like) return copy_server(folder, files_like(*options.like, name));
-  std::vector<NewFile> files = templates_in("server/");
+  return options.folder.empty() ? name : options.folder;
+}
+
+static std::vector<NewFile> named_templates_in(std::string_view folder, const std::string& name) {
+  std::vector<NewFile> files = templates_in(folder);
   for (NewFile& file : files) {
     fill_in(file.text, "@name@", text_to_line(name));
     fill_in(file.text, "@start@", tomorrow());
   }
-  std::string text = write_new(folder, with_ci_jobs(folder, files));
+  return files;
+}
+
+static int new_app(const NewServerOptions& options) {
+  const fs::path folder = folder_for("app", options);
+  std::vector<NewFile> files = with_ci_jobs(folder, named_templates_in("app/", options.name));
+  for (NewFile& file : files) {
+    fill_in(file.text, "sweep scenario.yaml --seeds", "sweep scenario.yaml --swarm --seeds");
+  }
+  print_wrapped(
+      stdout, write_new(folder, files) +
+                  fmt::format("\nThe shop passes as it is, and loses an order without its outbox:\n"
+                              "  {0} run {1}\n"
+                              "  {0} run {1} --set with.env.OUTBOX=off\n\n"
+                              "To test your own application:\n"
+                              "  1. In scenario.yaml, list its services under `groups`.\n"
+                              "  2. In tests/, call it and check it, in any language.\n"
+                              "  3. Try many seeds, with random faults:\n"
+                              "  {0} sweep {1} --swarm --seeds 1..10\n",
+                              shell_quoted(program_called()),
+                              shell_quoted((folder / "scenario.yaml").string())));
+  return kAsExpected;
+}
+
+static int new_server(const NewServerOptions& options) {
+  const fs::path folder = folder_for("server", options);
+  if (options.like) return copy_server(folder, files_like(*options.like, options.name));
+  std::string text =
+      write_new(folder, with_ci_jobs(folder, named_templates_in("server/", options.name)));
   text += fmt::format(
       "\nThe scenario passes as it is, and fails if the server does not sync its log:\n"
       "  {0} run {1}\n"
@@ -186,8 +217,8 @@ void add_new_command(CLI::App& app, int& exit_code) {
   command->callback([command] {
     if (command->get_subcommands().empty()) {
       throw BadInput(
-          "new: expected 'seedbed new protocol NAME', 'seedbed new node' or 'seedbed new server "
-          "NAME'");
+          "new: expected 'seedbed new protocol NAME', 'seedbed new node', 'seedbed new server "
+          "NAME' or 'seedbed new app'");
     }
   });
   add_new_protocol_command(*command, exit_code);
@@ -205,6 +236,12 @@ void add_new_command(CLI::App& app, int& exit_code) {
       ->add_option("--like", server_options.like,
                    "copy the test of an included system, such as etcd, postgres or zookeeper")
       ->type_name("SYSTEM");
+  auto [application, app_options] =
+      add_command(*command, "app", "Create a small application of two services, and its tests",
+                  new_app, exit_code);
+  application->add_option("name", app_options.name, "name of the application (default: shop)");
+  application->add_option("folder", app_options.folder, "output directory (default: the name)");
+  app_options.name = "shop";
 }
 
 }  // namespace seedbed::cli

@@ -137,6 +137,8 @@ void move_folder(YamlNode& with, std::string_view key, const std::string& folder
 }
 
 void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
+  // The files of services are relative to `with.project`.
+  if (origin.application && r.root.find("with") == nullptr) r.root = with(r.root, "with", "{}");
   YamlNode* with = r.root.find("with");
   for (std::size_t i = 0; with != nullptr && i < origin.parameters.size(); ++i) {
     const Parameter& parameter = origin.protocol->parameters[i];
@@ -146,6 +148,7 @@ void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
     if (holds(parameter, WordList::kHostFolder)) move_folder(*with, parameter.name, words[0], out);
     else if (command != nullptr) move_words(parameter, *command, words, out);
   }
+  if (with != nullptr && with->children.empty()) r.root = without(r.root, "with");
   if (out.empty()) return;
   if (YamlNode* network = r.root.find("network")) {
     move_files(*network, folder_of(r.file), folder_of(out));

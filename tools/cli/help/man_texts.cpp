@@ -132,6 +132,10 @@ constexpr ManText kManTexts[] = {
      "sweep to find.",
      {{{"Create the program in ./node-python", "new node --language python"},
        {"Find its bug", "sweep node-python/node.yaml --seeds 1..30"}}}},
+    {"new app",
+     "Writes a shop of two Python services, a scenario, test commands, a pytest test and CI jobs. "
+     "The shop passes as it is. Replace its services and commands with your own.",
+     {{{"Create the files in ./shop", "new app shop"}}}},
     {"new server",
      "Creates a script that starts a network server, an adapter through which clients use it, and "
      "a scenario with crashes. A small key-value server in Python stands in for yours, so the "

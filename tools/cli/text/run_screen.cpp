@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/write_audit.h"
+#include "sim/workload/workload.h"
 #include "tools/cli/text/impact_text.h"
 #include "tools/cli/text/layout.h"
 #include "tools/cli/text/run_text.h"
@@ -43,7 +44,13 @@ void lay_out_figures(const Run& run, const Result& r, Layout& layout) {
   const Impact impact = impact_of(run);
   layout.add(set_apart(load_table(impact)), Priority::kMedium);
   layout.add(set_apart(service_table(r.services)), Priority::kMedium);
-  if (!std::ranges::all_of(r.servers, [](const auto& s) { return s.is_running && s.served > 0; })) {
+  const auto is_well = [&](const ServerStatus& s) {
+    const auto& workload = run.scenario().workload;
+    const bool must_serve =
+        !workload || (!workload->kind->runs_commands && workload->servers.empty());
+    return s.has_completed || (s.is_running && (s.served > 0 || !must_serve));
+  };
+  if (!std::ranges::all_of(r.servers, is_well)) {
     layout.add(set_apart(server_table(run.world(), r.servers)), Priority::kHigh);
   }
   if (run.scenario().workload) layout.add(fmt::format("  operations  {}\n", operations_text(r)));

@@ -56,6 +56,7 @@ std::string server_table(const World& world, const std::vector<ServerStatus>& se
     const char* const state = s.is_running             ? "running"
                               : world.is_spare(s.node) ? "spare"
                               : s.is_removed           ? "removed"
+                              : s.has_completed        ? "completed"
                                                        : "down";
     lines.push_back({world.names()(s.node), state, grouped(s.starts), grouped(s.exits),
                      grouped(s.requests), grouped(s.served), time(s.first_served),

@@ -163,6 +163,9 @@ std::string totals_text(const SweepReport& report) {
   }
   text += '\n' + missing_text(report);
   if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
+  std::string unmet;
+  for (const std::string& line : unmet_goal_lines(report)) unmet += line + '\n';
+  text += wrapped(shown(unmet), screen_width(stdout));
   const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
                           : verdict == Verdict::kFail ? "FAIL"

@@ -1,0 +1,109 @@
+#include "sim/scenario/keys/service_forms.h"
+
+#include <algorithm>
+
+#include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/folders.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr ListForm<TextForm> kServiceNames = {"a list of services", {true}};
+
+constexpr Choice<Dependency::Condition> kConditions[] = {
+    {"service_started", Dependency::Condition::kStarted, "it has been started"},
+    {"service_healthy", Dependency::Condition::kHealthy, "its health check has passed"},
+    {"service_completed_successfully", Dependency::Condition::kCompleted,
+     "it has exited with code 0"}};
+constexpr ChoiceForm<Dependency::Condition> kConditionForm = {kConditions, "condition"};
+
+struct DependencyDraft {
+  Dependency::Condition condition = Dependency::Condition::kStarted;
+};
+template <class F>
+void fields(F& f, DependencyDraft& draft) {
+  f("condition", draft.condition, "what must hold", kConditionForm, Need::kRequired);
+}
+
+struct HealthTestForm {
+  void read(const Cursor& at, CommandLine& out) const {
+    const YamlNode& node = at.node();
+    const std::string kind = node.is_list() && !node.children.empty() ? node.children[0].text : "";
+    if (kind == "NONE") return;
+    if (kind == "CMD-SHELL" && node.children.size() != 2) {
+      return at.error("expected one command after CMD-SHELL");
+    }
+    if (kind == "CMD-SHELL") return WordsForm{}.read(at.item(1), out);
+    WordsForm{}.read(at, out);
+    if (kind != "CMD" || !out) return;
+    if (out.words().size() == 1) return at.error("expected a command after CMD");
+    out = keep_command({out.words().begin() + 1, out.words().end()});
+  }
+  Shape shape() const { return WordsForm{}.shape(); }
+};
+
+struct HealthCheckDraft {
+  HealthCheck check;
+  bool is_disabled = false;
+};
+template <class F>
+void fields(F& f, HealthCheckDraft& draft) {
+  constexpr std::string_view kIgnored =
+      "accepted for Compose's sake; the check repeats until it passes or the run gives up";
+  Duration period;
+  std::uint32_t retries = 0;
+  f("test", draft.check.test, "command of the check", HealthTestForm{});
+  f("interval", draft.check.interval, "longest pause between attempts (default and limit: 500ms)",
+    DurationForm{1_ms});
+  f("timeout", draft.check.timeout, "time after which an attempt is killed (default: 10s)",
+    DurationForm{1_ms});
+  f("disable", draft.is_disabled, "whether the service has no health check");
+  f("retries", retries, kIgnored, IntegerForm{0, 1'000'000});
+  f("start_period", period, kIgnored);
+  f("start_interval", period, kIgnored);
+}
+
+}  // namespace
+
+void NamesForm::read(const Cursor& at, std::vector<std::string>& out) const {
+  if (at.node().is_list()) return kServiceNames.read(at, out);
+  TextForm{true}.read(at, out.emplace_back());
+}
+Shape NamesForm::shape() const {
+  return Shape::either({TextForm{true}.shape(), kServiceNames.shape()});
+}
+
+void DependenciesForm::read(const Cursor& at, std::vector<Dependency>& out) const {
+  if (!at.node().is_map()) {
+    std::vector<std::string> names;
+    NamesForm{}.read(at, names);
+    for (std::string& name : names) out.push_back({std::move(name)});
+    return;
+  }
+  for (const YamlNode& child : at.node().children) {
+    DependencyDraft draft;
+    if (child.is_map()) MapForm<DependencyDraft>{}.read(at.child(child), draft);
+    else kConditionForm.read(at.child(child), draft.condition);
+    out.push_back({child.key, draft.condition});
+  }
+}
+Shape DependenciesForm::shape() const {
+  return Shape::either(
+      {TextForm{true}.shape(), kServiceNames.shape(), {.kind = Shape::Kind::kMap, .open = true}});
+}
+
+void HealthCheckForm::read(const Cursor& at, HealthCheck& out) const {
+  if (!at.node().is_map()) return HealthTestForm{}.read(at, out.test);
+  HealthCheckDraft draft;
+  MapForm<HealthCheckDraft>{}.read(at, draft);
+  if (draft.is_disabled) return;
+  if (at.node().find("test") == nullptr) at.missing("test", "command of the check");
+  draft.check.interval = std::min(draft.check.interval, out.interval);
+  out = draft.check;
+}
+Shape HealthCheckForm::shape() const {
+  return Shape::either({HealthTestForm{}.shape(), MapForm<HealthCheckDraft>{}.shape()});
+}
+
+}  // namespace seedbed::detail

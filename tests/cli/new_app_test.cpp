@@ -1,0 +1,59 @@
+// `new app`, and the pytest fixture that its project uses.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "tests/cli/command_line.h"
+#include "tests/support/programs.h"
+#include "tests/support/temporary_folder.h"
+
+namespace seedbed::testing {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::ContainsRegex;
+using ::testing::HasSubstr;
+
+class NewApp : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    SEEDBED_NEEDS("python3");
+    ASSERT_EQ(seedbed("new app shop " + folder_ / "shop").code, 0);
+  }
+  Outcome pytest(const std::string& options) const {
+    return shell("cd " + folder_ / "shop" + " && SEEDBED='" + binary() +
+                 "' /usr/bin/python3 -m pytest -q " + options);
+  }
+
+  TemporaryFolder folder_;
+};
+
+TEST_F(NewApp, ItsJobsSweepWithASwarm) {
+  for (const char* job : {"shop/.github/workflows/seedbed.yml", "shop/.gitlab-ci.yml"}) {
+    EXPECT_THAT(slurp(folder_ / job), HasSubstr("sweep scenario.yaml --swarm --seeds 1..10"));
+  }
+}
+
+TEST_F(NewApp, TheFixtureReportsTheSeedItsCommandAndTheLogs) {
+  if (shell("/usr/bin/python3 -c 'import pytest'").code != 0) GTEST_SKIP() << "no pytest";
+  std::ofstream(folder_ / "shop/test_more.py") << R"(
+def test_without_outbox(seedbed):
+    seedbed.sweep("scenario.yaml", seeds="4..6", settings={"with.env.OUTBOX": "off"})
+def test_with_a_typo(seedbed):
+    seedbed.sweep("scenario.yaml", settings={"durration": "9s"})
+def test_without_evidence(seedbed):
+    seedbed.sweep("scenario.yaml", seeds=1, settings={"workload.operations": 0, "chaos": []})
+)";
+  const Outcome passed = pytest("test_faults.py --seedbed-seeds 1");
+  EXPECT_THAT(passed.out, HasSubstr("1 passed"));
+  EXPECT_THAT(
+      pytest("test_more.py").out,
+      AllOf(HasSubstr("3 failed"), ContainsRegex("seed [456] fails 'eventually_charged_once"),
+            ContainsRegex("replay: .* run .*OUTBOX=off.* --seed [456]"), HasSubstr("--- api-2.log"),
+            HasSubstr("accepted order"), HasSubstr("did you mean 'duration'"),
+            HasSubstr("seed 1 is undecided in 'commands'")));
+}
+
+}  // namespace
+}  // namespace seedbed::testing

@@ -1,0 +1,27 @@
+// Compares a page's abridged output with that of real programs, which depends on the machine.
+#pragma once
+
+#include <gmock/gmock.h>
+
+#include <regex>
+#include <sstream>
+#include <string>
+
+#include "tests/cli/command_line.h"
+#include "tests/pages/page.h"
+
+namespace seedbed::testing {
+
+/// Ignores numbers, and the line breaks that depend on them.
+inline void expect_lines_of(const Command& command, const Outcome& outcome) {
+  const auto words_of = [](const std::string& text) {
+    return std::regex_replace(text, std::regex(R"([\d\s.,]|nil)"), "");
+  };
+  const std::string printed = outcome.out + outcome.err;
+  std::istringstream shown(command.output.value_or(""));
+  for (std::string line; std::getline(shown, line);) {
+    EXPECT_THAT(words_of(printed), ::testing::HasSubstr(words_of(line))) << printed;
+  }
+}
+
+}  // namespace seedbed::testing

@@ -1,0 +1,22 @@
+# Two services and the test commands in tests/. In this directory:
+#
+#   seedbed run scenario.yaml                               run one seed
+#   seedbed sweep scenario.yaml --swarm --seeds 1..10       run several, with random faults
+#   seedbed run scenario.yaml --set with.env.OUTBOX=off     lose an order
+name: @name@
+about: Every order that the shop accepts is charged exactly once.
+protocol: servers
+with:
+  env: { OUTBOX: "on" }
+  needs: { python3: apt-get install python3 }
+groups:
+  # - { name: db, like: postgres, init: schema.sql }
+  - { name: payments, command: python3 payments.py }
+  - { name: api, count: 2, command: python3 api.py, depends_on: [payments] }
+duration: 10s
+clocks: { start: @start@ }    # The date that programs see. Certificates must be valid on it.
+workload: { kind: commands, folder: tests }
+chaos:
+  - { every: 2s..3s, after: logs "accepted order", terminate: it, for: 300ms }    # kill -9
+  - { every: 2s..3s, after: logs "charged order", reset: it }    # The response is lost.
+  - { at: 7s, rolling_restart: api }    # SIGTERM, as in a deployment
