@@ -34,7 +34,7 @@ constexpr TopicInfo kTopics[] = {
      "services, Compose, depends_on, healthcheck, Antithesis, test commands, pytest, SIGTERM, "
      "graceful shutdown, upgrade, Toxiproxy",
      "An application's own services and tests run as real servers, under everyday faults.",
-     "scenarios/applications/README.md: services, test commands and assertions"},
+     "scenarios/applications/jobs/deployment.yaml: workers that lose jobs in a rolling restart"},
 };
 
 Parameters parameters_of(std::span<const Value> values) {

@@ -1,6 +1,7 @@
 // Groups of real servers as the services of an application.
 #include "sim/scenario/keys/service_catalogue.h"
 #include "tests/protocols/servers/application.h"
+#include "tests/support/paths.h"
 
 namespace seedbed::testing {
 namespace {
@@ -113,6 +114,14 @@ workload: { kind: echo, clients: 4, servers: api })");
   EXPECT_THAT(log("c1") + log("c2") + log("c3") + log("c4"),
               AllOf(HasSubstr("calls api-1"), HasSubstr("calls api-2"), Not(HasSubstr("calls db")),
                     Not(HasSubstr("calls worker"))));
+}
+
+TEST_F(AppServices, TheExampleLosesJobsUnlessItsWorkersStopGracefully) {
+  if (shell("command -v redis-server").code != 0) GTEST_SKIP() << "no redis-server";
+  const std::string command =
+      "run " + source_dir() + "/scenarios/applications/jobs/deployment.yaml";
+  EXPECT_THAT(seedbed(command), Ends(1, "never finished"));
+  EXPECT_THAT(seedbed(command + " --set with.env.GRACEFUL=yes"), Ends(0, "PASS"));
 }
 
 TEST_F(AppServices, MistakesAreRefusedByName) {
