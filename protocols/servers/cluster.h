@@ -23,7 +23,7 @@ struct Cluster {
   std::uint32_t clients = 0;
   bool has_private_addresses = false;
   bool runs_commands = false;  // The client is the machine of the test commands.
-  bool watches_logs = false;   // See Deployment.
+  bool watches_logs = false, watches_points = false;  // See Deployment.
   std::shared_ptr<const detail::Application> application = {};
 
   /// Returns null for a client, and for a server that belongs to no service.

@@ -11,6 +11,7 @@ void Host::deploy(const Deployment& deployment) {
               parameters_.addresses == Addresses::kPrivate};
   cluster_.runs_commands = deployment.workload && deployment.workload->kind->runs_commands;
   cluster_.watches_logs = deployment.watches_logs;
+  cluster_.watches_points = deployment.watches_points;
   cluster_.application = deployment.application;
 }
 

@@ -149,6 +149,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.environment = environment_of(parameters, cluster, node);
   program.directory = programs::only_word(parameters.workdir);
   program.pauses_after_log_line = cluster.watches_logs;
+  program.pauses_at_points = cluster.watches_points && is_server;
   if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
   // Without a script, Python looks for modules in the working directory, which is /data here.
   if (script_folder(command).empty()) {

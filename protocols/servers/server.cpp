@@ -77,6 +77,7 @@ ServerExit Server::exit_now(Context& ctx, std::string how) const {
 }
 
 void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
     const std::string how =

@@ -33,7 +33,8 @@ struct GracePeriodEnded {};
 
 class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded,
                                         HealthCheckDue, GracePeriodEnded, detail::StopGracefully,
-                                        detail::Upgrade, detail::LateEndOfWarmup>,
+                                        detail::Upgrade, detail::LateEndOfWarmup, programs::Reached,
+                                        detail::StallThread, detail::EndOfStall>,
                      public Host,
                      public ObservedProgram {
  public:
@@ -52,6 +53,9 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   void on(Context& ctx, const GracePeriodEnded&);
   void on(Context& ctx, const detail::Upgrade& m);
   void on(Context& ctx, const detail::LateEndOfWarmup&);
+  void on(Context&, const programs::Reached&) {}
+  void on(Context& ctx, const detail::StallThread&);
+  void on(Context& ctx, const detail::EndOfStall&);
 
   bool is_available(Time now, Duration margin) const override;
   std::string_view role() const override { return is_running() ? role_ : kDown; }

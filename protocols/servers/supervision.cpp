@@ -1,4 +1,4 @@
-// Starts a server once its dependencies allow it, and stops it.
+// Starts a server once its dependencies allow it, stalls its threads, and stops it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -110,6 +110,19 @@ void Server::on(Context& ctx, const WarmupEnded&) {
 
 void Server::on(Context& ctx, const detail::LateEndOfWarmup&) {
   if (parameters_.durable_warmup) ProgramNode(ctx)->make_durable();
+}
+
+// --- Stalls
+
+void Server::on(Context& ctx, const detail::StallThread&) {
+  ProgramNode(ctx)->stall();
+  run(ctx);
+}
+
+void Server::on(Context& ctx, const detail::EndOfStall&) {
+  run(ctx);  // This brings the clocks up to date.
+  ProgramNode(ctx)->end_stall();
+  run(ctx);
 }
 
 // --- Stopping

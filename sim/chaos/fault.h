@@ -129,7 +129,8 @@ namespace faults {
 // Nodes.
 extern const FaultInfo kCrash, kTerminate, kKill, kWipe, kPause, kSlow, kJoin, kLeave;
 // The processes and connections of real servers.
-extern const FaultInfo kStopGracefully, kRollingRestart, kResetConnections, kDropConnections;
+extern const FaultInfo kStopGracefully, kRollingRestart, kStall;
+extern const FaultInfo kResetConnections, kDropConnections;
 // Traitors.
 extern const FaultInfo kBetray;
 // Links.

@@ -26,6 +26,7 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kRollingRestart,
     &faults::kResetConnections,
     &faults::kDropConnections,
+    &faults::kStall,
     // Traitors.
     &faults::kBetray,
     // Links.

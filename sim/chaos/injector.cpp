@@ -53,7 +53,7 @@ void Injector::schedule(World& world, std::size_t index, Time due) {
 void Injector::schedule_next(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
   waits_[index] = {.since = world.now()};
-  if (!entry.after.empty() && !entry.repeats_after()) {
+  if (!entry.after.empty() && !entry.repeats_after() && !entry.at) {
     waits_[index].is_armed = firings_[index] == 0;
     return;
   }

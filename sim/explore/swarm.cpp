@@ -94,8 +94,9 @@ const Value* value_in(const VariantInfo* variant, const Parameter& parameter) {
 class SwarmBuilder {
  public:
   SwarmBuilder(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-               SwarmObjection objection)
+               SwarmObjection objection, const detail::Pilot* pilot)
       : scenario_(scenario),
+        pilot_(pilot),
         draws_(seed),
         objection_(std::move(objection)),
         nodes_(scenario.nodes),
@@ -410,7 +411,8 @@ class SwarmBuilder {
       if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
     const SwarmShape shape{nodes_, duration_,
-                           is_episode_ ? SwarmProfile::kEpisode : draw_profile(protocol(), draws_)};
+                           is_episode_ ? SwarmProfile::kEpisode : draw_profile(protocol(), draws_),
+                           pilot_};
     for (std::string& entry : draw_faults(scenario_, shape, without_, draws_)) {
       if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
       entries.push_back(std::move(entry));
@@ -443,6 +445,7 @@ class SwarmBuilder {
   }
 
   const Scenario& scenario_;
+  const detail::Pilot* pilot_;
   SwarmDraws draws_;
   SwarmObjection objection_;
   std::uint32_t nodes_;               // after the settings kept so far
@@ -458,11 +461,11 @@ class SwarmBuilder {
 }  // namespace
 
 SwarmDraw draw_swarm(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-                     const SwarmObjection& objection) {
+                     const SwarmObjection& objection, const detail::Pilot* pilot) {
   // Most seeds draw nothing that is rejected, and then the scenario is read only once.
-  SwarmDraw draw = SwarmBuilder(scenario, seed, pinned, nullptr).build();
+  SwarmDraw draw = SwarmBuilder(scenario, seed, pinned, nullptr, pilot).build();
   if (!objection || objection(draw.settings).empty()) return draw;
-  return SwarmBuilder(scenario, seed, pinned, objection).build();
+  return SwarmBuilder(scenario, seed, pinned, objection, pilot).build();
 }
 
 std::vector<Setting> swarm_settings(const Scenario& scenario, std::uint64_t seed) {

@@ -22,6 +22,10 @@
 
 namespace seedbed {
 
+namespace detail {
+struct Pilot;
+}
+
 /// What seed draws on top of `scenario`. Left alone are the workload's kind, `settle`, faults
 /// beyond the protocol's model, and where the scenario's own faults name nodes, their number. Every
 /// run gets a calm phase, in which liveness is checked.
@@ -46,8 +50,8 @@ using SwarmObjection = std::function<std::string(const std::vector<Setting>&)>;
 
 /// The same draws for a user who has pinned some settings, which `scenario` already includes. No
 /// pinned path is drawn, nor a parameter that the run's variant sets, nor a variant that would
-/// change a pinned parameter.
+/// change a pinned parameter. With a `pilot` (pilot.h), the faults suit the real servers.
 SwarmDraw draw_swarm(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-                     const SwarmObjection& objection);
+                     const SwarmObjection& objection, const detail::Pilot* pilot = nullptr);
 
 }  // namespace seedbed

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/swarm_points.h"
 #include "sim/explore/swarm_services.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
@@ -394,7 +395,14 @@ SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
 std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without,
                                      const SwarmDraws& draws) {
-  return FaultDrawer(scenario, shape, without, draws).draw();
+  if (shape.pilot == nullptr) return FaultDrawer(scenario, shape, without, draws).draw();
+  std::vector<std::string> omitted = detail::faults_without_effect(scenario, *shape.pilot);
+  omitted.insert(omitted.end(), without.begin(), without.end());
+  std::vector<std::string> entries;
+  if (shape.profile != SwarmProfile::kQuiet && draws.happens("piloted", 65)) {
+    entries = detail::draw_piloted_faults(scenario, shape.duration, *shape.pilot, omitted, draws);
+  }
+  return entries.empty() ? FaultDrawer(scenario, shape, omitted, draws).draw() : entries;
 }
 
 }  // namespace seedbed

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/swarm.h"
 #include "sim/explore/swarm_draws.h"
 #include "sim/run/scenario.h"
 
@@ -28,6 +29,7 @@ struct SwarmShape {
   std::uint32_t nodes = 0;
   Duration duration;
   SwarmProfile profile = SwarmProfile::kQuiet;
+  const detail::Pilot* pilot = nullptr;
 };
 
 /// Samples the faults, except those named in `without`. All entry ids begin with "swarm-".

@@ -12,6 +12,7 @@
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
 #include "sim/host/partial_build.h"
+#include "sim/host/pilot_process.h"
 #include "sim/run/plugin.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/text_file.h"
@@ -89,6 +90,13 @@ ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_
   return read_scenario(path_, text_, settings);
 }
 
+const detail::Pilot* ScenarioSource::pilot(const Scenario& scenario) const {
+  const auto pins_faults = [](const std::string& text) { return text.starts_with("chaos"); };
+  if (std::ranges::any_of(options_.settings, pins_faults)) return nullptr;
+  if (!pilot_) pilot_ = pilot_of(scenario, options_);
+  return pilot_->get();
+}
+
 ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed) const {
   // The last settings that the swarm tries are usually the final ones, so their scenario is kept.
   std::optional<ReadResult> read;
@@ -99,7 +107,7 @@ ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uin
     return read->scenario ? "" : read->errors.front().message;
   };
   SwarmDraw draw = draw_swarm(scenario, options_.like.value_or(seed),
-                              parse_settings(options_.settings), objection);
+                              parse_settings(options_.settings), objection, pilot(scenario));
   const auto same = [](const Setting& a, const Setting& b) {
     return a.path == b.path && a.value == b.value;
   };

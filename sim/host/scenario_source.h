@@ -57,6 +57,7 @@ class ScenarioSource {
   ScenarioSource with(ScenarioOptions options) const {
     ScenarioSource other = *this;
     other.options_ = std::move(options);
+    other.pilot_.reset();
     return other;
   }
 
@@ -73,6 +74,8 @@ class ScenarioSource {
   };
   /// What swarm draws for this seed of the scenario, as read without it.
   Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const;
+  /// Runs the pilot of real servers at the first call, which should precede any fork of workers.
+  const detail::Pilot* pilot(const Scenario& scenario) const;
 
   const ScenarioOptions& options() const { return options_; }
   const std::string& text() const { return text_; }
@@ -87,6 +90,7 @@ class ScenarioSource {
   std::string text_;
   std::shared_ptr<const YamlNode> parsed_;  // It is null if the text has a syntax error.
   std::shared_ptr<const YamlNode> without_items_;
+  mutable std::optional<std::shared_ptr<const detail::Pilot>> pilot_;
 };
 
 /// Reports each swarm setting that the scenario rejected, with the reason.

@@ -161,6 +161,7 @@ struct Deployment {
   std::shared_ptr<const detail::Application> application = {};
   Time clients_stop = {};
   bool watches_logs = false;  // A fault may follow a line of a program's log.
+  bool watches_points = false;  // A fault may strike before a system call.
 };
 
 /// A process class that some servers run instead of the one that `Protocol::make` creates.

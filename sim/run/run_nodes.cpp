@@ -57,9 +57,18 @@ static bool is_constructed_at_each_boot(const Scenario& scenario) {
   return protocol.traits().can_copy && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
 }
 
-static bool names_a_log_line(const temporal::Formula& formula) {
-  return formula.happens == temporal::Happens::kLogs ||
-         std::ranges::any_of(formula.parts, names_a_log_line);
+static bool mentions(const temporal::Formula& formula, temporal::Happens what) {
+  return formula.happens == what ||
+         std::ranges::any_of(formula.parts, [&](const auto& part) { return mentions(part, what); });
+}
+
+static bool has_trigger(const Scenario& scenario, temporal::Happens what) {
+  return std::ranges::any_of(scenario.triggers,
+                             [&](const Trigger& trigger) { return mentions(trigger.when, what); });
+}
+
+static bool may_stall(const ChaosEntry& entry) {
+  return std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
 }
 
 static Deployment deployment_of(const Scenario& scenario,
@@ -69,9 +78,11 @@ static Deployment deployment_of(const Scenario& scenario,
   deployment.groups = groups;
   deployment.application = scenario.application;
   deployment.clients_stop = scenario.clients_stop();
-  deployment.watches_logs =
-      scenario.application || detail::runs_commands(scenario.workload) ||
-      std::ranges::any_of(scenario.triggers, names_a_log_line, &Trigger::when);
+  deployment.watches_logs = scenario.application || detail::runs_commands(scenario.workload) ||
+                            has_trigger(scenario, temporal::Happens::kLogs);
+  deployment.watches_points = scenario.watches_points ||
+                              has_trigger(scenario, temporal::Happens::kReaches) ||
+                              std::ranges::any_of(scenario.chaos, may_stall);
   if (scenario.workload) {
     deployment.clients = scenario.workload->clients;
     deployment.service = scenario.workload->kind->service;

@@ -129,6 +129,7 @@ struct Scenario {
   /// Both are set if `groups` defines services. The words of the second name the servers.
   std::shared_ptr<const detail::Application> application;
   CommandLine host_names;
+  bool watches_points = false;  // Real servers report their points even if no fault needs them.
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }

@@ -19,7 +19,7 @@ Temporal::Temporal(const std::vector<temporal::Property>& properties, const Node
     for (const Happens kind : kinds) any |= state_.watch.asks_for(kind);
     return any;
   };
-  state_.of_logs = asks({Happens::kLogs});
+  state_.of_logs = asks({Happens::kLogs, Happens::kReaches});
   state_.of_messages =
       breakdown || state_.of_logs || asks({Happens::kSent, Happens::kDelivered, Happens::kFired});
   state_.of_faults = asks({Happens::kFault, Happens::kOver});
@@ -36,7 +36,7 @@ void Temporal::after(const World& world, const Injector& chaos, const Step& step
     state_.watch.happened({Happens::kFired, arriving_, &step.node, 1});
   }
   if (line_) [[unlikely]] {
-    if (step.node) happened(Happens::kLogs, *line_, step.node);
+    if (step.node) happened(line_->first, line_->second, step.node);
     line_.reset();
   }
   arriving_ = {};
@@ -122,7 +122,9 @@ void Temporal::arriving(const Event& event, const PayloadHeader* payload) {
   arriving_ = payload->type->name;
   sender_ = event.from;
   if (state_.of_logs && payload->type == &kPayloadType<programs::Said>) {
-    line_ = static_cast<const programs::Said*>(payload->object())->text;
+    line_ = {Happens::kLogs, static_cast<const programs::Said*>(payload->object())->text};
+  } else if (state_.of_logs && payload->type == &kPayloadType<programs::Reached>) {
+    line_ = {Happens::kReaches, static_cast<const programs::Reached*>(payload->object())->point};
   }
 }
 

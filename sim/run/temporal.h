@@ -80,7 +80,8 @@ class Temporal final : public Observer {
   State state_;
   std::string_view arriving_;  // the message or tag whose event is under way
   NodeId sender_;
-  std::optional<std::string> line_;  // The log line whose event is under way.
+  /// The log line or the point whose event is in progress.
+  std::optional<std::pair<temporal::Happens, std::string>> line_;
   bool breaks_down_ = false;  // in the event that is under way
 };
 

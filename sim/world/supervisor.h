@@ -43,6 +43,11 @@ struct EndOfDrop {
   std::uint64_t fault = 0;
 };
 
+/// The thread that waits at a point, or else the next one that reaches one, is held there.
+struct StallThread {};
+/// It ends the oldest stall.
+struct EndOfStall {};
+
 class Supervisor {
  public:
   /// Whether an established TCP connection leads to that node.

@@ -48,10 +48,12 @@ enum class Happens : std::uint8_t {
   kInfo,
   kChanged,  // a described field of a server
   kLogs,     // A real program logs a line. The name is a part of that line.
+  kReaches,  // A real server is about to make a system call. The name is a part of its point.
 };
 inline constexpr std::string_view kHappensWords[] = {
     "sent",   "delivered", "fired", "fault", "over",   "becomes",
-    "invoke", "ok",        "fail",  "info",  "changed", "logs"};
+    "invoke", "ok",        "fail",  "info",  "changed", "logs",
+    "reaches"};
 /// Of the workload's functions: any of them.
 inline constexpr std::string_view kAnyOperation = "operation";
 

@@ -87,6 +87,8 @@ void Watch::happened(const Happening& happening) {
     if (atom.happens != happening.what) continue;
     if (atom.happens == Happens::kLogs) {
       if (!is_wanted_line(atom.word, happening, is_up_.size())) continue;
+    } else if (atom.happens == Happens::kReaches) {
+      if (happening.name.find(atom.word) == happening.name.npos) continue;
     } else if (atom.word != happening.name && atom.word != kAnyOperation) {
       continue;
     }

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/scenario/yaml/scenario_lines.h"
+#include "sim/scenario/yaml/yaml_line.h"
 #include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
@@ -96,6 +97,14 @@ std::vector<std::string> faults_of(const Run& run) {
         record.info->end != nullptr && record.until && (drawn || *record.until < healed);
     if (ends) exact.lasts = {*record.until - record.at, *record.until - record.at};
     exact.persists &= !ends;
+    const ChaosPlan& plan = run.scenario().chaos;
+    if (record.entry < plan.size() && plan[record.entry].after.starts_with("reaches")) {
+      // Without its trigger, no thread would wait there. The fault is at most 1 ns after it.
+      std::string line = line_of(record.at - 2_ns, exact, run.scenario().node_names());
+      line.insert(line.find(','), ", after: " + text_to_line(plan[record.entry].after));
+      lines.push_back(std::move(line));
+      continue;
+    }
     add_lines(record, exact, run.scenario().node_names(), lines);
     // Its nodes are now fixed, but it may still match no message.
     const bool is_generated =

@@ -60,6 +60,7 @@ class Loaded {
       }
     }
     if (!errors.empty()) throw BadInput(errors);
+    for (std::size_t i = 0; swarm_ && i < sources_.size(); ++i) sources_[i].pilot(*scenarios_[i]);
   }
 
   std::vector<SweptScenario> described() const {

@@ -70,8 +70,8 @@ void fields(F& f, Timing& timing) {
     DrawnForm{1_ns, &timing.gap_law});
   f("after", timing.after,
     "trigger condition, such as `becomes leader`. The fault fires once, when the condition first "
-    "holds; with `every`, it fires when the condition next holds after each interval. `it` selects "
-    "the server that met the condition",
+    "holds, from `at` on if that is given; with `every`, it fires when the condition next holds "
+    "after each interval. `it` selects the server that met the condition",
     TextForm{true});
   f("occurrence", timing.occurrence,
     "with `after`: how often the condition must hold before the fault fires; a range is sampled "
@@ -137,8 +137,8 @@ void check_timing(const Cursor& at, const Timing& timing) {
           fmt::format("requires `every`; `{}` cannot be combined with `{}`", once, key));
     }
   };
-  if (node.find("at") != nullptr && once == "after") {
-    at.nearest("at").key_error("`at` and `after` are mutually exclusive");
+  if (node.find("at") != nullptr && repeats_after(node)) {
+    at.nearest("at").key_error("`at` and `every` are mutually exclusive");
   } else if (node.find(once) != nullptr && !repeats_after(node)) {
     // `every` is a key of flap, too.
     if (node.find("flap") == nullptr) refuse_with_at("every");

@@ -236,6 +236,7 @@ class FormulaParser {
   Formula happening(Happens happens) {
     const Token name = tokens_.take();
     if (happens == Happens::kLogs) return log_line(name);
+    if (happens == Happens::kReaches) return point(name);
     const bool is_fault = happens == Happens::kFault || happens == Happens::kOver;
     const std::string_view word =
         is_fault ? Aliases().name("chaos", name.text, Spelling::kReleased) : name.text;
@@ -259,6 +260,16 @@ class FormulaParser {
     }
     return {
         .kind = Formula::Kind::kHappens, .happens = Happens::kLogs, .word = std::string(text.text)};
+  }
+
+  Formula point(const Token& text) const {
+    if (!words_.has_points) Tokens::complain(text, "`reaches` requires `protocol: servers`");
+    if (text.kind != Token::Kind::kText) {
+      Tokens::complain(text, "expected a part of a point in quotes, as in reaches \"sync /data\"");
+    }
+    return {.kind = Formula::Kind::kHappens,
+            .happens = Happens::kReaches,
+            .word = std::string(text.text)};
   }
 
   std::pair<std::string, std::vector<std::string_view>> names_of(Happens happens) const {
@@ -419,6 +430,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   PropertyWords words;
   words.protocol = protocol.name;
   words.has_logs = protocol.real_programs;
+  words.has_points = protocol.network_servers != nullptr;
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   std::vector<Value> defaults;
   for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);

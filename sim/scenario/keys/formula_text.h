@@ -34,7 +34,7 @@ struct PropertyWords {
   std::vector<std::string_view> faults;
   std::vector<std::string_view> roles;
   std::vector<std::string_view> functions;  // of the workload
-  bool has_logs = false;
+  bool has_logs = false, has_points = false;
 };
 PropertyWords words_of_properties(const Protocol& protocol);
 
