@@ -1,5 +1,7 @@
 #include "sim/host/pilot_process.h"
 
+#include <unistd.h>
+
 #include <cstdio>
 #include <stdexcept>
 
@@ -18,7 +20,7 @@ std::shared_ptr<const detail::Pilot> pilot_of(const Scenario& scenario,
   const Outcome outcome = run_apart(limits_of(options, 1), place, [&] {
     try {
       const std::string bytes = detail::encode_pilot(detail::run_pilot(place.begin(piloted)));
-      return std::fputs(bytes.c_str(), file.get()) < 0 ? 1 : 0;
+      return write(fileno(file.get()), bytes.data(), bytes.size()) == std::ssize(bytes) ? 0 : 1;
     } catch (const std::exception&) {
       return 1;
     }

@@ -41,6 +41,7 @@ def output_of(*arguments: str) -> str:
 def workloads_of(host: str) -> list[str]:
     """Asks the program's registries, so that a new workload fails the test until it has a control."""
     workloads = [entry["name"] for entry in json.loads(output_of("list", "workloads", "--json"))]
+    workloads.remove("commands")  # The user writes its checks, so it has no default ones to control.
     if missing := sorted(set(workloads) ^ SERVICES.keys()):
         sys.exit(f"The workloads and the SERVICES in tests/controls/cells.py differ in: {', '.join(missing)}")
     if host == "plugin":
@@ -49,7 +50,7 @@ def workloads_of(host: str) -> list[str]:
     if offered is None:
         sys.exit(f"`explain {host}` lists no workloads")
     # Maelstrom's transactions, which adapters use too, cannot express a transfer.
-    return [name for name in re.split(r",\s+", offered[1]) if name != "bank"]
+    return [name for name in re.split(r",\s+", offered[1]) if name in workloads and name != "bank"]
 
 
 def probe(cell: Cell, *options: str) -> subprocess.CompletedProcess[str]:
