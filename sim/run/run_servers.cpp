@@ -22,7 +22,7 @@ bool are_servers_available(const World& world, Duration margin) {
 }
 
 bool has_setup_ended(const Run& run, const ServerJournal& journal) {
-  constexpr Duration kMargin = 100_ms;  // A server that keeps exiting does not stay up so long.
+  constexpr Duration kMargin = 100_ms;  // A server in a restart loop exits sooner than this.
   const Scenario& scenario = run.scenario();
   const Time now = run.world().now();
   if (now < clients_start(scenario)) return false;
