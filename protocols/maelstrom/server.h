@@ -36,9 +36,10 @@ struct Parameters {
     p("processing", processing,
       "time that a node takes to process input; messages that arrive during this time are "
       "delivered together, so the program's threads run concurrently",
-      Duration{}, 60_s);
+      Duration{}, 60_s, " | 200us | 5ms");
     p("processors", processors, "number of CPUs reported to the program", 1U, 64U);
-    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
+    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long",
+      " | true");
     p("memory", memory, "memory limit per node, in MiB", 16U, 1'048'576U);
     p("topology", topology, "neighbours that the `topology` message suggests to each node",
       Neighbours::kGrid, Neighbours::kTree4);

@@ -5,6 +5,9 @@
 #include <utility>
 #include <variant>
 
+#include "protocols/servers/adapter_calls.h"
+#include "sim/workload/workload.h"
+
 namespace seedbed::servers {
 
 namespace {
@@ -37,7 +40,7 @@ void record_error(Context& ctx, const history::Value& body) {
 
 void Adapter::deploy(const Deployment& deployment) {
   Host::deploy(deployment);
-  service_ = deployment.service;
+  service_ = cluster_.accounts > 0 ? kBankWorkload.name : deployment.service;
 }
 
 // --- Requests
@@ -74,11 +77,15 @@ void Adapter::on(Context& ctx, const Adapted<tx::Request>& m) {
     return tell_client(
         ctx, tx::Reply{.id = m.request.id, .outcome = tx::Outcome::kExpired, .session = kSession});
   }
-  enqueue(ctx, m, programs::body_of(m.request));
+  enqueue(ctx, m,
+          has_own_calls(service_) ? body_of_bank_call(m.request) : programs::body_of(m.request));
 }
 
 void Adapter::on(Context& ctx, const Adapted<values::Request>& m) {
-  enqueue(ctx, m, programs::body_of(m.request, service_));
+  if (!has_own_calls(service_)) return enqueue(ctx, m, programs::body_of(m.request, service_));
+  // These clients repeat their final requests themselves, because the checks must see each attempt.
+  enqueue(ctx, Adapted<values::Request>{m.server, m.timeout, false, m.request},
+          body_of_call(service_, m.request));
 }
 
 void Adapter::on(Context& ctx, const NextRequest&) {
@@ -110,6 +117,8 @@ void Adapter::on_output(Context& ctx, const std::string& line) {
     programs::read_object(line, [&](const history::Value& message) {
       const history::Value* const body = message.get("body");
       if (body == nullptr || !body->is_map()) throw history::BadHistory(0, "missing `body`");
+      const history::Value* const type = body->get("type");
+      if (type != nullptr && type->is("violation")) return on_violation(ctx, *body);
       const history::Value* const id = body->get("in_reply_to");
       if (!current_) throw history::BadHistory(0, "no request is open");
       if (id == nullptr || !id->is_integer() || id->integer() != current_->msg_id) {
@@ -125,8 +134,21 @@ void Adapter::on_output(Context& ctx, const std::string& line) {
   }
 }
 
+/// It counts as an assertion that has failed.
+void Adapter::on_violation(Context& ctx, const history::Value& body) {
+  const history::Value *const check = body.get("check"), *const text = body.get("text");
+  if (check == nullptr || !check->is_text() || check->text().empty()) {
+    throw history::BadHistory(0, "a violation needs the name of its `check`");
+  }
+  record(ctx, SdkAssertion{.message = std::string(check->text()),
+                           .is_hit = true,
+                           .details = text == nullptr ? "" : programs::json_of(*text)});
+}
+
 void Adapter::on_response(Context& ctx, const history::Value& body) {
-  programs::Answer answer = programs::answer_to(ctx.self(), service_, kSession, body);
+  programs::Answer answer =
+      has_own_calls(service_) ? answer_to_call(ctx.self(), service_, cluster_.bank, kSession, body)
+                              : programs::answer_to(ctx.self(), service_, kSession, body);
   Request request = *std::exchange(current_, std::nullopt);
   ctx.cancel(stuck_);
   if (!is_failure(body) || programs::error_in(body) == programs::kOtherValue) {

@@ -54,6 +54,7 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
   template <class M>
   void enqueue(Context& ctx, const Adapted<M>& m, const std::string& body);
   void on_output(Context& ctx, const std::string& line) override;
+  void on_violation(Context& ctx, const history::Value& body);
   void on_response(Context& ctx, const history::Value& body);
   void on_exit(Context& ctx, int status) override;
   static void record_request(Context& ctx, const Request& request);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "protocols/servers/host.h"
+#include "sim/external/base/point_template.h"
 
 namespace seedbed::servers {
 
@@ -33,6 +34,11 @@ void Host::record(Context& ctx, const SdkAssertion& assertion) const {
   known.must_hit = assertion.must_hit;
   known.was_hit |= assertion.is_hit;
   known.has_held |= assertion.holds();
+  const bool is_goal = assertion.kind != detail::AssertionRecord::Kind::kAlways;
+  if (is_goal && assertion.holds() && cluster_.watches_points &&
+      ctx.self().value <= cluster_.servers) {
+    ctx.after({}, programs::Reached{"assert " + external::point_template(name)});
+  }
   if (!assertion.fails() || std::exchange(known.has_failed, true)) return;
   const bool is_always = assertion.kind == detail::AssertionRecord::Kind::kAlways;
   std::string message =

@@ -11,6 +11,7 @@
 
 #include "sim/base/ids.h"
 #include "sim/protocol/application.h"
+#include "sim/workload/config.h"
 
 namespace seedbed::servers {
 
@@ -25,6 +26,8 @@ struct Cluster {
   bool runs_commands = false;  // The client is the machine of the test commands.
   bool watches_logs = false, watches_points = false;  // See Deployment.
   std::shared_ptr<const detail::Application> application = {};
+  std::uint32_t accounts = 0;  // It is 0 unless the workload is `bank`.
+  BankConfig bank = {};
 
   /// Returns null for a client, and for a server that belongs to no service.
   const detail::ServiceSpec* service_of(NodeId node) const {

@@ -38,6 +38,7 @@ void Server::on(Context& ctx, const HealthCheckDue&) {
 }
 
 void Server::on_job(Context& ctx, const external::JobReport& report) {
+  if (actions_.contains(report.number)) return on_action(ctx, report);
   if (!health_check_ || report.number != health_check_->job.number) return;
   PendingHealthCheck& check = *health_check_;
   check.output.add(report);

@@ -13,6 +13,9 @@ void Host::deploy(const Deployment& deployment) {
   cluster_.watches_logs = deployment.watches_logs;
   cluster_.watches_points = deployment.watches_points;
   cluster_.application = deployment.application;
+  if (deployment.workload == nullptr || deployment.workload->kind != &kBankWorkload) return;
+  cluster_.accounts = deployment.workload->keys;
+  cluster_.bank = deployment.workload->bank;
 }
 
 // --- The program
@@ -93,12 +96,22 @@ void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
   }
   if (action != kForward) return;
   ProgramNode(ctx)->deliver(segment);
-  run(ctx);
+  process_input(ctx);
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
   ProgramNode(ctx)->deliver(datagram);
-  run(ctx);
+  process_input(ctx);
+}
+
+/// A busy server finds several requests waiting, so its threads handle them concurrently.
+void Host::process_input(Context& ctx) {
+  const bool is_serving =
+      ctx.self().value <= cluster_.servers && ctx.true_now() >= Time{} + parameters_.warmup;
+  if (!is_serving || parameters_.processing == Duration{}) return run(ctx);
+  if (ctx.now() < next_input_at_) return;
+  next_input_at_ = ctx.now() + parameters_.processing;
+  ctx.after(parameters_.processing, programs::Wake{});
 }
 
 void Host::on(Context& ctx, const detail::ResetConnections& m) {

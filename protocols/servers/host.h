@@ -41,6 +41,8 @@ class Host : public programs::Host, public detail::Supervisor {
   /// Lets the programs skip the rest of the warm-up, if there is any.
   void skip_warmup(Context& ctx) const;
 
+  void record(Context& ctx, const SdkAssertion& assertion) const;
+
   void check_setup(Context& ctx, const external::ProgramFailed& failed,
                    bool is_launch) const override;
 
@@ -58,9 +60,9 @@ class Host : public programs::Host, public detail::Supervisor {
   SkippedTime skipped_time(Context& ctx) const override;
   bool has_instant_syncs(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
+  void process_input(Context& ctx);
   void send_traffic(Context& ctx) override;
   void on_sdk_output(Context& ctx, std::string_view bytes) override;
-  void record(Context& ctx, const SdkAssertion& assertion) const;
   void record(Context& ctx, const SdkSetupComplete&) const;
   static void record(Context& ctx, const SdkStopFaults& request);
   static void record(Context& ctx, const SdkEvent& event);
@@ -68,6 +70,7 @@ class Host : public programs::Host, public detail::Supervisor {
 
   Connections connections_;
   SdkReader sdk_;
+  Time next_input_at_;  // On the local clock. Packets wait for the turn at this time.
 };
 
 /// The base of a process that is a Host and handles `More` besides.

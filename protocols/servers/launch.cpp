@@ -63,6 +63,10 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
     set_variable(variables, "PYTEST_ADDOPTS",
                  "-p no:cacheprovider");  // It would write to /project.
   }
+  if (cluster.accounts > 0) {
+    set_variable(variables, "ACCOUNTS", std::to_string(cluster.accounts));
+    set_variable(variables, "BALANCE", std::to_string(cluster.bank.balance));
+  }
   set_variables(variables, parameters.env);
   if (const detail::ServiceSpec* service = cluster.service_of(node)) {
     set_variables(variables, service->env);

@@ -6,6 +6,7 @@
 
 #include "sim/base/parameters.h"
 #include "sim/programs/project_parameters.h"
+#include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
 
 namespace seedbed::servers {
@@ -50,6 +51,9 @@ struct Parameters {
   Addresses addresses = Addresses::kLoopback;
   CommandLine workdir, writable, user;
   bool instant_warmup_syncs = false;
+  TextMap actions;
+  Duration processing;
+  bool ends_early = false;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -83,7 +87,8 @@ struct Parameters {
       "these calls from --syscalls")
         .known_as("go_direct_io");
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
-    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long");
+    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long",
+      " | true");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
     p("exits", exits,
       "whether a server may exit by itself; with `forbid`, every exit fails the check `no_crash`",
@@ -93,6 +98,15 @@ struct Parameters {
       "refuse requests, as followers may",
       Serving::kAll, Serving::kAny, kNotDrawn);
     setup_parameters(p);
+    detail::declare_actions(p, actions);
+    p("processing", processing,
+      "time that a server takes to notice a packet; those that arrive meanwhile are delivered "
+      "together, so its threads run concurrently",
+      Duration{}, 60_s, " | | 1ms | 10ms");
+    p("ends_early", ends_early,
+      "whether the run ends as soon as its verdict is known: `calm` is extended only until clients "
+      "are served again, and `settle` ends after the final reads; swarms set it",
+      "true");
   }
 
   constexpr void setup_parameters(auto& p) {

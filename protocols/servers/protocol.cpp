@@ -7,6 +7,7 @@
 #include "protocols/servers/adapter.h"
 #include "protocols/servers/command_runner.h"
 #include "protocols/servers/server.h"
+#include "sim/chaos/server_faults.h"
 #include "sim/protocol/gap_names.h"
 #include "sim/protocol/server_status.h"
 
@@ -17,7 +18,8 @@ extern const Protocol kProtocol;
 namespace {
 
 constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot, &faults::kMisdirect};
+    &faults::kWipe,      &faults::kSyncLies,    &faults::kLoseTail,    &faults::kBitRot,
+    &faults::kMisdirect, &detail::kCorruptFile, &detail::kTruncateFile};
 /// TCP provides the order.
 constexpr std::string_view kWeatherBeyond[] = {"network.order"};
 
@@ -210,7 +212,8 @@ constinit const Protocol kProtocol = {
         "library. This is not a sandbox: run only programs that you trust. It requires Linux on "
         "x86-64 and permission to use ptrace: if kernel.yama.ptrace_scope is 2 or more, set it to "
         "1, and give a container that forbids ptrace --cap-add=SYS_PTRACE.",
-    .workload = "broadcast, commands, counter, echo, kv, log, set, txn, unique-ids",
+    .workload =
+        "broadcast, commands, counter, echo, kv, lock, log, queue, set, txn, unique-ids, watch",
     .max_nodes = kMostMachines,
     .parameters = kParametersOf<Parameters>,
     .roles = kRoles,

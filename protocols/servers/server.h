@@ -1,8 +1,10 @@
 // A node that runs a real server. Like a supervisor, it starts the server again when that exits.
-// supervision.cpp starts and stops the server, and health_check.cpp runs its health check.
+// supervision.cpp starts and stops the server, health_check.cpp runs its health check, and
+// administration.cpp runs actions and damages files.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,12 +33,13 @@ struct HealthCheckDue {};
 /// A server that is stopping must have exited by now.
 struct GracePeriodEnded {};
 
-class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded,
-                                        HealthCheckDue, GracePeriodEnded, detail::StopGracefully,
-                                        detail::Upgrade, detail::LateEndOfWarmup, programs::Reached,
-                                        detail::StallThread, detail::EndOfStall>,
-                     public Host,
-                     public ObservedProgram {
+class Server final
+    : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
+                         GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
+                         detail::LateEndOfWarmup, programs::Reached, detail::StallThread,
+                         detail::EndOfStall, detail::RunAction, detail::DamageFile>,
+      public Host,
+      public ObservedProgram {
  public:
   void configure(const Parameters& parameters);
   void deploy(const Deployment& deployment);
@@ -56,7 +59,11 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   void on(Context&, const programs::Reached&) {}
   void on(Context& ctx, const detail::StallThread&);
   void on(Context& ctx, const detail::EndOfStall&);
+  void on(Context& ctx, const detail::RunAction& m);
+  void on(Context& ctx, const detail::DamageFile& m);
 
+  std::vector<std::string> find_files(const World& world, NodeId self,
+                                      const std::string& pattern) const override;
   bool is_available(Time now, Duration margin) const override;
   std::string_view role() const override { return is_running() ? role_ : kDown; }
   /// Among several leaders, the one that announced it last counts.
@@ -71,6 +78,7 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   void on_ready(Context& ctx);
   void begin_health_checks(Context& ctx, const Launch& how);
   void on_job(Context& ctx, const external::JobReport& report) override;
+  void on_action(Context& ctx, const external::JobReport& report);
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;
@@ -101,6 +109,12 @@ class Server final : public HostProcess<Server, Terminate, Terminated, Relaunch,
   std::optional<PendingHealthCheck> health_check_;
   TimerId health_timer_;
   int last_job_ = 0;
+
+  struct PendingAction {
+    std::string name;
+    JobOutput output = {};
+  };
+  std::map<int, PendingAction> actions_;  // By the number of their job, since the latest start.
 
   /// It exists from the stop signal until the exit.
   struct PendingStop {

@@ -68,8 +68,10 @@ void Server::on(Context& ctx, const Relaunch&) {
   if (is_running() || has_completed_) return;
   if (awaits_dependencies(ctx)) return void(ctx.after(kHeadStart / 2, Relaunch{}));
   role_ = {};
+  actions_.clear();
   ServerJournal& journal = server_journal(ctx);
   journal.forbids_exits = parameters_.exits == Exits::kForbid;
+  journal.ends_early = parameters_.ends_early;
   journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
   ServerRecord& record = journal.of(ctx.self());
   ++record.starts;

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/chaos/common_fields.h"
 #include "sim/chaos/selector.h"
+#include "sim/chaos/server_faults.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -27,6 +28,7 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kResetConnections,
     &faults::kDropConnections,
     &faults::kStall,
+    &detail::kRunAction,
     // Traitors.
     &faults::kBetray,
     // Links.
@@ -58,6 +60,8 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kBitRot,
     &faults::kSyncLies,
     &faults::kMisdirect,
+    &detail::kCorruptFile,
+    &detail::kTruncateFile,
     // The end of them.
     &faults::kHeal,
 };

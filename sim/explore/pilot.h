@@ -1,5 +1,6 @@
 // A pilot run measures real servers once, so that a swarm can suit its faults to them. It watches
-// them serve, crashes one, and restarts it. The result depends only on the scenario.
+// them serve and run each action, crashes one, and restarts it. The result depends only on the
+// scenario.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +18,8 @@ struct Pilot {
     std::string name;
     std::uint64_t count = 0;
     bool needs_fault = false;   // It first occurred after the crash.
-    bool follows_news = false;  // It has come right after a log line that was new.
+    bool follows_news = false;  // It has come right after a new log line or assertion.
+    std::string action = {};    // It first occurred during this action, or else this is empty.
   };
   Duration failover;  // From the crash until the others accepted a write. Zero if they did not.
   Duration boot;      // From the restart until that server served. Zero if it did not.

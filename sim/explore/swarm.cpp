@@ -10,6 +10,7 @@
 #include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
+#include "sim/explore/swarm_programs.h"
 #include "sim/explore/swarm_weather.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
@@ -121,7 +122,10 @@ class SwarmBuilder {
     // A script has no further operations for a calm phase.
     // The final test commands take the place of one.
     if ((!scenario_.workload || scenario_.workload->listed.empty()) && !runs_commands()) {
-      add(choose("calm", "auto"));
+      // The run of real servers extends this phase until they have recovered.
+      const bool can_extend = protocol().network_servers != nullptr && scenario_.workload &&
+                              !scenario_.workload->operations && scenario_.promise.recovers;
+      add(choose("calm", can_extend ? "1s" : "auto"));
     }
     const auto& invariants = protocol().invariants;
     if (std::ranges::count(invariants, InvariantKind::kRule, &InvariantInfo::kind) > 0) {
@@ -345,21 +349,7 @@ class SwarmBuilder {
     add_each(settings);
   }
 
-  void add_workload(const WorkloadConfig& workload) {
-    std::vector<Setting> settings;
-    const auto draw = [&](std::string_view key, std::string_view values) {
-      for (Setting& s : choose(fmt::format("workload.{}", key), values))
-        settings.push_back(std::move(s));
-    };
-    draw("clients", is_episode_ || runs_commands() ? " | | 2 | 3" : " | 1 | 3 | 10");
-    // A real program is slow, and may not know every kind of operation.
-    if (protocol().traits().costly_runs || is_pinned("workload.kind")) return add_each(settings);
-    if (workload.rate_millihertz && workload.rates.empty() && !is_episode_)
-      draw("rate", rates(*workload.rate_millihertz));
-    for (const auto& [key, values] : workload.kind->swarm) {
-      const bool is_focused = is_episode_ && workload.kind == &kKvWorkload && key == "keys";
-      if (!is_zero_share(workload, key)) draw(key, is_focused ? episode_keys(draws_) : values);
-    }
+  void draw_own_settings(const WorkloadConfig& workload, std::vector<Setting>& settings) const {
     const std::vector<Value> present = settings_of(workload);
     for (std::size_t i = 0; i < present.size(); ++i) {
       const Parameter& parameter = workload.kind->parameters[i];
@@ -367,6 +357,29 @@ class SwarmBuilder {
       std::string value = draw_parameter(parameter, present[i], nodes_, draws_.of(path));
       if (!value.empty() && is_drawn(path)) settings.push_back({path, std::move(value)});
     }
+  }
+
+  void add_workload(const WorkloadConfig& workload) {
+    std::vector<Setting> settings;
+    const auto draw = [&](std::string_view key, std::string_view values) {
+      for (Setting& s : choose(fmt::format("workload.{}", key), values))
+        settings.push_back(std::move(s));
+    };
+    draw("clients", is_episode_ || runs_commands() ? " | | 2 | 3" : " | 1 | 3 | 10");
+    if (is_pinned("workload.kind")) return add_each(settings);
+    if (protocol().traits().costly_runs) {
+      const auto keys = detail::program_workload_draws(workload, draws_);
+      for (const auto& [key, values] : keys) draw(key, values);
+      draw_own_settings(workload, settings);
+      return add_each(settings);
+    }
+    if (workload.rate_millihertz && workload.rates.empty() && !is_episode_)
+      draw("rate", rates(*workload.rate_millihertz));
+    for (const auto& [key, values] : workload.kind->swarm) {
+      const bool is_focused = is_episode_ && workload.kind == &kKvWorkload && key == "keys";
+      if (!is_zero_share(workload, key)) draw(key, is_focused ? episode_keys(draws_) : values);
+    }
+    draw_own_settings(workload, settings);
     if (workload.kind == &kKvWorkload) {
       draw("mix", workload.mix.cas ? kMixes : kMixesWithoutCas);
       if (workload.asks == Asks::kAny && draws_.happens("asks each", 35)) {

@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/swarm_points.h"
+#include "sim/explore/swarm_programs.h"
 #include "sim/explore/swarm_services.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
@@ -395,14 +396,24 @@ SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
 std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without,
                                      const SwarmDraws& draws) {
-  if (shape.pilot == nullptr) return FaultDrawer(scenario, shape, without, draws).draw();
-  std::vector<std::string> omitted = detail::faults_without_effect(scenario, *shape.pilot);
-  omitted.insert(omitted.end(), without.begin(), without.end());
-  std::vector<std::string> entries;
-  if (shape.profile != SwarmProfile::kQuiet && draws.happens("piloted", 65)) {
-    entries = detail::draw_piloted_faults(scenario, shape.duration, *shape.pilot, omitted, draws);
+  std::vector<std::string> omitted(without.begin(), without.end()), entries;
+  const std::vector<std::string> actions = detail::draw_action_names(scenario, without, draws);
+  if (shape.pilot != nullptr) {
+    for (std::string& name : detail::faults_without_effect(scenario, *shape.pilot)) {
+      omitted.push_back(std::move(name));
+    }
+    // Most seeds of an application have the faults of everyday operation instead.
+    const std::uint32_t share = detail::is_application(scenario) ? 30 : 65;
+    if (shape.profile != SwarmProfile::kQuiet && draws.happens("piloted", share)) {
+      entries = detail::draw_piloted_faults(scenario, shape.duration, *shape.pilot, omitted,
+                                            actions, draws);
+    }
   }
-  return entries.empty() ? FaultDrawer(scenario, shape, omitted, draws).draw() : entries;
+  if (entries.empty()) entries = FaultDrawer(scenario, shape, omitted, draws).draw();
+  for (const std::string& name : actions) {
+    entries.push_back(detail::draw_action_entry(scenario, shape.duration, name, draws));
+  }
+  return entries;
 }
 
 }  // namespace seedbed

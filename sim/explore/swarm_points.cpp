@@ -1,10 +1,12 @@
 #include "sim/explore/swarm_points.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/workload/commands.h"
 
 namespace seedbed::detail {
 
@@ -14,6 +16,7 @@ namespace {
 /// by a random fault. A log line has no effect of its own, and a boot has many of them.
 std::uint64_t weight_of(const Pilot::Point& point) {
   if (point.name.starts_with("log ")) return 1;
+  if (point.name.starts_with("assert ")) return 12;  // The author has marked it as interesting.
   return 4 + (point.count <= 3 ? 2U : 0U) + (point.follows_news ? 2U : 0U);
 }
 
@@ -21,7 +24,7 @@ std::uint64_t weight_of(const Pilot::Point& point) {
 class PilotedDrawer {
  public:
   PilotedDrawer(const Scenario& scenario, Duration duration, const Pilot& pilot,
-                std::span<const std::string> without, Rng rng)
+                std::span<const std::string> without, std::span<const std::string> actions, Rng rng)
       : scenario_(scenario),
         pilot_(pilot),
         from_(scenario.protocol->network_servers->warmup(scenario.parameters)),
@@ -29,10 +32,13 @@ class PilotedDrawer {
         boot_(pilot.boot > Duration{} ? pilot.boot : 1_s),
         failover_(std::max(pilot.failover, boot_)),
         without_(without),
+        actions_(actions),
         rng_(rng) {}
 
   std::vector<std::string> draw() && {
-    if (percent(scenario_.nodes > 1 ? 35 : 5)) {
+    if (scenario_.nodes > 2 && !scenario_.application && percent(30)) {
+      add_lagging_server();
+    } else if (percent(scenario_.nodes > 1 ? 40 : 5)) {
       add_outages();
       if (percent(50)) add_outages();
       if (percent(40)) add_at_points(true, boot_, kill());
@@ -50,6 +56,7 @@ class PilotedDrawer {
       add_at_points(false, length, stall(length));
       if (scenario_.nodes > 1 && percent(50)) add_outages();
     }
+    if (!entries_.empty() && percent(30)) add_slow_client();
     return std::move(entries_);
   }
 
@@ -66,11 +73,46 @@ class PilotedDrawer {
         fmt::format("{}: {}, for: {}", name, who, around(length)));
   }
 
+  /// One server falls far behind, while the others restart and so forget what they would have
+  /// sent it from memory.
+  void add_lagging_server() {
+    const auto share = static_cast<std::int64_t>(30 + rng_.below(15));
+    const Duration length = std::clamp(failover_ * 5, window_ / 5, window_ * share / 100);
+    const NodeNames names = scenario_.node_names();
+    for (Duration at = window_ / 8; at + length < window_; at += length + window_ / 8) {
+      const auto laggard = static_cast<std::uint32_t>(1 + rng_.below(scenario_.nodes));
+      const std::string_view outage = pick("isolate | isolate | isolate | pause | terminate");
+      const std::string_view restart = pick("terminate | crash");
+      if (outage.empty() || restart.empty()) return;
+      std::vector<std::string> others;
+      for (NodeId n{1}; n.value <= scenario_.nodes; ++n.value) {
+        if (n.value != laggard) others.push_back(names(n));
+      }
+      add(fmt::format("at: {}", to_text(from_ + at)),
+          fmt::format("{}: {}, for: {}", outage, names({laggard}), to_text(length)));
+      add(fmt::format("at: {}..{}", to_text(from_ + at + length * 2 / 3),
+                      to_text(from_ + at + length)),
+          fmt::format("{}: [{}], for: {}", restart, fmt::join(others, ", "), around(20_ms)));
+    }
+  }
+
+  /// Its transactions, leases and watches stay open while the others get ahead.
+  void add_slow_client() {
+    if (runs_commands(scenario_.workload)) return;
+    const std::string_view name = pick("delay | delay | pause");
+    const Duration length = name == "pause" ? std::min(failover_ * 2, window_ / 4) : window_ / 4;
+    if (name.empty()) return;
+    add(repeated(length),
+        fmt::format("{}, for: {}", name == "pause" ? "pause: c1" : "delay: 10ms..100ms, on: c1",
+                    around(length)));
+  }
+
   /// A boot costs as much as many faults, so a run tries several points in turn. `length` is the
   /// time for which each fault disturbs the service.
   void add_at_points(bool during_recovery, Duration length, const std::string& fault) {
     std::vector<const Pilot::Point*> urn, chosen;
     for (const Pilot::Point& point : pilot_.points) {
+      if (!point.action.empty() && std::ranges::count(actions_, point.action) == 0) continue;
       if (point.needs_fault == during_recovery) urn.insert(urn.end(), weight_of(point), &point);
     }
     for (std::uint64_t left = 2 + rng_.below(2); left > 0 && !urn.empty(); --left) {
@@ -130,6 +172,7 @@ class PilotedDrawer {
   const Pilot& pilot_;
   Duration from_, window_, boot_, failover_;
   std::span<const std::string> without_;
+  std::span<const std::string> actions_;  // Those that this seed runs.
   Rng rng_;
   std::vector<std::string> entries_;
 };
@@ -151,9 +194,11 @@ std::vector<std::string> faults_without_effect(const Scenario& scenario, const P
 std::vector<std::string> draw_piloted_faults(const Scenario& scenario, Duration duration,
                                              const Pilot& pilot,
                                              std::span<const std::string> without,
+                                             std::span<const std::string> actions,
                                              const SwarmDraws& draws) {
   if (duration <= scenario.protocol->network_servers->warmup(scenario.parameters)) return {};
-  return PilotedDrawer(scenario, duration, pilot, without, draws.of("piloted faults")).draw();
+  return PilotedDrawer(scenario, duration, pilot, without, actions, draws.of("piloted faults"))
+      .draw();
 }
 
 }  // namespace seedbed::detail

@@ -18,6 +18,7 @@ std::vector<std::string> faults_without_effect(const Scenario& scenario, const P
 std::vector<std::string> draw_piloted_faults(const Scenario& scenario, Duration duration,
                                              const Pilot& pilot,
                                              std::span<const std::string> without,
+                                             std::span<const std::string> actions,
                                              const SwarmDraws& draws);
 
 }  // namespace seedbed::detail

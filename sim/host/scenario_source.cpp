@@ -90,11 +90,16 @@ ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_
   return read_scenario(path_, text_, settings);
 }
 
-const detail::Pilot* ScenarioSource::pilot(const Scenario& scenario) const {
+const PilotOutcome& ScenarioSource::pilot(const Scenario& scenario, Listener* listener) const {
+  if (pilot_) return *pilot_;
   const auto pins_faults = [](const std::string& text) { return text.starts_with("chaos"); };
-  if (std::ranges::any_of(options_.settings, pins_faults)) return nullptr;
-  if (!pilot_) pilot_ = pilot_of(scenario, options_);
-  return pilot_->get();
+  if (std::ranges::any_of(options_.settings, pins_faults)) return pilot_.emplace();
+  pilot_ = pilot_of(scenario, options_);
+  if (pilot_->has_broken_down && listener != nullptr) {
+    listener->note(fmt::format("note: the pilot run of {} broke down", options_.file));
+    listener->note("note: with a higher --timeout or --memory, seeds may choose other faults");
+  }
+  return *pilot_;
 }
 
 ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed) const {
@@ -107,7 +112,8 @@ ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uin
     return read->scenario ? "" : read->errors.front().message;
   };
   SwarmDraw draw = draw_swarm(scenario, options_.like.value_or(seed),
-                              parse_settings(options_.settings), objection, pilot(scenario));
+                              parse_settings(options_.settings), objection,
+                              pilot(scenario).pilot.get());
   const auto same = [](const Setting& a, const Setting& b) {
     return a.path == b.path && a.value == b.value;
   };
@@ -166,6 +172,7 @@ std::shared_ptr<const Scenario> load_scenario(const ScenarioOptions& options, Li
   const ScenarioSource source(options);
   const std::shared_ptr<const Scenario> scenario = source.read();
   if (!options.swarm) return scenario;
+  source.pilot(*scenario, &listener);
   const auto [draw, swarmed] = source.swarm(*scenario, scenario->world.seed);
   note_rejected(draw, listener);
   const std::vector<Setting>& settings = draw.settings;

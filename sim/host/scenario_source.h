@@ -47,6 +47,13 @@ void load_plugins(const std::vector<std::string>& paths);
 std::shared_ptr<const Scenario> load_scenario(const ScenarioOptions& options, Listener& listener,
                                               std::vector<std::string>* drawn = nullptr);
 
+/// All of it is empty if the scenario needs no pilot run.
+struct PilotOutcome {
+  std::shared_ptr<const detail::Pilot> pilot = {};
+  std::string why_no_start = {};  // The runs of a swarm report this, too.
+  bool has_broken_down = false;   // It has exceeded a limit, for example.
+};
+
 /// A scenario's file, read once however many of its seeds run, and each with settings of its own.
 class ScenarioSource {
  public:
@@ -75,7 +82,7 @@ class ScenarioSource {
   /// What swarm draws for this seed of the scenario, as read without it.
   Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const;
   /// Runs the pilot of real servers at the first call, which should precede any fork of workers.
-  const detail::Pilot* pilot(const Scenario& scenario) const;
+  const PilotOutcome& pilot(const Scenario& scenario, Listener* listener = nullptr) const;
 
   const ScenarioOptions& options() const { return options_; }
   const std::string& text() const { return text_; }
@@ -90,7 +97,7 @@ class ScenarioSource {
   std::string text_;
   std::shared_ptr<const YamlNode> parsed_;  // It is null if the text has a syntax error.
   std::shared_ptr<const YamlNode> without_items_;
-  mutable std::optional<std::shared_ptr<const detail::Pilot>> pilot_;
+  mutable std::optional<PilotOutcome> pilot_;
 };
 
 /// Reports each swarm setting that the scenario rejected, with the reason.

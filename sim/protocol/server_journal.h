@@ -53,6 +53,7 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
+  bool ends_early = false;
   std::optional<Time> ready_at;                         // When all health checks had passed.
   std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
   Observations observations;                            // They include those of the adapters.

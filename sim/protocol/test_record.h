@@ -27,6 +27,12 @@ struct CommandRecord {
   std::string why_not_run = "the seed did not choose it";
 };
 
+struct ActionRecord {
+  std::uint64_t started = 0;
+  bool has_succeeded = false;
+  std::string last_end;  // "exited with code 1: no such file", or "" if none has ended.
+};
+
 /// A violation that the run has yet to learn of.
 struct TestFailure {
   std::string check, message, shape;
@@ -38,6 +44,7 @@ struct TestRecord {
   std::string malformed;  // Describes the first output of an SDK that could not be read.
   std::map<NodeId, std::string> incomplete;  // The output of an SDK that lacks its end so far.
   std::vector<TestFailure> failures;
+  std::map<std::string, ActionRecord> actions;  // Those that a fault has asked for, by name.
 
   std::map<std::string, CommandRecord> commands;  // Those of the run's template, by name.
   bool has_finished_a_driver = false;

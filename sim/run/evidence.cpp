@@ -7,6 +7,7 @@
 #include "sim/run/extension.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
+#include "sim/workload/coordination.h"
 
 namespace seedbed {
 
@@ -41,6 +42,8 @@ verdict::Conditions conditions_of(const Run& run) {
           .is_lossy = network.loss || network.corrupt || !network.links.empty() ||
                       network.decisions != nullptr,
           .has_recovery_phase = scenario.calm > Duration{},
+          .ends_early = scenario.protocol->network_servers != nullptr &&
+                        server_journal(run.world()).ends_early,
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};
 }
@@ -64,7 +67,7 @@ verdict::Promise promise_of(const Run& run) {
       .serving = scenario.promise.serving.value_or(protocol.promise.serving),
       .has_roles = !protocol.roles.empty() || !protocol.node_classes.empty(),
       .clients_fail_over = is_custom,
-      .may_starve_clients = is_custom,
+      .may_starve_clients = is_custom || workload.kind == &detail::kLockWorkload,
       .has_maelstrom_clients = workload.maelstrom.is_used};
   if (scenario.steady) promise.longest_silence = scenario.steady->within;
   if (!workload.kind->asks_once && protocol.traits().has_request_ids) {

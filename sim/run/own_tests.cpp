@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/chaos/server_faults.h"
 #include "sim/protocol/server_journal.h"
 #include "sim/run/server_checks.h"
 #include "sim/workload/commands.h"
@@ -82,6 +83,31 @@ CheckOutcome outcome_of_commands(const Run& run, const ServerJournal& journal) {
   return is_planned ? undecided(check.note) : check;
 }
 
+bool is_planned_action(const Scenario& scenario, const std::string& name) {
+  return std::ranges::any_of(scenario.chaos, [&](const ChaosEntry& entry) {
+    return !entry.is_generated && std::ranges::any_of(entry.one_of, [&](const Fault& fault) {
+      return fault.info == &kRunAction && fault.*kSubjectOfFault == name;
+    });
+  });
+}
+
+CheckOutcome outcome_of_actions(const Run& run, const TestRecord& tests) {
+  const std::string check(kActionsCheck.name);
+  CheckOutcome outcome = CheckResult{check, "run", Verdict::kPass, "", {}};
+  for (const auto& [name, record] : tests.actions) {
+    if (record.has_succeeded) continue;
+    std::string why =
+        fmt::format("the action {} never {}", name,
+                    record.last_end.empty() ? "ended" : "succeeded; it last " + record.last_end);
+    if (is_planned_action(run.scenario(), name) && run.scenario().progress &&
+        !run.stopped_early()) {
+      return CheckResult{check, "run", Verdict::kUnknown, std::move(why), {}};
+    }
+    outcome = NotChecked{check, "run", std::move(why)};
+  }
+  return outcome;
+}
+
 }  // namespace
 
 void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
@@ -98,6 +124,7 @@ void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
                                       "cannot read the output of an SDK: " + why,
                                       {}});
   }
+  if (!journal.tests.actions.empty()) outcomes.push_back(outcome_of_actions(run, journal.tests));
   if (!runs_commands(run.scenario().workload)) return;
   for (const auto& [name, record] : journal.tests.commands) {
     outcomes.push_back(command_outcome(run, name, record));

@@ -39,6 +39,24 @@ bool has_recovery_ended(const Run& run, const ServerJournal& journal) {
          now >= std::max(healed, journal.stops_ended_at) + recovery_time(run).value_or(Duration{});
 }
 
+/// Whether the final reads are over, and every server is there. A client's clock may make its reads
+/// late, and it may pause between two of them.
+bool is_verdict_known(const Run& run) {
+  constexpr Duration kSilence = 500_ms;
+  const Scenario& scenario = run.scenario();
+  const Time now = run.world().now();
+  if (now < scenario.final_reads_at() + std::max(kSilence, scenario.settle / 8)) return false;
+  if (!scenario.workload || !scenario.workload->listed.empty() || !scenario.properties.empty() ||
+      detail::runs_commands(scenario.workload)) {
+    return false;
+  }
+  const History& history = run.world().history();
+  const std::size_t ended = history.completions();
+  return ended > 0 && ended == history.invocations() &&
+         history.completed(ended - 1).returned_at + kSilence <= now &&
+         are_servers_available(run.world(), detail::kTimeToStart);
+}
+
 }  // namespace
 
 void Run::attend_to_servers() {
@@ -55,6 +73,9 @@ void Run::attend_to_servers() {
     }
   }
   journal.has_recovered = journal.has_recovered || has_recovery_ended(*this, journal);
+  if (journal.ends_early && cut_off_at_ == Time::never() && is_verdict_known(*this)) {
+    end_at(world_.now());
+  }
 
   const bool awaits_first = detail::runs_commands(scenario_->workload) && !tests.is_prepared &&
                             scenario_->workload->suite->has(detail::TestCommand::Kind::kFirst);

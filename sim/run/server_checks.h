@@ -56,10 +56,17 @@ inline constexpr ServerCheck kAssertionsCheck = {
     "assertions",
     "All that real programs write to the file of Antithesis's SDKs can be read. Otherwise the "
     "verdict is unknown. Each assertion is also a check of its own, named by its message."};
+inline constexpr ServerCheck kActionsCheck = {
+    "actions",
+    "Each action that `chaos` runs exits with code 0 at least once. Otherwise the verdict is "
+    "unknown. If only a swarm ran that action, its other faults may be the reason, and the check "
+    "is "
+    "not evaluated."};
 }  // namespace detail
 inline constexpr ServerCheck kServerChecks[] = {
-    kNoCrashCheck,     kRunningCheck,         kServingCheck,          kDurabilityCheck,
-    kContainmentCheck, detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck};
+    kNoCrashCheck,        kRunningCheck,         kServingCheck,          kDurabilityCheck,
+    kContainmentCheck,    detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck,
+    detail::kActionsCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

@@ -99,6 +99,23 @@ void audit_set(const Recorded& recorded, WriteLedger& ledger) {
   set.count(ledger, [&](const RecordedOp&) { return !is_partly_drained; });
 }
 
+/// For a service that hands each write out by itself. Only its own check can tell a lost write from
+/// one that an unknown outcome or a compaction has removed.
+void audit_deliveries(const Recorded& recorded, WriteLedger& ledger) {
+  ByValue<const RecordedOp*> delivered;
+  for (const RecordedOp& op : recorded.operations) {
+    if (op.ok() && op.is("dequeue")) delivered[op.value] = &op;
+    const Edn* const events = op.ok() ? op.value.get("events") : nullptr;
+    if (events == nullptr) continue;
+    for (const Edn& event : events->items()) delivered[event] = &op;
+  }
+  for (const RecordedOp& op : recorded.operations) {
+    if (!op.ok() || !is_write_function(op.function.text())) continue;
+    const auto read = delivered.find(op.value);
+    read == delivered.end() ? ledger.missing(op, nullptr) : ledger.present(op, *read->second);
+  }
+}
+
 /// A broadcast is [value server], and a read of all values is [server [values]]. Only the server
 /// that acknowledged a value is known to have had it, so a loss requires a read of that server.
 void audit_broadcast(const Recorded& recorded, WriteLedger& ledger) {
@@ -282,6 +299,7 @@ void audit_model(const Recorded& recorded, std::string_view model, WriteLedger& 
   if (model == "kv") return audit_kv(recorded, ledger);
   if (model == "list-append" || model == "rw-register") return audit_transactions(recorded, ledger);
   if (model == "set-full" || model == "queue") return audit_set(recorded, ledger);
+  if (model == "work-queue" || model == "watch") return audit_deliveries(recorded, ledger);
   if (model == "broadcast") return audit_broadcast(recorded, ledger);
   if (model == "hash-table") return audit_hash_table(recorded, ledger);
   if (model == "kafka") return audit_log(recorded, ledger);

@@ -46,6 +46,7 @@ struct Conditions {
   Time audit_begins = {};  // When the scenario has its clients stop.
   bool is_lossy = false;   // During the fault phase.
   bool has_recovery_phase = false;
+  bool ends_early = false;  // That phase is extended only until the service works again.
   bool can_extend = false;
   Duration restart_delay = {};  // Of a server that a disk error has brought down.
   Duration longest_drain = {};  // How long a backlog may take to drain.

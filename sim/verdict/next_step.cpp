@@ -100,7 +100,8 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const auto is_open = [&](const Duty& d) { return is_in_breach(c, d) || awaits_attempt(c, d); };
   const std::vector<NodeId> servers = servers_to_try(c);
   const bool may_end_early =
-      !evidence.conditions.has_recovery_phase && next.examined_from == Time{};
+      (!evidence.conditions.has_recovery_phase || evidence.conditions.ends_early) &&
+      next.examined_from == Time{};
   const std::size_t sample = next.calm > Duration{} ? kMany : kEnough;
   const bool is_shown =
       (!is_lossy && c.late.size() >= sample) || (may_end_early && works_again(c, sample));

@@ -12,20 +12,23 @@ void TxnClient::prepare(Context& ctx) {
 void TxnClient::issue(Context& ctx) {
   const auto* const witnesses = detail::Witnesses::of(ctx.history());
   if (witnesses != nullptr && witnesses->crashes() > crashes_) {
-    before_crash_ = position();
+    before_crash_ = position(ctx);
     crashes_ = witnesses->crashes();
   }
-  invoke(ctx, next_operation());
+  invoke(ctx, next_operation(ctx));
 }
 
 /// Each crash retires the registers in use, so that later writes do not hide what it has lost.
-std::uint64_t TxnClient::position() const {
+std::uint64_t TxnClient::position(Context& ctx) const {
   const TxnConfig& config = plan_->config.txn;
-  return next_sequence_ + (config.model == TxnModel::kRwRegister ? crashes_ * config.key_life : 0);
+  const auto& settings = plan_->config.settings;  // The only one is `shared_lifetime`.
+  const bool is_shared = !settings.empty() && settings[0].value_or(Value{}) != Value{};
+  return (is_shared ? ctx.history().invocations() : next_sequence_) +
+         (config.model == TxnModel::kRwRegister ? crashes_ * config.key_life : 0);
 }
 
-TxnAsked TxnClient::next_operation() const {
-  if (!plan_->is_listed()) return dialect_->draw(*plan_, number_, position());
+TxnAsked TxnClient::next_operation(Context& ctx) const {
+  if (!plan_->is_listed()) return dialect_->draw(*plan_, number_, position(ctx));
   const ListedOperation& listed = *scripted();
   const auto asked = dialect_->parse(plan_->config, listed.function, listed.value);
   SEEDBED_ASSERT(asked.has_value(), "invalid scripted {}: {}", listed.function, listed.value);
@@ -100,7 +103,7 @@ void TxnClient::on(Context& ctx, const GiveUp& m) {
 
 void TxnClient::on(Context& ctx, const ReadBack&) {
   reading_back_ = true;
-  std::vector<TxnAsked> reads = dialect_->read_back(*plan_, position());
+  std::vector<TxnAsked> reads = dialect_->read_back(*plan_, position(ctx));
   // In a long run, these do not reach back to the first key, and may miss the last crash.
   if (crashes_ > 0 && reads.back().operations.back().key > 0) {
     reads.push_back(dialect_->read_back(*plan_, before_crash_).front());

@@ -62,8 +62,8 @@ class TxnClient : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain
   void identity(auto& h) const { ClientDriver::identity(h), h(server_, sessions_); }
 
  private:
-  TxnAsked next_operation() const;
-  std::uint64_t position() const;
+  TxnAsked next_operation(Context& ctx) const;
+  std::uint64_t position(Context& ctx) const;
   void invoke(Context& ctx, TxnAsked asked);
   void ask(Context& ctx, std::uint64_t sequence, NodeId server);
 

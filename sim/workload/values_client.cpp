@@ -17,6 +17,7 @@ constexpr std::uint64_t kCommit = std::uint64_t{1} << 40;
 constexpr std::uint64_t kCommitted = kCommit + 1;
 constexpr std::string_view kCommitOffsets = "commit_offsets";
 constexpr std::string_view kListOffsets = "list_committed_offsets";
+constexpr Duration kPauseAfterError = 200_ms;
 
 }  // namespace
 
@@ -107,10 +108,15 @@ void ValuesClient::on(Context& ctx, const values::Reply& m) {
   waiting_ = false;
   if (m.outcome == values::Outcome::kRefused) {
     if (!dialect_->rejects) ctx.history().note_refusal(open->operation);
+    drain_on(ctx, kPauseAfterError);
     return complete(ctx, m.id.sequence, Completion::kFail);
   }
   std::string told = dialect_->answer == nullptr ? (m.value.empty() ? open->value : m.value)
                                                  : dialect_->answer(*open, m.value, positions_);
+  if (told.empty() && dialect_->answer != nullptr) {
+    return complete(ctx, m.id.sequence, Completion::kFail);
+  }
+  if (m.value != dialect_->final_response) drain_on(ctx, 100_us);
   const bool polled = open->function == dialect_->last.function;
   if (dialect_->read_of != nullptr) remember_write(*open);
   complete(ctx, m.id.sequence, Completion::kOk, std::move(told));
@@ -136,13 +142,27 @@ void ValuesClient::read_next_write(Context& ctx) {
   unread_.pop_front();
 }
 
+/// The client's clock may be fast, and its last operation may still be pending.
+void ValuesClient::drain(Context& ctx) {
+  if (waiting_ || ctx.true_now() <= plan_->read_back_at) return void(ctx.after(1_ms, ReadBack{}));
+  if (!std::exchange(reading_back_, true) && number_ == 0) positions_.clear();
+  invoke(ctx, {dialect_->last.function, std::string(dialect_->last.value)}, server_,
+         plan_->config.timeout);
+}
+
+void ValuesClient::drain_on(Context& ctx, Duration pause) const {
+  if (reading_back_ && !dialect_->final_response.empty()) ctx.after(pause, ReadBack{});
+}
+
 void ValuesClient::on(Context& ctx, const GiveUp& m) {
   waiting_ = false;
+  drain_on(ctx, kPauseAfterError);
   complete(ctx, m.sequence, Completion::kInfo);
 }
 
 /// Each client reads its own server. The first client also reads the servers that have no client.
 void ValuesClient::on(Context& ctx, const ReadBack&) {
+  if (!dialect_->final_response.empty()) return drain(ctx);
   reading_back_ = true;
   if (dialect_->read_of != nullptr) return read_next_write(ctx);
   const Duration patience = read_back_timeout();

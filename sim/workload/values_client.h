@@ -42,7 +42,7 @@ struct ValuesDialect {
   std::string (*request)(const ClientPlan& plan, const Asked& asked,
                          const Positions& positions) = nullptr;
   /// Converts the response for the history. If null, the history records the response, or the
-  /// request's value if the response is empty.
+  /// request's value if the response is empty. It returns "" if the response is a rejection.
   std::string (*answer)(const Asked& asked, const std::string& value,
                         Positions& positions) = nullptr;
   /// A refusal is a regular result, as for an edit that does not apply, and not an error.
@@ -50,6 +50,9 @@ struct ValuesDialect {
   /// For a service without a read of everything: returns the read that shows the effect of this
   /// operation, with an empty function if there is none. The final reads then consist of these.
   Asked (*read_of)(const Asked& asked) = nullptr;
+  /// If set, each client repeats `last` at its own server until it gets this response. The first
+  /// client forgets its positions before. It requires `one_at_a_time`.
+  std::string_view final_response = {};
 };
 
 using ValuesAttempt = ValuesDialect::Asked;
@@ -82,6 +85,8 @@ class ValuesClient : public ClientDriver<ValuesClient, ValuesAttempt, values::Re
   void commit_positions(Context& ctx);
   void remember_write(const Asked& asked);
   void read_next_write(Context& ctx);
+  void drain(Context& ctx);
+  void drain_on(Context& ctx, Duration pause) const;
 
   const ValuesDialect* dialect_;
   NodeId server_;

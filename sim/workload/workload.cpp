@@ -4,17 +4,18 @@
 #include <vector>
 
 #include "sim/workload/commands.h"
+#include "sim/workload/coordination.h"
 
 namespace seedbed {
 
 namespace {
 
 constexpr const Workload* kBuiltIn[] = {
-    &kBankWorkload,      &kBroadcastWorkload,  &kCallsWorkload,     &detail::kCommandsWorkload,
-    &kCounterWorkload,
-    &kDocumentsWorkload, &kEchoWorkload,       &kKvWorkload,        &kLogWorkload,
-    &kLookupWorkload,    &kMembershipWorkload, &kMessagesWorkload,  &kSetWorkload,
-    &kTablesWorkload,    &kTxnWorkload,        &kUniqueIdsWorkload, &kWorkflowWorkload};
+    &kBankWorkload, &kBroadcastWorkload, &kCallsWorkload, &detail::kCommandsWorkload,
+    &kCounterWorkload, &kDocumentsWorkload, &kEchoWorkload, &kKvWorkload, &detail::kLockWorkload,
+    &kLogWorkload, &kLookupWorkload, &kMembershipWorkload, &kMessagesWorkload,
+    &detail::kQueueWorkload, &kSetWorkload, &kTablesWorkload, &kTxnWorkload, &kUniqueIdsWorkload,
+    &detail::kWatchWorkload, &kWorkflowWorkload};
 
 std::vector<const Workload*>& workload_table() {
   static std::vector<const Workload*> workloads(std::begin(kBuiltIn), std::end(kBuiltIn));
@@ -43,9 +44,10 @@ std::vector<Value> settings_of(const WorkloadConfig& config) {
 }
 
 bool add_workload(const Workload& workload) {
-  // Released plugins were free to use this name.
-  if (workload.name == detail::kCommandsWorkload.name) {
-    std::erase(workload_table(), &detail::kCommandsWorkload);
+  // Released plugins were free to use these names.
+  for (const Workload* newer : {&detail::kCommandsWorkload, &detail::kLockWorkload,
+                                &detail::kQueueWorkload, &detail::kWatchWorkload}) {
+    if (workload.name == newer->name) std::erase(workload_table(), newer);
   }
   if (find_workload(workload.name) != nullptr) return false;
   const auto by_name = [](const Workload* a, const Workload* b) { return a->name < b->name; };

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/base/command_line.h"
@@ -48,6 +49,19 @@ struct StallThread {};
 /// It ends the oldest stall.
 struct EndOfStall {};
 
+/// Runs one of the scenario's actions beside the server.
+struct RunAction {
+  std::string name;
+};
+
+/// Damages a file on the disk of a server that is not running. It cuts `bytes` from its end, and
+/// then flips `bits`.
+struct DamageFile {
+  std::string path;
+  std::uint64_t bytes = 0, bits = 0;
+  std::uint64_t seed = 0;
+};
+
 class Supervisor {
  public:
   /// Whether an established TCP connection leads to that node.
@@ -55,6 +69,11 @@ class Supervisor {
   /// Whether the server runs and is not stopping, and has either passed its health check or,
   /// without one, been running for `margin`. A job that has completed is available, too.
   virtual bool is_available(Time /*now*/, Duration /*margin*/) const { return false; }
+  /// Returns the sorted paths of the disk's files that match a shell pattern and are not empty.
+  virtual std::vector<std::string> find_files(const World& /*world*/, NodeId /*self*/,
+                                              const std::string& /*pattern*/) const {
+    return {};
+  }
 
  protected:
   Supervisor() = default;

@@ -22,7 +22,7 @@ std::vector<std::string> catalogue_scenarios() {
 }
 
 std::string system_of(const std::string& scenario) {
-  return std::filesystem::path(scenario).parent_path().filename();
+  return *std::next(std::filesystem::path(scenario).begin());
 }
 
 std::set<std::string> catalogue_systems() {
@@ -47,7 +47,7 @@ TEST(NewServerLike, CopiesEveryFileOfEverySystem) {
          std::filesystem::directory_iterator(source_dir() + "/scenarios/" + original)) {
       const std::filesystem::path& file = entry.path();
       const std::string name = file.filename();
-      if (name.starts_with("issue-") || name == "__pycache__") continue;
+      if (name.starts_with("issue-") || entry.is_directory()) continue;
       if (file.extension() != ".yaml") {
         EXPECT_EQ(slurp(copy / name), slurp(file)) << file;
         continue;

@@ -72,16 +72,20 @@ SERVICES = {
     "documents": Service({"add": 7}, {"read": "nil"}),
     "echo": Service({"echo": 1}, {"echo": 2}, has_writes=False, reveals_writes=False, shares_state=False),
     "kv": Service({"write": 0, "value": 7}, {"read": 0}, has_keys=True),
+    "lock": Service({"acquire": "nil"}, {"acquire": "nil"}),
     "log": Service({"send": "[[:send 0 7]]"}, {"poll": "[[:poll]]"}),
     "lookup": Service({"put": 7}, {"get": 7}),
     "membership": Service({"view": "n1"}, {"view": "n2"}, has_writes=False, reveals_writes=False),
     # It is enough that one server accounts for a message.
     "messages": Service({"enqueue": 7}, {"drain": 2}, shares_state=False),
+    # It is enough that one server hands a message out.
+    "queue": Service({"enqueue": 7}, {"dequeue": "nil"}, shares_state=False),
     "set": Service({"add": 7}, {"read": "nil"}),
     # Each client has its own rows, and stays with one server.
     "tables": Service({"put": "[:users 0 7]"}, {"get": "[:users 0]"}, shares_state=False),
     "txn": Service({"txn": "[[:append 0 7]]"}, {"txn": "[[:r 0 nil]]"}),
     "unique-ids": Service({"generate": "nil"}, {"generate": "nil"}),
+    "watch": Service({"put": 7}, {"watch": "nil"}),
     # A response says only whether the saga completed.
     "workflow": Service({"start": 0, "value": 1}, {"start": 1, "value": 1}, reveals_writes=False,
                         shares_state=False),

@@ -49,8 +49,9 @@ def workloads_of(host: str) -> list[str]:
     offered = re.search(r"Workloads: ([^.]+)\.", output_of("explain", host))
     if offered is None:
         sys.exit(f"`explain {host}` lists no workloads")
-    # Maelstrom's transactions, which adapters use too, cannot express a transfer.
-    return [name for name in re.split(r",\s+", offered[1]) if name in workloads and name != "bank"]
+    # Maelstrom's transactions cannot express a transfer.
+    names = re.split(r",\s+", offered[1])
+    return [name for name in workloads if name in names and (name != "bank" or host == "servers")]
 
 
 def probe(cell: Cell, *options: str) -> subprocess.CompletedProcess[str]:

@@ -67,7 +67,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
       {"tools/cli/run/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
-      {"tools/cli/commands/sweep.cpp", {{"run_sweep", 1}}}};
+      {"tools/cli/commands/sweep_results.cpp", {{"run_sweep", 1}}}};
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
     const bool serves_commands = source.in("tools/cli/") || source.in("sim/host/") ||

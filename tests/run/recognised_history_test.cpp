@@ -33,6 +33,17 @@ class SmallServices : public Process<SmallServices, values::Request> {
   std::string answer(const values::Request& m) {
     if (m.function == "echo") return m.value;
     if (m.function == "generate") return std::to_string(++ids_);
+    if (m.function == "acquire") return std::to_string(++ids_);
+    if (m.function == "release") return "true";
+    if (m.function == "enqueue") return log_.push_back(m.value), "";
+    if (m.function == "dequeue") return ids_ < std::ssize(log_) ? log_[std::size_t(ids_++)] : "nil";
+    if (m.function == "put" || m.function == "delete") {
+      log_.push_back(fmt::format("[{} {}]", log_.size() + 1, m.value));
+      return std::to_string(log_.size());
+    }
+    if (m.function == "watch") {
+      return fmt::format("[{}]", fmt::join(std::span(log_).subspan(std::stoul(m.value)), " "));
+    }
     Words words(m.value);
     words.eat(m.function == "send" ? "[" : "{");
     words.number();
@@ -54,7 +65,7 @@ constinit const Protocol kSmallServices = {
     .title = "Small services",
     .paper = "none",
     .about = "One server answers every request.",
-    .workload = "echo, log, unique-ids",
+    .workload = "echo, lock, log, queue, unique-ids, watch",
     .make = [](std::span<const Value>) -> std::unique_ptr<ProcessBase> {
       return std::make_unique<SmallServices>();
     }};

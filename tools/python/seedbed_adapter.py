@@ -18,6 +18,7 @@ How a method ends decides what the history records, and the checks rely on it:
     it raises Refused                it did not take effect, and never will
     it raises OSError, EOFError or   it may take effect, even later; the connection is replaced
       one of `errors`
+    it raises Violation              the adapter has seen the system break a rule, which fails the run
     it raises anything else          the adapter has a bug, which ends the run
 
 If the constructor raises, the operation was not sent, so it did not take effect.
@@ -36,6 +37,9 @@ NAME = os.environ.get("NODE", "")
 NODES = os.environ.get("NODES", "").split()
 #: The default timeout of Python's sockets, in simulated seconds. Pass it to libraries that set their own.
 TIMEOUT = float(os.environ.get("ADAPTER_TIMEOUT", "1"))
+#: In the workload `bank`, the accounts are numbered from 0, and each begins with this balance.
+ACCOUNTS, BALANCE = (int(value) if (value := os.environ.get(name, "")).isdecimal() else 0
+                     for name in ("ACCOUNTS", "BALANCE"))
 
 # Maelstrom's error codes.
 _NOT_DONE = 11
@@ -59,6 +63,14 @@ _OPERATIONS: dict[str, tuple[tuple[str, ...], str | None]] = {
     "broadcast": (("message",), None),
     "generate": ((), "id"),
     "echo": (("echo",), "echo"),
+    "transfer": (("from", "to", "amount"), None),
+    "acquire": ((), "token"),
+    "release": (("token",), "held"),
+    "enqueue": (("message",), None),
+    "dequeue": ((), "message"),
+    "put": (("value",), "revision"),
+    "delete": ((), "revision"),
+    "watch": (("after",), "events"),
 }
 
 Body = dict[str, Any]
@@ -70,6 +82,22 @@ class Refused(Exception):
     A timeout or a lost connection is never a refusal. Neither is the answer to a request that the client
     library has sent more than once, because an earlier copy may have taken effect.
     """
+
+
+class Violation(Exception):
+    """Fails the run. `check` names the rule, without values, and `details` says what was seen."""
+
+    def __init__(self, check: str, details: str = "") -> None:
+        super().__init__(check, details)
+        self.check, self.details = check, details
+
+
+class Compacted(Exception):
+    """A watch cannot begin at the requested revision. `oldest` is the first one at which it can."""
+
+    def __init__(self, oldest: int) -> None:
+        super().__init__(oldest)
+        self.oldest = oldest
 
 
 class Connection(Protocol):
@@ -88,10 +116,16 @@ class _Adapter:
         if node not in self.connections:
             try:
                 self.connections[node] = self.connect(node)
+            except Violation:
+                raise
             except self.errors as error:
                 return _error(_NOT_DONE, f"cannot connect to {node}", error)
         try:
             return self.perform(self.connections[node], request)
+        except Violation:  # `errors` may be as wide as Exception.
+            raise
+        except Compacted as compacted:
+            return {"type": "watch_ok", "events": compacted.oldest}
         except Refused as error:
             return _error(_NOT_DONE, f"{node} refused {request['type']}", error)
         except self.errors as error:
@@ -107,9 +141,9 @@ class _Adapter:
         if not hasattr(connection, operation):
             raise TypeError(f"the adapter has no {operation}(); define it, or leave it out of `workload.mix`")
         result = getattr(connection, operation)(*arguments)
-        if operation == "cas":
+        if operation in ("cas", "transfer"):
             if not isinstance(result, bool):
-                raise TypeError(f"expected cas() to return True or False, got {result!r}")
+                raise TypeError(f"expected {operation}() to return True or False, got {result!r}")
             if not result:
                 return {"type": "error", "code": _MISMATCH}
         elif result_field is None and result is not None:
@@ -139,7 +173,12 @@ def serve(connect: Callable[[str], Connection], errors: tuple[type[Exception], .
     responses, sys.stdout = sys.stdout, sys.stderr
     for line in sys.stdin:
         message = json.loads(line)
-        body = adapter.respond(message["dest"], message["body"])
+        try:
+            body = adapter.respond(message["dest"], message["body"])
+        except Violation as violation:
+            report = {"type": "violation", "check": violation.check, "text": violation.details}
+            responses.write(json.dumps({"body": report}) + "\n")
+            body = _error(_UNKNOWN, "the adapter found a violation", violation)
         body["in_reply_to"] = message["body"]["msg_id"]
         responses.write(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}) + "\n")
         responses.flush()

@@ -1,5 +1,6 @@
 #include "sim/check/domain/domain_checks.h"
 
+#include "sim/check/domain/coordination.h"
 #include "sim/check/history/check_rows.h"
 #include "sim/check/linearizability/encode.h"
 #include "sim/check/linearizability/judge_parts.h"
@@ -15,6 +16,8 @@ constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settle
 constexpr std::string_view kSetLevels[] = {"elements", "linearizable", "jepsen"};
 constexpr std::string_view kSetFullLevels[] = {"elements", "linearizable", "jepsen", "settled"};
 constexpr std::string_view kQueueLevels[] = {"delivery", "linearizable", "jepsen"};
+constexpr std::string_view kWorkQueueLevels[] = {"at-least-once", "exactly-once", "fifo"};
+constexpr std::string_view kFencedLockLevels[] = {"fencing", "mutual-exclusion"};
 constexpr std::string_view kKafkaLevels[] = {"log", "jepsen"};
 constexpr std::string_view kBankLevels[] = {"non-negative", "any-balance"};
 
@@ -78,6 +81,29 @@ constexpr HistoryCheck kChecks[] = {
      "after a failed enqueue. Level `linearizable`: searches for a FIFO linearization; a dequeue "
      "from an empty queue returns nil.",
      kJepsenSource, kQueueLevels, kJepsen, judge_either<domain::check_queue, encode_queue>},
+    {"work-queue",
+     "A queue with :enqueue v and :dequeue v, which consumers drain at the end until :dequeue "
+     "returns nil. Level `at-least-once`: no message is lost or unexpected. Each dequeue with an "
+     "unknown outcome accounts for one missing message. Level `exactly-once`: no message is "
+     "duplicated either. Level `fifo`: nor is one reordered.",
+     kJepsenSource, kWorkQueueLevels, kJepsen, judge<domain::check_work_queue>},
+    {"leased-lock",
+     "One lock, where :acquire and :release return its fencing token. A release succeeds only if "
+     "the lock was still held. No token is granted twice (anomaly: duplicate-token). Level "
+     "`fencing`: a later grant has a greater token (stale-token). Level `mutual-exclusion`: no "
+     "token is granted between another one's grant and its successful release (two-holders).",
+     "Kleppmann 2016, How to do distributed locking", kFencedLockLevels, kJepsen,
+     judge<domain::check_fenced_lock>},
+    {"watch",
+     "Changes of one key: :put v returns [revision v], and :delete returns [revision nil], or nil "
+     "if there was no key. :watch returns {:after revision, :events [[revision v] ...]}, or "
+     "{:compacted revision}. The events are the next changes, in order. Anomalies: nonmonotonic, "
+     "skipped, divergent (two changes with one revision), duplicated, unexpected, and undelivered "
+     "(a watch after the recorded settling period is behind, but returns no event).",
+     "etcd, API guarantees: watch APIs",
+     {},
+     kJepsen,
+     judge<domain::check_watch>},
     {"unique-ids",
      "Every :generate returns a unique id.",
      kJepsenSource,

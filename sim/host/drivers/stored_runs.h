@@ -27,6 +27,8 @@ struct SweepOptions {
   bool swarm = false;
   /// Identifies the program's sources. If it is 0, the executable is hashed instead.
   std::uint64_t sources = 0;
+  /// With `swarm`: a scenario whose real servers cannot start is skipped, with a note.
+  bool skips_unavailable = false;
 };
 
 SeedRange seeds_of(const SweepOptions& options);

@@ -48,7 +48,7 @@ std::vector<ScenarioSource> read_sources(const SweepOptions& options) {
 /// All scenarios of a sweep, loaded: what a worker runs.
 class Loaded {
  public:
-  explicit Loaded(const SweepOptions& options)
+  Loaded(const SweepOptions& options, Listener& listener)
       : swarm_(options.swarm), records_exercised_(options.swarm && !options.scenario.like) {
     load_plugins(options.scenario.plugins);
     std::string errors;
@@ -60,7 +60,19 @@ class Loaded {
       }
     }
     if (!errors.empty()) throw BadInput(errors);
-    for (std::size_t i = 0; swarm_ && i < sources_.size(); ++i) sources_[i].pilot(*scenarios_[i]);
+    for (std::ptrdiff_t i = 0; swarm_ && i < std::ssize(sources_); ++i) {
+      const auto source = sources_.begin() + i;
+      const auto scenario = scenarios_.begin() + i;
+      const std::string& why = source->pilot(**scenario, &listener).why_no_start;
+      if (!options.skips_unavailable) continue;
+      const std::string state = why.empty() ? "ready" : "skipped: " + why.substr(0, why.find('\n'));
+      listener.note(fmt::format("{}: {}", (*scenario)->name, state));
+      if (why.empty()) continue;
+      sources_.erase(source);
+      scenarios_.erase(scenario);
+      --i;
+    }
+    if (sources_.empty()) throw CannotRun("none of these systems can start on this machine");
   }
 
   std::vector<SweptScenario> described() const {
@@ -143,7 +155,7 @@ class Loaded {
 
 Swept run_sweep(const SweepOptions& options, Listener& listener,
                 const std::function<void(const SweepHeader&)>& on_loaded) {
-  const Loaded loaded(options);
+  const Loaded loaded(options, listener);
   SweepHeader header{kVersion, 0, options.swarm, seeds_of(options), {}, loaded.described()};
   header.plugins = options.scenario.plugins;
   header.like = options.scenario.like;

@@ -89,8 +89,9 @@ std::string with_line(const MaelstromOptions& o) {
   require_one_of("--topology", kMaelstromTopologies, o.topology);
   std::vector<std::string> words;
   for (const std::string& word : o.command) words.push_back(text_to_line(word));
-  return fmt::format("with:\n  command: [{}]\n  open_loop: false\n  stop_after_reads: true\n{}",
+  return fmt::format("with:\n  command: [{}]\n  open_loop: false\n  stop_after_reads: true\n{}{}",
                      fmt::join(words, ", "),
+                     o.has_races ? "  processing: 200us\n  shuffle: true\n" : "",
                      o.workload == "broadcast" ? "  topology: " + o.topology + "\n" : "");
 }
 

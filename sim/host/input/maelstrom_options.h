@@ -30,6 +30,7 @@ struct MaelstromOptions {
   std::optional<std::uint32_t> key_count = {};
   std::uint32_t max_txn_length = 4;
   std::uint32_t max_writes_per_key = 16;
+  bool has_races = true;  // Requests may overlap, and the seed chooses the thread schedule.
 };
 
 /// The date is fixed, so that the same command gives the same run on any day.

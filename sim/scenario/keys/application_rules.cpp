@@ -4,7 +4,10 @@
 
 #include <algorithm>
 
+#include "sim/chaos/server_faults.h"
 #include "sim/protocol/application.h"
+#include "sim/protocol/declared_actions.h"
+#include "sim/scenario/forms/reader.h"
 #include "sim/workload/commands.h"
 
 namespace seedbed::detail {
@@ -48,6 +51,25 @@ void check_faults_of_commands(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_server_faults(const Cursor& root, const Scenario& s) {
+  if (!root.errors().none()) return;
+  const std::vector<std::string> names = action_names(s.protocol->parameters, s.parameters);
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    const Cursor at = root.nearest("chaos").item(i);
+    for (const Fault& fault : s.chaos[i].one_of) {
+      const std::string& name = fault.*kSubjectOfFault;
+      if (fault.info == &kRunAction && std::ranges::count(names, name) == 0) {
+        const std::vector<std::string_view> known(names.begin(), names.end());
+        at.nearest("action").error(fmt::format("`with.actions` does not declare {}{}",
+                                               in_quotes(name), suggestion(name, known)));
+      }
+      if ((fault.info == &kCorruptFile || fault.info == &kTruncateFile) && !name.starts_with('/')) {
+        at.nearest("file").error("expected an absolute path, such as /data/wal/*.log");
+      }
+    }
+  }
+}
+
 }  // namespace
 
 void settle_commands(const Cursor& workload, WorkloadConfig& config) {
@@ -76,6 +98,7 @@ void settle_commands(const Cursor& workload, WorkloadConfig& config) {
 void settle_application(const Cursor& root, Draft& draft) {
   Scenario& s = draft.scenario;
   if (s.protocol == nullptr) return;
+  check_server_faults(root, s);
   if (s.application) check_commands_of_services(root, s);
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;

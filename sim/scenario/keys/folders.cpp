@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -156,6 +158,22 @@ void WordsForm::read(const Cursor& at, CommandLine& out) const {
   out = {value.lo};
 }
 Shape WordsForm::shape() const { return shape_of_words(parameter_of(list)); }
+
+void read_actions(const Cursor& at, Value& out) {
+  if (!at.expect_map("a map from names to commands, such as { compact: sh compact.sh }")) return;
+  const auto is_plain = [](char c) { return std::isalnum(c & 0x7f) != 0 && c > 0; };
+  std::vector<std::string> entries;
+  for (const YamlNode& child : at.node().children) {
+    const auto fits = [&](char c) { return is_plain(c) || c == '_' || c == '-'; };
+    if (child.key.empty() || !is_plain(child.key[0]) || !std::ranges::all_of(child.key, fits)) {
+      at.child(child).key_error("expected a name of letters, digits, '_' and '-'");
+    }
+    Value command;
+    read_command(at.child(child), command);
+    entries.insert(entries.end(), {child.key, to_text(CommandLine{command.lo}.words())});
+  }
+  out.lo = keep_command(std::move(entries)).number;
+}
 
 void VariablesForm::read(const Cursor& at, TextMap& out) const {
   if (!at.node().is_list() && !at.expect_map("a map from names to strings")) return;

@@ -18,6 +18,9 @@ struct WordsForm {
   Shape shape() const;
 };
 
+/// Reads the parameter of sim/protocol/declared_actions.h.
+void read_actions(const Cursor& at, Value& out);
+
 /// Environment variables: a map, or a list of NAME=VALUE.
 struct VariablesForm {
   void read(const Cursor& at, TextMap& out) const;

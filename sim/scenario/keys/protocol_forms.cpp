@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "sim/protocol/declared_actions.h"
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
@@ -104,7 +105,8 @@ struct ParameterForm {
       }
       case ValueKind::kRate: return read_rate(at, out);
       case ValueKind::kCommand: return read_words(*parameter, at, out);
-      case ValueKind::kTextMap: return read_text_map(at, out);
+      case ValueKind::kTextMap:
+        return detail::holds_actions(*parameter) ? read_actions(at, out) : read_text_map(at, out);
     }
   }
 

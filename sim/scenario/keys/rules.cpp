@@ -237,7 +237,8 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
     workload.nearest("retry").key_error(
         "has no effect, because requests to external programs are never retried");
   }
-  if (s.protocol->traits().opaque_messages && s.workload->kind->name == "bank") {
+  const bool has_adapters = s.protocol->network_servers != nullptr;
+  if (s.protocol->traits().opaque_messages && !has_adapters && s.workload->kind->name == "bank") {
     workload.nearest("kind").error(
         "external programs do not support transfers; use `txn` for reads, writes and appends");
   }

@@ -202,8 +202,6 @@ constexpr IntegerForm kCountForm{0, std::numeric_limits<std::int64_t>::max()};
 /// Known to users of such tools, and not there yet.
 constexpr Word kPlanned[] = {
     {"register", "kv with a single key", true},
-    {"lock", "lock acquisitions and releases", true},
-    {"queue", "enqueues and dequeues", true},
 };
 
 /// What Maelstrom calls them.

@@ -217,9 +217,9 @@ NodeId owner(const World& /*world*/, std::uint64_t /*key*/) { return kPrimary; }
 
 constexpr auto kControl =
     define_protocol<Server>({.name = "control",
-                             .workload = "broadcast, calls, counter, documents, echo, kv, log, "
-                                         "lookup, membership, messages, set, tables, txn, "
-                                         "unique-ids, workflow",
+                             .workload = "broadcast, calls, counter, documents, echo, kv, lock, "
+                                         "log, lookup, membership, messages, queue, set, tables, "
+                                         "txn, unique-ids, watch, workflow",
                              .deploy = deploy,
                              .owner = owner,
                              .draws_may_repeat = true})

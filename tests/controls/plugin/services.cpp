@@ -14,8 +14,9 @@ std::string pair_text(std::int64_t first, const std::string& second) {
 }  // namespace
 
 bool is_write(const values::Request& m) {
-  constexpr std::string_view kWrites[] = {"add",  "remove", "generate",
-                                          "send", "put",    "commit_offsets"};
+  constexpr std::string_view kWrites[] = {"add",     "remove",         "generate", "send",
+                                          "put",     "commit_offsets", "acquire",  "release",
+                                          "enqueue", "dequeue",        "delete"};
   return std::ranges::count(kWrites, m.function) > 0;
 }
 
@@ -36,6 +37,12 @@ values::Reply ValueServices::apply(const values::Request& m) {
     reply.value = partitioned_log(m.function, words);
   } else if (service_ == "tables") {
     reply.value = tables(m.id.client, m.function, words);
+  } else if (service_ == "lock") {
+    reply.value = lock(m.id.client, m.function, words);
+  } else if (service_ == "queue") {
+    reply.value = queue(m.function, words);
+  } else if (service_ == "watch") {
+    reply.value = watch(m.function, words);
   } else if (m.function == "add") {
     numbers_.push_back(words.number().value_or(0));
   } else if (m.function == "remove") {
@@ -81,6 +88,37 @@ std::string ValueServices::partitioned_log(const std::string& function, Words wo
     if (!polled.empty()) by_key += pair_text(*key, "[" + polled + "]");
   }
   return function == "commit_offsets" ? "" : "{" + by_key + "}";
+}
+
+std::string ValueServices::lock(NodeId client, const std::string& function, Words words) {
+  if (function == "acquire") {
+    if (holder_ && holder_ != client) return "nil";
+    holder_ = client;
+    return std::to_string(++last_id_);
+  }
+  if (holder_ != client) return "false";
+  holder_ = kNobody;
+  return words.number() == static_cast<std::int64_t>(last_id_) ? "true" : "false";
+}
+
+std::string ValueServices::queue(const std::string& function, Words words) {
+  if (function == "enqueue") return numbers_.push_back(words.number().value_or(0)), "";
+  if (numbers_.empty()) return "nil";
+  const std::int64_t message = numbers_.front();
+  numbers_.erase(numbers_.begin());
+  return std::to_string(message);
+}
+
+/// The revision of a change is its position, from 1. The value 0 stands for a deletion.
+std::string ValueServices::watch(const std::string& function, Words words) {
+  const std::int64_t number = words.number().value_or(0);
+  if (function != "watch") return numbers_.push_back(number), std::to_string(numbers_.size());
+  std::string events;
+  for (std::int64_t i = number; i < std::ssize(numbers_); ++i) {
+    const std::int64_t value = numbers_[static_cast<std::size_t>(i)];
+    events += "[" + pair_text(i + 1, value == 0 ? "nil" : std::to_string(value)) + "]";
+  }
+  return "[" + events + "]";
 }
 
 /// A query returns its rows as [[:orders 3 7] ...].

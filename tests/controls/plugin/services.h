@@ -29,6 +29,9 @@ class ValueServices {
  private:
   std::string read() const;
   std::string partitioned_log(const std::string& function, Words words);
+  std::string lock(NodeId client, const std::string& function, Words words);
+  std::string queue(const std::string& function, Words words);
+  std::string watch(const std::string& function, Words words);
   std::string tables(NodeId tenant, const std::string& function, Words words);
 
   std::string service_;
@@ -37,7 +40,8 @@ class ValueServices {
   std::map<std::int64_t, std::vector<std::int64_t>> partitions_;
   std::map<std::int64_t, std::int64_t> committed_;
   std::map<std::pair<NodeId, std::string>, std::map<std::int64_t, std::int64_t>> rows_;
-  SEEDBED_IDENTITY(6);
+  NodeId holder_;
+  SEEDBED_IDENTITY(7);
 };
 
 class Services {

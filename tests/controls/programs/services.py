@@ -1,5 +1,8 @@
-"""The state machines of Maelstrom's workloads. They are deterministic, so replaying writes restores them."""
-WRITES = {"add", "broadcast", "cas", "commit_offsets", "generate", "send", "write"}
+"""The state machines of the workloads. They are deterministic, so replaying writes restores them."""
+import os
+
+WRITES = {"acquire", "add", "broadcast", "cas", "commit_offsets", "delete", "dequeue", "enqueue", "generate",
+          "put", "release", "send", "transfer", "write"}
 
 
 def is_write(request):
@@ -21,6 +24,8 @@ class Services:
         self.values = {}
         self.committed = {}
         self.last_id = 0
+        self.holder = None
+        self.balances = [int(os.environ.get("BALANCE", 0))] * int(os.environ.get("ACCOUNTS", 0))
 
     def apply(self, request):
         return {"type": request["type"] + "_ok", **(getattr(self, request["type"])(request) or {})}
@@ -41,6 +46,8 @@ class Services:
     def read(self, request):
         if self.workload == "kv":
             return {"value": self.values.get(request["key"])}
+        if self.workload == "bank":
+            return {"value": list(self.balances)}
         if self.workload == "counter":
             return {"value": sum(self.numbers)}
         return {"messages" if self.workload == "broadcast" else "value": sorted(set(self.numbers))}
@@ -79,3 +86,37 @@ class Services:
 
     def list_committed_offsets(self, request):
         return {"offsets": {key: self.committed[key] for key in request["keys"] if key in self.committed}}
+
+    def transfer(self, request):
+        if self.balances[request["from"]] < request["amount"]:
+            return error(22)
+        self.balances[request["from"]] -= request["amount"]
+        self.balances[request["to"]] += request["amount"]
+        return None
+
+    def acquire(self, request):
+        if self.holder not in (None, request["client"]):
+            return {"token": None}
+        self.holder = request["client"]
+        return {"token": self.generate(request)["id"]}
+
+    def release(self, request):
+        if self.holder != request["client"]:
+            return {"held": False}
+        self.holder = None
+        return {"held": request["token"] == self.last_id}
+
+    def enqueue(self, request):
+        self.numbers.append(request["message"])
+
+    def dequeue(self, _):
+        return {"message": self.numbers.pop(0) if self.numbers else None}
+
+    def put(self, request):
+        self.numbers.append(request.get("value"))
+        return {"revision": len(self.numbers)}
+
+    delete = put
+
+    def watch(self, request):
+        return {"events": list(enumerate(self.numbers, 1))[request["after"]:]}

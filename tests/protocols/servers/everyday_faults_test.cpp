@@ -154,7 +154,8 @@ TEST_F(EverydayFaults, ASwarmDrawsThemAllAndRemovesNoService) {
     }
   }
   for (const FaultInfo* fault : all_faults()) {
-    if (fault == &faults::kStall) continue;  // It follows from a pilot run.
+    if (fault == &faults::kStall) continue;        // It follows from a pilot run.
+    if (fault->fields[0].swarm.empty()) continue;  // The scenario must name an action or a file.
     EXPECT_TRUE(!fault->needs_servers || drawn.contains(fault)) << fault->name;
     EXPECT_TRUE(fault->harm == Harm::kNone || !drawn.contains(fault)) << fault->name;
   }

@@ -180,6 +180,9 @@ void add_cluster_options(CLI::App& test, MaelstromTestOptions& o) {
   add_value(test, "--nemesis", o.nemesis, "faults to inject: partition");
   add_value(test, "--nemesis-interval", o.nemesis_interval,
             "mean length of a partition and of the pause after it, in seconds");
+  test.add_flag_callback(
+      "--no-races", [&o] { o.has_races = false; },
+      "deliver each message at once, and run a node's threads in a fixed order");
 }
 
 void add_workload_options(CLI::App& test, MaelstromTestOptions& o) {

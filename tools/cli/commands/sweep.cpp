@@ -1,6 +1,4 @@
 // seedbed sweep SCENARIO...: runs many seeds and groups the failures.
-#include "sim/host/drivers/sweep.h"
-#include "sim/host/interrupts.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/command.h"
 
@@ -12,24 +10,7 @@ struct SweepCommandOptions : SweepOptions, ResultOptions {};
 
 }  // namespace
 
-static int sweep(const SweepCommandOptions& options) {
-  Console console;
-  ResultFiles files;
-  auto [store, summary, completed] = run_sweep(options, console, [&](const SweepHeader& header) {
-    Outputs outputs(inputs_of(header.scenarios, header.plugins));
-    outputs.open("--out", options.out, FileKind::kDatabase);
-    files = open_results(outputs, options);
-  });
-  SweepReport report{&store.header(), &summary, options.scenario.plugins, options.out};
-  report.total = completed.total;
-  report.bounded = store.header().seeds.last != kMostSeed;
-  report.wall_s = completed.wall_s;
-  report.here = completed.here;
-  report.interrupted = interrupted();
-  report.budgeted = !options.budget.empty();
-  report.gaps = store.exercised().gaps();
-  return write_results(options, files, report, store);
-}
+static int sweep(const SweepCommandOptions& options) { return sweep_and_report(options, options); }
 
 void add_sweep_command(CLI::App& app, int& exit_code) {
   auto [command, options] =

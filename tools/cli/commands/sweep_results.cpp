@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <exception>
 
+#include "sim/host/drivers/sweep.h"
+#include "sim/host/interrupts.h"
 #include "sim/report/sweep/sweep_page.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
 #include "tools/cli/text/summaries/sweep_text.h"
@@ -25,7 +27,7 @@ ResultFiles open_results(Outputs& outputs, const ResultOptions& options) {
 }
 
 int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
-                  ResultStore& store) {
+                  ResultStore& store, std::string (*screen)(const SweepReport&)) {
   std::exception_ptr unwritten;
   const auto save = [&](const Output& file, const std::string& text, std::ios::openmode mode) {
     try {
@@ -39,13 +41,33 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
   if (const Output& step = files.step_summary) {
     save(step, markdown_to_add(step.is_file() ? step.path() : "", report), std::ios::app);
   }
-  const auto as_text = options.verbose ? sweep_text : sweep_screen;
+  const auto as_text = options.verbose ? sweep_text : screen != nullptr ? screen : sweep_screen;
   fmt::print("{}", options.json ? sweep_json(report) + '\n' : as_text(report));
   // The HTML report comes last, because it replays some seeds.
   Console console;
   if (files.report) save(files.report, sweep_page(report, store, console), {});
   if (unwritten) std::rethrow_exception(unwritten);
   return exit_code_of(report);
+}
+
+int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
+                     std::string (*screen)(const SweepReport&)) {
+  Console console;
+  ResultFiles files;
+  auto [store, summary, completed] = run_sweep(options, console, [&](const SweepHeader& header) {
+    Outputs outputs(inputs_of(header.scenarios, header.plugins));
+    outputs.open("--out", options.out, FileKind::kDatabase);
+    files = open_results(outputs, results);
+  });
+  SweepReport report{&store.header(), &summary, options.scenario.plugins, options.out};
+  report.total = completed.total;
+  report.bounded = store.header().seeds.last != kMostSeed;
+  report.wall_s = completed.wall_s;
+  report.here = completed.here;
+  report.interrupted = interrupted();
+  report.budgeted = !options.budget.empty();
+  report.gaps = store.exercised().gaps();
+  return write_results(results, files, report, store, screen);
 }
 
 }  // namespace seedbed::cli

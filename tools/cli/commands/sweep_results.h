@@ -16,8 +16,12 @@ struct ResultFiles {
 ResultFiles open_results(Outputs& outputs, const ResultOptions& options);
 
 /// Prints the result and writes the files. If one cannot be written, it still writes the others
-/// before throwing, because they may hold hours of work.
+/// before throwing, because they may hold hours of work. `screen` replaces the usual short text.
 int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
-                  ResultStore& store);
+                  ResultStore& store, std::string (*screen)(const SweepReport&) = nullptr);
+
+/// Runs a sweep, and calls write_results.
+int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
+                     std::string (*screen)(const SweepReport&) = nullptr);
 
 }  // namespace seedbed::cli

@@ -62,6 +62,12 @@ constexpr ManText kManTexts[] = {
      {{{"Find a failing seed", "sweep scenarios/raft/chaos.yaml --mutant applies-twice"},
        {"Shrink one of the failing seeds",
         "shrink scenarios/raft/chaos.yaml --mutant applies-twice --seed 20"}}}},
+    {"hunt",
+     "Sweeps the safe scenarios of the included real systems with --swarm, and lists the failures "
+     "of each system by signature. A system that is not installed is skipped, with the command "
+     "that installs it. The time for the pilot runs comes on top of the budget.",
+     {{{"Hunt in all installed systems for an hour", "hunt --budget 1h --out hunt.db"},
+       {"Hunt in two of them", "hunt etcd redis --budget 5min"}}}},
     {"merge",
      "Combines the databases written by the shards of a sweep or comparison into a new database, "
      "and reports the results as sweep does. The report names any missing shards or seeds.",

@@ -157,9 +157,9 @@ std::string scenario_lines(const SweepReport& report, bool with_passes) {
 std::string totals_text(const SweepReport& report) {
   std::string text = counts_text(report.summary->total());
   if (report.here > 0) {
-    text += fmt::format("; ran {} in {} ({:.0f} runs/s)", count_of(report.here, "seed"),
-                        rough_time(report.wall_s),
-                        static_cast<double>(report.here) / std::max(report.wall_s, 1e-6));
+    const double rate = static_cast<double>(report.here) / std::max(report.wall_s, 1e-6);
+    text += fmt::format("; ran {} in {} ({:.{}f} runs/s)", count_of(report.here, "seed"),
+                        rough_time(report.wall_s), rate, rate < 1 ? 2 : 0);
   }
   text += '\n' + missing_text(report);
   if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
