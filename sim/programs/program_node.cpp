@@ -14,6 +14,9 @@ class MachineStore : public ProgramStore {
  public:
   const std::string& data() const override { return node->data(); }
   const std::string& further_data() const override { return node->further_data(); }
+  const std::vector<external::CrashLoss>& crash_losses() const override {
+    return node->crash_losses();
+  }
   std::unique_ptr<DurableBase> clone() const override {
     return std::make_unique<MachineStore>(*this);
   }

@@ -39,6 +39,7 @@ class ProgramStore : public DurableBase {
   /// See external::RealNode.
   virtual const std::string& data() const = 0;
   virtual const std::string& further_data() const = 0;
+  virtual const std::vector<external::CrashLoss>& crash_losses() const = 0;
 };
 
 /// The timer at which a program wakes up. It is a member of the process.

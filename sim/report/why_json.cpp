@@ -19,8 +19,8 @@ std::string reason_text(StoryLine::Reason reason, const std::string& check) {
   using Reason = StoryLine::Reason;
   switch (reason) {
     case Reason::kEnd: return check.empty() ? "the requested event" : check + " is violated";
-    case Reason::kNeeded: return "without this event, " + check + " holds";
-    case Reason::kMissed: return "if this message had arrived, " + check + " would hold";
+    case Reason::kNeeded: return "in one replay without this event, " + check + " holds";
+    case Reason::kMissed: return "in one replay with this message, " + check + " holds";
     case Reason::kLed: return "concerns the violation, or caused the later events";
     case Reason::kRepeats: return "keeps repeating";
   }
@@ -49,6 +49,8 @@ WhyJson story_line_json(const StoryLine& line, const NodeNames& names) {
     changed += (changed.empty() ? "" : ", ") + text_of(c);
     changes.push_back({{"field", c.field}, {"before", c.before}, {"after", c.after}});
   }
+  WhyJson held = WhyJson::object();
+  for (const auto& [field, value] : line.held) held[field] = value;
   if (const auto& m = line.message) {
     message = {{"from", names(m->from)},
                {"to", names(m->to)},
@@ -64,6 +66,8 @@ WhyJson story_line_json(const StoryLine& line, const NodeNames& names) {
           {"changed", changed},
           {"changes", changes},
           {"notes", line.notes},
+          {"held", held},
+          {"sent", line.sent},
           {"message", message}};
 }
 

@@ -48,12 +48,43 @@ TEST_F(NewServer, WhyNamesThePowerFailureAndNotTheOtherFaults) {
   }
 }
 
+TEST_F(NewServer, WhyShowsWhatTheCrashDiscardedAndSaysWhenItsRunsAreUsedUp) {
+  const Outcome why = seedbed("why " + unsynced_ + " --runs 1");
+  EXPECT_THAT(why.out, ::testing::ContainsRegex("! +(n.  )?crash .*/data/.* (bytes|durable)"));
+  EXPECT_THAT(why.out, HasSubstr("  calls n"));
+  EXPECT_THAT(why.out, HasSubstr("with more --runs"));
+}
+
+TEST_F(NewServer, ABundleFailsAfterItIsMovedAndHoldsNothingElseOfThisMachine) {
+  std::ofstream(folder_ / "mydb/secret.txt") << "swordfish";
+  const std::string bundle = "TOKEN=swordfish '" + binary() + "' bundle ";
+  const Outcome written = shell(bundle + unsynced_ + " -o " + folder_ / "report");
+  ASSERT_EQ(written.code, 0) << written.out << written.err;
+  EXPECT_EQ(shell(bundle + unsynced_ + " -o " + folder_ / "report").code, 2);
+  EXPECT_THAT(shell(bundle + scenario_ + " -o " + folder_ / "none").err,
+              HasSubstr("does not fail"));
+
+  std::filesystem::remove_all(folder_ / "mydb");
+  std::filesystem::rename(folder_ / "report", folder_ / "moved");
+  const std::string there = "cd " + folder_ / "moved" + " && ";
+  const Outcome replay = shell(there + "'" + binary() + "' run test/scenario.yaml");
+  EXPECT_EQ(replay.code, 1) << replay.out << replay.err;
+  EXPECT_THAT(slurp(folder_ / "moved/README.md"),
+              ::testing::ContainsRegex("`python3.*`[0-9a-f]{64}`"));
+  EXPECT_THAT(slurp(folder_ / "moved/why.txt"), HasSubstr("crash"));
+  EXPECT_TRUE(std::filesystem::exists(folder_ / "moved/logs/n1.log"));
+  const std::string temporary = std::filesystem::path(folder_ / "x").parent_path();
+  EXPECT_EQ(
+      shell(there + "grep -rlF -e swordfish -e " + temporary + " -e '" + binary() + "' .").out, "");
+}
+
 TEST_F(NewServer, AShrunkFileFindsTheScriptAndTheAdapterFromAnotherFolder) {
   const std::string file = folder_ / "small.yaml";
   const nlohmann::json shrunk = json_printed_by("shrink " + unsynced_ + " --runs 3 -o " + file);
   EXPECT_LT(shrunk["after"]["simulated_s"], shrunk["before"]["simulated_s"]);
   EXPECT_EQ(shrunk["cut_short"], true);
   EXPECT_THAT(slurp(file), HasSubstr("mydb/adapter.py"));
+  EXPECT_THAT(slurp(file), HasSubstr("settle: 1s")) << "the violation needs no final read";
   EXPECT_EQ(seedbed("run " + file).code, 0);
 }
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <regex>
 #include <sstream>
 #include <string>
 
@@ -23,11 +24,15 @@ using ::testing::StartsWith;
 
 class WhyCommand : public ::testing::Test {
  protected:
-  /// Returns the explanation, which must fit in 80 columns, and in `rows` with its last line.
-  static std::string explain(const std::string& arguments, std::ptrdiff_t rows) {
+  /// Returns the explanation, which must fit in 80 columns. Its story, from the first row with an
+  /// event to the legend, must fit in 40 rows.
+  static std::string explain(const std::string& arguments) {
     const Outcome o = seedbed("why " + arguments);
     EXPECT_EQ(o.code, 0) << o.err;
-    EXPECT_LE(std::ranges::count(o.out, '\n'), rows) << o.out;
+    std::smatch story;
+    const std::regex rows(R"(\n *[0-9.]+s +#.*(\n( +\S|[0-9.]+s ).*)*)");
+    EXPECT_TRUE(std::regex_search(o.out, story, rows)) << o.out;
+    EXPECT_LE(std::ranges::count(story.str(), '\n'), 40) << o.out;
     std::istringstream lines(o.out.substr(0, o.out.rfind('\n', o.out.size() - 2)));
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 80U) << line;
     return o.out;
@@ -57,8 +62,7 @@ workload:
   operations:
     - { at: 100ms, client: c1, cas: 0, value: 1 }
     - { at: 103ms, client: c2, read: 0 }
-)"),
-                                   20);
+)"));
   EXPECT_THAT(text, HasSubstr("c1's cas k0 nil->1 took effect, but was reported as failed"));
   EXPECT_THAT(text, ContainsRegex("slots.0..value nil -> 1.*Conflict.*Retry.*c1#0 mismatch"));
 }
@@ -77,17 +81,16 @@ workload:
     - { at: 1.7s, client: c1, write: 0, value: 1 }
 chaos:
   - { at: 1.5s, crash: n1, for: 100ms }
-)"),
-                                   20);
+)"));
   EXPECT_THAT(text, HasSubstr("`crash n1` at 1.500s, which reset counter 1 -> 0"));
 }
 
 TEST_F(WhyCommand, NamesTheFaultAndTheQueueOfARetryStorm) {
   const std::string text = explain(
-      "scenarios/services/retry-storm.yaml --set with.retry_budget=100% --set duration=120s", 20);
+      "scenarios/services/retry-storm.yaml --set with.retry_budget=100% --set duration=120s");
   EXPECT_THAT(text, HasSubstr("`cut n1 n2` at 30.000s"));
   EXPECT_THAT(text, HasSubstr("n2's `queue` never drains"));
-  EXPECT_THAT(text, Not(HasSubstr(" -> "))) << "single changes of the queue explain nothing";
+  EXPECT_THAT(text, Not(ContainsRegex("Call from n1.*Call from n1"))) << "one example is enough";
 }
 
 TEST_F(WhyCommand, ShowsTheBroadcastThatAPartitionCutOff) {
@@ -118,8 +121,7 @@ duration: 6s
 workload: { kind: broadcast, clients: 3, rate: 10/s }
 chaos:
   - { at: 3s, partition: halves, for: 2s }
-)"),
-                                   20);
+)"));
   const std::size_t at = text.find("never delivered value ") + 22;
   const std::string value = std::to_string(std::stoi(text.substr(at)));
   EXPECT_THAT(text, ContainsRegex("partition.*is lost: [^\n]*\"message\": ?" + value + "[,}]"));
@@ -130,11 +132,11 @@ chaos:
 TEST_F(WhyCommand, ShrinksALongRunUnlessTheUserDeclines) {
   const std::string run =
       "scenarios/tutorial/faults.yaml --mutant acknowledges-early --seed 1 -j 1";
-  const std::string text = explain(run, 40);
+  const std::string text = explain(run);
   EXPECT_THAT(text, StartsWith("Shrunk from"));
   EXPECT_THAT(text, HasSubstr("entry 2 from term 1"));
   EXPECT_THAT(text, ContainsRegex("keep: .* shrink scenarios/tutorial/faults.yaml"));
-  EXPECT_THAT(explain(run + " --no-shrink", 45), StartsWith("leader_completeness"));
+  EXPECT_THAT(explain(run + " --no-shrink"), StartsWith("leader_completeness"));
   EXPECT_FALSE(nlohmann::json::parse(seedbed("why --json " + run).out).contains("shrunk"));
 }
 

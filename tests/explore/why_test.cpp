@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include <map>
+#include <algorithm>
 #include <string>
 
 #include "sim/run/result.h"
@@ -14,20 +14,6 @@ namespace seedbed::testing {
 namespace {
 
 class Stories : public ::testing::TestWithParam<std::string> {};
-
-/// The cases in which the causal trace omits the broken rule, and why.
-const std::map<std::string, std::string>& exceptions() {
-  static const std::map<std::string, std::string> kExceptions = {
-      {"raft/snapshot-drops-sessions", "what is missing in a snapshot is in no described state"},
-      {"raft/snapshot-loses-term", "the trace shows the wrong snapshot where it is installed"},
-      {"simple_paxos/forgets-promise", "the trace shows the restart that loses the promise"},
-      {"commit_over_raft/answers-alone", "the trace shows the wrong answer, but not the inquiry"},
-      {"plumtree/never-grafts", "the timer that should act changes nothing and sends nothing"},
-      {"quorum_store/never-repairs", "the timer that should act is not among the most frequent"},
-      {"quorum_store/reads-without-writing-back", "three operations use up the rows"},
-  };
-  return kExceptions;
-}
 
 TEST_P(Stories, HaveWhatTheMutantBreaks) {
   const auto path = source_dir() + "/scenarios/" + GetParam();
@@ -48,9 +34,7 @@ TEST_P(Stories, HaveWhatTheMutantBreaks) {
     told |= (" " + line.what + " ").find(fmt::format(" {} ", mutant->breaks)) != std::string::npos;
     lines += fmt::format("{} {}\n", to_text(line.at), line.what);
   }
-  const std::string key = fmt::format("{}/{}", scenario->protocol->name, scenario->mutant);
-  EXPECT_EQ(told, !exceptions().contains(key)) << key << " breaks " << mutant->breaks << "\n"
-                                               << lines;
+  EXPECT_TRUE(told) << scenario->mutant << " breaks " << mutant->breaks << "\n" << lines;
 }
 
 INSTANTIATE_TEST_SUITE_P(Corpus, Stories,

@@ -182,7 +182,7 @@ TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   std::vector<std::string> commands = {"--help", "schema --markdown"};
   for (const char* command :
        {"run", "bench", "sweep", "shrink", "merge", "trace", "why", "diff", "check", "new",
-        "verify", "list", "explain", "validate", "maelstrom test", "exhaust", "hunt"}) {
+        "verify", "list", "explain", "validate", "maelstrom test", "exhaust", "hunt", "bundle"}) {
     commands.push_back(fmt::format("{} --help", command));
   }
   for (const char* what : {"protocols", "mutants", "faults", "checks", "workloads", "topics"}) {

@@ -1,18 +1,20 @@
 // Shrinking for real programs, where a run costs seconds and only about a hundred are affordable.
-// The steps that make runs cheaper come first, and other seeds are tried last. `with:` and `settle`
-// never change, because a misconfigured program, or one that had no time to recover, could fail the
-// same check for another reason.
+// The steps that make runs cheaper come first, and other seeds are tried last. `with:` never
+// changes, nor does `settle` if final reads show the failure: a misconfigured program, or one that
+// had no time to recover, could fail the same check for another reason.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "sim/base/text.h"
 #include "sim/explore/delta_debugging.h"
 #include "sim/explore/shrinking/concrete.h"
 #include "sim/explore/shrinking/shrink.h"
+#include "sim/run/result.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed {
@@ -43,6 +45,7 @@ class ProgramShrinker {
   }
 
   Reproduction run(std::size_t runs_with_other_seeds, bool can_list) {
+    no_final_phase();
     shorter_run();
     lower_rate();
     fewer_clients();
@@ -62,6 +65,7 @@ class ProgramShrinker {
     }
     other_seeds_ = 0;
     failing_ = unlimited;
+    closer_faults();
     shorter_run();
     fewer_random_faults();
     round_fault_times();
@@ -106,6 +110,22 @@ class ProgramShrinker {
       if (length <= too_short || length >= scenario_->duration) return;
       if (!adopt({cut_to(now_.root, *scenario_, length)})) too_short = length;
     }
+  }
+
+  /// What follows the faults is idle time if the violation precedes it.
+  void no_final_phase() {
+    constexpr Duration kLeastSettling = 1_s;
+    if (scenario_->settle <= kLeastSettling || scenario_->breakdown) return;
+    Run run(scenario_);
+    run.to_end();
+    const std::optional<Violation> violation = judge(run).first_violation;
+    if (!violation || run.stopped_early() || violation->subjects.operations.empty()) return;
+    const std::vector<Operation> operations = run.world().history().operations();
+    for (const OperationId id : violation->subjects.operations) {
+      if (operations.at(id).invoked_at >= scenario_->clients_stop()) return;
+    }
+    if (violation->at >= scenario_->clients_stop()) return;
+    adopt({with(now_.root, "settle", to_text(kLeastSettling))});
   }
 
   void lower_rate() {
@@ -169,12 +189,34 @@ class ProgramShrinker {
     if (!has_listed_faults()) return;
     const Duration by =
         1_s * ((*scenario_->chaos.front().at - *first_fault_).count() / (1_s).count());
-    if (by <= Duration{}) return;
+    if (by > Duration{}) adopt({moved_up(0, by)});
+  }
+
+  /// Cuts the time between two faults in which none is active, and moves the later ones up.
+  void closer_faults() {
+    constexpr Duration kLeastGap = 1_s;
+    for (std::size_t next = 1; has_listed_faults() && next < scenario_->chaos.size(); ++next) {
+      Time idle_from;
+      for (const ChaosEntry& entry : std::span(scenario_->chaos).first(next)) {
+        const auto& lasts = entry.one_of[0].lasts;
+        idle_from = std::max(idle_from, *entry.at + (lasts ? lasts->max : Duration{}));
+      }
+      const Duration spare = *scenario_->chaos[next].at - idle_from - kLeastGap;
+      std::vector<YamlNode> candidates;
+      for (const Duration by : {spare, spare / 2}) {
+        if (by >= kLeastGap) candidates.push_back(moved_up(next, by));
+      }
+      adopt(candidates);
+    }
+  }
+
+  /// Returns the scenario in which the faults from `first` on, and the end, come so much earlier.
+  YamlNode moved_up(std::size_t first, Duration by) const {
     std::vector<YamlNode> faults = now_.root.find("chaos")->children;
-    for (std::size_t i = 0; i < faults.size(); ++i) {
+    for (std::size_t i = first; i < faults.size(); ++i) {
       faults[i] = with(faults[i], "at", to_text(*scenario_->chaos[i].at - Time{} - by));
     }
-    adopt({with(with_faults(now_.root, faults), "duration", to_text(scenario_->duration - by))});
+    return with(with_faults(now_.root, faults), "duration", to_text(scenario_->duration - by));
   }
 
   /// Removes message loss, clock drift, torn writes and the like.

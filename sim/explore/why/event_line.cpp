@@ -146,6 +146,11 @@ StoryLine line_of_fault(const Record& record, std::size_t f) {
   if (!fault.detail.empty()) line.what += " " + fault.detail;
   if (fault.until) line.what += " for " + rounded(*fault.until - fault.at);
   if (fault.exact->persists && !fault.until) line.what += " (persists)";
+  for (const std::size_t h : record.unsynced_at(f)) {
+    const Record::Handler& writer = record.handlers()[h];
+    line.notes.push_back(fmt::format("{} had not synced what it wrote from #{} ({}) on",
+                                     record.name(writer.node), writer.event, short_name(writer)));
+  }
   if (const std::uint32_t kept = writes_kept_by(record, fault); kept > 0) {
     line.notes.push_back(fmt::format("the disk keeps {} of the writes being synced", kept));
   }

@@ -36,6 +36,9 @@ struct StoryLine {
   std::vector<Change> changes;     // The most relevant first.
   std::vector<std::string> notes;  // "fault point skip_heartbeat fires"
   std::optional<Message> message;  // The one that was handled or lost.
+  int weight = 0;                  // Where rows are scarce, the heaviest lines get their details.
+  Fields held = {};  // What the node had, and the handler left unchanged. The most relevant first.
+  std::vector<std::string> sent = {};  // As `sent_by` describes them.
 };
 
 /// Returns the name of the message or the timer's tag, or "boot".

@@ -42,7 +42,8 @@ bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario>
 // Omitting one fault at a time is not enough: if either of two faults causes the failure, neither
 // would appear to be needed.
 NeededFaults needed_faults(const Run& failed, const Violation& violation,
-                           const std::function<void(std::size_t done)>& before_run) {
+                           const std::function<void(std::size_t done)>& before_run,
+                           std::size_t most_runs) {
   const std::shared_ptr<const Scenario> scenario = initial_scenario(failed);
   FaultIndexes all;
   for (std::size_t i = 0; i < failed.chaos().records().size(); ++i) {
@@ -52,6 +53,8 @@ NeededFaults needed_faults(const Run& failed, const Violation& violation,
   const FirstFailing<FaultIndexes> first = [&](std::size_t count,
                                                const auto& faults) -> std::optional<std::size_t> {
     for (std::size_t i = 0; i < count; ++i) {
+      found.is_cut_short = found.runs == most_runs;
+      if (found.is_cut_short) break;
       before_run(found.runs++);
       if (fails_with_only(faults(i), scenario, violation)) return i;
     }

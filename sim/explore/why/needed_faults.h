@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <vector>
 
@@ -18,10 +19,12 @@ struct NeededFaults {
   /// and does not if any one of them is omitted as well.
   std::vector<std::size_t> needed;
   std::size_t runs = 0;
+  bool is_cut_short = false;  // The runs were used up, so `needed` may have too many.
 };
 
 /// `failed` has ended with `violation`. `before_run` is told how many runs are done.
 NeededFaults needed_faults(const Run& failed, const Violation& violation,
-                           const std::function<void(std::size_t done)>& before_run);
+                           const std::function<void(std::size_t done)>& before_run,
+                           std::size_t most_runs = SIZE_MAX);
 
 }  // namespace seedbed

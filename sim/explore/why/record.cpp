@@ -50,6 +50,7 @@ bool Record::step() {
   const std::vector<FaultPointCount> points = world.fault_points();
   const OperationId next_operation = world.history().invocations();
   const bool goes_on = run_.step();
+  follow_writes(fault_events_.size());
   fault_events_.resize(faults().size(), world.events());
   if (effects_.size() == log_.handlers().size()) return goes_on;
 
@@ -66,10 +67,21 @@ bool Record::step() {
     }
   }
   if (world.history().invocations() > next_operation) effects.invoked = next_operation;
+  if (is_server(node) && !world.is_synced(node)) unsynced_.try_emplace(node, effects_.size());
   const auto latest = last_.try_emplace(node, kNone).first;
   effects.previous = std::exchange(latest->second, effects_.size());
   effects_.push_back(std::move(effects));
   return goes_on;
+}
+
+void Record::follow_writes(std::size_t earlier_faults) {
+  std::erase_if(unsynced_, [&](const auto& since) {
+    const bool is_up = run_.world().is_up(since.first);
+    if (!is_up && faults().size() > earlier_faults) {
+      lost_writes_[earlier_faults].push_back(since.second);
+    }
+    return !is_up || run_.world().is_synced(since.first);
+  });
 }
 
 /// A run stops at a violation, when the messages of the offending handler may still wait for an

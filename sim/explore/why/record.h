@@ -53,6 +53,12 @@ class Record {
   std::uint64_t event_of(std::size_t fault) const { return fault_events_.at(fault); }
   /// Returns a server's last described state. Its role is "down" if it has crashed since.
   Fields state(NodeId server) const;
+  /// Returns the leaves of a server's last described state.
+  Fields last_leaves(NodeId server) const { return states_.at(server).leaves(); }
+  /// Returns the handlers since which the nodes that this fault has stopped had unsynced writes.
+  std::vector<std::size_t> unsynced_at(std::size_t fault) const {
+    return lost_writes_.contains(fault) ? lost_writes_.at(fault) : std::vector<std::size_t>{};
+  }
 
   const Scenario& scenario() const { return run_.scenario(); }
   std::shared_ptr<Scenario> scenario_to_replay() const;
@@ -68,6 +74,7 @@ class Record {
     std::vector<Sent> sent;
   };
   bool step();
+  void follow_writes(std::size_t earlier_faults);
   void await_disk();
 
   Run run_;
@@ -75,7 +82,9 @@ class Record {
   std::vector<Effects> effects_;  // Indexed by handler.
   std::vector<std::uint64_t> fault_events_;
   std::map<NodeId, DescribedState> states_;
-  std::map<NodeId, std::size_t> last_;  // Each node's latest handler.
+  std::map<NodeId, std::size_t> last_;      // Each node's latest handler.
+  std::map<NodeId, std::size_t> unsynced_;  // The first handler whose writes are not yet durable.
+  std::map<std::size_t, std::vector<std::size_t>> lost_writes_;  // By fault.
   std::vector<NodeId> down_;
   Time end_;
 };

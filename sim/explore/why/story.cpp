@@ -8,6 +8,8 @@
 
 #include "sim/base/text.h"
 
+#include "sim/explore/why/values.h"
+
 namespace seedbed {
 
 namespace {
@@ -25,12 +27,14 @@ constexpr int kDisturbed = 90;      // A restart, a fault point, or a scripted m
 constexpr int kLastWrite = 80;      // The last change to a field that the violation is about.
 constexpr int kDetour = 70;         // A lost message, or a timer between a request and its reply.
 constexpr int kNewRole = 60;
+constexpr int kOfItsKind = 56;  // The weightiest handler of each message or timer.
 constexpr int kConcerned = 50;  // A needed message, or one about a subject, that changes state.
 constexpr int kPassing = 34;    // The same without a change.
 constexpr int kIrrelevant = 24;
 
 // The size of a trace in terminal rows. Each fault needs rows for its consequences.
 constexpr std::size_t kRows = 12, kRowsPerFault = 6, kMostRows = 32;
+constexpr std::size_t kRowsForKinds = 12;
 
 constexpr std::size_t kFewDecisions = 4;  // More than these only reproduce random latencies.
 
@@ -44,18 +48,20 @@ struct Candidate {
 
 class Teller {
  public:
-  Teller(const Record& record, const Focus& focus, const Mattered& mattered)
+  Teller(const Record& record, const Focus& focus, const Mattered& mattered, bool is_brief)
       : record_(record),
         focus_(focus),
         mattered_(mattered),
+        has_kinds_(!is_brief && record.scenario().protocol->traits().can_copy),
+        reversals_(detail::reversals_in(record)),
         weights_(record.handlers().size(), 0) {}
 
   /// Takes the heaviest candidates until the rows are used up.
   std::vector<StoryLine> tell(std::size_t most) {
     std::vector<Candidate> left = candidates();
     const auto faults = static_cast<std::size_t>(std::ranges::count(mattered_.faults, true));
-    const std::size_t most_rows =
-        is_schedule() ? kMostRows : std::min(kRows + kRowsPerFault * faults, kMostRows);
+    const std::size_t wanted = kRows + kRowsPerFault * faults + (has_kinds_ ? kRowsForKinds : 0);
+    const std::size_t most_rows = is_schedule() ? kMostRows : std::min(wanted, kMostRows);
     std::map<std::string, int> told;
     const auto worth = [&](const Candidate& c) { return c.weight * 8 / (8 + told[c.name]); };
     std::vector<StoryLine> story;
@@ -63,6 +69,7 @@ class Teller {
       const auto best = std::ranges::max_element(left, {}, worth);
       if (worth(*best) <= kIrrelevant) break;
       StoryLine line = line_of(*best);
+      line.weight = worth(*best);
       const auto repeats = [&](const StoryLine& l) { return is_repetition(l, line); };
       const bool is_new = std::ranges::none_of(story, repeats);
       if (best->kind != Candidate::Kind::kFault) told[best->name] += is_new ? 4 : 1;
@@ -113,14 +120,17 @@ class Teller {
       }
     }
     weigh_senders();
+    if (has_kinds_) weigh_data();
+    const std::set<std::size_t> examples = has_kinds_ ? weigh_kinds() : std::set<std::size_t>{};
     std::vector<Candidate> all;
     add_faults(all);
     add_losses(all);
     for (std::size_t h = weights_.size(); h-- > 0;) {  // Of equal weights, the latest wins.
       if (weights_[h] <= kIrrelevant) continue;
       const bool is_prelude = !is_schedule() && is_early(h) && !has_identifier(handler(h).text);
+      const int weight = is_prelude ? weights_[h] * 2 / 5 : weights_[h];
       all.push_back({Candidate::Kind::kHandler, h, short_name(handler(h)),
-                     is_prelude ? weights_[h] * 2 / 5 : weights_[h]});
+                     examples.contains(h) ? std::max(weight, kOfItsKind) : weight});
     }
     return all;
   }
@@ -173,6 +183,52 @@ class Teller {
       if (weights_[h] >= kConcerned && handler(h).message != kNowhere)
         raise_timer(handler(h).cause);
     }
+  }
+
+  /// Finds where the data of the important steps came from. The response that completes a quorum
+  /// may be empty, while an earlier one has carried the value.
+  void weigh_data() {
+    constexpr int kMostEarlier = 12;
+    for (const auto& reversal : reversals_) raise(reversal.first, kDetour);
+    for (std::size_t f = 0; f < mattered_.faults.size(); ++f) {
+      if (!mattered_.faults[f]) continue;
+      for (const std::size_t h : record_.unsynced_at(f)) raise(h, kDisturbed);
+    }
+    for (std::size_t h = 0; h < weights_.size(); ++h) {
+      if (weights_[h] < kNewRole || handler(h).message == kNowhere || changes(h).empty()) continue;
+      std::size_t fullest = h, earlier = record_.effects(h).previous;
+      for (int i = 0; i < kMostEarlier && earlier != kNowhere; ++i) {
+        const bool is_alike = short_name(handler(earlier)) == short_name(handler(h));
+        if (is_alike && handler(earlier).text.size() > handler(fullest).text.size() + 2) {
+          fullest = earlier;
+        }
+        earlier = record_.effects(earlier).previous;
+      }
+      raise(fullest, kNewRole);
+      if (handler(h).cause != kNowhere && !is_background(handler(h).cause)) {
+        raise(handler(h).cause, kPassing);
+      }
+    }
+  }
+
+  /// Returns the handler that stands for each kind of step. Where none is related to the violation,
+  /// it is the last one that changed anything, or else the last one.
+  std::set<std::size_t> weigh_kinds() {
+    const auto rank = [this](std::size_t h) { return std::pair(weights_[h], !changes(h).empty()); };
+    std::map<std::string, std::size_t> best;
+    for (std::size_t h = 0; h < weights_.size(); ++h) {
+      if (!record_.is_server(handler(h).node) || handler(h).text.empty()) continue;
+      std::size_t& example = best.try_emplace(short_name(handler(h)), h).first->second;
+      if (rank(h) >= rank(example)) example = h;
+    }
+    std::set<std::size_t> examples;
+    for (const auto& [name, h] : best) {
+      // A message that is unrelated and changes nothing says less than a timer that does not act.
+      if (weights_[h] == 0 && changes(h).empty() && handler(h).message != kNowhere) continue;
+      raise(h, kPassing);
+      examples.insert(h);
+    }
+    return examples;
   }
 
   void weigh_operation(std::size_t h) {
@@ -271,6 +327,7 @@ class Teller {
                         !focus_.is_subject(change.field, change.after));
     });
     if (is_needed(c.index)) line.reason = Reason::kNeeded;
+    if (has_kinds_) add_values(line, c.index);
     if (c.index != focus_.end()) return line;
     line.reason = Reason::kEnd;
     if (!record_.is_server(line.node)) return line;
@@ -279,6 +336,17 @@ class Teller {
     if (sent.empty() && focus_.violation().check != "assert")
       line.notes.emplace_back("sends nothing");
     return line;
+  }
+
+  void add_values(StoryLine& line, std::size_t h) const {
+    if (handler(h).kind != "boot") line.held = detail::held_during(record_, focus_, h);
+    if (h != focus_.end()) line.sent = sent_by(record_, h);
+    if (h != focus_.end() && handler(h).kind == "timer" && line.sent.empty()) {
+      line.sent = {"sends nothing"};
+    }
+    if (const auto fields = reversals_.find(h); fields != reversals_.end()) {
+      line.notes.push_back(fmt::format("goes backwards: {}", fmt::join(fields->second, ", ")));
+    }
   }
 
   /// Shows a node's clock whenever its error has changed since the node's previous line.
@@ -297,14 +365,16 @@ class Teller {
   const Record& record_;
   const Focus& focus_;
   const Mattered& mattered_;
+  bool has_kinds_;
+  std::map<std::size_t, std::vector<std::string>> reversals_;
   std::vector<int> weights_;  // Indexed by handler.
 };
 
 }  // namespace
 
 std::vector<StoryLine> tell(const Record& record, const Focus& focus, const Mattered& mattered,
-                            std::size_t most) {
-  return Teller(record, focus, mattered).tell(most);
+                            std::size_t most, bool is_brief) {
+  return Teller(record, focus, mattered, is_brief).tell(most);
 }
 
 }  // namespace seedbed

@@ -22,8 +22,9 @@ struct Mattered {
   bool confirmed_clocks = false;
 };
 
-/// Returns at most `most` lines in time order.
+/// Returns at most `most` lines in time order. Unless it `is_brief`, the trace also has each kind
+/// of step once, because the rule that a bug breaks often runs rarely, or has no effect.
 std::vector<StoryLine> tell(const Record& record, const Focus& focus, const Mattered& mattered,
-                            std::size_t most);
+                            std::size_t most, bool is_brief = false);
 
 }  // namespace seedbed

@@ -12,6 +12,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/explore/why/values.h"
 
 namespace seedbed {
 
@@ -190,6 +191,7 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
     causes.push_back(fmt::format("Omitting {} avoided the failure in one replay.",
                                  named(mattered.doubtful_faults)));
   }
+  causes.push_back(detail::difference_in(record, focus));
   if (mattered.confirmed_clocks) causes.emplace_back("The failure needs clock skew or drift.");
   std::erase(causes, "");
   return causes;

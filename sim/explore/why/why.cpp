@@ -4,6 +4,7 @@
 
 #include "sim/explore/why/but_for.h"
 #include "sim/explore/why/confirmation.h"
+#include "sim/explore/why/server_story.h"
 
 namespace seedbed {
 
@@ -106,7 +107,7 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
 }
 
 void explain(const Record& record, const Focus& focus, const Mattered& mattered,
-             const std::vector<Operation>& history, std::size_t lines, Why& found) {
+             const std::vector<Operation>& history, const WhyBudget& budget, Why& found) {
   std::vector<StoryLine> repeats;
   if (is_liveness(record.scenario(), focus.violation())) {
     found.summary = stall_of(record, focus, history);
@@ -115,7 +116,8 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
   const std::vector<std::string> causes = causes_of(record, focus, mattered);
   found.summary.insert(found.summary.begin(), causes.begin(), causes.end());
   found.subjects = focus.subjects();
-  found.story = tell(record, focus, mattered, lines - std::min(lines, repeats.size()));
+  found.story = tell(record, focus, mattered, budget.lines - std::min(budget.lines, repeats.size()),
+                     budget.is_brief);
   for (StoryLine& repeat : repeats) {
     const auto at = std::ranges::lower_bound(found.story, repeat.event, {}, &StoryLine::event);
     if (at == found.story.end() || at->event != repeat.event)
@@ -128,6 +130,9 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
 
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget) {
+  if (scenario->protocol->network_servers != nullptr && budget.story + budget.no_return > 0) {
+    return detail::story_of_servers(scenario, violation, std::nullopt);
+  }
   Run whole(scenario);  // It owns the texts of the operations.
   if (!violation.subjects.operations.empty() || is_liveness(*scenario, violation)) whole.to_end();
   const std::vector<Operation> history = whole.world().history().operations();
@@ -152,13 +157,13 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   const Focus focus(record, violation, std::move(operations));
   // A schedule leaves nothing to chance, and it cannot go on if one of its messages is missing.
   if (!can_replay || scenario->schedule || budget.story + budget.no_return == 0) {
-    explain(record, focus, suspects(record, focus), history, budget.lines, found);
+    explain(record, focus, suspects(record, focus), history, budget, found);
     if (!can_replay) found.missing = kNoCopies;
     return found;
   }
   Recurrence recurs(scenario, violation);
   const Past past(scenario, last);
-  explain(record, focus, find_out(past, record, focus, recurs, budget.story), history, budget.lines,
+  explain(record, focus, find_out(past, record, focus, recurs, budget.story), history, budget,
           found);
   if (!past.has_independent_copies()) found.summary.emplace_back(kSharedState);
   found.no_return = no_return(past, recurs, last, budget.no_return);
@@ -180,7 +185,7 @@ Why why(const std::shared_ptr<const Scenario>& scenario, std::uint64_t event,
     return found;
   }
   const Focus focus(record, {.event = event, .nodes = {record.handlers()[handler].node}}, {});
-  found.story = tell(record, focus, nothing(record), budget.lines);
+  found.story = tell(record, focus, nothing(record), budget.lines, true);
   return found;
 }
 

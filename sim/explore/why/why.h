@@ -24,7 +24,8 @@ namespace seedbed {
 struct WhyBudget {
   std::uint64_t story = 600'000;
   std::uint64_t no_return = 1'800'000;
-  std::size_t lines = 18;
+  std::size_t lines = 22;
+  bool is_brief = false;  // See `tell`.
 };
 
 struct Why {

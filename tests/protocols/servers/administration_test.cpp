@@ -89,9 +89,11 @@ TEST_F(Administration, AnActionRunsBesideTheServerAndShrinkKeepsOnlyTheHarmfulOn
           actions);
   EXPECT_THAT(run(), Ends(1, "is both"));
   EXPECT_THAT(log("n1"), HasSubstr("compacting on n1"));
-  const std::string small = folder_ / "small.yaml";
+  std::filesystem::create_directory(folder_ / "elsewhere");
+  const std::string small = folder_ / "elsewhere/small.yaml";
   EXPECT_THAT(call("shrink", "--seed 1 --runs 10 -o " + small), Ends(0, "reproduces the failure"));
   EXPECT_THAT(slurp(small), AllOf(HasSubstr("action: compact"), Not(HasSubstr("action: look"))));
+  EXPECT_THAT(slurp(small), HasSubstr("settle: 4s")) << "only a final watch shows the violation";
 }
 
 TEST_F(Administration, APilotKnowsThePointsOfAssertions) {

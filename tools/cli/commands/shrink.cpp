@@ -5,18 +5,16 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "sim/base/command_line.h"
 #include "sim/base/text.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
-#include "sim/protocol/word_list.h"
-#include "sim/scenario/keys/shell_command.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
 
@@ -35,17 +33,6 @@ struct ShrinkOptions {
 
 using Json = nlohmann::ordered_json;
 
-/// The scenario with all that was said and drawn beside it, and what is to be expected of it.
-Reproduction start_of(const ShrinkOptions& options) {
-  const std::shared_ptr<const Scenario> scenario = load(options.scenario);
-  std::vector<Setting> drawn;
-  const ScenarioSource source(options.scenario);
-  if (options.scenario.swarm) {
-    drawn = source.swarm(*source.read(), scenario->world.seed).draw.settings;
-  }
-  return {options.scenario.file, source.tree(drawn), scenario->world.seed, nullptr};
-}
-
 /// Says of itself what it is, once it is found.
 void describe(Reproduction& r, const Scenario& origin, const RunRow& failure) {
   if (failure.ending == Ending::kFail) {
@@ -60,100 +47,6 @@ void describe(Reproduction& r, const Scenario& origin, const RunRow& failure) {
                                          origin.world.seed, failure.message)));
   const std::string plugin = plugin_of(*origin.protocol);
   if (!plugin.empty()) r.root = with(std::move(r.root), "plugin", text_to_line(plugin));
-}
-
-/// The files that the scenario names are relative to its folder, and the document may go to
-/// another one.
-void move_files(YamlNode& node, const std::filesystem::path& from,
-                const std::filesystem::path& to) {
-  constexpr std::string_view kFiles[] = {"samples", "graphml", "regions"};
-  for (YamlNode& child : node.children) {
-    if (child.key == "place") continue;  // its keys are the names of regions
-    const bool file =
-        std::find(std::begin(kFiles), std::end(kFiles), child.key) != std::end(kFiles);
-    if (file && child.is_scalar() && std::filesystem::path(child.text).is_relative()) {
-      child.text = std::filesystem::proximate(from / child.text, to).string();
-    }
-    move_files(child, from, to);
-  }
-}
-
-std::filesystem::path folder_of(const std::string& file) {
-  return std::filesystem::absolute(file).parent_path();
-}
-
-/// The same for the words of a command that name files. `resolved` has their absolute paths, which
-/// are kept if the document goes to stdout, because it may be saved anywhere.
-void move_command(YamlNode& command, const std::vector<std::string>& resolved,
-                  const std::string& out) {
-  std::vector<std::string> words;
-  if (command.is_scalar()) words = split_command(command.text);
-  for (const YamlNode& word : command.children) words.push_back(word.text);
-  for (std::size_t i = 0; i < std::min(words.size(), resolved.size()); ++i) {
-    if (words[i] == resolved[i] || std::filesystem::path(words[i]).is_absolute()) continue;
-    words[i] = out.empty() ? resolved[i]
-                           : std::filesystem::proximate(resolved[i], folder_of(out)).string();
-    if (!command.is_scalar()) command.children[i].text = words[i];
-  }
-  if (!command.is_scalar()) return;
-  command.text = to_text(words);
-  // Without its quotes, a word such as 'a;b' would be read as shell syntax.
-  if (!has_shell_syntax(command.text)) return;
-  command.kind = YamlNode::Kind::kSequence;
-  for (const std::string& word : words) {
-    command.children.push_back({.kind = YamlNode::Kind::kScalar, .quoted = true, .text = word});
-  }
-}
-
-/// Replaces the node with a list of the words, in which those from `first_path` on are moved.
-void move_as_list(YamlNode& node, const std::vector<std::string>& resolved, std::size_t first_path,
-                  const std::string& out) {
-  node.kind = YamlNode::Kind::kSequence;
-  node.children.assign(resolved.size(), {.kind = YamlNode::Kind::kScalar, .quoted = true});
-  for (std::size_t i = 0; i < resolved.size(); ++i) {
-    const bool moves = i >= first_path && !out.empty() && resolved[i].starts_with('/');
-    node.children[i].text =
-        moves ? std::filesystem::proximate(resolved[i], folder_of(out)).string() : resolved[i];
-  }
-}
-
-void move_words(const Parameter& parameter, YamlNode& node,
-                const std::vector<std::string>& resolved, const std::string& out) {
-  if (holds(parameter, WordList::kHostPaths)) return move_as_list(node, resolved, 0, out);
-  if (!holds(parameter, WordList::kCommand)) return;
-  if (!node.is_scalar() || !has_shell_syntax(node.text)) return move_command(node, resolved, out);
-  if (resolved.size() > kFirstShellFile) move_as_list(node, resolved, kFirstShellFile, out);
-}
-
-/// The key may be absent only if the document stays in that folder.
-void move_folder(YamlNode& with, std::string_view key, const std::string& folder,
-                 const std::string& out) {
-  YamlNode moved;
-  moved.kind = YamlNode::Kind::kScalar;
-  moved.key = key;
-  moved.text = out.empty() ? folder : std::filesystem::proximate(folder, folder_of(out)).string();
-  std::erase_if(with.children, [&](const YamlNode& child) { return child.key == key; });
-  if (moved.text != ".") with.children.push_back(std::move(moved));
-}
-
-void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
-  // The files of services are relative to `with.project`.
-  if (origin.application && r.root.find("with") == nullptr) r.root = with(r.root, "with", "{}");
-  YamlNode* with = r.root.find("with");
-  for (std::size_t i = 0; with != nullptr && i < origin.parameters.size(); ++i) {
-    const Parameter& parameter = origin.protocol->parameters[i];
-    YamlNode* command = with->find(parameter.name);
-    if (parameter.kind != ValueKind::kCommand) continue;
-    const std::vector<std::string>& words = CommandLine{origin.parameters[i].lo}.words();
-    if (holds(parameter, WordList::kHostFolder)) move_folder(*with, parameter.name, words[0], out);
-    else if (command != nullptr) move_words(parameter, *command, words, out);
-  }
-  if (with != nullptr && with->children.empty()) r.root = without(r.root, "with");
-  if (out.empty()) return;
-  if (YamlNode* network = r.root.find("network")) {
-    move_files(*network, folder_of(r.file), folder_of(out));
-  }
-  r.file = out;
 }
 
 /// The fingerprint of the file's run in a fresh process.
@@ -240,7 +133,7 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
 }  // namespace
 
 static int shrink(const ShrinkOptions& options) {
-  Shrinking s{start_of(options), {}, {}};
+  Shrinking s{reproduction_of(options.scenario), {}, {}};
   const std::shared_ptr<Scenario> origin = scenario_of(s.start);
   if (origin == nullptr) throw std::runtime_error("cannot reload the scenario");
   origin->world.seed = s.start.seed;

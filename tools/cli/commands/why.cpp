@@ -22,6 +22,7 @@ struct WhyOptions {
   std::optional<std::uint64_t> event;  // instead of a violation
   std::optional<bool> shrink;          // By default, only a long run is shrunk.
   std::string budget = "20s";
+  std::size_t runs = 20;
   unsigned jobs = 0;
   bool json = false;
 };
@@ -92,7 +93,7 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
   const bool has_servers = scenario->protocol->network_servers != nullptr;
   if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);
-    print_needed_faults(simulation, violation, command, options.json);
+    print_needed_faults(simulation, violation, command, options.json, options.runs);
     return kAsExpected;
   }
   WhyStory story{.run = simulation, .command = command, .shrunk = shrunk};
@@ -148,6 +149,9 @@ void add_why_command(CLI::App& app, int& exit_code) {
           "explain the run as it is")
       ->excludes("--shrink");
   command->add_option("--budget", options.budget, "time limit for shrinking")
+      ->capture_default_str();
+  command
+      ->add_option("--runs", options.runs, "with real servers: number of replays with fewer faults")
       ->capture_default_str();
   command->add_option("--jobs,-j", options.jobs, kJobsHelp)->check(CLI::Range(1U, 4096U));
   command->add_flag("--json", options.json, kJsonHelp);

@@ -7,11 +7,14 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/why/needed_faults.h"
+#include "sim/explore/why/server_story.h"
 #include "sim/host/worker.h"
 #include "sim/run/result.h"
 #include "tools/cli/text/progress.h"
+#include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
+#include "tools/cli/text/why_text.h"
 
 namespace seedbed::cli {
 
@@ -42,20 +45,28 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
 std::string conclusion_of(const NeededFaults& found, std::size_t faults) {
   if (faults == 0) return "No fault was injected.\n";
   if (found.needed.empty()) return "The violation also occurs without these faults.\n";
-  std::string text = "  ! without this fault, the violation does not occur with this seed\n";
-  if (found.needed.size() < faults) text += "    the other faults can all be omitted\n";
-  return text;
+  std::string text = found.is_cut_short
+                         ? "! these faults suffice; with more --runs, fewer of them may\n"
+                         : "! without this fault, the violation does not occur with this seed\n";
+  if (found.needed.size() == faults) return text;
+  return text + fmt::format("  {} of the run's {} faults can be omitted, and are not shown\n",
+                            faults - found.needed.size(), faults);
 }
 
 }  // namespace
 
 void print_needed_faults(const Run& failed, const Violation& violation, const std::string& command,
-                         bool json) {
+                         bool json, std::size_t most_runs) {
   Progress progress(std::nullopt, 0, std::nullopt);
-  const NeededFaults found = needed_faults(failed, violation, [&](std::size_t done) {
-    begin_next_run();
-    progress.tick(done, std::nullopt);
-  });
+  const NeededFaults found = needed_faults(
+      failed, violation,
+      [&](std::size_t done) {
+        begin_next_run();
+        progress.tick(done, std::nullopt);
+      },
+      most_runs);
+  begin_next_run();
+  const Why story = detail::story_of_servers(initial_scenario(failed), violation, found.needed);
   progress.end();
   const std::vector<ExplainedFault> faults = explained_faults(failed, found);
   if (json) {
@@ -73,15 +84,18 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
       document["faults"].push_back(
           {{"at_s", fault.at_s}, {"what", fault.what}, {"needed", fault.is_needed}});
     }
+    const Document told = Document::parse(
+        why_json({.run = failed, .command = command, .violation = violation, .found = story}));
+    document.update({{"cut_short", found.is_cut_short},
+                     {"summary", told["summary"]},
+                     {"story", told["story"]}});
     return fmt::print("{}\n", document.dump(2, ' ', false, Document::error_handler_t::replace));
   }
-  fmt::print("{} at {}: {}\n\n", styled(Style::kBold, shown(violation.check)),
-             to_text(violation.at), shown(violation.message));
-  for (const ExplainedFault& fault : faults) {
-    fmt::print("{:>9.3f}s {} {}\n", fault.at_s, fault.is_needed ? '!' : ' ', shown(fault.what));
-  }
-  if (!faults.empty()) fmt::print("\n");
-  fmt::print("{}", conclusion_of(found, faults.size()));
+  const std::string headline =
+      fmt::format("{} at {}: {}", styled(Style::kBold, shown(violation.check)),
+                  to_text(violation.at), shown(violation.message));
+  fmt::print("{}\n\n{}\n{}", wrapped(headline, kUsualWidth),
+             why_of_servers(story, failed.world().names()), conclusion_of(found, faults.size()));
   fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
 }
 

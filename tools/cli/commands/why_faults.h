@@ -9,6 +9,6 @@ namespace seedbed::cli {
 
 /// Runs the scenario of `failed` again with fewer faults. `command` replays the original run.
 void print_needed_faults(const Run& failed, const Violation& violation, const std::string& command,
-                         bool json);
+                         bool json, std::size_t most_runs);
 
 }  // namespace seedbed::cli

@@ -62,6 +62,12 @@ constexpr ManText kManTexts[] = {
      {{{"Find a failing seed", "sweep scenarios/raft/chaos.yaml --mutant applies-twice"},
        {"Shrink one of the failing seeds",
         "shrink scenarios/raft/chaos.yaml --mutant applies-twice --seed 20"}}}},
+    {"bundle",
+     "Writes a failing run of real programs as a folder: the scenario with all options applied, "
+     "the files that its programs read, the logs, the report, the output of why, and the packages "
+     "and hashes of the binaries. It then runs the copy, to confirm that it fails the same check.",
+     {{{"Write the folder for a failing seed",
+        "bundle scenarios/servers/etcd/serializable-reads.yaml --seed 1 -o stale-read"}}}},
     {"hunt",
      "Sweeps the safe scenarios of the included real systems with --swarm, and lists the failures "
      "of each system by signature. A system that is not installed is skipped, with the command "

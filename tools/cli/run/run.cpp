@@ -143,7 +143,7 @@ int print_all_states(Run& run, std::uint64_t events) {
 std::vector<std::string> explanations_of(const Run& run, const Violation& violation,
                                          std::size_t events) {
   constexpr std::uint64_t kMostEvents = 500'000;
-  constexpr WhyBudget kQuick{.story = 300'000, .no_return = 600'000};
+  constexpr WhyBudget kQuick{.story = 300'000, .no_return = 600'000, .is_brief = true};
   const auto scenario = initial_scenario(run);
   if (run.world().events() > kMostEvents || scenario->protocol->traits().costly_runs) return {};
   if (violation.is_message_storm) return {};

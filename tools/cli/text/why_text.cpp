@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <numeric>
 #include <span>
 
 #include "sim/run/result.h"
@@ -71,10 +72,11 @@ std::vector<std::string> change_rows(const std::vector<Change>& changes, std::si
 }
 
 /// Returns the rows of one event, each of at most `room` columns unless it is a single word.
-std::string event_rows(const StoryLine& line, std::size_t room, bool is_server) {
+std::string event_rows(const StoryLine& line, std::size_t room, bool is_server, bool is_detailed) {
   // The violation's own event and a restart are worth more rows than the others.
-  const std::size_t most =
-      line.reason == Reason::kEnd || line.what == "boot" ? (is_server ? 4 : 2) : 1;
+  const std::size_t most = line.reason == Reason::kEnd || line.what == "boot" ? (is_server ? 4 : 2)
+                           : is_detailed                                      ? 2
+                                                                              : 1;
   std::string head = one_line(line.what);
   const std::size_t rest = most * room - std::min(most * room, head.size() + 2);
   std::vector<std::string> rows = change_rows(line.changes, room - 2, most);
@@ -83,23 +85,42 @@ std::string event_rows(const StoryLine& line, std::size_t room, bool is_server) 
   } else if (rows.size() == 1 && head.size() + 2 + rows[0].size() <= room) {
     head += ": " + std::exchange(rows, {})[0];
   }
+  if (is_detailed && !line.held.empty()) {
+    std::string held = "has";
+    for (const auto& [field, value] : line.held) {
+      const std::string more = one_line(field == "role" ? value : field + "=" + value);
+      const std::size_t limit = line.reason == Reason::kEnd ? 2 * room - 16 : room - 2;
+      if (held.size() + 1 + more.size() <= limit) held += " " + more;
+    }
+    rows.insert(rows.begin(), held);
+  }
+  if (is_detailed && !line.sent.empty()) rows.push_back(fitted(one_line(line.sent[0]), room - 2));
   for (const std::string& note : line.notes) rows.push_back(fitted(one_line(note), 3 * room));
   for (const std::string& row : rows) head += "\n  " + row;
   return wrapped(head, room);
 }
 
-std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names) {
+std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names,
+                       const std::vector<bool>& is_detailed = {}) {
   constexpr std::string_view kMarks = ">!+ *";
   std::string all;
+  std::size_t name_width = 2;
   for (const StoryLine& line : lines) {
+    if (line.node)
+      name_width = std::max(name_width, std::min<std::size_t>(names(line.node).size(), 12));
+  }
+  for (const StoryLine& line : lines) {
+    const auto index = static_cast<std::size_t>(&line - lines.data());
     std::string text = fmt::format(
-        "{:>{}} {:>{}} {} {:<2}  ", time_text(line.at), time_text(lines.back().at).size(),
+        "{:>{}} {:>{}} {} {:<{}}  ", time_text(line.at), time_text(lines.back().at).size(),
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
-        kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "");
+        kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "",
+        name_width);
     const std::size_t indent = text.size();
     const std::size_t room = trace_width() - indent;
     std::size_t column = 0;
-    for (const char c : event_rows(line, room, line.node.value <= names.servers)) {
+    for (const char c : event_rows(line, room, line.node.value <= names.servers,
+                                   index < is_detailed.size() && is_detailed[index])) {
       const bool takes_column = c != '\n' && (static_cast<unsigned char>(c) >> 6) != 2;
       if (c == '\n' || (takes_column && column == room)) {  // JSON can be one long word.
         (text += '\n').append(indent, ' ');
@@ -111,6 +132,29 @@ std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names)
     all += (line.reason == Reason::kEnd ? styled(Style::kRed, text) : text) + '\n';
   }
   return all;
+}
+
+/// Drops the lightest lines until the trace fits, and then gives the heaviest ones their details.
+std::string story_text(std::vector<StoryLine> lines, const NodeNames& names,
+                       std::ptrdiff_t most_rows) {
+  const auto fits = [&](const std::vector<bool>& is_detailed) {
+    return std::ranges::count(lines_text(lines, names, is_detailed), '\n') <= most_rows;
+  };
+  const auto weight_of = [](const StoryLine& line) {
+    constexpr int kOfRepeats = 60;
+    return line.reason == Reason::kRepeats ? kOfRepeats : line.weight;
+  };
+  while (lines.size() > 1 && !fits({})) lines.erase(std::ranges::min_element(lines, {}, weight_of));
+  std::vector<std::size_t> order(lines.size());
+  std::iota(order.rbegin(), order.rend(), 0);
+  std::ranges::stable_sort(order, std::greater{},
+                           [&](std::size_t i) { return weight_of(lines[i]); });
+  std::vector<bool> is_detailed(lines.size(), false);
+  for (const std::size_t i : order) {
+    is_detailed[i] = true;
+    is_detailed[i] = fits(is_detailed);
+  }
+  return lines_text(lines, names, is_detailed);
 }
 
 /// Returns one row per server, with the fields in columns.
@@ -137,13 +181,13 @@ std::string states_text(const States& states, const NodeNames& names) {
 
 std::string legend(const std::vector<StoryLine>& story) {
   constexpr std::pair<Reason, std::string_view> kMeanings[] = {
-      {Reason::kNeeded, "! needed for the failure"},
-      {Reason::kMissed, "+ would have prevented it"},
-      {Reason::kRepeats, "* keeps repeating"}};
+      {Reason::kNeeded, "! one replay without it passed"},
+      {Reason::kMissed, "+ one replay with it passed"},
+      {Reason::kRepeats, "* repeats"}};
   std::string text;
   for (const auto& [reason, meaning] : kMeanings) {
     if (std::ranges::count(story, reason, &StoryLine::reason) > 0)
-      (text += text.empty() ? "" : "   ") += meaning;
+      (text += text.empty() ? "" : "  ") += meaning;
   }
   return text.empty() ? "" : styled(Style::kDim, text) + '\n';
 }
@@ -175,10 +219,18 @@ std::string why_text(const WhyStory& story) {
                                  time_text(v->at), shown(v->message)));
     text += summary_text(found) + critical_text(found) + '\n';
   }
-  text += lines_text(found.story, names) + legend(found.story) + states_text(found.states, names);
+  constexpr std::ptrdiff_t kMostRows = 40;
+  text += story_text(found.story, names, kMostRows) + legend(found.story);
+  text += states_text(found.states, names);
   if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
   return text +
          styled(Style::kDim, (story.shrunk.empty() ? "replay: " : "keep: ") + story.command) + '\n';
+}
+
+std::string why_of_servers(const Why& found, const NodeNames& names) {
+  constexpr std::ptrdiff_t kMostRows = 60;  // A line of a log needs more room than a message.
+  return summary_text(found) + (found.summary.empty() ? "" : "\n") +
+         story_text(found.story, names, kMostRows);
 }
 
 std::string why_end(const WhyStory& story, std::size_t lines) {

@@ -1,0 +1,132 @@
+#include "sim/explore/why/values.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <set>
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Splits at everything but letters and digits.
+std::set<std::string> word_set(std::string_view text) {
+  std::set<std::string> words;
+  std::string word;
+  for (const char c : std::string(text) + ' ') {
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    if (is_letter || (c >= '0' && c <= '9')) word += c;
+    else if (!word.empty()) words.insert(std::exchange(word, {}));
+  }
+  return words;
+}
+
+std::optional<std::int64_t> whole_number(const std::string& text) {
+  std::int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const bool is_whole = error == std::errc{} && end == text.data() + text.size();
+  return is_whole ? std::optional(number) : std::nullopt;
+}
+
+/// Returns the first key in a path such as `slots[3].value`, or "".
+std::string key_in(const std::string& path) {
+  const std::size_t open = path.find('[');
+  return open == path.npos ? "" : path.substr(open + 1, path.find(']', open) - open - 1);
+}
+
+/// Undoes the changes of the node's later handlers.
+seedbed::Fields leaves_after(const Record& record, std::size_t handler) {
+  const NodeId node = record.handlers()[handler].node;
+  seedbed::Fields leaves = record.last_leaves(node);
+  std::map<std::string, std::string> earlier;
+  for (std::size_t h = record.handlers().size(); h-- > handler + 1;) {
+    if (record.handlers()[h].node != node) continue;
+    for (const Change& change : record.effects(h).changes) earlier[change.field] = change.before;
+  }
+  for (auto& [path, value] : leaves) {
+    if (auto found = earlier.extract(path)) value = std::move(found.mapped());
+  }
+  leaves.insert(leaves.end(), earlier.begin(), earlier.end());
+  return leaves;
+}
+
+}  // namespace
+
+seedbed::Fields held_during(const Record& record, const Focus& focus, std::size_t handler) {
+  constexpr std::size_t kLongestValue = 30, kMostLeaves = 16;
+  const Record::Handler& it = record.handlers()[handler];
+  if (!record.is_server(it.node)) return {};
+  std::set<std::string> words = word_set(it.text);
+  if (it.message != Record::kNone) words.insert(record.name(record.messages()[it.message].from));
+  seedbed::Fields leaves = leaves_after(record, handler);
+  std::erase_if(leaves, [&](const auto& leaf) {
+    const std::string key = key_in(leaf.first);
+    return leaf.second.empty() || leaf.second.size() > kLongestValue ||
+           std::ranges::count(record.effects(handler).changes, leaf.first, &Change::field) > 0 ||
+           (!key.empty() && !words.contains(key) && it.text.find(key) == it.text.npos);
+  });
+  std::ranges::stable_sort(leaves, {}, [&](const auto& leaf) {
+    const auto is_in_message = [&](const std::string& word) { return words.contains(word); };
+    const bool is_related =
+        focus.is_about(leaf.first) || std::ranges::any_of(word_set(leaf.first), is_in_message);
+    return std::pair(leaf.first != "role" && !is_related, leaf.second == "0");
+  });
+  leaves.resize(std::min(leaves.size(), kMostLeaves));
+  return leaves;
+}
+
+std::map<std::size_t, std::vector<std::string>> reversals_in(const Record& record) {
+  constexpr std::size_t kEnoughRises = 3;
+  struct Course {
+    std::size_t rises = 0;
+    std::vector<std::pair<std::size_t, std::string>> falls, falls_at_boot;
+  };
+  std::map<std::string, Course> courses;  // By the path without its key.
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    for (const Change& change : record.effects(h).changes) {
+      const auto before = whole_number(change.before), after = whole_number(change.after);
+      if (!before || !after) continue;
+      std::string path = change.field;
+      if (const std::size_t open = path.find('['); open != path.npos) {
+        path.erase(open, key_in(path).size() + 2);
+      }
+      Course& course = courses[path];
+      auto& falls = record.handlers()[h].kind == "boot" ? course.falls_at_boot : course.falls;
+      if (*after > *before) ++course.rises;
+      else falls.emplace_back(h, change.field);
+    }
+  }
+  std::map<std::size_t, std::vector<std::string>> reversals;
+  for (auto& [path, course] : courses) {
+    if (course.falls.size() > (course.rises >= kEnoughRises ? 1 : 0)) continue;
+    for (auto& [h, field] : course.falls) reversals[h].push_back(std::move(field));
+    for (auto& [h, field] : course.falls_at_boot) reversals[h].push_back(std::move(field));
+  }
+  return reversals;
+}
+
+std::string difference_in(const Record& record, const Focus& focus) {
+  constexpr std::size_t kMostLeaves = 3, kLongestValue = 60;
+  std::vector<NodeId> nodes = focus.violation().nodes;
+  std::erase_if(nodes, [&](NodeId n) { return !record.is_server(n); });
+  if (nodes.size() != 2 || nodes[0] == nodes[1]) return "";
+  const seedbed::Fields second = record.last_leaves(nodes[1]);
+  const std::map<std::string, std::string> others(second.begin(), second.end());
+  const std::set<std::string> named = word_set(focus.violation().message);
+  std::vector<std::string> texts;
+  for (const auto& [path, value] : record.last_leaves(nodes[0])) {
+    const auto other = others.find(path);
+    if (other == others.end() || other->second == value || !named.contains(key_in(path))) continue;
+    if (std::max(value.size(), other->second.size()) > kLongestValue) continue;
+    texts.push_back(fmt::format("`{}` ({} and {})", path, value, other->second));
+    if (texts.size() == kMostLeaves) break;
+  }
+  if (texts.empty()) return "";
+  return fmt::format("{} and {} differ in {}.", record.name(nodes[0]), record.name(nodes[1]),
+                     fmt::join(texts, ", "));
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,26 @@
+// The values that decide a failure, beyond what its handlers wrote: what a node held when it ran
+// one, the fields that went backwards, and those in which two servers differ.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/explore/why/focus.h"
+
+namespace seedbed::detail {
+
+/// Returns the leaves of the node's state that the handler left unchanged. Nothing records which of
+/// them it read, so those that are named like a field of its message come first.
+seedbed::Fields held_during(const Record& record, const Focus& focus, std::size_t handler);
+
+/// Returns, by handler, the numbers that it lowered although they otherwise only grow. A restart is
+/// compared with the state before the crash.
+std::map<std::size_t, std::vector<std::string>> reversals_in(const Record& record);
+
+/// Returns a sentence about the elements that two servers of the violation both have, but with
+/// different values; or "".
+std::string difference_in(const Record& record, const Focus& focus);
+
+}  // namespace seedbed::detail

@@ -1,0 +1,179 @@
+#include "tools/cli/commands/bundle_contents.h"
+
+#include <fmt/format.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <memory>
+#include <sstream>
+
+#include "sim/external/machine/host_paths.h"
+#include "sim/host/format.h"
+#include "sim/host/named_files.h"
+#include "sim/protocol/word_list.h"
+#include "sim/scenario/yaml/text_file.h"
+#include "sim/workload/commands.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Collects the first path of each system call.
+class PathRecorder final : public Observer {
+ public:
+  bool wants_syscalls() const override { return true; }
+  void on_syscall(NodeId, Time, std::string_view line) override {
+    const std::size_t open = line.find('"'), close = line.find('"', open + 1);
+    if (open == line.npos || close == line.npos) return;
+    const std::string_view call = line.substr(0, open);
+    const std::string path(line.substr(open + 1, close - open - 1));
+    if (call.find("execve") != call.npos) executed.insert(path);
+    if (call.find("execve") != call.npos || call.find("open") != call.npos) opened.insert(path);
+  }
+
+  std::set<std::string> opened, executed;
+};
+
+bool is_binary(const fs::path& file) {
+  std::string magic(4, '\0');
+  std::ifstream(file, std::ios::binary).read(magic.data(), std::ssize(magic));
+  return magic == "\177ELF";
+}
+
+bool is_regular(const fs::path& file) {
+  std::error_code missing;
+  return fs::is_regular_file(file, missing);
+}
+
+fs::path project_of(const Scenario& scenario) {
+  for (std::size_t i = 0; i < scenario.parameters.size(); ++i) {
+    if (!holds(scenario.protocol->parameters[i], WordList::kHostFolder)) continue;
+    return CommandLine{scenario.parameters[i].lo}.words().at(0);
+  }
+  return fs::absolute(scenario.file).parent_path();
+}
+
+/// Returns the files that a node's path may stand for. Each node has its own /scenario.
+std::vector<fs::path> own_files_at(const std::string& path, const fs::path& project,
+                                   const std::set<fs::path>& script_folders) {
+  const auto below = [&](const fs::path& top) { return fs::path(path).lexically_relative(top); };
+  if (path.starts_with("/.seedbed/up/")) return {project / below(external::kNestedProject)};
+  if (path.starts_with("/project/")) return {project / below("/project")};
+  if (!path.starts_with('/')) return {project / path};  // The project may be the working directory.
+  std::vector<fs::path> files;
+  for (const fs::path& folder : script_folders) {
+    if (path.starts_with("/scenario/")) files.push_back(folder / below("/scenario"));
+  }
+  return files;
+}
+
+/// Returns the first file of that name in the caller's PATH, or an empty path.
+fs::path found_in_path(const fs::path& name) {
+  const char* const folders = std::getenv("PATH");
+  std::istringstream search(folders != nullptr ? folders : "");
+  for (std::string folder; std::getline(search, folder, ':');) {
+    if (is_regular(folder / name)) return folder / name;
+  }
+  return {};
+}
+
+/// A node sees the caller's home, and the folders of the caller's PATH, under constant names.
+fs::path host_file_at(const std::string& path) {
+  if (path.starts_with(external::kCallersHome)) {
+    return home_folder() + path.substr(std::string_view(external::kCallersHome).size());
+  }
+  return path.starts_with("/.seedbed/") ? found_in_path(fs::path(path).filename()) : fs::path(path);
+}
+
+std::string first_line_of(const std::string& command) {
+  // NOLINTNEXTLINE(cert-env33-c): the callers quote every word.
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(popen(command.c_str(), "r"), pclose);
+  std::string line;
+  for (int c = 0; output && (c = std::fgetc(output.get())) != EOF && c != '\n';)
+    line += static_cast<char>(c);
+  return line;
+}
+
+/// The program itself is not asked, because it might start to serve.
+std::string package_of(const fs::path& program) {
+  const fs::path prefix = program.parent_path().parent_path();
+  const std::string listed = fmt::format("\"{}\"", program.lexically_relative(prefix).string());
+  std::error_code missing;
+  for (const fs::directory_entry& entry : fs::directory_iterator(prefix / "conda-meta", missing)) {
+    if (read_text_file(entry.path(), 64 << 20).text.find(listed) == std::string::npos) continue;
+    return "conda " + entry.path().stem().string();
+  }
+  const std::string path = program;
+  const std::string package = first_line_of(
+      fmt::format("exec 2>/dev/null; dpkg-query -W -f '${{Package}} ${{Version}}\\n' "
+                  "\"$(dpkg-query -S {} {} | head -n 1 | cut -d: -f1)\"",
+                  host::shell_quoted(path),
+                  host::shell_quoted(path.starts_with("/usr/") ? path.substr(4) : path)));
+  return package.empty() ? "unknown" : "Debian " + package;
+}
+
+}  // namespace
+
+std::string home_folder() {
+  const char* const home = std::getenv("HOME");
+  return home != nullptr ? home : "";
+}
+
+UsedFiles files_used_by(Run& run) {
+  const Scenario scenario = run.scenario();
+  PathRecorder paths;
+  run.observers().add(paths);
+  run.to_end();
+  run.observe(nullptr);
+
+  UsedFiles used;
+  const fs::path project = project_of(scenario);
+  const auto is_installed = [&](const fs::path& file) {
+    if (file.string().starts_with(project.string() + '/')) return false;
+    return is_binary(file) || found_in_path(file.filename()) == file;
+  };
+  std::set<fs::path> folders;
+  std::vector<std::string> named = host::inputs_of(scenario);
+  std::erase(named, scenario.file);
+  if (detail::runs_commands(scenario.workload)) {
+    for (const auto& commands : scenario.workload->suite->templates) {
+      for (const detail::TestCommand& command : commands)
+        named.insert(named.end(), command.words.begin(), command.words.end());
+    }
+  }
+  for (const fs::path file : named) {
+    if (!file.is_absolute() || !is_regular(file)) continue;
+    if (is_installed(file)) used.programs.insert(fs::canonical(file));
+    if (is_installed(file) || file.string().starts_with("/usr/")) continue;
+    used.scripts.insert(file.lexically_normal());
+    folders.insert(file.parent_path());
+  }
+  for (const std::string& path : paths.opened) {
+    for (const fs::path& file : own_files_at(path, project, folders)) {
+      if (is_regular(file)) used.scripts.insert(file.lexically_normal());
+    }
+  }
+  for (const std::string& path : paths.executed) {
+    std::vector<fs::path> files = own_files_at(path, project, folders);
+    files.emplace_back(host_file_at(path));
+    for (const fs::path& file : files) {
+      if (is_regular(file) && is_binary(file)) used.programs.insert(fs::canonical(file));
+    }
+  }
+  return used;
+}
+
+std::string table_of_programs(const std::set<fs::path>& programs) {
+  std::string table = "| Program | Package | SHA-256 |\n|---|---|---|\n";
+  for (const fs::path& program : programs) {
+    const std::string hash = first_line_of("sha256sum <" + host::shell_quoted(program));
+    table += fmt::format("| `{}` | {} | `{}` |\n", program.filename().string(), package_of(program),
+                         hash.substr(0, hash.find(' ')));
+  }
+  return table;
+}
+
+}  // namespace seedbed::cli

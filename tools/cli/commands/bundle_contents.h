@@ -1,0 +1,27 @@
+// Finds the host's files that a run of real programs uses, for `seedbed bundle`.
+#pragma once
+
+#include <filesystem>
+#include <set>
+#include <string>
+
+#include "sim/run/run.h"
+
+namespace seedbed::cli {
+
+struct UsedFiles {
+  /// Those of the project and the scripts' folders. A project may hold secrets that no run reads.
+  std::set<std::filesystem::path> scripts;
+  std::set<std::filesystem::path> programs;  // The binaries that were executed.
+};
+
+/// Returns "" if the caller has none.
+std::string home_folder();
+
+/// Runs `run`, which is new, to its end.
+UsedFiles files_used_by(Run& run);
+
+/// Returns a Markdown table with the package and the SHA-256 hash of each program.
+std::string table_of_programs(const std::set<std::filesystem::path>& programs);
+
+}  // namespace seedbed::cli
