@@ -55,7 +55,8 @@ constexpr ValuesDialect kQueueDialect = {
     },
     .last = {"dequeue", "nil"},
     .one_at_a_time = true,
-    .final_response = "nil"};
+    .final_response = "nil",
+    .has_backlog = true};
 constexpr std::string_view kQueueFunctions[] = {"enqueue", "dequeue"};
 constexpr std::string_view kQueueExamples[] = {"7", "nil"};
 constexpr std::string_view kTotalQueue = "Kingsbury, Jepsen: checker.clj, total-queue";
@@ -177,7 +178,9 @@ constexpr WorkloadCheck kWatchChecks[] = {
 
 constinit const Workload kQueueWorkload = {
     .name = "queue",
-    .about = "Clients enqueue and dequeue numbers. At the end, they drain the queue.",
+    .about =
+        "Clients enqueue and dequeue numbers. A client that has enqueued 200 more than it has "
+        "dequeued must dequeue. At the end, they drain the queue.",
     .service = "queue",
     .functions = kQueueFunctions,
     .replies = kReplyNames,

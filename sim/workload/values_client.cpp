@@ -18,6 +18,10 @@ constexpr std::uint64_t kCommitted = kCommit + 1;
 constexpr std::string_view kCommitOffsets = "commit_offsets";
 constexpr std::string_view kListOffsets = "list_committed_offsets";
 constexpr Duration kPauseAfterError = 200_ms;
+/// The position that counts what a client has added to a backlog, less what it has removed.
+constexpr std::int64_t kBacklog = 0;
+/// A longer backlog might not be drained before the run ends.
+constexpr std::int64_t kLongestBacklog = 200;
 
 }  // namespace
 
@@ -27,6 +31,9 @@ void ValuesClient::prepare(Context& ctx) {
                               ? !dialect_->last.function.empty()
                               : detail::Witnesses::of(ctx.history()) != nullptr;
   if (reads_back && !plan_->is_listed()) await_read_back(ctx);
+  if (dialect_->has_backlog && !plan_->is_listed() && ctx.true_now() < plan_->until) {
+    ctx.after(plan_->until - ctx.true_now(), ReadBack{});
+  }
   if (dialect_->commits) ask_for_positions(ctx);
 }
 
@@ -59,9 +66,12 @@ void ValuesClient::issue(Context& ctx) {
 }
 
 ValuesDialect::Asked ValuesClient::next_operation() const {
-  if (!plan_->is_listed()) return dialect_->draw(*plan_, number_, next_sequence_);
-  const ListedOperation& listed = *scripted();
-  return {listed.function, listed.value};
+  if (plan_->is_listed()) return {scripted()->function, scripted()->value};
+  const auto backlog = positions_.find(kBacklog);
+  if (dialect_->has_backlog && backlog != positions_.end() && backlog->second >= kLongestBacklog) {
+    return {dialect_->last.function, std::string(dialect_->last.value)};
+  }
+  return dialect_->draw(*plan_, number_, next_sequence_);
 }
 
 void ValuesClient::invoke(Context& ctx, Asked asked, NodeId server, Duration patience) {
@@ -118,6 +128,9 @@ void ValuesClient::on(Context& ctx, const values::Reply& m) {
   }
   if (m.value != dialect_->final_response) drain_on(ctx, 100_us);
   const bool polled = open->function == dialect_->last.function;
+  if (dialect_->has_backlog && !(polled && m.value == dialect_->final_response)) {
+    positions_[kBacklog] += polled ? -1 : 1;
+  }
   if (dialect_->read_of != nullptr) remember_write(*open);
   complete(ctx, m.id.sequence, Completion::kOk, std::move(told));
   if (dialect_->commits && polled) commit_positions(ctx);
@@ -144,7 +157,8 @@ void ValuesClient::read_next_write(Context& ctx) {
 
 /// The client's clock may be fast, and its last operation may still be pending.
 void ValuesClient::drain(Context& ctx) {
-  if (waiting_ || ctx.true_now() <= plan_->read_back_at) return void(ctx.after(1_ms, ReadBack{}));
+  const Time start = dialect_->has_backlog ? plan_->until : plan_->read_back_at;
+  if (waiting_ || ctx.true_now() <= start) return void(ctx.after(1_ms, ReadBack{}));
   if (!std::exchange(reading_back_, true) && number_ == 0) positions_.clear();
   invoke(ctx, {dialect_->last.function, std::string(dialect_->last.value)}, server_,
          plan_->config.timeout);

@@ -53,6 +53,8 @@ struct ValuesDialect {
   /// If set, each client repeats `last` at its own server until it gets this response. The first
   /// client forgets its positions before. It requires `one_at_a_time`.
   std::string_view final_response = {};
+  /// `last` removes one item of a backlog, so the clients also repeat it as soon as the load ends.
+  bool has_backlog = false;
 };
 
 using ValuesAttempt = ValuesDialect::Asked;

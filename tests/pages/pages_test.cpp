@@ -29,6 +29,7 @@ constexpr std::string_view kLeftOut[] = {
 /// Other tests run these scenarios, because their output depends on the servers' versions.
 bool needs_a_server(const Command& command) {
   return command.text.find("scenarios/servers/") != std::string::npos ||
+         command.text.starts_with("tools/seedbed hunt") ||
          command.text.find("etcd-small.yaml") != std::string::npos ||
          command.text.find("myshop") != std::string::npos;
 }
