@@ -15,7 +15,7 @@
 namespace seedbed::testing {
 namespace {
 
-class DebianServers : public ::testing::TestWithParam<std::string> {
+class ReadmeOnDebianServers : public ::testing::TestWithParam<std::string> {
  protected:
   void SetUp() override {
     SEEDBED_NEEDS("python3");
@@ -38,7 +38,7 @@ class DebianServers : public ::testing::TestWithParam<std::string> {
   std::string etcd_;
 };
 
-TEST_P(DebianServers, LoseTheWriteThatThePageShows) {
+TEST_P(ReadmeOnDebianServers, LoseTheWriteThatThePageShows) {
   std::vector<Command> commands = commands_of(slurp(source_dir() + "/" + GetParam()));
   std::erase_if(commands, [](const Command& c) { return c.text.find("etcd") == c.text.npos; });
   ASSERT_EQ(commands.size(), 4U);
@@ -60,7 +60,7 @@ TEST_P(DebianServers, LoseTheWriteThatThePageShows) {
   EXPECT_THAT(slurp(folder_ / "etcd.html"), ::testing::HasSubstr("not linearizable: key"));
 }
 
-INSTANTIATE_TEST_SUITE_P(Readme, DebianServers, ::testing::Values("README.md"),
+INSTANTIATE_TEST_SUITE_P(Readme, ReadmeOnDebianServers, ::testing::Values("README.md"),
                          [](const auto&) { return "servers_oldetcd_example"; });
 
 }  // namespace
