@@ -19,29 +19,6 @@ constexpr std::string_view kPaper =
 constexpr std::array kRoles = {RoleInfo{"commander", "commanders", "leader", "leaders"},
                                RoleInfo{"lieutenant", "lieutenants", "follower", "followers"}};
 
-constexpr auto kInvariants = invariants_of<General>(
-    Invariant<SameOrder>{"all honest lieutenants obey the same order (IC1)", kPaper},
-    Invariant<LoyalOrder>{
-        "if the commander is honest, every honest lieutenant obeys its order (IC2)", kPaper},
-    rule<OrdersAreGenuine>("a lieutenant accepts only orders that came from the commander along a "
-                           "valid path, and reaches a decision in every instance of the protocol",
-                           kPaper));
-
-constexpr std::array kMutants = {
-    MutantInfo{"one-round-less", "decides after m rounds instead of m + 1", SameOrder::kName,
-               kMake<OneRoundLess>, "NextRound"},
-    MutantInfo{"fills-silence",
-               "treats a missing message as an arbitrary order instead of as retreat",
-               SameOrder::kName, kMake<FillsSilence>, "NextRound"},
-    MutantInfo{"obeys-the-last",
-               "obeys the last value that it received instead of the majority value",
-               LoyalOrder::kName, kMake<ObeysTheLast>, "NextRound"},
-    MutantInfo{"trusts-unsigned", "accepts an order that differs from the one that was signed",
-               LoyalOrder::kName, kMake<TrustsUnsigned>, "Shown"},
-    MutantInfo{"counts-a-signer-twice", "accepts an order that one general has signed twice",
-               OrdersAreGenuine::kName, kMake<CountsASignerTwice>, "Shown"},
-};
-
 constexpr std::array kTraitors = {
     TraitorInfo{"lies", "sends each recipient a random order, or nothing", kMake<Liar>},
     TraitorInfo{"false-proofs",
@@ -85,10 +62,7 @@ constexpr std::array kTopics = {
               "honest generals still agree"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "byzantine_generals",
     .title = "The Byzantine generals",
     .paper =
@@ -103,18 +77,46 @@ constinit const Protocol kProtocol = {
     .workload = "",
     .min_nodes = 3,
     .max_nodes = 16,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kConditionsBeyondItsModel,
     .measures = kMeasures,
-    .make = kMake<General>,
     .topics = kTopics,
     .traitors = kTraitors,
+    .hooks = {.not_explorable =
+                  "its rounds end by the clock, and the search adds no Byzantine nodes"},
 };
+
+constexpr auto kDefinition =
+    define_protocol<General>(kDescription)
+        .invariants(
+            Invariant<SameOrder>{"all honest lieutenants obey the same order (IC1)", kPaper},
+            Invariant<LoyalOrder>{
+                "if the commander is honest, every honest lieutenant obeys its order (IC2)",
+                kPaper},
+            rule<OrdersAreGenuine>(
+                "a lieutenant accepts only orders that came from the commander along a valid path, "
+                "and reaches a decision in every instance of the protocol",
+                kPaper))
+        .mutant<OneRoundLess>("one-round-less", "decides after m rounds instead of m + 1",
+                              SameOrder::kName, "NextRound")
+        .mutant<FillsSilence>(
+            "fills-silence", "treats a missing message as an arbitrary order instead of as retreat",
+            SameOrder::kName, "NextRound")
+        .mutant<ObeysTheLast>("obeys-the-last",
+                              "obeys the last value that it received instead of the majority value",
+                              LoyalOrder::kName, "NextRound")
+        .mutant<TrustsUnsigned>("trusts-unsigned",
+                                "accepts an order that differs from the one that was signed",
+                                LoyalOrder::kName, "Shown")
+        .mutant<CountsASignerTwice>("counts-a-signer-twice",
+                                    "accepts an order that one general has signed twice",
+                                    OrdersAreGenuine::kName, "Shown");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::byzantine_generals

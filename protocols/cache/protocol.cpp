@@ -34,66 +34,11 @@ constexpr std::array kClasses = {
 
 constexpr std::string_view kNishtala = "Nishtala et al. 2013, Scaling Memcache at Facebook";
 
-constexpr auto kInvariants = invariants_of<Cache>(
-    Invariant<NoStaleSet>{
-        "a cache never stores a value that was read before the key's last invalidation", kNishtala},
-    Invariant<OneFills>{
-        "while one reader fills an entry, no other reader queries the database for the same entry",
-        kNishtala},
-    Invariant<WrittenIsKept<Cache>>{
-        "an acknowledged write is in the database, or on the disk of the cache that "
-        "acknowledged it",
-        "Ehcache: Write-Through and Write-Behind Caches"},
-    Invariant<OwnPage<Cache>>{"a private page is served only to the user who owns it",
-                              "RFC 9111, HTTP Caching: private"},
-    rule<WritesInvalidate>("after a write, an application resends the invalidation until every "
-                           "cache has acknowledged it, and each cache invalidates the key",
-                           kNishtala),
-    rule<ReadsAreValid>("a read returns a value that was stored in the database, and no cache "
-                        "serves an expired or invalidated entry",
-                        "RFC 9111, HTTP Caching: freshness"),
-    rule<MemoryMatchesDisk<Cache>>(
-        "a write is durable before any message that depends on it is sent",
-        "Ehcache: Write-Through and Write-Behind Caches"),
-    liveness<NothingPending<Cache>>("eventually, no read, invalidation or delayed write is pending",
-                                    kNishtala));
-
-constexpr std::array kWatches = {kInvariants.watches[0],
-                                 &make_watch<Database, WrittenIsKept<Database>, WritesInvalidate,
-                                             ReadsAreValid, MemoryMatchesDisk<Database>>,
-                                 &make_watch<Application, OwnPage<Application>, WritesInvalidate,
-                                             ReadsAreValid, NothingPending<Application>>};
-
 /// Mutates the class that serves clients.
 std::unique_ptr<ProcessBase> make_one_page_for_all(std::span<const Value> values) {
   return is_cdn(bind_parameters<Parameters>(values)) ? kMake<OnePageForAll<Cache>>(values)
                                                      : kMake<OnePageForAll<Application>>(values);
 }
-
-constexpr std::array kMutants = {
-    MutantInfo{"sets-without-lease",
-               "caches a value that was read before the latest write to the key", NoStaleSet::kName,
-               kMake<SetsWithoutLease>, "Set"},
-    MutantInfo{"fills-from-a-replica", "fills an entry from a replica that lacks the last write",
-               NoStaleSet::kName, kMake<FillsFromAReplica>, "Get"},
-    MutantInfo{"all-fill", "lets every reader query the database after a cache miss",
-               OneFills::kName, kMake<AllFill>, "Get"},
-    MutantInfo{"keeps-writes-in-memory", "acknowledges writes that are only in memory",
-               WrittenIsKept<Cache>::kName, kMake<KeepsWritesInMemory>, "Write"},
-    MutantInfo{"one-page-for-all", "serves a private page to other users", OwnPage<Cache>::kName,
-               make_one_page_for_all, "Request"},
-    MutantInfo{"tells-once", "does not retry a lost invalidation", WritesInvalidate::kName,
-               kMake<TellsOnce>, "TellAgain"},
-    MutantInfo{"sets-instead-of-deleting",
-               "updates cache entries on a write instead of invalidating them, so updates can be "
-               "applied out of order",
-               "eventual", kMake<SetsInsteadOfDeleting>, "Changed"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"loads", "reads from the database"},
-    MetricInfo{"writes", "writes to the database"},
-};
 
 constexpr std::array kMeasures = {
     measure<OfReads<hit_ratio>>("hit_ratio", "fraction of reads that do not reach the database",
@@ -207,10 +152,6 @@ std::string_view promises(std::span<const Value> values) {
   return p.ttl != Duration{} ? "eventual" : "";
 }
 
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,  &faults::kSyncLies, &faults::kLoseTail, &faults::kKill,
-    &faults::kLeave, &faults::kBitRot,   &faults::kMisdirect};
-
 std::vector<NodeId> purge(World& world, const std::vector<NodeId>& who) {
   std::vector<NodeId> purged;
   for (const NodeId n : who) {
@@ -233,10 +174,7 @@ std::string loses_writes(std::span<const Value> values, const World& world) {
   return may_lose ? "a write-behind cache holds the only copy until it flushes" : "";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "cache",
     .title = "Caches",
     .paper = "Rajesh Nishtala et al.: Scaling Memcache at Facebook (2013)",
@@ -245,26 +183,80 @@ constinit const Protocol kProtocol = {
         "determines which node reads and writes the database, and when.",
     .workload = "kv",
     .min_nodes = 3,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kWatches,
-    .mutants = kMutants,
     .actions = kActions,
-    .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Cache>,
     .topics = kTopics,
     .promises = promises,
     .needs_every_server = true,
     .count_writes = count_writes,
     .node_classes = kClasses,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable =
+                  "its entries and leases expire by the clock, which stands still in the search"},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Cache>(kDescription)
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .invariants(
+            Invariant<NoStaleSet>{
+                "a cache never stores a value that was read before the key's last invalidation",
+                kNishtala},
+            Invariant<OneFills>{"while one reader fills an entry, no other reader queries the "
+                                "database for the same entry",
+                                kNishtala},
+            Invariant<WrittenIsKept<Cache>>{"an acknowledged write is in the database, or on the "
+                                            "disk of the cache that acknowledged it",
+                                            "Ehcache: Write-Through and Write-Behind Caches"},
+            Invariant<OwnPage<Cache>>{"a private page is served only to the user who owns it",
+                                      "RFC 9111, HTTP Caching: private"},
+            rule<WritesInvalidate>(
+                "after a write, an application resends the invalidation until every cache has "
+                "acknowledged it, and each cache invalidates the key",
+                kNishtala),
+            rule<ReadsAreValid>("a read returns a value that was stored in the database, and no "
+                                "cache serves an expired or invalidated entry",
+                                "RFC 9111, HTTP Caching: freshness"),
+            rule<MemoryMatchesDisk<Cache>>(
+                "a write is durable before any message that depends on it is sent",
+                "Ehcache: Write-Through and Write-Behind Caches"),
+            liveness<NothingPending<Cache>>(
+                "eventually, no read, invalidation or delayed write is pending", kNishtala))
+        .watch<Database, WrittenIsKept<Database>, WritesInvalidate, ReadsAreValid,
+               MemoryMatchesDisk<Database>>()
+        .watch<Application, OwnPage<Application>, WritesInvalidate, ReadsAreValid,
+               NothingPending<Application>>()
+        .mutant<SetsWithoutLease>("sets-without-lease",
+                                  "caches a value that was read before the latest write to the key",
+                                  NoStaleSet::kName, "Set")
+        .mutant<FillsFromAReplica>("fills-from-a-replica",
+                                   "fills an entry from a replica that lacks the last write",
+                                   NoStaleSet::kName, "Get")
+        .mutant<AllFill>("all-fill", "lets every reader query the database after a cache miss",
+                         OneFills::kName, "Get")
+        .mutant<KeepsWritesInMemory>("keeps-writes-in-memory",
+                                     "acknowledges writes that are only in memory",
+                                     WrittenIsKept<Cache>::kName, "Write")
+        .mutant({"one-page-for-all", "serves a private page to other users", OwnPage<Cache>::kName,
+                 make_one_page_for_all, "Request"})
+        .mutant<TellsOnce>("tells-once", "does not retry a lost invalidation",
+                           WritesInvalidate::kName, "TellAgain")
+        .mutant<SetsInsteadOfDeleting>("sets-instead-of-deleting",
+                                       "updates cache entries on a write instead of invalidating "
+                                       "them, so updates can be applied out of order",
+                                       "eventual", "Changed")
+        .metric("loads", "reads from the database")
+        .metric("writes", "writes to the database");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::cache

@@ -182,7 +182,7 @@ void MemoryMatchesDisk<Server>::after(const Servers<Server>& servers, NodeId n, 
   report.examined();
   const World& world = servers.world();
   if (!world.is_synced(n)) {
-    if (std::ranges::none_of(servers.exchange().sent, &Exchange::Sent::unsynced)) return;
+    if (!servers.overtakes_disk(n)) return;
     return report.fail("a message does not wait for the disk", {n},
                        fmt::format("{} sends a message before its writes are durable", to_text(n)));
   }

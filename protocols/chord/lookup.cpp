@@ -209,6 +209,7 @@ void Node::lose(Context& ctx, LookupNumber number) {
 
 /// Of a lookup that is open no more.
 void Node::end(Context& ctx, Lookup& lookup, LookupNumber number, NodeId owner) {
+  SEEDBED_ASSERT(!lookup.serves, "lookup {} has found its owner twice", number);
   if (lookup.purpose == Purpose::kFinger) {
     return finger_table().fix(circle(), id_, lookup.start, owner);
   }

@@ -99,13 +99,6 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   bool holds(lookup::Key key) const { return blocks_ && blocks_->contains(key); }
   /// Null if it has never had a block.
   const Blocks* blocks() const { return blocks_ ? &*blocks_ : nullptr; }
-  /// The number of the lookup that it began last.
-  LookupNumber last_lookup() const { return last_lookup_; }
-  std::size_t open_lookups() const { return open_.size(); }
-  /// The identifier that a lookup is for, unless it has ended.
-  std::optional<Id> open_key(LookupNumber number) const {
-    return open_.contains(number) ? std::optional(open_.at(number).key) : std::nullopt;
-  }
   std::uint32_t lookups_ended() const { return lookups_ended_; }
   const Ended& last_ended() const { return last_ended_; }
 
@@ -164,13 +157,11 @@ class Node : public Process<Node, Find, Found, AskNext, Next, Ping, Pong, GetSta
   void found(Context& ctx);
   void join(Context& ctx);
   void become_member(Context& ctx, NodeId predecessor, std::vector<NodeId> successors);
-  void start_timers(Context& ctx);
   // stabilize.cpp
   void stabilize(Context& ctx);
   void notify(Context& ctx);
   void adopt(std::vector<NodeId> successors);
   void adopt_predecessor(NodeId n);
-  void drop_successor(NodeId n);
   std::vector<NodeId> list_of(std::initializer_list<NodeId> heads,
                               std::span<const NodeId> rest) const;
   // lookup.cpp

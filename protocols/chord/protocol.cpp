@@ -32,14 +32,12 @@ constexpr auto kInvariants = invariants_of<Node>(
     Invariant<IdealRing>{
         "once faults stop, every live node is on the ring, between its true neighbours",
         "Stoica et al. 2003, Theorem IV.3; Zave 2017, section 6", true},
-    rule<RingMaintenance>("a node updates and reports its successors and predecessor as the "
-                          "maintenance protocol specifies",
+    rule<RingMaintenance>("stabilization only brings a node's neighbours closer, and a node "
+                          "reports its pointers truthfully",
                           "Stoica et al. 2003, Figure 6; Zave 2017, section 4"),
-    rule<Routing>("a member routes a lookup to the key's owner, or to the closest known node that "
-                  "precedes the key",
+    rule<Routing>("a member routes a lookup to the key's owner, or to a node that precedes the key",
                   "Stoica et al. 2003, Figure 5"),
-    rule<LookupsFollowRoutes>("a lookup follows the routing responses, backtracks when a node does "
-                              "not respond, and reports the owner that it found",
+    rule<LookupsFollowRoutes>("a lookup approaches the key, and ends at an owner on its route",
                               "Stoica et al. 2003, sections IV.C and IV.E.3"),
     rule<BlocksAreReplicated>("a member retains its blocks and replicates them to its neighbours",
                               "Dabek et al. 2001, section 4.2"),
@@ -223,6 +221,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .cannot_recover = cannot_recover,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable = "its guarantees hold only after many rounds of periodic repair"},
 };
 
 }  // namespace seedbed::chord

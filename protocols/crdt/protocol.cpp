@@ -17,53 +17,6 @@ constexpr std::string_view kShapiro = "Shapiro et al. 2011, Conflict-free Replic
 
 constexpr std::array kRoles = {RoleInfo{"relay", "relays"}, RoleInfo{"device", "devices"}};
 
-constexpr auto kInvariants = invariants_of<Device>(
-    Invariant<MergesOnce>{"receiving a duplicate edit does not change the document", kShapiro},
-    Invariant<AddWins>{
-        "an element is in a set if and only if some add operation for the element has "
-        "not been observed by any remove operation",
-        "Bieniusa et al. 2012, An Optimized Conflict-free Replicated Set"},
-    Invariant<OrderKept>{
-        "any two characters of a text are in the same order on all devices",
-        "Attiya et al. 2016, Specification and Complexity of Collaborative Text Editing"},
-    Invariant<RunsStayWhole>{
-        "concurrently typed character sequences do not interleave, whether they were "
-        "typed forwards or backwards",
-        "Kleppmann et al. 2019, Interleaving Anomalies in Collaborative Text Editors"},
-    Invariant<SameUpdatesSameState>{
-        "devices that have received the same edits have the same document", kShapiro},
-    Invariant<EditsKept>{
-        "an acknowledged edit survives a crash, and eventually reaches every replica", kShapiro,
-        true},
-    rule<EditsAreFaithful>("each request produces exactly one matching edit, which is timestamped "
-                           "and applied after its causal dependencies",
-                           kShapiro),
-    rule<MemoryMatchesDisk>("a device persists every edit that it has applied, and acknowledges an "
-                            "edit only after the edit is durable",
-                            kShapiro));
-
-constexpr std::array kMutants = {
-    MutantInfo{"ties-by-arrival", "a register resolves equal timestamps by order of arrival",
-               SameUpdatesSameState::kName, kMake<With<Type::kRegister, TiesByArrival>>, "Delta"},
-    MutantInfo{"adds-when-merging", "merges two states of a counter by adding them",
-               MergesOnce::kName, kMake<With<Type::kCounter, AddsWhenMerging>>, "State"},
-    MutantInfo{"applies-twice", "applies duplicate operations again", MergesOnce::kName,
-               kMake<AppliesTwice>, "Delta"},
-    MutantInfo{"clears-tombstones-early",
-               "discards the tombstones of elements that were removed from a set", AddWins::kName,
-               kMake<With<Type::kSet, ClearsTombstonesEarly>>, "State"},
-    MutantInfo{"positions-by-number", "identifies a character's position by its numeric index",
-               OrderKept::kName, kMake<With<Type::kText, PositionsByNumber>>, "Delta"},
-    MutantInfo{"draws-positions", "assigns a character a random position between its neighbours",
-               RunsStayWhole::kName, kMake<With<Type::kText, DrawsPositions>>, "Delta"},
-    MutantInfo{
-        "latest-file-wins",
-        "overwrites a replica with the most recently edited replica instead of merging the two",
-        EditsKept::kName, kMake<LatestFileWins>, "State"},
-    MutantInfo{"answers-before-saving", "acknowledges an edit before the edit is durable",
-               EditsKept::kName, kMake<AnswersBeforeSaving>, "ValueRequest"},
-};
-
 constexpr std::array kState = {setting("sends", Sends::kState)};
 constexpr std::array kOperations = {setting("sends", Sends::kOperations)};
 constexpr std::array kDeltas = {setting("sends", Sends::kDeltas)};
@@ -75,9 +28,6 @@ constexpr std::array kVariants = {
                 kOperations},
     VariantInfo{"deltas", "each device requests its missing edits from the other devices",
                 kDeltas}};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"entries_sent", "number of edits or state entries that devices sent to each other"}};
 
 constexpr std::array kMeasures = {
     measure<EditDelay>("edit_delay", "mean time until an edit reaches another device", kShapiro,
@@ -118,10 +68,7 @@ std::string loses_writes(std::span<const Value>, const World& world) {
   return "a device that is gone may have held the only copy of its edits";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "crdt",
     .title = "Conflict-free replicated data types (CRDTs)",
     .paper =
@@ -131,18 +78,10 @@ constinit const Protocol kProtocol = {
         "Each device edits its own replica of a counter, a register, a set or a text without "
         "coordination. Replicas that have received the same edits, in any order, are equal.",
     .workload = "documents, counter, set",
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    // A device that has lost its disk would reuse its dots, so it must rejoin with a new identity.
-    .beyond_its_model = faults::kDataLoss,
-    .metrics = kMetrics,
     .measures = kMeasures,
     .recovery = recovery,
-    .make = kMake<Device>,
     .deploy = deploy,
     .topics = kTopics,
     .unfinished = unfinished,
@@ -150,5 +89,66 @@ constinit const Protocol kProtocol = {
     .count_writes = count_writes,
     .promise = {.loses_writes = loses_writes},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Device>(kDescription)
+        // A device that has lost its disk would reuse its dots, so it must rejoin with a new
+        // identity.
+        .exclude(faults::kDataLoss)
+        .invariants(
+            Invariant<MergesOnce>{"receiving a duplicate edit does not change the document",
+                                  kShapiro},
+            Invariant<AddWins>{"an element is in a set if and only if some add operation for the "
+                               "element has not been observed by any remove operation",
+                               "Bieniusa et al. 2012, An Optimized Conflict-free Replicated Set"},
+            Invariant<OrderKept>{
+                "any two characters of a text are in the same order on all devices",
+                "Attiya et al. 2016, Specification and Complexity of Collaborative Text Editing"},
+            Invariant<RunsStayWhole>{
+                "concurrently typed character sequences do not interleave, whether they were typed "
+                "forwards or backwards",
+                "Kleppmann et al. 2019, Interleaving Anomalies in Collaborative Text Editors"},
+            Invariant<SameUpdatesSameState>{
+                "devices that have received the same edits have the same document", kShapiro},
+            Invariant<EditsKept>{
+                "an acknowledged edit survives a crash, and eventually reaches every replica",
+                kShapiro, true},
+            rule<EditsAreFaithful>("each request produces exactly one matching edit, which is "
+                                   "timestamped and applied after its causal dependencies",
+                                   kShapiro),
+            rule<MemoryMatchesDisk>("a device persists every edit that it has applied, and "
+                                    "acknowledges an edit only after the edit is durable",
+                                    kShapiro))
+        .mutant<With<Type::kRegister, TiesByArrival>>(
+            "ties-by-arrival", "a register resolves equal timestamps by order of arrival",
+            SameUpdatesSameState::kName, "Delta")
+        .mutant<With<Type::kCounter, AddsWhenMerging>>(
+            "adds-when-merging", "merges two states of a counter by adding them", MergesOnce::kName,
+            "State")
+        .mutant<AppliesTwice>("applies-twice", "applies duplicate operations again",
+                              MergesOnce::kName, "Delta")
+        .mutant<With<Type::kSet, ClearsTombstonesEarly>>(
+            "clears-tombstones-early",
+            "discards the tombstones of elements that were removed from a set", AddWins::kName,
+            "State")
+        .mutant<With<Type::kText, PositionsByNumber>>(
+            "positions-by-number", "identifies a character's position by its numeric index",
+            OrderKept::kName, "Delta")
+        .mutant<With<Type::kText, DrawsPositions>>(
+            "draws-positions", "assigns a character a random position between its neighbours",
+            RunsStayWhole::kName, "Delta")
+        .mutant<LatestFileWins>(
+            "latest-file-wins",
+            "overwrites a replica with the most recently edited replica instead of merging the two",
+            EditsKept::kName, "State")
+        .mutant<AnswersBeforeSaving>("answers-before-saving",
+                                     "acknowledges an edit before the edit is durable",
+                                     EditsKept::kName, "ValueRequest")
+        .metric("entries_sent", "number of edits or state entries that devices sent to each other");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::crdt

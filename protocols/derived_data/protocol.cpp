@@ -25,67 +25,6 @@ constexpr std::string_view kEventStore = "EventStore for Elixir, Usage: the expe
 constexpr std::string_view kKleppmann =
     "Kleppmann 2017, Designing Data-Intensive Applications, chapter 11";
 
-constexpr auto kInvariants = invariants_of<Node>(
-    Invariant<PublishedOrPending>{
-        "every committed change is in the log or pending publication; a dual write does "
-        "not guarantee this",
-        kRichardson},
-    Invariant<OnlyCommitted>{"the log contains only changes that the source has committed",
-                             kRichardson},
-    Invariant<ViewsAreFolds>{
-        "a view equals the result of applying each change up to the view's log position "
-        "exactly once, in commit order",
-        kKleppmann},
-    Invariant<SeenVersion>{
-        "an event is appended only if its row still has the version that the writer expected",
-        kEventStore},
-    Invariant<AllHeard>{"a subscriber misses no change", kKleppmann},
-    Invariant<ViewsAgree>{
-        "every view eventually matches the source; a dual write does not guarantee this",
-        kKleppmann, true},
-    rule<MemoryMatchesDisk>("a node persists every change to its durable state before sending a "
-                            "message that depends on the change",
-                            kRichardson),
-    rule<ChangesFlowInOrder>("each request produces one change, a relay publishes changes in "
-                             "commit order, and a waiting reader receives a new change immediately",
-                             kKleppmann),
-    rule<ReadsFollowView>(
-        "a view serves reads from its current rows, and serves no reads while it is being rebuilt",
-        kKleppmann),
-    liveness<CaughtUp>(
-        "the source eventually publishes every change, and every reader reaches the last change",
-        kKleppmann));
-
-constexpr std::array kMutants = {
-    MutantInfo{"polls-by-number",
-               "the relay polls for change numbers above the last published number, and so skips a "
-               "transaction that commits late",
-               PublishedOrPending::kName, kMake<NodeWith<PollsByNumber>>, "Tick"},
-    MutantInfo{"marks-before-publishing",
-               "the relay marks a change as published before sending the change",
-               PublishedOrPending::kName, kMake<NodeWith<MarksBeforePublishing>>, "Tick"},
-    MutantInfo{"forgets-its-slot", "after a crash, the relay resumes at the end of the journal",
-               PublishedOrPending::kName, kMake<NodeWith<ForgetsItsSlot>>, "boot"},
-    MutantInfo{"publishes-then-saves", "the source publishes a change before it is durable",
-               OnlyCommitted::kName, kMake<NodeWith<PublishesThenSaves>>, "Commit"},
-    MutantInfo{"applies-again", "a view applies duplicate changes", ViewsAreFolds::kName,
-               kMake<NodeWith<AppliesAgain>>, "Fetched"},
-    MutantInfo{"takes-late-rows", "a view lets a delayed change overwrite a newer change",
-               ViewsAreFolds::kName, kMake<NodeWith<TakesLateRows>>, "Fetched"},
-    MutantInfo{"saves-position-apart",
-               "a view persists its log position before persisting the corresponding rows",
-               ViewsAreFolds::kName, kMake<NodeWith<SavesPositionApart>>, "Fetched"},
-    MutantInfo{"answers-while-rebuilt", "a view serves reads while it is being rebuilt",
-               ReadsFollowView::kName, kMake<NodeWith<AnswersWhileRebuilt>>, "Request"},
-    MutantInfo{"appends-anyway", "the log appends an event without checking its expected version",
-               SeenVersion::kName, kMake<NodeWith<AppendsAnyway>>, "Append"},
-    MutantInfo{"takes-news-with-gaps",
-               "a subscriber accepts an update although it has missed earlier updates",
-               AllHeard::kName, kMake<NodeWith<TakesNewsWithGaps>>, "News"},
-    MutantInfo{"stops-at-an-error", "the relay waits forever for a lost acknowledgment",
-               ViewsAgree::kName, kMake<NodeWith<StopsAtAnError>>, "Tick"},
-};
-
 constexpr std::array kMeasures = {
     measure<MeasureAtEnd<lost_changes>>(
         "lost", "number of committed changes that are not in the log", kRichardson),
@@ -102,14 +41,6 @@ constexpr std::array kMeasures = {
         "requests that views receive and send per successful read, including retries", kKleppmann),
     measure<MeasureAtEnd<writes_per_change>>(
         "writes_a_change", "rows and documents that a view writes per change", kKleppmann),
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"applied", "changes that views have applied"},
-    MetricInfo{"repeated", "duplicate changes that views skipped"},
-    MetricInfo{"rows_written", "rows and documents that views wrote"},
-    MetricInfo{"reads", "read requests that views received"},
-    MetricInfo{"asked_source", "requests that views sent to the source to serve reads"},
 };
 
 constexpr VariantInfo::Setting kDualWrite[] = {setting("publish", Publish::kDualWrite)};
@@ -257,20 +188,12 @@ std::optional<Duration> recovery(std::span<const Value> /*values*/, const WorldC
   return 5_s + world.disk.restart;
 }
 
-/// No node is replicated, and each relies on its disk.
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,  &faults::kSyncLies, &faults::kLoseTail, &faults::kKill,
-    &faults::kLeave, &faults::kBitRot,   &faults::kMisdirect};
-
 std::string loses_writes(std::span<const Value> values, const World&) {
   const auto p = bind_parameters<Parameters>(values);
   return p.publish == Publish::kDualWrite ? "a dual write is not atomic" : "";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "derived_data",
     .title = "Derived data",
     .paper =
@@ -283,25 +206,100 @@ constinit const Protocol kProtocol = {
     .workload = "kv",
     .min_nodes = 3,
     .max_nodes = 64,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
     .actions = kActions,
-    .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Node>,
     .topics = kTopics,
     .promises = promises,
     .needs_every_server = true,
     .count_writes = count_writes,
     .promise = {.loses_writes = loses_writes},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Node>(kDescription)
+        // No node is replicated, and each relies on its disk.
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .invariants(
+            Invariant<PublishedOrPending>{"every committed change is in the log or pending "
+                                          "publication; a dual write does not guarantee this",
+                                          kRichardson},
+            Invariant<OnlyCommitted>{"the log contains only changes that the source has committed",
+                                     kRichardson},
+            Invariant<ViewsAreFolds>{"a view equals the result of applying each change up to the "
+                                     "view's log position exactly once, in commit order",
+                                     kKleppmann},
+            Invariant<SeenVersion>{"an event is appended only if its row still has the version "
+                                   "that the writer expected",
+                                   kEventStore},
+            Invariant<AllHeard>{"a subscriber misses no change", kKleppmann},
+            Invariant<ViewsAgree>{
+                "every view eventually matches the source; a dual write does not guarantee this",
+                kKleppmann, true},
+            rule<MemoryMatchesDisk>("a node persists every change to its durable state before "
+                                    "sending a message that depends on the change",
+                                    kRichardson),
+            rule<ChangesFlowInOrder>(
+                "each request produces one change, a relay publishes changes in commit order, and "
+                "a waiting reader receives a new change immediately",
+                kKleppmann),
+            rule<ReadsFollowView>("a view serves reads from its current rows, and serves no reads "
+                                  "while it is being rebuilt",
+                                  kKleppmann),
+            liveness<CaughtUp>("the source eventually publishes every change, and every reader "
+                               "reaches the last change",
+                               kKleppmann))
+        .mutant<NodeWith<PollsByNumber>>(
+            "polls-by-number",
+            "the relay polls for change numbers above the last published number, and so skips a "
+            "transaction that commits late",
+            PublishedOrPending::kName, "Tick")
+        .mutant<NodeWith<MarksBeforePublishing>>(
+            "marks-before-publishing",
+            "the relay marks a change as published before sending the change",
+            PublishedOrPending::kName, "Tick")
+        .mutant<NodeWith<ForgetsItsSlot>>(
+            "forgets-its-slot", "after a crash, the relay resumes at the end of the journal",
+            PublishedOrPending::kName, "boot")
+        .mutant<NodeWith<PublishesThenSaves>>("publishes-then-saves",
+                                              "the source publishes a change before it is durable",
+                                              OnlyCommitted::kName, "Commit")
+        .mutant<NodeWith<AppliesAgain>>("applies-again", "a view applies duplicate changes",
+                                        ViewsAreFolds::kName, "Fetched")
+        .mutant<NodeWith<TakesLateRows>>("takes-late-rows",
+                                         "a view lets a delayed change overwrite a newer change",
+                                         ViewsAreFolds::kName, "Fetched")
+        .mutant<NodeWith<SavesPositionApart>>(
+            "saves-position-apart",
+            "a view persists its log position before persisting the corresponding rows",
+            ViewsAreFolds::kName, "Fetched")
+        .mutant<NodeWith<AnswersWhileRebuilt>>("answers-while-rebuilt",
+                                               "a view serves reads while it is being rebuilt",
+                                               ReadsFollowView::kName, "Request")
+        .mutant<NodeWith<AppendsAnyway>>(
+            "appends-anyway", "the log appends an event without checking its expected version",
+            SeenVersion::kName, "Append")
+        .mutant<NodeWith<TakesNewsWithGaps>>(
+            "takes-news-with-gaps",
+            "a subscriber accepts an update although it has missed earlier updates",
+            AllHeard::kName, "News")
+        .mutant<NodeWith<StopsAtAnError>>("stops-at-an-error",
+                                          "the relay waits forever for a lost acknowledgment",
+                                          ViewsAgree::kName, "Tick")
+        .metric("applied", "changes that views have applied")
+        .metric("repeated", "duplicate changes that views skipped")
+        .metric("rows_written", "rows and documents that views wrote")
+        .metric("reads", "read requests that views received")
+        .metric("asked_source", "requests that views sent to the source to serve reads");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::derived_data

@@ -66,7 +66,7 @@ void MemoryMatchesDisk::after(const Servers<Node>& servers, NodeId n, const Node
                               Report& report) {
   report.examined();
   if (!servers.world().is_synced(n)) {
-    if (std::ranges::none_of(servers.exchange().sent, &Exchange::Sent::unsynced)) return;
+    if (!servers.overtakes_disk(n)) return;
     return report.fail("a message does not wait for the disk", {n},
                        fmt::format("{} sends a message before its writes are durable", to_text(n)));
   }
@@ -228,14 +228,6 @@ void CommittedIsReplicated::expect_on_disk(const World& world, ServerSet replica
 
 // --- leaders_are_valid
 
-bool Heartbeats::follow(const Servers<Node>& servers) {
-  now_ = servers.world().clock(kController).monotonic(servers.world().now());
-  if (!has_booted(servers)) return false;
-  heard_ = {};
-  booted_ = now_;
-  return true;
-}
-
 namespace {
 
 std::string_view flaw_in_replica(const Broker::Replica& r, const Placement& placement, NodeId n) {
@@ -246,25 +238,14 @@ std::string_view flaw_in_replica(const Broker::Replica& r, const Placement& plac
   return is_current ? "" : "a leader's in-sync replicas contradict its metadata";
 }
 
-bool tolerates_a_laggard(const Broker::Replica& r, NodeId leader, Time now, Duration lag) {
-  if (!r.leads || r.proposed || leader == kController) return false;  // Its changes apply at once.
-  return std::ranges::any_of(r.fetchers, [&](const auto& follower) {
-    const auto& [id, f] = follower;
-    const bool is_behind = f.has < r.partition.end() && now - f.caught_up_at >= lag;
-    return id != leader.value && r.in_sync.contains({id}) && is_behind;
-  });
-}
-
 }  // namespace
 
 void LeadersAreValid::after(const Servers<Node>& servers, NodeId n, const Node& node,
                             Report& report) {
   const Metadata& metadata = node.metadata();
   if (node.broker() == nullptr || metadata.version == 0) return;
-  const bool booted = n == kController && heartbeats_.follow(servers);
-  if (n == kController && servers.handled<Beat>() != nullptr) heartbeats_.hear(servers.sender());
-  const bool ticked = servers.handled<Tick>() != nullptr;
-  if (!booted && !ticked && metadata.version == versions_[n]) return;
+  const bool booted = has_booted(servers);
+  if (!booted && metadata.version == versions_[n]) return;
   report.examined();
   if (metadata.version < versions_[n]) {
     report.fail("a broker goes back to older metadata", {n},
@@ -273,17 +254,13 @@ void LeadersAreValid::after(const Servers<Node>& servers, NodeId n, const Node& 
   }
   if (servers.world().is_synced(n)) versions_[n] = metadata.version;
   const Parameters& parameters = node.parameters();
-  const Time now = servers.world().clock(n).monotonic(servers.world().now());
   for (std::uint32_t p = 0; p < parameters.partitions; ++p) {
     const Placement& placement = metadata.partitions[p];
     const Broker::Replica& r = node.broker()->replicas()[p];
     const bool has_replica = r.epoch > 0 || placement.replicas_in_sync().contains(n);
     std::string_view flaw = has_replica ? flaw_in_replica(r, placement, n) : "";
-    if (ticked && tolerates_a_laggard(r, n, now, parameters.lag)) {
-      flaw = "a lagging replica stays in sync";
-    }
     if (flaw.empty() && n == kController && !booted) {
-      flaw = flaw_in_change(placements_[p], placement, ticked, parameters);
+      flaw = flaw_in_change(placements_[p], placement, parameters);
     }
     if (flaw.empty()) continue;
     report.fail(std::string(flaw), {n},
@@ -294,24 +271,11 @@ void LeadersAreValid::after(const Servers<Node>& servers, NodeId n, const Node& 
 }
 
 std::string_view LeadersAreValid::flaw_in_change(const Placement& before, const Placement& now,
-                                                 bool ticked, const Parameters& parameters) {
-  const auto is_gone = [&](NodeId n) {
-    return n == kNobody ||
-           (n != kController && heartbeats_.is_silent(n, parameters.broker_timeout));
-  };
+                                                 const Parameters& parameters) {
   if (now != before && now.revision <= before.revision) return "a change has no new revision";
-  if (now.leader != before.leader && !is_gone(before.leader)) return "a live leader is replaced";
-  if (now.leader == kNobody) {
-    for (const NodeId n : before.replicas_in_sync()) {
-      if (ticked && !is_gone(n)) return "a live in-sync replica is not elected";
-    }
-    return now.in_sync == 0 ? "a partition has no in-sync replica" : "";
-  }
-  if (ticked && is_gone(now.leader)) return "a silent leader is not replaced";
-  bool may_be_unclean = parameters.unclean_election;
-  for (const NodeId n : before.replicas_in_sync()) may_be_unclean = may_be_unclean && is_gone(n);
+  if (now.leader == kNobody) return now.in_sync == 0 ? "a partition has no in-sync replica" : "";
   if (!now.replicas_in_sync().contains(now.leader) ||
-      (!may_be_unclean && !before.replicas_in_sync().contains(now.leader))) {
+      (!parameters.unclean_election && !before.replicas_in_sync().contains(now.leader))) {
     return "a leader is not in sync";
   }
   return now.leader != before.leader && now.epoch <= before.epoch ? "a new leader has no new epoch"

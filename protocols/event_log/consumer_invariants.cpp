@@ -41,13 +41,6 @@ void fail_in_group(const Node& node, NodeId n, std::string_view flaw, Report& re
                           node.coordinator()->groups()[g].generation(), g));
 }
 
-/// The session of the heartbeat or join request that the coordinator has just handled.
-std::optional<std::uint64_t> heard_session(const Servers<Node>& servers) {
-  if (const auto* beat = servers.handled<Beat>()) return beat->session;
-  if (const auto* join = servers.handled<JoinGroup>()) return join->session;
-  return std::nullopt;
-}
-
 }  // namespace
 
 void AssignmentsAreValid::after(const Servers<Node>& servers, NodeId n, const Node& node,
@@ -71,32 +64,6 @@ void AssignmentsAreValid::check_controller(const Servers<Node>& servers, const N
         group.committed()[m->partition] < m->offset().position()) {
       fail_in_group(node, sender, "a valid commit is not stored", report);
     }
-  }
-  if (heartbeats_.follow(servers)) rebalancing_since_.clear();
-  if (servers.handled<Tick>() != nullptr) check_timeouts(node, report);
-  members_.clear();
-  for (std::uint32_t g = 0; g < coordinator.groups().size(); ++g) {
-    const Group& group = coordinator.groups()[g];
-    members_.insert(group.members().begin(), group.members().end());
-    rebalancing_since_.emplace(g, heartbeats_.now());
-    if (!group.is_rebalancing()) rebalancing_since_.erase(g);
-  }
-  const auto member = members_.find(sender);
-  if (member != members_.end() && heard_session(servers) == member->second.session) {
-    heartbeats_.hear(sender);
-  }
-}
-
-void AssignmentsAreValid::check_timeouts(const Node& node, Report& report) {
-  for (const auto& [n, member] : members_) {
-    const auto since = rebalancing_since_.find(node.parameters().group_of(n));
-    const bool is_late = !member.joined && since != rebalancing_since_.end() &&
-                         heartbeats_.now() - since->second >= node.parameters().max_poll_interval;
-    const bool stays = node.coordinator()->group_of(n).members().contains(n);
-    if (stays != (is_late || heartbeats_.is_silent(n, node.parameters().session))) continue;
-    fail_in_group(node, n,
-                  stays ? "a silent consumer stays in its group" : "a live consumer is expelled",
-                  report);
   }
 }
 

@@ -22,90 +22,6 @@ namespace {
 constexpr std::array kRoles = {RoleInfo{"broker", "brokers"}, RoleInfo{"producer", "producers"},
                                RoleInfo{"consumer", "consumers"}};
 
-constexpr auto kInvariants = invariants_of<Node>(
-    Invariant<AcknowledgedIsKept>{"an acknowledged record is in the log of every later leader",
-                                  "Kafka: KIP-101, KIP-966"},
-    Invariant<SameBelowWatermark>{"all replicas have the same records below their high watermarks",
-                                  "Kafka: KIP-279, KAFKA-14704"},
-    Invariant<InOrder>{
-        "a partition contains each of a producer's records exactly once, in sequence order",
-        "Kafka: KIP-98"},
-    Invariant<OneReader>{
-        "only the consumer that owns a partition in the current generation commits "
-        "offsets for that partition",
-        "Kafka: consumer groups"},
-    Invariant<WorkedOn>{"a group has processed every record below its committed offsets",
-                        "Kafka: at-least-once delivery"},
-    Invariant<CleanHandover>{
-        "a rebalance completes only after the remaining members have stopped processing "
-        "and committed their offsets",
-        "Kafka: the eager rebalance protocol"},
-    Invariant<ConsumersKeepUp>{.about = "consumer lag is bounded: after the last fault, no group "
-                                        "falls further behind by more than `max_lag_growth`",
-                               .source = "Kafka: consumer lag",
-                               .at_end = true},
-    Invariant<CanBeRead>{"a consumer can decode every record that it receives",
-                         "Confluent: Schema Evolution and Compatibility"},
-    rule<MemoryMatchesDisk>("a node persists every change to its durable state before sending a "
-                            "message that depends on the change",
-                            "Kafka: KIP-966"),
-    rule<CommittedIsReplicated>(
-        "a committed record is durable on every in-sync replica, and on at least "
-        "`min_insync_replicas` replicas; consumers receive only committed records, and no record "
-        "is acknowledged earlier than `acks` allows",
-        "Kafka: min.insync.replicas, KIP-966"),
-    rule<LeadersAreValid>(
-        "a leader is replaced if and only if it is unresponsive, its successor is an eligible "
-        "replica with a new epoch, and brokers act on their newest metadata",
-        "Kafka: KIP-101, KIP-631"),
-    rule<AssignmentsAreValid>(
-        "partitions are assigned evenly to a group's live members; each member reads only its own "
-        "partitions, polls in time, and commits only the offsets of processed records",
-        "Kafka: consumer groups"),
-    liveness<AllProcessed>(
-        "every replica eventually catches up, and every group eventually processes every record",
-        "Kafka: at-least-once delivery"));
-
-constexpr std::array kMutants = {
-    MutantInfo{"cuts-to-the-watermark",
-               "a follower truncates its log to its own high watermark when the leader changes",
-               AcknowledgedIsKept::kName, kMake<NodeWith<CutsToTheWatermark>>, "boot"},
-    MutantInfo{"answers-unknown-epochs",
-               "reports the end of its log as the end offset of an unknown epoch",
-               SameBelowWatermark::kName, kMake<NodeWith<AnswersUnknownEpochs>>, "Fetch"},
-    MutantInfo{"elects-whoever-lives", "elects an out-of-sync replica as the leader",
-               AcknowledgedIsKept::kName, kMake<NodeWith<ElectsAnyLiveReplica>>, "Tick"},
-    MutantInfo{"shows-before-cutting",
-               "advances its high watermark before truncating divergent records",
-               SameBelowWatermark::kName, kMake<NodeWith<ShowsBeforeCutting>>, "Fetched"},
-    MutantInfo{"forgets-its-cuts", "truncates its log in memory, but not on its disk",
-               MemoryMatchesDisk::kName, kMake<NodeWith<ForgetsItsCuts>>, "Fetched"},
-    MutantInfo{"commits-with-too-few",
-               "commits accepted records after the in-sync set has become too small",
-               CommittedIsReplicated::kName, kMake<NodeWith<CommitsWithTooFew>>, "Metadata"},
-    MutantInfo{"commits-as-a-zombie",
-               "accepts offset commits from consumers that no longer own the partition",
-               OneReader::kName, kMake<NodeWith<CommitsAsAZombie>>, "Commit"},
-    MutantInfo{"takes-all-that-comes",
-               "appends retried records again instead of deduplicating them", InOrder::kName,
-               kMake<NodeWith<IgnoresSequences>>, "Produce"},
-    MutantInfo{"commits-before-work", "commits a record's offset before processing the record",
-               WorkedOn::kName, kMake<NodeWith<CommitsBeforeWork>>, "Fetched"},
-    MutantInfo{"adds-a-required-field", "upgrades to a schema that cannot read existing records",
-               CanBeRead::kName, kMake<AddsARequiredField>, "Upgrade"},
-    MutantInfo{"skips-revocation", "reassigns partitions before their owners have revoked them",
-               CleanHandover::kName, kMake<NodeWith<SkipsRevocation>>, "Tick"},
-    MutantInfo{"revokes-without-commit", "revokes its partitions without committing their offsets",
-               CleanHandover::kName, kMake<NodeWith<RevokesWithoutCommit>>, "Rejoin"},
-    MutantInfo{"ignores-poll-interval", "stays in its group after `max_poll_interval` has elapsed",
-               AssignmentsAreValid::kName, kMake<NodeWith<IgnoresPollInterval>>, "Tick"},
-    MutantInfo{"stops-polling", "never polls again after its first batch", ConsumersKeepUp::kName,
-               kMake<NodeWith<StopsPolling>>, "Fetched"},
-    MutantInfo{"ignores-truncation",
-               "does not notify a consumer that an unclean election has truncated the log",
-               AllProcessed::kName, kMake<NodeWith<IgnoresTruncation>>, "Fetch"},
-};
-
 constexpr std::array kMeasures = {
     measure<Count<&Tally::done_again>>("done_again",
                                        "number of times that a group processed a message again",
@@ -127,26 +43,6 @@ constexpr std::array kMeasures = {
         "Kafka: at-least-once delivery"),
     measure<MaxLag>("max_lag", "highest consumer lag of any group, in records",
                     "Kafka: kafka-consumer-groups.sh"),
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"leaders", "leader elections"},
-    MetricInfo{"records_cut", "divergent records that replicas truncated, acknowledged or not"},
-    MetricInfo{"resent", "produce requests that were retried"},
-    MetricInfo{"moved_partitions", "changes of a partition's owner in a group"},
-    MetricInfo{"late_commits",
-               "offset commits rejected because the consumer no longer owned the partition"},
-    MetricInfo{"unreadable", "records that a consumer could not decode"},
-    MetricInfo{"refused_versions", "upgrades that the schema registry rejected"},
-    MetricInfo{"unclean_elections", "elections of an out-of-sync replica"},
-    MetricInfo{"not_enough_replicas",
-               "produce requests rejected because too few replicas were in sync"},
-    MetricInfo{"sequence_gaps",
-               "gaps in an idempotent producer's sequence numbers caused by lost records"},
-    MetricInfo{"rebalances", "completed rebalances"},
-    MetricInfo{"poll_timeouts", "times that a consumer exceeded `max_poll_interval`"},
-    MetricInfo{"offset_resets", "times that a consumer rewound because the log was truncated"},
-    MetricInfo{"encoded_bytes", "total size of the records that producers encoded"},
 };
 
 std::vector<NodeId> upgrade(World& world, const std::vector<NodeId>& who) {
@@ -285,22 +181,13 @@ std::string cannot_recover(const World& world) {
   return "";
 }
 
-/// A node cannot detect a wiped disk, a lying fsync or a lost log tail. No node replaces n1 or the
-/// only replica of a partition, so no node may be lost permanently, as one with a damaged disk is.
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,  &faults::kSyncLies, &faults::kLoseTail, &faults::kKill,
-    &faults::kLeave, &faults::kBitRot,   &faults::kMisdirect};
-
 std::string loses_writes(std::span<const Value> values, const World&) {
   const auto p = bind_parameters<Parameters>(values);
   if (!p.acks_all()) return "`acks: 0` and `acks: 1` do not wait for the replicas";
   return p.unclean_election ? "`unclean_election: true` may elect a replica that is behind" : "";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "event_log",
     .title = "An event log",
     .paper =
@@ -313,23 +200,142 @@ constinit const Protocol kProtocol = {
     .min_nodes = 3,
     .parameters = kMarkedParameters,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
     .actions = kActions,
-    .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Node>,
     .topics = kTopics,
     .notes = notes,
     .unfinished = unfinished,
     .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable =
+                  "its sessions and rebalances end by the clock, which stands still in the search"},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Node>(kDescription)
+        // A node cannot detect a wiped disk, a lying fsync or a lost log tail. No node replaces n1
+        // or the only replica of a partition, so no node may be lost permanently, as one with a
+        // damaged disk is.
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .invariants(
+            Invariant<AcknowledgedIsKept>{
+                "an acknowledged record is in the log of every later leader",
+                "Kafka: KIP-101, KIP-966"},
+            Invariant<SameBelowWatermark>{
+                "all replicas have the same records below their high watermarks",
+                "Kafka: KIP-279, KAFKA-14704"},
+            Invariant<InOrder>{
+                "a partition contains each of a producer's records exactly once, in sequence order",
+                "Kafka: KIP-98"},
+            Invariant<OneReader>{"only the consumer that owns a partition in the current "
+                                 "generation commits offsets for that partition",
+                                 "Kafka: consumer groups"},
+            Invariant<WorkedOn>{"a group has processed every record below its committed offsets",
+                                "Kafka: at-least-once delivery"},
+            Invariant<CleanHandover>{"a rebalance completes only after the remaining members have "
+                                     "stopped processing and committed their offsets",
+                                     "Kafka: the eager rebalance protocol"},
+            Invariant<ConsumersKeepUp>{
+                .about = "consumer lag is bounded: after the last fault, no group falls further "
+                         "behind by more than `max_lag_growth`",
+                .source = "Kafka: consumer lag",
+                .at_end = true},
+            Invariant<CanBeRead>{"a consumer can decode every record that it receives",
+                                 "Confluent: Schema Evolution and Compatibility"},
+            rule<MemoryMatchesDisk>("a node persists every change to its durable state before "
+                                    "sending a message that depends on the change",
+                                    "Kafka: KIP-966"),
+            rule<CommittedIsReplicated>(
+                "a committed record is durable on every in-sync replica, and on at least "
+                "`min_insync_replicas` replicas; consumers receive only committed records, and no "
+                "record is acknowledged earlier than `acks` allows",
+                "Kafka: min.insync.replicas, KIP-966"),
+            rule<LeadersAreValid>("a new leader is an eligible replica with a new epoch, and "
+                                  "brokers act on their newest metadata",
+                                  "Kafka: KIP-101, KIP-631"),
+            rule<AssignmentsAreValid>("partitions are assigned evenly to a group's live members; "
+                                      "each member reads only its own partitions, polls in time, "
+                                      "and commits only the offsets of processed records",
+                                      "Kafka: consumer groups"),
+            liveness<AllProcessed>("every replica eventually catches up, and every group "
+                                   "eventually processes every record",
+                                   "Kafka: at-least-once delivery"))
+        .mutant<NodeWith<CutsToTheWatermark>>(
+            "cuts-to-the-watermark",
+            "a follower truncates its log to its own high watermark when the leader changes",
+            AcknowledgedIsKept::kName, "boot")
+        .mutant<NodeWith<AnswersUnknownEpochs>>(
+            "answers-unknown-epochs",
+            "reports the end of its log as the end offset of an unknown epoch",
+            SameBelowWatermark::kName, "Fetch")
+        .mutant<NodeWith<ElectsAnyLiveReplica>>("elects-whoever-lives",
+                                                "elects an out-of-sync replica as the leader",
+                                                AcknowledgedIsKept::kName, "Tick")
+        .mutant<NodeWith<ShowsBeforeCutting>>(
+            "shows-before-cutting",
+            "advances its high watermark before truncating divergent records",
+            SameBelowWatermark::kName, "Fetched")
+        .mutant<NodeWith<ForgetsItsCuts>>("forgets-its-cuts",
+                                          "truncates its log in memory, but not on its disk",
+                                          MemoryMatchesDisk::kName, "Fetched")
+        .mutant<NodeWith<CommitsWithTooFew>>(
+            "commits-with-too-few",
+            "commits accepted records after the in-sync set has become too small",
+            CommittedIsReplicated::kName, "Metadata")
+        .mutant<NodeWith<CommitsAsAZombie>>(
+            "commits-as-a-zombie",
+            "accepts offset commits from consumers that no longer own the partition",
+            OneReader::kName, "Commit")
+        .mutant<NodeWith<IgnoresSequences>>(
+            "takes-all-that-comes", "appends retried records again instead of deduplicating them",
+            InOrder::kName, "Produce")
+        .mutant<NodeWith<CommitsBeforeWork>>(
+            "commits-before-work", "commits a record's offset before processing the record",
+            WorkedOn::kName, "Fetched")
+        .mutant<AddsARequiredField>("adds-a-required-field",
+                                    "upgrades to a schema that cannot read existing records",
+                                    CanBeRead::kName, "Upgrade")
+        .mutant<NodeWith<SkipsRevocation>>(
+            "skips-revocation", "reassigns partitions before their owners have revoked them",
+            CleanHandover::kName, "Tick")
+        .mutant<NodeWith<RevokesWithoutCommit>>(
+            "revokes-without-commit", "revokes its partitions without committing their offsets",
+            CleanHandover::kName, "Rejoin")
+        .mutant<NodeWith<IgnoresPollInterval>>(
+            "ignores-poll-interval", "stays in its group after `max_poll_interval` has elapsed",
+            AssignmentsAreValid::kName, "Tick")
+        .mutant<NodeWith<StopsPolling>>("stops-polling", "never polls again after its first batch",
+                                        ConsumersKeepUp::kName, "Fetched")
+        .mutant<NodeWith<IgnoresTruncation>>(
+            "ignores-truncation",
+            "does not notify a consumer that an unclean election has truncated the log",
+            AllProcessed::kName, "Fetch")
+        .metric("leaders", "leader elections")
+        .metric("records_cut", "divergent records that replicas truncated, acknowledged or not")
+        .metric("resent", "produce requests that were retried")
+        .metric("moved_partitions", "changes of a partition's owner in a group")
+        .metric("late_commits",
+                "offset commits rejected because the consumer no longer owned the partition")
+        .metric("unreadable", "records that a consumer could not decode")
+        .metric("refused_versions", "upgrades that the schema registry rejected")
+        .metric("unclean_elections", "elections of an out-of-sync replica")
+        .metric("not_enough_replicas",
+                "produce requests rejected because too few replicas were in sync")
+        .metric("sequence_gaps",
+                "gaps in an idempotent producer's sequence numbers caused by lost records")
+        .metric("rebalances", "completed rebalances")
+        .metric("poll_timeouts", "times that a consumer exceeded `max_poll_interval`")
+        .metric("offset_resets", "times that a consumer rewound because the log was truncated")
+        .metric("encoded_bytes", "total size of the records that producers encoded");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::event_log

@@ -77,24 +77,7 @@ class CommittedIsReplicated : public NeedsCleanElections {
   std::map<kv::RequestId, MessageId> requests_;
 };
 
-/// When the controller last received a heartbeat from each node, on its own clock.
-class Heartbeats {
- public:
-  /// Call this after each event of the controller. Returns whether the event was a boot.
-  bool follow(const Servers<Node>& servers);
-  void hear(NodeId n) { heard_[n] = now_; }
-  Time now() const { return now_; }
-  bool is_silent(NodeId n, Duration timeout) {
-    return now_ - std::max(heard_[n].value_or(booted_), booted_) >= timeout;
-  }
-
- private:
-  PerNode<std::optional<Time>> heard_;
-  Time booted_;
-  Time now_;
-};
-
-/// The controller replaces exactly the leaders that fall silent, by eligible replicas and under new
+/// The controller replaces leaders only by eligible replicas, and under new
 /// epochs. Brokers act on the newest metadata that they have ever had.
 class LeadersAreValid {
  public:
@@ -104,16 +87,15 @@ class LeadersAreValid {
   void after(const Servers<Node>& servers, NodeId n, const Node& node, Report& report);
 
  private:
-  std::string_view flaw_in_change(const Placement& before, const Placement& now, bool ticked,
-                                  const Parameters& parameters);
+  static std::string_view flaw_in_change(const Placement& before, const Placement& now,
+                                         const Parameters& parameters);
 
-  Heartbeats heartbeats_;
   std::vector<Placement> placements_;  // After the controller's previous event.
   PerNode<std::uint64_t> versions_;    // The lowest that the node may act on.
 };
 
 /// The members of a group share its partitions evenly, read only those, and commit only records
-/// that they have processed. A member stays in its group exactly as long as no timeout expires.
+/// that they have processed. A member that does not poll in time leaves its group.
 class AssignmentsAreValid {
  public:
   static constexpr std::string_view kName = "assignments_are_valid";
@@ -122,14 +104,10 @@ class AssignmentsAreValid {
   void after(const Servers<Node>& servers, NodeId n, const Node& node, Report& report);
 
  private:
-  void check_controller(const Servers<Node>& servers, const Node& node, Report& report);
-  void check_timeouts(const Node& node, Report& report);
+  static void check_controller(const Servers<Node>& servers, const Node& node, Report& report);
   void check_consumer(const Servers<Node>& servers, NodeId n, const Consumer& consumer,
                       Report& report);
 
-  Heartbeats heartbeats_;
-  std::map<NodeId, Group::Member> members_;          // After the coordinator's previous event.
-  std::map<std::uint32_t, Time> rebalancing_since_;  // By group.
   PerNode<std::uint64_t> generations_;
 };
 

@@ -63,8 +63,6 @@ class Gossiper : public Process<Gossiper, broadcast::Request, Contact, Answer, R
   std::int64_t cycle() const { return cycle_; }
   /// The cycle in which its monotonic clock reads `now`.
   std::int64_t cycle_at(Time now) const;
-  /// Whether the timer for its next cycle is set.
-  bool awaits_cycle() const { return awaits_cycle_; }
   const std::vector<NodeId>& newcomers() const { return newcomers_; }
   /// How often it gave a value to the application.
   std::uint32_t deliveries() const { return deliveries_; }

@@ -24,11 +24,11 @@ constexpr auto kInvariants = invariants_of<Gossiper>(
                           .source = "Demers et al. 1987, section 1.4",
                           .at_end = true},
     rule<UpdatesAreApplied>(
-        "a site's database equals its state on disk plus the updates that the site has received",
+        "a site's database holds each update that the site has received, or a newer one",
         "Demers et al. 1987, sections 1.1 and 2"),
-    rule<RumourMongering>("a site spreads its hot rumours, and loses interest as configured",
+    rule<RumourMongering>("a site loses interest in a rumour as configured",
                           "Demers et al. 1987, section 1.4"),
-    rule<AntiEntropy>("two sites exchange exactly the updates in which they differ",
+    rule<AntiEntropy>("two sites compare their databases exactly if their true checksums differ",
                       "Demers et al. 1987, section 1.3"),
     liveness<Converged>("at the end of the run, all sites have the same database and their "
                         "periodic timers are still running",
@@ -158,6 +158,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Gossiper>,
     .topics = kTopics,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
+                                "search follows only those of one seed"},
 };
 
 }  // namespace seedbed::gossip

@@ -17,27 +17,18 @@ using Database = FlatMap<Value, Item>;
 /// The database with which the site would restart.
 Database database_on_disk(const World& world, NodeId n);
 
-/// A site's database is its disk's content at boot, merged with every update that it has received
-/// since, minus the expired death certificates (sections 1.1 and 2). Each new update becomes a hot
-/// rumour, and clients read what the database holds.
+/// A site that receives an update holds it afterwards, or one that supersedes it, unless it is an
+/// expired death certificate (sections 1.1 and 2).
 class UpdatesAreApplied {
  public:
   static constexpr std::string_view kName = "updates_are_applied";
   static constexpr std::string_view kVacuousIf = "no site received an update";
   static constexpr bool kSeesMessages = true;
-  void after(const Servers<Gossiper>& servers, NodeId n, const Gossiper& site, Report& report);
-
- private:
-  struct Expected {
-    std::uint32_t incarnation = 0;
-    Database items;
-    std::size_t hot = 0;  // The number of hot rumours after the previous event.
-  };
-  PerNode<Expected> expected_;
+  static void after(const Servers<Gossiper>& servers, NodeId n, const Gossiper& site,
+                    Report& report);
 };
 
-/// A site spreads each hot rumour in every cycle, reports which rumours it needed, and loses
-/// interest exactly as the parameters prescribe (section 1.4).
+/// A site loses interest in a rumour exactly as the parameters prescribe (section 1.4).
 class RumourMongering {
  public:
   static constexpr std::string_view kName = "rumour_mongering";
@@ -49,8 +40,8 @@ class RumourMongering {
   PerNode<std::vector<Rumour>> hot_;  // After the site's previous event.
 };
 
-/// Two sites exchange their recent updates and a true checksum. They compare whole databases only
-/// if the checksums differ, and then send just the difference (section 1.3).
+/// A site sends a true checksum, and two sites compare their whole databases exactly if their
+/// checksums differ (section 1.3).
 class AntiEntropy {
  public:
   static constexpr std::string_view kName = "anti_entropy";

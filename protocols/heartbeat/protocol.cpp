@@ -102,6 +102,8 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Server>,
     .topics = kTopics,
+    .hooks = {.not_explorable = "it detects failures by the clock, which stands still in the "
+                                "search"},
 };
 
 }  // namespace seedbed::heartbeat

@@ -18,43 +18,6 @@ constexpr std::string_view kPaper = "Yin et al. 2019, HotStuff";
 constexpr std::array kRoles = {RoleInfo{"leader", "leaders"},
                                RoleInfo{"replica", "replicas", "follower", "followers"}};
 
-constexpr auto kInvariants = invariants_of<Replica>(
-    Invariant<OneCertificate>{"a view has at most one certified block", kPaper},
-    Invariant<LocksHold>{
-        "an honest replica votes for a block that conflicts with its locked block only "
-        "if the proposal carries a newer certificate",
-        kPaper},
-    Invariant<Agreement>{"honest replicas commit the same chain", kPaper},
-    rule<ProofsAreValid>("an honest replica accepts only valid blocks and certificates, and locks "
-                         "and commits exactly the blocks that those certificates justify",
-                         kPaper),
-    rule<ViewsAreJustified>("a replica enters a view only when the protocol allows it, and votes "
-                            "at most once per view, only for the leader's proposal",
-                            kPaper),
-    rule<PromisesAreDurable>(
-        "a replica's memory and disk hold the same votes, and no vote is sent before it is durable",
-        kPaper),
-    Invariant<CaughtUp>{"every live honest replica eventually catches up with the chain", kPaper,
-                        true, InvariantKind::kLiveness});
-
-constexpr std::array kMutants = {
-    MutantInfo{"votes-twice", "votes for a second block in the same view", OneCertificate::kName,
-               kMake<VotesTwice>, "Proposal"},
-    MutantInfo{"ignores-its-lock", "votes for a block that conflicts with its locked block",
-               LocksHold::kName, kMake<IgnoresItsLock>, "Proposal"},
-    MutantInfo{"commits-two-back", "commits a block as soon as that block is locked",
-               Agreement::kName, kMake<CommitsTwoBack>, "Vote"},
-    MutantInfo{"commits-over-gaps",
-               "commits a block based on a chain of three blocks whose views are not consecutive",
-               Agreement::kName, kMake<CommitsOverGaps>, "Vote"},
-    MutantInfo{"never-waits-longer", "never increases its timeout, however many views have failed",
-               "recovery", kMake<NeverWaitsLonger>, "ViewTimeout"},
-    MutantInfo{"forgets-its-promises", "restarts without reading its disk",
-               PromisesAreDurable::kName, kMake<ForgetsItsPromises>, "boot"},
-    MutantInfo{"ignores-laggards", "does not send missing blocks to a lagging replica",
-               CaughtUp::kName, kMake<IgnoresLaggards>, "Fetch"},
-};
-
 constexpr std::array kTraitors = {
     TraitorInfo{
         "old-parent",
@@ -70,10 +33,6 @@ constexpr std::array kVariants = {VariantInfo{
     "each leader serves for 100 consecutive views, so a failed leader causes fewer timeouts",
     kLongTurns}};
 
-constexpr std::array kMetrics = {
-    MetricInfo{"blocks", "number of blocks proposed"},
-    MetricInfo{"view_changes", "number of times that a replica started a view change"}};
-
 /// Twenty views, each as long as the network needs, after a timeout that the faults have doubled
 /// up to five times.
 std::optional<Duration> recovery(std::span<const Value> values, const WorldConfig& world, bool) {
@@ -88,10 +47,7 @@ constexpr std::array kTopics = {
               "scenarios/hotstuff/two-faced.yaml: a leader proposes two blocks, and at most one is "
               "certified"}};
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "hotstuff",
     .title = "HotStuff: Byzantine fault tolerant replication with chained blocks",
     .paper =
@@ -105,20 +61,62 @@ constinit const Protocol kProtocol = {
     .workload = "kv",
     .min_nodes = 4,
     .max_nodes = ServerSet::kMost,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    // A replica depends on its disk to remember its votes.
-    .beyond_its_model = faults::kDataLoss,
-    .metrics = kMetrics,
     .recovery = recovery,
-    .make = kMake<Replica>,
     .topics = kTopics,
     .traitors = kTraitors,
     .believes = [](std::uint32_t nodes) { return most_faulty(nodes) + 1; },
 };
+
+constexpr auto kDefinition =
+    define_protocol<Replica>(kDescription)
+        // A replica depends on its disk to remember its votes.
+        .exclude(faults::kDataLoss)
+        .invariants(
+            Invariant<OneCertificate>{"a view has at most one certified block", kPaper},
+            Invariant<LocksHold>{"an honest replica votes for a block that conflicts with its "
+                                 "locked block only if the proposal carries a newer certificate",
+                                 kPaper},
+            Invariant<Agreement>{"honest replicas commit the same chain", kPaper},
+            rule<ProofsAreValid>(
+                "an honest replica accepts only valid blocks and certificates, and locks and "
+                "commits exactly the blocks that those certificates justify",
+                kPaper),
+            rule<ViewsAreJustified>("a replica enters a view only when the protocol allows it, and "
+                                    "votes at most once per view, only for the leader's proposal",
+                                    kPaper),
+            rule<PromisesAreDurable>("a replica's memory and disk hold the same votes, and no vote "
+                                     "is sent before it is durable",
+                                     kPaper),
+            Invariant<CaughtUp>{"every live honest replica eventually catches up with the chain",
+                                kPaper, true, InvariantKind::kLiveness})
+        .mutant<VotesTwice>("votes-twice", "votes for a second block in the same view",
+                            OneCertificate::kName, "Proposal")
+        .mutant<IgnoresItsLock>("ignores-its-lock",
+                                "votes for a block that conflicts with its locked block",
+                                LocksHold::kName, "Proposal")
+        .mutant<CommitsTwoBack>("commits-two-back",
+                                "commits a block as soon as that block is locked", Agreement::kName,
+                                "Vote")
+        .mutant<CommitsOverGaps>(
+            "commits-over-gaps",
+            "commits a block based on a chain of three blocks whose views are not consecutive",
+            Agreement::kName, "Vote")
+        .mutant<NeverWaitsLonger>("never-waits-longer",
+                                  "never increases its timeout, however many views have failed",
+                                  "recovery", "ViewTimeout")
+        .mutant<ForgetsItsPromises>("forgets-its-promises", "restarts without reading its disk",
+                                    PromisesAreDurable::kName, "boot")
+        .mutant<IgnoresLaggards>("ignores-laggards",
+                                 "does not send missing blocks to a lagging replica",
+                                 CaughtUp::kName, "Fetch")
+        .metric("blocks", "number of blocks proposed")
+        .metric("view_changes", "number of times that a replica started a view change");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::hotstuff

@@ -13,30 +13,6 @@ namespace seedbed::journaled_store {
 
 namespace {
 
-template <class S>
-std::unique_ptr<ProcessBase> make(std::span<const Value> /*parameters*/) {
-  return std::make_unique<S>();
-}
-
-constexpr auto kInvariants = invariants_of<Server>(rule<StoreMatchesJournal>(
-    "the store's state is the result of applying exactly the acknowledged records, even after a "
-    "recovery",
-    "Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage"));
-
-constexpr std::array kMutants = {
-    MutantInfo{"trusts-disk", "does not verify the checksums of disk blocks", "linearizable",
-               &make<TrustsDisk>, "boot"},
-    MutantInfo{"trusts-wire", "does not verify the checksums of messages", "linearizable",
-               &make<TrustsWire>, "Answer"},
-    MutantInfo{"answers-early", "replies before the journal has acknowledged the write",
-               "linearizable", &make<AnswersEarly>, "Request"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"damaged_journals",
-               "number of times that the storage node halted on a damaged journal"},
-};
-
 /// A disk that reverts to an earlier state leaves no evidence of what is missing.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
 
@@ -58,10 +34,7 @@ constexpr std::array kTopics = {
               "acknowledged write is lost"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "journaled_store",
     .title = "A journaled key-value store",
     .paper =
@@ -72,15 +45,31 @@ constinit const Protocol kProtocol = {
         "forward requests to n1 in checksummed messages. The store detects torn writes, bit rot "
         "and misdirected writes, and halts permanently if acknowledged data may be corrupted.",
     .workload = "kv",
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .recovery = recovery,
-    .make = &make<Server>,
     .topics = kTopics,
     .needs_every_server = true,
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        .invariants(rule<StoreMatchesJournal>(
+            "the store's state is the result of applying exactly the acknowledged records, even "
+            "after a recovery",
+            "Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage"))
+        .mutant<TrustsDisk>("trusts-disk", "does not verify the checksums of disk blocks",
+                            "linearizable", "boot")
+        .mutant<TrustsWire>("trusts-wire", "does not verify the checksums of messages",
+                            "linearizable", "Answer")
+        .mutant<AnswersEarly>("answers-early",
+                              "replies before the journal has acknowledged the write",
+                              "linearizable", "Request")
+        .metric("damaged_journals",
+                "number of times that the storage node halted on a damaged journal");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::journaled_store

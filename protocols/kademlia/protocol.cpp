@@ -143,6 +143,7 @@ constinit const Protocol kProtocol = {
     .owner = owner,
     .topics = kTopics,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable = "its guarantees hold only after many rounds of periodic repair"},
 };
 
 }  // namespace seedbed::kademlia

@@ -13,44 +13,6 @@ namespace seedbed::logical_clocks {
 
 namespace {
 
-constexpr auto kInvariants = invariants_of<Server>(
-    Invariant<ClockCondition>{
-        "if event a happened before event b, then a has lower Lamport and hybrid timestamps than b",
-        "Lamport 1978, clock condition"},
-    Invariant<VectorsAreExact>{
-        "a message's vector timestamp covers exactly the messages that happened before "
-        "that message",
-        "Mattern 1989, theorem 10"},
-    Invariant<CausesFirst>{
-        "a message is delivered after its sender's earlier messages and, with causal or "
-        "total order, after all messages that its sender had delivered",
-        "Birman, Schiper and Stephenson 1991, section 5"},
-    Invariant<OneOrder>{"with total order, all servers deliver messages in the same order",
-                        "Lamport 1978, ordering the events totally"},
-    Invariant<NearTheWall>{
-        "a hybrid clock never exceeds the highest wall time that any server has read",
-        "Kulkarni et al. 2014, theorem 3"},
-    rule<BeliefsAreTrue>("a server's messages and clocks match its disk, and its lower bounds on "
-                         "other servers' clocks are correct",
-                         "Lamport 1978"));
-
-constexpr std::array kMutants = {
-    MutantInfo{"keeps-its-own-time",
-               "does not advance its Lamport clock to the timestamp of a received message",
-               ClockCondition::kName, kMake<KeepsItsOwnTime>, "Message"},
-    MutantInfo{"takes-earlier-for-cause",
-               "treats every message with a lower Lamport timestamp as a causal dependency",
-               VectorsAreExact::kName, kMake<TakesEarlierForCause>, "BroadcastRequest"},
-    MutantInfo{"counts-from-zero", "restarts its message numbering at 1 after a crash",
-               VectorsAreExact::kName, kMake<CountsFromZero>, "BroadcastRequest"},
-    MutantInfo{"delivers-at-once", "delivers a message without waiting for its causal dependencies",
-               CausesFirst::kName, kMake<DeliversAtOnce>, "Written"},
-    MutantInfo{"does-not-wait-for-all", "delivers a message without waiting for all other servers",
-               OneOrder::kName, kMake<DoesNotWaitForAll>, "Written"},
-    MutantInfo{"counts-in-the-time", "adds its event counter to the hybrid clock's wall time",
-               NearTheWall::kName, kMake<CountsInTheTime>, "Message"},
-};
-
 constexpr std::array kMeasures = {
     measure<Early>(
         "early",
@@ -82,12 +44,6 @@ constexpr std::array kVariants = {
                 kTotal},
 };
 
-/// A server cannot detect that its disk has lost synced data. Total order waits for every server,
-/// so none may fail permanently.
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,      &faults::kSyncLies, &faults::kLoseTail, &faults::kBitRot,
-    &faults::kMisdirect, &faults::kKill,     &faults::kLeave};
-
 /// A server acknowledges a broadcast by itself, as soon as it has restarted.
 std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& world, bool) {
   return world.disk.restart + 500_ms;
@@ -116,10 +72,7 @@ constexpr std::array kTopics = {
               "has an earlier timestamp than its cause"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "logical_clocks",
     .title = "Logical clocks",
     .paper =
@@ -131,16 +84,61 @@ constinit const Protocol kProtocol = {
         "use the timestamps to deliver messages in FIFO, causal or total order.",
     .workload = "broadcast",
     .min_nodes = 2,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    .beyond_its_model = kBeyondItsModel,
     .measures = kMeasures,
     .recovery = recovery,
-    .make = kMake<Server>,
     .topics = kTopics,
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        // A server cannot detect that its disk has lost synced data. Total order waits for every
+        // server, so none may fail permanently.
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .invariants(
+            Invariant<ClockCondition>{"if event a happened before event b, then a has lower "
+                                      "Lamport and hybrid timestamps than b",
+                                      "Lamport 1978, clock condition"},
+            Invariant<VectorsAreExact>{"a message's vector timestamp covers exactly the messages "
+                                       "that happened before that message",
+                                       "Mattern 1989, theorem 10"},
+            Invariant<CausesFirst>{
+                "a message is delivered after its sender's earlier messages and, with causal or "
+                "total order, after all messages that its sender had delivered",
+                "Birman, Schiper and Stephenson 1991, section 5"},
+            Invariant<OneOrder>{"with total order, all servers deliver messages in the same order",
+                                "Lamport 1978, ordering the events totally"},
+            Invariant<NearTheWall>{
+                "a hybrid clock never exceeds the highest wall time that any server has read",
+                "Kulkarni et al. 2014, theorem 3"},
+            rule<BeliefsAreTrue>("a server's messages and clocks match its disk, and its lower "
+                                 "bounds on other servers' clocks are correct",
+                                 "Lamport 1978"))
+        .mutant<KeepsItsOwnTime>(
+            "keeps-its-own-time",
+            "does not advance its Lamport clock to the timestamp of a received message",
+            ClockCondition::kName, "Message")
+        .mutant<TakesEarlierForCause>(
+            "takes-earlier-for-cause",
+            "treats every message with a lower Lamport timestamp as a causal dependency",
+            VectorsAreExact::kName, "BroadcastRequest")
+        .mutant<CountsFromZero>("counts-from-zero",
+                                "restarts its message numbering at 1 after a crash",
+                                VectorsAreExact::kName, "BroadcastRequest")
+        .mutant<DeliversAtOnce>("delivers-at-once",
+                                "delivers a message without waiting for its causal dependencies",
+                                CausesFirst::kName, "Written")
+        .mutant<DoesNotWaitForAll>("does-not-wait-for-all",
+                                   "delivers a message without waiting for all other servers",
+                                   OneOrder::kName, "Written")
+        .mutant<CountsInTheTime>("counts-in-the-time",
+                                 "adds its event counter to the hybrid clock's wall time",
+                                 NearTheWall::kName, "Message");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::logical_clocks

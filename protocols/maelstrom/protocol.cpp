@@ -1,4 +1,4 @@
-#include "sim/protocol/protocol.h"
+#include "sim/protocol/builder.h"
 
 #include <fmt/format.h>
 
@@ -17,11 +17,6 @@ namespace {
 
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kSyncLies, &faults::kBitRot};
 constexpr std::string_view kWeatherBeyond[] = {"network.duplicate", "network.corrupt"};
-
-constexpr MetricInfo kMetrics[] = {
-    {kServerMessages, "messages between servers, or between servers and services such as lin-kv"},
-    {kClientMessages, "messages from and to clients, including `init` and `topology`"},
-};
 
 /// Clients once sent typed messages, and scenarios may still use their names.
 constexpr MessageAlias kMessageAliases[] = {
@@ -90,9 +85,7 @@ constexpr ProtocolTraits traits() {
   return traits;
 }
 
-}  // namespace
-
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "maelstrom",
     .title = "Real programs as nodes",
     .paper = "Kingsbury, Maelstrom: github.com/jepsen-io/maelstrom, doc/protocol.md",
@@ -105,20 +98,26 @@ constinit const Protocol kProtocol = {
         "ptrace --cap-add=SYS_PTRACE. Otherwise programs run in real time, and only message order "
         "and latency are simulated.",
     .workload = "broadcast, counter, echo, kv, log, set, txn, unique-ids",
-    .parameters = kParametersOf<Parameters>,
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kWeatherBeyond,
-    .metrics = kMetrics,
-    .make = make_process<Server, Parameters>,
     .deploy = deploy,
     .topics = kTopics,
     .real_programs = true,
     .notes = notes,
     .helper = make_services,
     .client = make_client<Client>,
-    .message_aliases = kMessageAliases,
     .own_traits = traits(),
-    .gaps = gaps,
+    .hooks = {.message_aliases = kMessageAliases, .gaps = gaps},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        .metric(kServerMessages,
+                "messages between servers, or between servers and services such as lin-kv")
+        .metric(kClientMessages, "messages from and to clients, including `init` and `topology`");
+
+}  // namespace
+
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::maelstrom

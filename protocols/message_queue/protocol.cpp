@@ -26,91 +26,10 @@ constexpr std::string_view kConfirms = "RabbitMQ: Consumer Acknowledgements and 
 constexpr std::string_view kReliability = "RabbitMQ: Reliability Guide";
 constexpr std::string_view kDeadLettering = "RabbitMQ: Dead Letter Exchanges";
 
-template <class... I>
-constexpr auto infos_of(Invariant<I>... each) {
-  return std::array{InvariantInfo{I::kName, each.about, each.source, each.at_end, each.kind}...};
-}
-
-constexpr auto kInvariants = infos_of(
-    Invariant<ConfirmedIsKept>{
-        "every later leader retains each confirmed message, and deletes a message as "
-        "processed only after a consumer has processed it",
-        kConfirms},
-    Invariant<NothingLost>{.about =
-                               "at the end, each confirmed message is processed, dead-lettered or "
-                               "still queued in every queue that it was routed to",
-                           .source = kReliability,
-                           .at_end = true},
-    Invariant<OneHolder>{
-        "the broker assigns a message to one consumer at a time; when listed under "
-        "`check:`, this invariant also forbids two consumers from processing a message "
-        "concurrently after a timeout",
-        "Hohpe and Woolf 2003, Enterprise Integration Patterns: Competing Consumers"},
-    Invariant<WithinPrefetch>{
-        "no consumer has more unacknowledged deliveries than its prefetch limit",
-        "RabbitMQ: Consumer Prefetch"},
-    Invariant<DeadInTheEnd>{"a message that keeps failing is dead-lettered at the delivery limit",
-                            "RabbitMQ: Quorum Queues, poison message handling"},
-    Invariant<DoneOnce>{
-        "no single consumer processes a message twice",
-        "Hohpe and Woolf 2003, Enterprise Integration Patterns: Idempotent Receiver"},
-    rule<QueuesFollowCommands>(
-        "a queue retains each message until the message is acknowledged or dead-lettered for a "
-        "valid reason, delivers messages in order as soon as a consumer has capacity, and honours "
-        "the visibility timeout",
-        "RabbitMQ: AMQP 0-9-1 Model Explained"),
-    rule<AcknowledgedIsDurable>("a broker confirms only committed messages, and a consumer "
-                                "acknowledges a message only after the message's effect is durable",
-                                kConfirms),
-    rule<AcknowledgedIsFinal>(
-        "a broker never redelivers an acknowledged message, even after a restart", kConfirms),
-    liveness<AllProcessed>(
-        "eventually, every queue that has a consumer is empty, and every broker has caught up",
-        kReliability));
-
-constexpr MakeWatch kWatches[] = {
-    make_watch<Broker, ConfirmedIsKept, NothingLost, OneHolder, WithinPrefetch, DeadInTheEnd,
-               QueuesFollowCommands, AcknowledgedIsDurable, AcknowledgedIsFinal, AllProcessed>,
-    make_watch<Consumer, OneProcessor, DoneOnce>};
-
 constexpr NodeClass kClasses[] = {
     {kMake<Consumer>, [](NodeId node, const Deployment& deployment) {
        return node.value > bind_parameters<Parameters>(deployment.parameters).brokers;
      }}};
-
-constexpr std::array kMutants = {
-    MutantInfo{"acknowledges-delivery", "deletes a message as soon as it is sent to a consumer",
-               ConfirmedIsKept::kName, kMake<AcknowledgesDelivery>, "LogSynced"},
-    MutantInfo{"confirms-alone", "confirms a message that is stored on only one broker",
-               ConfirmedIsKept::kName, kMake<ConfirmsAlone>, "Publish"},
-    MutantInfo{"gives-to-two", "leaves a delivered message visible to other consumers",
-               OneHolder::kName, kMake<GivesToTwo>, "LogSynced"},
-    MutantInfo{"ignores-prefetch",
-               "sends a consumer up to twice as many messages as the prefetch limit allows",
-               WithinPrefetch::kName, kMake<IgnoresPrefetch>, "LogSynced"},
-    MutantInfo{"requeues-for-ever", "ignores the delivery limit", DeadInTheEnd::kName,
-               kMake<RequeuesForEver>, "LogSynced"},
-    MutantInfo{"trusts-deliveries",
-               "does not requeue a message whose delivery was lost in the network",
-               AllProcessed::kName, kMake<TrustsDeliveries>, "Beat"},
-    MutantInfo{"remembers-in-memory", "loses the ids of processed messages in a crash",
-               DoneOnce::kName, kMake<RemembersInMemory>, "boot"},
-    MutantInfo{"replays-deliveries", "sends every delivery in its log again after a restart",
-               AcknowledgedIsFinal::kName, kMake<ReplaysDeliveries>, "LogSynced"},
-    MutantInfo{"drops-unacked",
-               "discards the unacknowledged messages of a consumer that disconnects", "delivered",
-               kMake<DropsUnacked>, "LogSynced"},
-    MutantInfo{"skips-a-queue", "omits the first queue from a fanout", NothingLost::kName,
-               kMake<SkipsAQueue>, "LogSynced"},
-    MutantInfo{"requeues-early", "requeues a message before its visibility timeout has expired",
-               QueuesFollowCommands::kName, kMake<RequeuesEarly>, "LogSynced"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"repeated", "redeliveries that an idempotent consumer recognised and skipped"},
-    MetricInfo{"elections", "elections started"},
-    MetricInfo{"leaders", "elections won"},
-};
 
 template <auto count>
 constexpr MeasureInfo tallied(std::string_view name, std::string_view about,
@@ -247,10 +166,7 @@ std::vector<std::string> notes(const World& world) {
   return {"messages: " + summary_of(*t)};
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "message_queue",
     .title = "A message queue",
     .paper =
@@ -261,24 +177,103 @@ constinit const Protocol kProtocol = {
         "from consumers. Several brokers replicate the queues with Raft.",
     .workload = "messages",
     .min_nodes = 2,
-    .parameters = kParametersOf<Parameters>,
     .roles = kRoles,
-    .invariants = kInvariants,
-    .watches = kWatches,
-    .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Broker>,
     .topics = kTopics,
     .notes = notes,
     .unfinished = unfinished,
     .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
+    .hooks = {.not_explorable =
+                  "its deliveries time out by the clock, which stands still in the search"},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Broker>(kDescription)
+        .invariants(
+            Invariant<ConfirmedIsKept>{
+                "every later leader retains each confirmed message, and deletes a message as "
+                "processed only after a consumer has processed it",
+                kConfirms},
+            Invariant<NothingLost>{
+                .about = "at the end, each confirmed message is processed, dead-lettered or still "
+                         "queued in every queue that it was routed to",
+                .source = kReliability,
+                .at_end = true},
+            Invariant<OneHolder>{
+                "the broker assigns a message to one consumer at a time; when listed under "
+                "`check:`, this invariant also forbids two consumers from processing a message "
+                "concurrently after a timeout",
+                "Hohpe and Woolf 2003, Enterprise Integration Patterns: Competing Consumers"},
+            Invariant<WithinPrefetch>{
+                "no consumer has more unacknowledged deliveries than its prefetch limit",
+                "RabbitMQ: Consumer Prefetch"},
+            Invariant<DeadInTheEnd>{
+                "a message that keeps failing is dead-lettered at the delivery limit",
+                "RabbitMQ: Quorum Queues, poison message handling"})
+        .invariants<Consumer>(Invariant<DoneOnce>{
+            "no single consumer processes a message twice",
+            "Hohpe and Woolf 2003, Enterprise Integration Patterns: Idempotent Receiver"})
+        .invariants(rule<QueuesFollowCommands>(
+                        "a queue retains each message until the message is acknowledged or "
+                        "dead-lettered for a valid reason, delivers messages in order as soon as a "
+                        "consumer has capacity, and honours the visibility timeout",
+                        "RabbitMQ: AMQP 0-9-1 Model Explained"),
+                    rule<AcknowledgedIsDurable>(
+                        "a broker confirms only committed messages, and a consumer acknowledges a "
+                        "message only after the message's effect is durable",
+                        kConfirms),
+                    rule<AcknowledgedIsFinal>(
+                        "a broker never redelivers an acknowledged message, even after a restart",
+                        kConfirms),
+                    liveness<AllProcessed>("eventually, every queue that has a consumer is empty, "
+                                           "and every broker has caught up",
+                                           kReliability))
+        .watch<Consumer, OneProcessor>()
+        .mutant<AcknowledgesDelivery>("acknowledges-delivery",
+                                      "deletes a message as soon as it is sent to a consumer",
+                                      ConfirmedIsKept::kName, "LogSynced")
+        .mutant<ConfirmsAlone>("confirms-alone",
+                               "confirms a message that is stored on only one broker",
+                               ConfirmedIsKept::kName, "Publish")
+        .mutant<GivesToTwo>("gives-to-two", "leaves a delivered message visible to other consumers",
+                            OneHolder::kName, "LogSynced")
+        .mutant<IgnoresPrefetch>(
+            "ignores-prefetch",
+            "sends a consumer up to twice as many messages as the prefetch limit allows",
+            WithinPrefetch::kName, "LogSynced")
+        .mutant<RequeuesForEver>("requeues-for-ever", "ignores the delivery limit",
+                                 DeadInTheEnd::kName, "LogSynced")
+        .mutant<TrustsDeliveries>(
+            "trusts-deliveries",
+            "does not requeue a message whose delivery was lost in the network",
+            AllProcessed::kName, "Beat")
+        .mutant<RemembersInMemory>("remembers-in-memory",
+                                   "loses the ids of processed messages in a crash",
+                                   DoneOnce::kName, "boot")
+        .mutant<ReplaysDeliveries>("replays-deliveries",
+                                   "sends every delivery in its log again after a restart",
+                                   AcknowledgedIsFinal::kName, "LogSynced")
+        .mutant<DropsUnacked>("drops-unacked",
+                              "discards the unacknowledged messages of a consumer that disconnects",
+                              "delivered", "LogSynced")
+        .mutant<SkipsAQueue>("skips-a-queue", "omits the first queue from a fanout",
+                             NothingLost::kName, "LogSynced")
+        .mutant<RequeuesEarly>("requeues-early",
+                               "requeues a message before its visibility timeout has expired",
+                               QueuesFollowCommands::kName, "LogSynced")
+        .metric("repeated", "redeliveries that an idempotent consumer recognised and skipped")
+        .metric("elections", "elections started")
+        .metric("leaders", "elections won");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::message_queue

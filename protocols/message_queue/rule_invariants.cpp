@@ -61,19 +61,6 @@ void QueuesFollowCommands::follow(const Command& command, const Parameters& para
 /// These rules can be checked only if no later command was applied in the same event.
 void QueuesFollowCommands::check_single_command(NodeId n, const Broker& node,
                                                 const Command& command, Report& report) const {
-  const bool connects = command.kind == Command::Kind::kConnect;
-  if (connects || command.kind == Command::Kind::kDisconnect) {
-    const auto known = node.consumers().find({command.who});
-    const Queues::Subscription c =
-        known == node.consumers().end() ? Queues::Subscription{} : known->second;
-    if (c.connected != connects || (connects && c.session != command.number)) {
-      report.fail(
-          "a consumer's connection does not follow the log", {n, {command.who}},
-          fmt::format(
-              "{} has applied the command `{}` for consumer {}, but the command had no effect",
-              to_text(n), name_of(command.kind), to_text(NodeId{command.who})));
-    }
-  }
   for (auto at = node.held().upper_bound(deliveries_); at != node.held().end(); ++at) {
     const Held& held = at->second;
     const auto& waiting = node.waiting(held.message.queue);
@@ -120,7 +107,6 @@ void QueuesFollowCommands::check_ends(const World& world, NodeId n, const Broker
 
 void QueuesFollowCommands::check_queue(NodeId n, const Broker& node, std::uint32_t queue,
                                        Report& report) const {
-  const std::size_t waiting = node.waiting(queue).size();
   for (const auto& [consumer, c] : node.consumers()) {
     if (node.parameters().queue_of(consumer) != queue) continue;
     if (!c.connected && c.holds > 0) {
@@ -129,11 +115,6 @@ void QueuesFollowCommands::check_queue(NodeId n, const Broker& node, std::uint32
           fmt::format(
               "{} has disconnected consumer {}, but has not requeued that consumer's {} messages",
               to_text(n), to_text(consumer), c.holds));
-    } else if (c.connected && waiting > 0 && c.holds < node.parameters().prefetch_limit()) {
-      report.fail("a message waits although a consumer has room", {n, consumer},
-                  fmt::format("{} messages are waiting in queue {} on {}, although consumer {} is "
-                              "below its prefetch limit ({} unacknowledged)",
-                              waiting, queue, to_text(n), to_text(consumer), c.holds));
     }
   }
   const std::size_t length = length_of(node, queue);

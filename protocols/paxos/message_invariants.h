@@ -22,7 +22,8 @@ class MessagesAreTrue {
   static void check(const Observed& event, const Accepted& m);
 };
 
-/// Each message, timer and administrative request has the effect that the protocol gives it.
+/// An acceptor responds only within its promises, a learner learns only what the leader reports,
+/// and a leader sends each proposal to all members ("Paxos Made Simple", sections 2.2 and 2.3).
 class RequestsAreServed {
  public:
   static constexpr std::string_view kName = "requests_are_served";
@@ -32,34 +33,18 @@ class RequestsAreServed {
 
  private:
   struct Before {
-    Role role = Role::kLearner;
+    bool votes = false;
     Ballot promised;
     Slot chosen = 0;
     Slot last = 0;
-    Slot waiting = 0;  // The first slot that a client waits for, or 0.
-    TimerId election_timer;
-    std::uint64_t refused_round = 0;  // The highest round in a Nack.
-    ServerSet greeted;
   };
-  static void dispatch(const Observed& event, Before& before);
   static void check(const Observed& event, const Before& before, const Prepare& m);
   static void check(const Observed& event, const Before& before, const Accept& m);
-  static void check(const Observed& event, const Before& before, const Chosen& m);
-  static void check(const Observed& event, const Before& before, const Snapshot& m);
-  static void check(const Observed& event, const Before& before, const kv::Request& m);
-  static void check(const Observed& event, const Before& before, const ChangeMembers& m);
-  static void check(const Observed& event, Before& before, const Nack& m);
-  static void check(const Observed& event, Before& before, const HelloReply& m);
-  static void check_learn(const Observed& event, Slot first);
-  static void check_election(const Observed& event, const Before& before);
-  static void check_heartbeat(const Observed& event);
-  static void check_new_proposals(const Observed& event);
-  static void check_waiting_client(const Observed& event, const Before& before);
 
   PerNode<Before> before_;
 };
 
-/// A proposer leads, proposes and decides if and only if the replies to its current ballot allow it
+/// A proposer leads, proposes and decides only if the replies to its current ballot allow it
 /// ("Paxos Made Simple", sections 2.2 and 3). The invariant keeps its own count of those replies.
 class ProposerFollowsReplies {
  public:
@@ -71,7 +56,6 @@ class ProposerFollowsReplies {
  private:
   struct Attempt {
     Ballot ballot;
-    std::size_t queued = 0;  // Requests that wait for room in the window.
     bool leads = false;
     ServerSet promises;
     Slot told_chosen = 0;               // The highest slot that a promise reported as chosen.

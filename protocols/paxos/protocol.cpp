@@ -39,15 +39,15 @@ constexpr auto kInvariants = invariants_of<Replica>(
     rule<MemoryMatchesDisk>("promises, acceptances, snapshots and disk IDs are durable before they "
                             "are sent, and are restored after a restart",
                             "Lamport 2001, section 2.5; Chandra et al. 2007, section 5.1"),
-    rule<StateIsConsistent>("a replica's log and timers match its role, and its store and "
+    rule<StateIsConsistent>("a replica's ballot matches its role, and its store and "
                             "membership follow from the chosen values",
                             "Lamport 2001, section 3"),
     rule<MessagesAreTrue>("each message reports the state of its sender",
                           "Lamport 2001, section 2.2"),
     rule<RequestsAreServed>(
-        "each message, timer and membership change has the effect that the protocol specifies",
+        "acceptors respond only within their promises, and a leader sends every proposal",
         "Lamport 2001, sections 2.2 to 3"),
-    rule<ProposerFollowsReplies>("a proposer becomes leader, proposes and decides exactly when it "
+    rule<ProposerFollowsReplies>("a proposer becomes leader, proposes and decides only when it "
                                  "has the required replies to its current ballot",
                                  "Lamport 2001, sections 2.2 and 3"),
     liveness<CaughtUp>("after the faults end, a leader has decided every slot and membership "

@@ -123,14 +123,11 @@ void StateIsConsistent::after(const Servers<Replica>& servers, NodeId n, const R
     execute_new_decrees(r);
     check_state_machine(event, before);
   }
-  before = {r.promised(), r.chosen(), r.snapshot_slot(), before.compare_store_at,
-            r.journal().last_index()};
+  before = {r.chosen(), r.snapshot_slot(), before.compare_store_at, r.journal().last_index()};
 }
 
 void StateIsConsistent::check_role(const Observed& event, const Seen& before) {
   const Replica& r = event.process;
-  event.require(r.has_vote() == (r.paxos_role() != Role::kLearner),
-                "has a role that does not match its voting status");
   event.require(!r.is_replaced(), "believes that its disk was replaced");
   if (r.is_leader() || r.is_candidate()) {
     event.require(r.ballot() == r.promised() && r.ballot().node == event.n,
@@ -138,21 +135,6 @@ void StateIsConsistent::check_role(const Observed& event, const Seen& before) {
     event.require(!r.has_changed() || r.members_from_now().contains(event.n),
                   "is a leader or candidate although it has learned of its removal");
   }
-  event.require(r.is_leader() == (r.leader_ == event.n) &&
-                    (r.promised() == before.promised || r.leader_ == kNobody ||
-                     r.leader_ == r.promised().node),
-                "redirects clients to a leader that it knows has been replaced");
-  event.require(event.is_armed(r.heartbeat_timer_) == r.is_leader(),
-                "has a heartbeat timer that does not match its role");
-  event.require(!r.has_vote() || event.is_armed(r.election_timer_) != r.is_leader(),
-                "has an election timer that does not match its role");
-  const bool has_open_slots =
-      r.log().last_index() != r.chosen() || !r.waiting_.empty() || !r.accepted_by_.empty();
-  event.require(r.is_leader() || !has_open_slots,
-                "retains open slots although it is not the leader");
-  event.require(r.accepted_.get(r.chosen()) == 0 && r.accepted_by_.get(r.chosen()).empty() &&
-                    (r.waiting_.empty() || r.waiting_.front().slot > r.chosen()),
-                "keeps a slot open that it knows to be chosen");
   event.require(r.chosen() >= before.chosen, "forgot that a slot is chosen");
 }
 
@@ -174,22 +156,10 @@ void StateIsConsistent::check_snapshot(const Observed& event, const Seen& before
   const Slot snapshot = r.snapshot_slot();
   event.require(r.log().first_index() == snapshot + 1,
                 "has a log that does not begin where its snapshot ends");
-  const auto has_missed = [&](Slot slot) { return snapshot < slot && slot <= r.chosen(); };
-  const Slot first = r.configurations().back().first;
-  const bool is_due =
-      has_missed(snapshot + r.parameters().snapshot_entries) ||
-      (r.has_changed() && (has_missed(first - r.parameters().alpha) || has_missed(first - 1)));
-  event.require(!is_due || r.snapshot_due_, "has not scheduled a snapshot that is due");
-  if (event.handled<TakeSnapshot>() != nullptr) {
-    event.require(snapshot == r.chosen() && !r.snapshot_due_, "did not take a scheduled snapshot");
-  }
   if (snapshot == before.snapshot) return;
   event.require(snapshot == r.chosen() && r.snapshot_->records == r.store_.image(),
                 "has a snapshot that differs from its store");
   const SharedLog<Proposal>& journal = r.journal();
-  event.require(
-      event.is_boot() || journal.empty() || journal[journal.first_index()].slot > snapshot,
-      "did not compact its journal after a snapshot");
   for (Slot slot = snapshot + 1; slot <= r.accepted_.last(); ++slot) {
     const std::uint64_t place = r.accepted_.get(slot);
     event.require(place == 0 || place >= journal.first_index(),

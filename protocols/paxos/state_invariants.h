@@ -42,7 +42,7 @@ class MemoryMatchesDisk {
   Slot chosen_ = 0;  // No replica has ever known a later slot to be chosen.
 };
 
-/// A replica's log, timers and hints fit its role, and its store and members fit the chosen log.
+/// A replica's ballot fits its role, and its store and members fit the chosen log.
 class StateIsConsistent {
  public:
   static constexpr std::string_view kName = "state_is_consistent";
@@ -52,7 +52,6 @@ class StateIsConsistent {
 
  private:
   struct Seen {
-    Ballot promised;
     Slot chosen = 0;
     Slot snapshot = 0;
     Slot compare_store_at = 0;  // The store is compared when it is up to date, from this slot on.

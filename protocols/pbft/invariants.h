@@ -35,6 +35,7 @@ class Agreement {
     NodeId by;
   };
   std::vector<First> first_;  // The first batch that was executed at each number.
+  SEEDBED_IDENTITY(2);
 };
 
 /// Every executed request was signed by its client.
@@ -46,6 +47,7 @@ class OnlyAsked {
 
  private:
   PerNode<std::uint64_t> seen_;  // The number of marks checked; one event may add several.
+  SEEDBED_IDENTITY(1);
 };
 
 }  // namespace seedbed::pbft

@@ -3,8 +3,10 @@
 // versions of the paper replace most signatures with MACs.)
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/base/describe.h"
@@ -58,13 +60,23 @@ std::uint64_t digest_of(const std::vector<kv::Record>& state);
 
 // Certificates: messages that a quorum has signed.
 
+/// For identities: the order in which votes have arrived has no effect.
+template <class Vote>
+std::vector<Signed<Vote>> sorted(std::vector<Signed<Vote>> votes) {
+  std::ranges::sort(votes, {}, [](const auto& vote) { return std::pair(vote.by(), vote->digest); });
+  return votes;
+}
+
 struct Prepared {
   Signed<PrePrepare> proposal;
   std::vector<Signed<Prepare>> votes;
+  /// Honest replicas build only valid ones, and any valid one has the same effect.
+  void identity(auto& h) const { h(proposal); }
 };
 struct Committed {
   Signed<PrePrepare> proposal;
   std::vector<Signed<Commit>> votes;
+  void identity(auto& h) const { h(proposal, sorted(votes)); }
 };
 /// A stable checkpoint: a state and its certificate.
 struct Stable {

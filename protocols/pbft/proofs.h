@@ -46,6 +46,7 @@ class Quorum {
   }
   std::uint32_t replicas_ = 0;
   std::size_t size_ = 0;
+  SEEDBED_IDENTITY(2);
 };
 
 /// The initial proposals of a view, computed from a quorum of view-change messages. Each number

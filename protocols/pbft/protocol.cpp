@@ -20,37 +20,6 @@ constexpr std::array kRoles = {RoleInfo{"primary", "primaries", "leader", "leade
                                RoleInfo{"backup", "backups", "follower", "followers"},
                                RoleInfo{"changing", "replicas in a view change"}};
 
-constexpr auto kInvariants = invariants_of<Replica>(
-    Invariant<Agreement>{
-        "no two honest replicas execute different batches at the same sequence number, and no "
-        "honest replica prepares a different batch for that sequence number in a later view",
-        kPaper},
-    Invariant<OnlyAsked>{"every executed request was signed by its client", kPaper},
-    rule<ProofsAreValid>("every proposal, commit, checkpoint and view that an honest replica "
-                         "accepts has a valid proof",
-                         kPaper),
-    rule<PromisesAreDurable>(
-        "a replica's memory and disk hold the same votes, and no vote is sent before it is durable",
-        kPaper),
-    Invariant<CaughtUp>{
-        "a replica with pending requests eventually catches up with the other replicas", kPaper,
-        true, InvariantKind::kLiveness});
-
-constexpr std::array kMutants = {
-    MutantInfo{"half-is-enough", "accepts half of the replicas as a quorum", Agreement::kName,
-               kMake<HalfIsEnough>, "PrePrepare"},
-    MutantInfo{"executes-when-prepared", "executes a request before a quorum has prepared it",
-               Agreement::kName, kMake<ExecutesWhenPrepared>, "Prepare"},
-    MutantInfo{"starts-alone", "a new primary starts its view using only its own certificates",
-               Agreement::kName, kMake<StartsAlone>, "Impatient"},
-    MutantInfo{"trusts-the-primary", "accepts a request that no client has signed",
-               OnlyAsked::kName, kMake<TrustsThePrimary>, "PrePrepare"},
-    MutantInfo{"forgets-its-promises", "restarts without reading its disk",
-               PromisesAreDurable::kName, kMake<ForgetsItsPromises>, "boot"},
-    MutantInfo{"ignores-laggards", "sends no proofs to a lagging replica", CaughtUp::kName,
-               kMake<IgnoresLaggards>, "Behind"},
-};
-
 constexpr std::array kTraitors = {
     TraitorInfo{
         "lies",
@@ -58,13 +27,6 @@ constexpr std::array kTraitors = {
         kMake<Liar>},
     TraitorInfo{"false-proofs", "sends views, commits, states and requests with invalid proofs",
                 kMake<Forger>},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"view_changes", "number of times that a replica started a view change"},
-    MetricInfo{"views", "number of views that a new primary started"},
-    MetricInfo{"batches", "number of batches that primaries proposed"},
-    MetricInfo{"retransmissions", "number of times that a replica retransmitted its messages"},
 };
 
 std::string_view validate(std::span<const Value> values, std::uint32_t /*nodes*/) {
@@ -90,10 +52,7 @@ constexpr std::array kTopics = {
         "scenarios/pbft/lying-primary.yaml: a Byzantine primary is replaced by a view change"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "pbft",
     .title = "PBFT: a Byzantine fault tolerant replicated log",
     .paper = "Miguel Castro, Barbara Liskov: Practical Byzantine Fault Tolerance (OSDI 1999)",
@@ -104,20 +63,57 @@ constinit const Protocol kProtocol = {
     .workload = "kv",
     .min_nodes = 4,
     .max_nodes = ServerSet::kMost,
-    .parameters = kParametersOf<Parameters>,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    // A replica depends on its disk to remember its votes.
-    .beyond_its_model = faults::kDataLoss,
-    .metrics = kMetrics,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Replica>,
     .topics = kTopics,
     .traitors = kTraitors,
     .believes = believes,
+    .draws_may_repeat = true,
 };
+
+constexpr auto kDefinition =
+    define_protocol<Replica>(kDescription)
+        // A replica depends on its disk to remember its votes.
+        .exclude(faults::kDataLoss)
+        .invariants(
+            Invariant<Agreement>{"no two honest replicas execute different batches at the same "
+                                 "sequence number, and no honest replica prepares a different "
+                                 "batch for that sequence number in a later view",
+                                 kPaper},
+            Invariant<OnlyAsked>{"every executed request was signed by its client", kPaper},
+            rule<ProofsAreValid>("every proposal, commit, checkpoint and view that an honest "
+                                 "replica accepts has a valid proof",
+                                 kPaper),
+            rule<PromisesAreDurable>("a replica's memory and disk hold the same votes, and no vote "
+                                     "is sent before it is durable",
+                                     kPaper),
+            Invariant<CaughtUp>{
+                "a replica with pending requests eventually catches up with the other replicas",
+                kPaper, true, InvariantKind::kLiveness})
+        .mutant<HalfIsEnough>("half-is-enough", "accepts half of the replicas as a quorum",
+                              Agreement::kName, "PrePrepare")
+        .mutant<ExecutesWhenPrepared>("executes-when-prepared",
+                                      "executes a request before a quorum has prepared it",
+                                      Agreement::kName, "Prepare")
+        .mutant<StartsAlone>("starts-alone",
+                             "a new primary starts its view using only its own certificates",
+                             Agreement::kName, "Impatient")
+        .mutant<TrustsThePrimary>("trusts-the-primary",
+                                  "accepts a request that no client has signed", OnlyAsked::kName,
+                                  "PrePrepare")
+        .mutant<ForgetsItsPromises>("forgets-its-promises", "restarts without reading its disk",
+                                    PromisesAreDurable::kName, "boot")
+        .mutant<IgnoresLaggards>("ignores-laggards", "sends no proofs to a lagging replica",
+                                 CaughtUp::kName, "Behind")
+        .metric("view_changes", "number of times that a replica started a view change")
+        .metric("views", "number of views that a new primary started")
+        .metric("batches", "number of batches that primaries proposed")
+        .metric("retransmissions", "number of times that a replica retransmitted its messages");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::pbft

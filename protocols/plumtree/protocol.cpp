@@ -99,6 +99,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Peer>,
     .topics = kTopics,
     .promise = {.loses_writes = loses_writes},
+    .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
+                                "search follows only those of one seed"},
 };
 
 }  // namespace seedbed::plumtree

@@ -105,10 +105,6 @@ void TreeIsMaintained::after(const Servers<Peer>& servers, NodeId n, const Peer&
                fmt::format("must be waiting for value {} if and only if it lacks it", have->value));
   } else if (const auto* missing = servers.handled<Missing>()) {
     check_missing(event, *missing);
-  } else if (servers.handled<Heartbeat>()) {
-    event.expect_sent<Disconnect>(link_to(s, sender) == nullptr ? sender : kNobody);
-  } else if (const auto* summary = servers.handled<Summary>()) {
-    event.expect_sent<Inventory>(summary->checksum != s.checksum() ? sender : kNobody);
   }
 }
 

@@ -92,6 +92,8 @@ constinit const Protocol kProtocol = {
     .validate = validate,
     .make = kMake<Summer>,
     .topics = kTopics,
+    .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
+                                "search follows only those of one seed"},
 };
 
 }  // namespace seedbed::push_sum

@@ -67,7 +67,7 @@ class SharesAreTransferred {
 
   static void check_disk(const HandledEvent<Summer>& event) {
     if (!event.world().is_synced(event.n)) {
-      if (std::ranges::none_of(event.servers.exchange().sent, &Exchange::Sent::unsynced)) return;
+      if (!event.servers.overtakes_disk(event.n)) return;
       return event.fail("a message does not wait for the disk",
                         "sent a message before its state was durable");
     }

@@ -40,6 +40,7 @@ class CausalPasts {
   };
   PerNode<Seen> seen_;
   std::map<std::pair<Key, causality::Dot>, Write> writes_;
+  SEEDBED_IDENTITY(2);
 };
 
 /// W servers have each acknowledged write or a successor of it.
@@ -54,6 +55,7 @@ class CopiesKept {
 
  private:
   PerNode<Server::Wrote> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// A version is never discarded in favour of one that it replaced.
@@ -71,6 +73,7 @@ class LaterWins {
 
  private:
   CausalPasts pasts_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// No sibling of a key has replaced another one.
@@ -83,6 +86,7 @@ class SiblingsAreConcurrent {
 
  private:
   CausalPasts pasts_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// A version that a server has deleted does not reappear on that server. If timestamps resolve
@@ -109,6 +113,7 @@ class StaysDeleted {
   CausalPasts pasts_;
   PerNode<std::uint32_t> incarnations_;
   PerNode<std::map<Key, Deleted>> deleted_;
+  SEEDBED_IDENTITY(3);
 };
 
 /// At the end, all replicas of a key have the same versions.

@@ -22,60 +22,6 @@ constexpr std::string_view kDotted =
     "Preguica et al. 2012, Efficient Causality Tracking in Distributed Storage Systems with Dotted "
     "Version Vectors";
 
-constexpr auto kInvariants = invariants_of<Server>(
-    Invariant<CopiesKept>{"every acknowledged write, or a write that supersedes it, is stored on W "
-                          "servers; hints count only with sloppy quorums",
-                          kDynamo},
-    Invariant<LaterWins>{"a version is never discarded in favour of a version that it superseded",
-                         kDotted},
-    Invariant<SiblingsAreConcurrent>{
-        "the siblings of a key are concurrent, so no sibling supersedes another", kDotted},
-    Invariant<StaysDeleted>{"a version that a server has deleted does not reappear on that server",
-                            "Apache Cassandra: tombstones, gc_grace_seconds"},
-    Invariant<ReplicasAgree>{"at the end of the run, all replicas of a key store the same versions",
-                             kDynamo, true},
-    rule<QuorumsAreMet>("an operation succeeds only after R or W different servers have responded, "
-                        "and a write is executed once",
-                        kDynamo),
-    rule<ReadsSeeWrites>("with R + W > N and no fallback servers, a read returns a version at "
-                         "least as recent as the last acknowledged write",
-                         kDynamo),
-    rule<MemoryMatchesDisk>(
-        "a server's versions and hints match its disk, and an acknowledged write is on W disks",
-        kDynamo),
-    Invariant<RepairsFinish>{
-        "hinted handoff, anti-entropy and read repair each complete once the faults have ended",
-        kDynamo, true, InvariantKind::kLiveness});
-
-constexpr std::array kMutants = {
-    MutantInfo{"counts-itself-twice", "counts the coordinator's own replica twice",
-               CopiesKept::kName, kMake<CountsItselfTwice>, "Request"},
-    MutantInfo{"wall-clock-wins", "uses wall-clock timestamps although `timestamps` is `hybrid`",
-               LaterWins::kName, kMake<WallClockWins>, "Request"},
-    MutantInfo{"cuts-its-vectors", "truncates version vectors to two entries",
-               SiblingsAreConcurrent::kName, kMake<CutsItsVectors>, "Got"},
-    MutantInfo{"counts-servers-not-writes",
-               "compares whole causal contexts instead of individual versions",
-               SiblingsAreConcurrent::kName, kMake<CountsServersNotWrites>, "Got"},
-    MutantInfo{"buries-too-soon", "purges a tombstone before all replicas have received it",
-               StaysDeleted::kName, kMake<BuriesTooSoon>, "TimeToCompare"},
-    MutantInfo{"never-repairs", "never repairs a replica that has missed writes",
-               ReplicasAgree::kName, kMake<NeverRepairs>, "TimeToCompare"},
-    MutantInfo{"reads-without-writing-back",
-               "an atomic read returns a value without writing it back", "linearizable",
-               kMake<ReadsWithoutWritingBack>, "Got"},
-    MutantInfo{"counts-hints", "counts hints towards W although `sloppy_quorum` is off",
-               CopiesKept::kName, kMake<CountsHints>, "Request"},
-    MutantInfo{"ignores-context", "drops the causal context of a write, so siblings accumulate",
-               SiblingsAreConcurrent::kName, kMake<IgnoresContext>, "Request"},
-    MutantInfo{"reads-one", "a read returns the first response instead of waiting for R responses",
-               ReadsSeeWrites::kName, kMake<ReadsOne>, "Got"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"sibling_reads", "number of reads that found more than one sibling"},
-};
-
 constexpr std::array kMeasures = {
     measure<FreshReads>(
         "fresh_reads", "fraction of reads that observe the same client's preceding write",
@@ -190,12 +136,6 @@ std::string_view promises(std::span<const Value> values) {
   return bind_parameters<Parameters>(values).atomic ? "linearizable" : "eventual";
 }
 
-/// Faults that destroy synced data, and wrong clocks: timestamps order the writes whose
-/// coordinators have not seen each other's versions.
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,       &faults::kSyncLies,   &faults::kLoseTail,  &faults::kKill,
-    &faults::kLeave,      &faults::kBitRot,     &faults::kMisdirect, &faults::kClockJump,
-    &faults::kClockDrift, &faults::kClockFreeze};
 constexpr std::string_view kConditionsBeyondItsModel[] = {"clocks"};
 constexpr std::string_view kUnsupported[] = {"cas"};
 
@@ -211,10 +151,7 @@ std::string loses_writes(std::span<const Value> values, const World& world) {
   return is_quorum_gone ? "as many servers are gone as a write waits for" : "";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "quorum_store",
     .title = "Leaderless quorum store",
     .paper =
@@ -227,23 +164,85 @@ constinit const Protocol kProtocol = {
     .workload = "kv, txn, set",
     .min_nodes = 1,
     .max_nodes = 64,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kConditionsBeyondItsModel,
-    .metrics = kMetrics,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Server>,
     .topics = kTopics,
     .promises = promises,
     .unsupported = kUnsupported,
     .cannot_recover = cannot_recover,
     .promise = {.loses_writes = loses_writes},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        // Faults that destroy synced data, and wrong clocks: timestamps order the writes whose
+        // coordinators have not seen each other's versions.
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .exclude(faults::kClockErrors)
+        .invariants(
+            Invariant<CopiesKept>{"every acknowledged write, or a write that supersedes it, is "
+                                  "stored on W servers; hints count only with sloppy quorums",
+                                  kDynamo},
+            Invariant<LaterWins>{
+                "a version is never discarded in favour of a version that it superseded", kDotted},
+            Invariant<SiblingsAreConcurrent>{
+                "the siblings of a key are concurrent, so no sibling supersedes another", kDotted},
+            Invariant<StaysDeleted>{
+                "a version that a server has deleted does not reappear on that server",
+                "Apache Cassandra: tombstones, gc_grace_seconds"},
+            Invariant<ReplicasAgree>{
+                "at the end of the run, all replicas of a key store the same versions", kDynamo,
+                true},
+            rule<QuorumsAreMet>("an operation succeeds only after R or W different servers have "
+                                "responded, and a write is executed once",
+                                kDynamo),
+            rule<ReadsSeeWrites>("with R + W > N and no fallback servers, a read returns a version "
+                                 "at least as recent as the last acknowledged write",
+                                 kDynamo),
+            rule<MemoryMatchesDisk>("a server's versions and hints match its disk, and an "
+                                    "acknowledged write is on W disks",
+                                    kDynamo),
+            Invariant<RepairsFinish>{"hinted handoff, anti-entropy and read repair each complete "
+                                     "once the faults have ended",
+                                     kDynamo, true, InvariantKind::kLiveness})
+        .mutant<CountsItselfTwice>("counts-itself-twice",
+                                   "counts the coordinator's own replica twice", CopiesKept::kName,
+                                   "Request")
+        .mutant<WallClockWins>("wall-clock-wins",
+                               "uses wall-clock timestamps although `timestamps` is `hybrid`",
+                               LaterWins::kName, "Request")
+        .mutant<CutsItsVectors>("cuts-its-vectors", "truncates version vectors to two entries",
+                                SiblingsAreConcurrent::kName, "Got")
+        .mutant<CountsServersNotWrites>(
+            "counts-servers-not-writes",
+            "compares whole causal contexts instead of individual versions",
+            SiblingsAreConcurrent::kName, "Got")
+        .mutant<BuriesTooSoon>("buries-too-soon",
+                               "purges a tombstone before all replicas have received it",
+                               StaysDeleted::kName, "TimeToCompare")
+        .mutant<NeverRepairs>("never-repairs", "never repairs a replica that has missed writes",
+                              ReplicasAgree::kName, "TimeToCompare")
+        .mutant<ReadsWithoutWritingBack>("reads-without-writing-back",
+                                         "an atomic read returns a value without writing it back",
+                                         "linearizable", "Got")
+        .mutant<CountsHints>("counts-hints",
+                             "counts hints towards W although `sloppy_quorum` is off",
+                             CopiesKept::kName, "Request")
+        .mutant<IgnoresContext>("ignores-context",
+                                "drops the causal context of a write, so siblings accumulate",
+                                SiblingsAreConcurrent::kName, "Request")
+        .mutant<ReadsOne>("reads-one",
+                          "a read returns the first response instead of waiting for R responses",
+                          ReadsSeeWrites::kName, "Got")
+        .metric("sibling_reads", "number of reads that found more than one sibling");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::quorum_store

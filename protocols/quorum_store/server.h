@@ -210,6 +210,7 @@ class Server : public Process<Server, Beat, Get, Got, Put, Have, Compare, Fetch,
   Change changed_;
   Wrote wrote_;
   Wrote acknowledged_;
+  SEEDBED_IDENTITY(18);
 };
 
 }  // namespace seedbed::quorum_store

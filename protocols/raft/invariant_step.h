@@ -94,12 +94,6 @@ struct RuleStep {
     each_sent<M>([&](NodeId, const M& m) { last = &m; });
     return last;
   }
-  template <class M>
-  ServerSet receivers() const {
-    ServerSet all;
-    each_sent<M>([&](NodeId to, const M&) { all.insert(to); });
-    return all;
-  }
 
   bool led() const { return before.role == Role::kLeader; }
   bool leads() const { return s.raft_role() == Role::kLeader; }
@@ -127,12 +121,6 @@ struct RuleStep {
 
   /// The time on the server's own clock.
   Time now() const { return servers.world().clock(n).monotonic(servers.world().now()); }
-  /// The true time at which the timer fires; none if it is not set.
-  std::optional<Time> due(TimerId timer) const { return servers.world().timer_due(n, timer); }
-  /// The true time at which a timer fires if the server sets it now.
-  Time due_after(Duration delay) const {
-    return servers.world().clock(n).due(servers.world().now(), delay);
-  }
 
   /// `rule` is the shape of the violation. `details` are appended to its message.
   template <class... Args>

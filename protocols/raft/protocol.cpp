@@ -17,33 +17,28 @@ namespace seedbed::raft {
 
 namespace {
 
-template <class I>
-constexpr Invariant<I> rule(std::string_view about, std::string_view source) {
-  return {.about = about, .source = source, .kind = InvariantKind::kRule};
-}
-
 constexpr auto kInvariants = invariants_of<Server>(
     kElectionSafety, kLeaderAppendOnly, kLogMatching, kLeaderCompleteness, kStateMachineSafety,
     rule<MemoryMatchesDisk>("once its writes are synced, a server's disk matches its memory",
                             "Ongaro 2014, sections 3.8 and 5.1"),
-    rule<ElectionRules>("terms, votes, pre-votes and election timers follow Raft's election rules",
+    rule<ElectionRules>("terms, votes and pre-votes follow Raft's election rules",
                         "Ongaro 2014, sections 3.4, 3.6.1, 4.2.3 and 9.6"),
     rule<FollowerRules>("a follower stores, commits and acknowledges what its leader has sent",
                         "Ongaro 2014, sections 3.5 and 5.1"),
     rule<ReplicationRules>(
-        "a leader's match indexes are accurate, and determine what it commits and sends",
-        "Ongaro 2014, sections 3.5, 3.6.2, 3.10 and 10.2"),
+        "a leader's match indexes are accurate, and determine what it commits",
+        "Ongaro 2014, sections 3.5 and 3.6.2"),
     rule<LeadershipRules>(
-        "reads, leases and check-quorum rely only on heartbeat rounds acknowledged by a majority",
-        "Ongaro 2014, sections 6.2 and 6.4"),
+        "reads and leases rely only on heartbeat rounds acknowledged by a majority",
+        "Ongaro 2014, section 6.4"),
     rule<MembershipRules>("each server uses the latest configuration in its log, and membership "
-                          "changes are safe and match the request",
+                          "changes are safe",
                           "Ongaro 2014, chapter 4"),
     rule<StateMatchesLog>(
-        "state machines, snapshots and responses match the result of replaying the log",
+        "state machines and snapshots match the result of replaying the log",
         "Ongaro 2014, sections 5.1 and 6.3"),
-    rule<ClientRules>("a request is redirected, answered, or appended once",
-                      "Ongaro 2014, sections 6.2 and 6.3"),
+    rule<ClientRules>("only a leader that is not transferring its leadership accepts requests",
+                      "Ongaro 2014, sections 3.10 and 6.2"),
     liveness<CaughtUp>("after the recovery phase, every live member has applied the leader's log, "
                        "and no membership change or transfer is pending",
                        "Ongaro 2014, sections 3.5, 3.10 and 4.2"));

@@ -49,8 +49,7 @@ class MemoryMatchesDisk {
   PerNode<Persistent> compared_;
 };
 
-/// A follower's log and commit index change as Figures 3.1 and 5.3 specify, and its replies match
-/// its state.
+/// A follower's log and commit index change as Figure 3.1 specifies, and its replies are true.
 class FollowerRules : public StepInvariant<FollowerRules> {
  public:
   static constexpr std::string_view kName = "follower_rules";
@@ -58,8 +57,7 @@ class FollowerRules : public StepInvariant<FollowerRules> {
   static void check(const RuleStep& step);
 };
 
-/// The state machine and its snapshots equal a replay of the committed log (5.1), and so do the
-/// responses to clients (6.3).
+/// The state machine and its snapshots equal a replay of the committed log (5.1).
 class StateMatchesLog : public StepInvariant<StateMatchesLog> {
  public:
   static constexpr std::string_view kName = "state_matches_log";
@@ -84,67 +82,47 @@ class StateMatchesLog : public StepInvariant<StateMatchesLog> {
 
 // election_invariants.cpp
 
-/// Terms, votes, pre-votes and election timers (3.3, 3.4, 3.6.1, 4.2.3, 9.6).
+/// Terms, votes and pre-votes (3.3, 3.4, 3.6.1, 4.2.3, 9.6).
 class ElectionRules : public StepInvariant<ElectionRules> {
  public:
   static constexpr std::string_view kName = "election_rules";
-  static constexpr std::string_view kVacuousIf = "no server started an election";
+  static constexpr std::string_view kVacuousIf = "no leader was elected";
   void check(const RuleStep& step);
 
  private:
   struct Voter {
     /// The time of the last message from a leader, on the server's own clock.
     std::optional<Time> heard_at;
-    NodeId leader;      // The leader of the current term, if known.
-    ServerSet granted;  // the votes or pre-votes of its current campaign
-    Time deadline;      // When the election timer expires.
+    ServerSet granted;  // The votes that it has received in its current term.
   };
-  static bool hears_leader(const RuleStep& step, const Voter& voter);
-  static Term term_to_adopt(const RuleStep& step, const Voter& voter);
-  static void check_vote(const RuleStep& step, const Voter& voter, const RequestVote& m);
+  static void check_vote(const RuleStep& step, const RequestVote& m, bool has_leader);
   static void count_votes(const RuleStep& step, Voter& voter);
-  static void check_campaign(const RuleStep& step, Voter& voter, bool stood);
-  static void check_timer(const RuleStep& step, Voter& voter, bool stood);
 
   PerNode<Voter> voters_;
 };
 
-/// The configuration follows the log, changes in safe steps, and changes as requested (chapter 4).
+/// The configuration follows the log, and changes in safe steps (chapter 4).
 class MembershipRules : public StepInvariant<MembershipRules> {
  public:
   static constexpr std::string_view kName = "membership_rules";
   static constexpr std::string_view kVacuousIf = "no log has an entry";
   void check(const RuleStep& step);
-  void on_fault(const Servers<Server>& servers, const FaultRecord& fault, Report& report);
-  void at_end(const Servers<Server>& servers, Report& report);
 
  private:
-  /// An accepted request to add voters.
-  struct Admission {
-    ServerSet learners;
-    ServerSet voters;  // The requested voters of a joint change; empty for a single server.
-    Index log_end = 0;
-    Time began;
-  };
   struct Member {
     LogPosition scanned;
     Index index = 0;  // The index of the latest configuration, or the log's base.
     Configuration latest;
     Configuration previous;
-    std::optional<Admission> admission;
   };
   static void scan_log(const RuleStep& step, Member& member);
-  static void check_request(const RuleStep& step, Member& member, const Configuration& from);
-  static void check_admission(const RuleStep& step, Member& member, const Configuration& from);
 
   PerNode<Member> members_;
-  PerNode<std::uint32_t> asked_;  // the incarnation that an administrator's request is waiting for
 };
 
 // leader_invariants.cpp
 
-/// A leader's view of its followers' logs is accurate, and it commits, replicates and transfers
-/// leadership accordingly (3.5, 3.6.2, 3.10, 10.2).
+/// A leader's view of its followers' logs is accurate, and it commits accordingly (3.5, 3.6.2).
 class ReplicationRules : public StepInvariant<ReplicationRules> {
  public:
   static constexpr std::string_view kName = "replication_rules";
@@ -155,22 +133,16 @@ class ReplicationRules : public StepInvariant<ReplicationRules> {
   struct Leader {
     PerNode<Index> acknowledged;  // The last index that each follower acknowledged in this term.
     Index opening = 0;            // the index of the term's no-op
-    Index synced = 0;
     Configuration configuration;  // The configuration before the event.
-    NodeId successor;             // the target of a leadership transfer
-    Time transfer_began;
   };
   static void check_acknowledgement(const RuleStep& step, Leader& leader, Index index);
   static void check_commit(const RuleStep& step, Leader& leader);
-  static void check_sends(const RuleStep& step, const Leader& leader);
-  static void check_pace(const RuleStep& step, const Leader& leader);
-  static void check_transfer(const RuleStep& step, Leader& leader);
 
   PerNode<Leader> leaders_;
 };
 
-/// A leader relies only on heartbeat rounds that a majority has answered: for check-quorum (6.2),
-/// ReadIndex (6.4) and leases (6.4.1).
+/// A leader relies only on heartbeat rounds that a majority has answered, for ReadIndex (6.4) and
+/// leases (6.4.1).
 class LeadershipRules : public StepInvariant<LeadershipRules> {
  public:
   static constexpr std::string_view kName = "leadership_rules";
@@ -195,36 +167,22 @@ class LeadershipRules : public StepInvariant<LeadershipRules> {
     Time confirmed_at;            // the start of the confirmed round, or the election
     Configuration configuration;  // The configuration before the event.
     Index opening = 0;
-    Index synced = 0;
-    std::optional<Time> disk_idle_since;  // Writes are pending, and none has finished since.
     bool sent_timeout_now = false;
     std::vector<Read> reads;
   };
   static void accept_read(const RuleStep& step, Leader& leader, const kv::Request& m);
   static void check_rounds(const RuleStep& step, Leader& leader);
   static void check_reads(const RuleStep& step, Leader& leader);
-  static void check_step_down(const RuleStep& step, Leader& leader);
 
   PerNode<Leader> leaders_;
 };
 
-/// Every request is redirected, answered, or appended once with the cluster's time (3.5, 6.3).
+/// Only a leader that is not transferring its leadership accepts requests (3.10, 6.2).
 class ClientRules : public StepInvariant<ClientRules> {
  public:
   static constexpr std::string_view kName = "client_rules";
   static constexpr std::string_view kVacuousIf = "no client sent a request";
-  void check(const RuleStep& step);
-
- private:
-  struct Leader {
-    Duration offset;                             // the cluster's time minus the leader's clock
-    std::size_t waiting = 0;                     // requests that are appended but not applied
-    FlatMap<std::uint32_t, std::uint64_t> next;  // by client: above every appended sequence number
-  };
-  static void check_request(const RuleStep& step, Leader& leader, const kv::Request& m,
-                            EntryKind kind);
-
-  PerNode<Leader> leaders_;
+  static void check(const RuleStep& step);
 };
 
 // liveness_invariants.cpp

@@ -96,6 +96,7 @@ void Server::become_follower(Context& ctx) {
 }
 
 void Server::become_leader(Context& ctx) {
+  SEEDBED_ASSERT(batch_timer_ == TimerId{}, "a batch of an earlier term is still open");
   role_ = Role::kLeader;
   leader_ = self_;
   ctx.cancel(election_timer_);

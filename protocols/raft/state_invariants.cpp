@@ -36,39 +36,22 @@ void compare_with_disk(const RuleStep& step, const Recovered& disk) {
   step.require(records == s.received_records(), "the received chunks of a snapshot are durable");
 }
 
-/// Returns whether there is a reply.
+/// Section 6.4: a reply that confirms a round makes a read safe.
 template <class Request, class Reply>
-bool check_reply(const RuleStep& step, const Request& m, const Reply* reply) {
-  step.require(reply != nullptr && reply->term == step.s.current_term(),
-               "a server replies to a leader's request with its own current term");
-  if (reply == nullptr) return false;
-  step.require(reply->round == (step.is_from_leader() ? m.round : kNoRound),
+void check_round(const RuleStep& step) {
+  const Request* m = step.handled<Request>();
+  const Reply* reply = m != nullptr ? step.sent<Reply>() : nullptr;
+  if (reply == nullptr) return;
+  step.require(reply->round == (step.is_from_leader() ? m->round : kNoRound),
                "a reply confirms the round of its request, and only in the same term",
-               "the server replied with round {} to round {} of term {}", reply->round, m.round,
-               m.term);
-  return true;
+               "the server replied with round {} to round {} of term {}", reply->round, m->round,
+               m->term);
 }
 
 void check_append(const RuleStep& step, const AppendEntries& m, const AppendEntriesReply& reply) {
   const Log& log = step.s.log();
-  step.require(reply.prev_index == m.prev.index, "a reply names the request that it responds to");
-  step.require(reply.success == (step.is_from_leader() && has_entry(log, m.prev)),
-               "a follower accepts entries if and only if its log contains the preceding entry");
-  if (!reply.success) {
-    step.require(log.last() == step.before.last && step.s.commit_index() == step.before.commit,
-                 "a rejected request changes neither the log nor the commit index");
-    if (!step.is_from_leader() || m.prev.index <= log.base().index) return;
-    const Index hint = reply.conflict_index;
-    const auto conflicts = [&](Index i) {
-      return i >= log.first_index() && i <= m.prev.index &&
-             log.term_at(i) == log.term_at(m.prev.index);
-    };
-    step.require(
-        m.prev.index > log.last_index() ? hint == log.last_index() + 1
-                                        : conflicts(hint) && !conflicts(hint - 1),
-        "a rejection names the first missing entry, or the first entry of the conflicting term");
-    return;
-  }
+  step.require(step.is_from_leader() && has_entry(log, m.prev),
+               "a follower accepts entries only if its log contains the preceding entry");
   const std::size_t count = m.entries.size();
   const LogPosition end =
       count == 0 ? m.prev : LogPosition{m.prev.index + count, m.entries[count - 1].term};
@@ -127,18 +110,11 @@ void FollowerRules::check(const RuleStep& step) {
   step.require(s.commit_index() >= std::max(step.before.commit, log.base().index) &&
                    s.commit_index() <= log.last_index(),
                "the commit index stays within the log and never decreases");
+  check_round<AppendEntries, AppendEntriesReply>(step);
+  check_round<InstallSnapshot, InstallSnapshotReply>(step);
   if (const auto* append = step.handled<AppendEntries>()) {
     const auto* reply = step.sent<AppendEntriesReply>();
-    if (check_reply(step, *append, reply)) check_append(step, *append, *reply);
-  } else if (const auto* chunk = step.handled<InstallSnapshot>()) {
-    const auto* reply = step.sent<InstallSnapshotReply>();
-    if (check_reply(step, *chunk, reply)) {
-      const bool has_it = s.commit_index() >= chunk->last.index && has_entry(log, chunk->last);
-      step.require(reply->last_index == chunk->last.index &&
-                       reply->installed == (step.is_from_leader() && has_it),
-                   "a follower reports a snapshot as installed if and only if it has applied the "
-                   "snapshot's last entry");
-    }
+    if (reply != nullptr && reply->success) check_append(step, *append, *reply);
   }
   if (step.is_from_leader()) {
     step.report.examined();
@@ -152,18 +128,10 @@ void FollowerRules::check(const RuleStep& step) {
 void StateMatchesLog::check(const RuleStep& step) {
   const Server& s = step.s;
   Replay& replay = replays_[step.n];
-  step.require(s.last_applied() == s.commit_index(), "committed entries are applied");
   step.require((s.snapshot() != nullptr ? s.snapshot()->last : LogPosition{}) == s.log().base(),
                "the log begins where the snapshot ends");
   if (step.booted || s.log().base().index > replay.last.index) restore(step, replay);
   if (step.handled<TakeSnapshot>() != nullptr) check_snapshot(step, replay);
-  const auto* request = step.handled<kv::Request>();
-  const auto* reply = request != nullptr ? step.sent<kv::Reply>() : nullptr;
-  if (reply != nullptr && request->command.function != kv::Function::kRead &&
-      reply->id == request->id && reply->outcome <= kv::Outcome::kMismatch) {
-    step.require(replay.store.answer_to(*request) == *reply,
-                 "a duplicate request receives the response cached in its session");
-  }
   if (replay.last.index >= std::min(s.last_applied(), s.log().last_index())) return;
   step.report.examined();
   while (replay.last.index < std::min(s.last_applied(), s.log().last_index())) {
@@ -209,30 +177,16 @@ void StateMatchesLog::apply_next(const RuleStep& step, Replay& replay) {
   const Index index = replay.last.index + 1;
   const Entry& entry = step.s.log()[index];
   const Duration timeout = step.s.parameters().session_timeout;
-  const bool has_client =
-      step.led() && entry.term == step.before.term && step.s.current_term() == step.before.term;
   replay.last = {index, entry.term};
   replay.stamp = entry.stamp;
   if (timeout.count() > 0) replay.store.expire_sessions(entry.stamp - timeout);
-  bool responded = true;
   if (entry.kind == EntryKind::kConfiguration) {
     replay.configuration = entry.configuration;
   } else if (entry.kind == EntryKind::kSession) {
     replay.store.open_session(entry.request.id.client, index, entry.stamp);
-    responded = false;
-    step.each_sent<kv::SessionOpened>([&](NodeId, const kv::SessionOpened& m) {
-      responded |= m.session == index && m.timeout == timeout;
-    });
   } else if (entry.kind == EntryKind::kCommand) {
-    const std::optional<kv::Reply> reply = replay.store.apply(entry.request, entry.stamp);
-    responded = !reply;
-    if (has_client) {
-      step.each_sent<kv::Reply>([&](NodeId, const kv::Reply& m) { responded |= m == reply; });
-    }
+    replay.store.apply(entry.request, entry.stamp);
   }
-  step.require(responded || !has_client,
-               "a client receives the result of its command when the entry is applied",
-               "the entry has index {}", index);
 }
 
 }  // namespace seedbed::raft

@@ -135,6 +135,7 @@ class ChainServer : public Process<ChainServer, Chain, SuccessorState, Pass, Ack
   std::uint64_t incarnation_ = 0;  // Chosen at random at each start.
   std::uint64_t round_ = 0;
   std::uint64_t confirmed_ = 0;  // The last round that the monitor has confirmed.
+  SEEDBED_IDENTITY(17);
 };
 
 }  // namespace seedbed::replication

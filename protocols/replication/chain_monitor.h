@@ -36,6 +36,7 @@ class ChainMonitor : public Process<ChainMonitor, ChainReply, ConfirmTail, Tick,
   Chain chain_;
   std::vector<Time> heard_;  // The time of each server's last response.
   bool joined_ = false;      // The joining server has caught up.
+  SEEDBED_IDENTITY(4);
 };
 
 }  // namespace seedbed::replication

@@ -38,6 +38,7 @@ class AcknowledgedIsKept {
   bool strict_ = false;
   SharedLog<Entry> kept_;
   Epoch epoch_ = 0;  // The last epoch whose leader has been checked.
+  SEEDBED_IDENTITY(3);
 };
 
 /// The entries that a follower has confirmed match its leader's log.
@@ -50,6 +51,7 @@ class FollowersFollow {
 
  private:
   PerNode<Position> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// A server that has seen a new epoch rejects older leaders.
@@ -69,6 +71,7 @@ class EpochsKept {
     Position confirmed;
   };
   PerNode<Seen> seen_;
+  SEEDBED_IDENTITY(1);
 };
 
 /// A chain server's log is a prefix of its predecessor's: the paper's Update Propagation Invariant.
@@ -83,6 +86,7 @@ class ChainOrder {
 
  private:
   PerNode<Position> seen_;  // Each log has been compared up to this position.
+  SEEDBED_IDENTITY(1);
 };
 
 /// At the end, every server has all writes that the leader has acknowledged.

@@ -58,6 +58,7 @@ class Monitor : public Process<Monitor, Alive, Tick, kv::Request> {
   std::vector<Time> heard_;            // The time of each server's last response.
   std::map<NodeId, Position> offers_;  // The log positions reported in a failover.
   Excused excused_;
+  SEEDBED_IDENTITY(7);
 };
 
 }  // namespace seedbed::replication

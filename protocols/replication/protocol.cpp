@@ -40,72 +40,6 @@ constexpr std::string_view kChainPaper =
     "van Renesse and Schneider 2004, Chain Replication for Supporting High Throughput and "
     "Availability";
 
-constexpr std::array kInvariants = {
-    InvariantInfo{AcknowledgedIsKept::kName,
-                  "an acknowledged write is in the log of every later leader", kNoach},
-    InvariantInfo{FollowersFollow::kName,
-                  "the entries that a follower has confirmed match its leader's log", kNoach},
-    InvariantInfo{EpochsKept::kName, "a server that has seen a new epoch rejects older leaders",
-                  kNoach},
-    InvariantInfo{ChainOrder::kName,
-                  "the log of a chain server is a prefix of its predecessor's log", kChainPaper},
-    InvariantInfo{
-        ReplicasAgree::kName,
-        "at the end of the run, every server stores all writes that the leader has acknowledged",
-        "Vogels 2009, Eventually Consistent", true},
-    InvariantInfo{BeliefsAreTrue::kName,
-                  "the state that a leader, a follower or the monitor records about its own disk "
-                  "and the other servers is accurate",
-                  kNoach, false, InvariantKind::kRule},
-    InvariantInfo{CaughtUp::kName,
-                  "at the end of the run, all live servers follow one leader, have replicated its "
-                  "log, and are in sync",
-                  kNoach, true, InvariantKind::kLiveness},
-    InvariantInfo{ChainKeepsCommits::kName,
-                  "every entry that a chain server has committed is on the disk of every member",
-                  kChainPaper, false, InvariantKind::kRule},
-    InvariantInfo{
-        ChainIsWhole::kName,
-        "at the end of the run, every live server is in the chain and has committed the head's log",
-        kChainPaper, true, InvariantKind::kLiveness},
-};
-constexpr std::array kWatches = {
-    &make_watch<Monitor, BeliefsAreTrue>,
-    &make_watch<Server, AcknowledgedIsKept, FollowersFollow, EpochsKept, ReplicasAgree,
-                BeliefsAreTrue, CaughtUp>,
-    &make_watch<ChainServer, ChainOrder, ChainKeepsCommits, ChainIsWhole>};
-
-constexpr std::array kMutants = {
-    MutantInfo{"answers-first", "acknowledges a write that only the leader has stored",
-               AcknowledgedIsKept::kName, kMake<AnswersFirst>, "Written"},
-    MutantInfo{"promotes-the-first", "promotes the first server that responds to the monitor",
-               AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheFirst>, "Tick"},
-    MutantInfo{"promotes-the-shortest", "promotes the server with the shortest log",
-               AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheShortest>, "Alive"},
-    MutantInfo{"promotes-the-excused", "promotes a server that is not in the in-sync set",
-               AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheExcused>, "Alive"},
-    MutantInfo{"keeps-its-tail", "a former leader retains its unreplicated entries",
-               FollowersFollow::kName, kMake<KeepsItsTail>, "Ship"},
-    MutantInfo{"follows-old-leaders", "accepts entries from a leader that has been replaced",
-               EpochsKept::kName, kMake<FollowsOldLeaders>, "Ship"},
-    MutantInfo{"leaves-who-lags", "does not resend the entries that a follower has missed",
-               ReplicasAgree::kName, kMake<LeavesWhoLags>, "Have"},
-    MutantInfo{"reads-alone", "a leader serves reads without confirming its leadership",
-               "linearizable", kMake<ReadsAlone>, "Request"},
-    MutantInfo{"forgets-what-it-sent", "does not resend entries to a new successor",
-               ChainOrder::kName, kMakeChained<ForgetsWhatItSent>, "Has"},
-    MutantInfo{"stays-the-tail", "a tail serves reads without confirming that it is still the tail",
-               "linearizable", kMakeChained<StaysTheTail>, "Request"},
-    MutantInfo{"ignores-acks", "a chain server ignores its successor's acknowledgements",
-               ChainIsWhole::kName, kMakeChained<IgnoresAcks>, "Ack"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"leaders", "number of leaders or chain configurations that the monitor chose"},
-    MetricInfo{"given_up",
-               "number of writes that servers discarded because a new leader lacked them"},
-};
-
 constexpr std::array kMeasures = {
     measure<WriteOutage>("writes_again",
                          "time from the detection of a failure until the next leader can "
@@ -241,21 +175,12 @@ std::string_view promises(std::span<const Value> values) {
   return "";
 }
 
-/// Faults that destroy synced data, and the loss of an arbitrary server, because the monitor is a
-/// single node. swarm.yaml kills the servers whose loss each variant tolerates.
-constexpr const FaultInfo* kBeyondItsModel[] = {
-    &faults::kWipe,  &faults::kSyncLies, &faults::kLoseTail, &faults::kKill,
-    &faults::kLeave, &faults::kBitRot,   &faults::kMisdirect};
-
 std::string loses_writes(std::span<const Value> values, const World&) {
   const auto p = bind_parameters<Parameters>(values);
   return keeps_acknowledged(p) ? "" : "these settings may promote a follower that is behind";
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "replication",
     .title = "Leader-follower and chain replication",
     .paper =
@@ -268,14 +193,8 @@ constinit const Protocol kProtocol = {
     .workload = "kv",
     .min_nodes = 3,
     .max_nodes = 64,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants,
-    .watches = kWatches,
-    .mutants = kMutants,
-    .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
@@ -287,5 +206,70 @@ constinit const Protocol kProtocol = {
     .node_classes = kClasses,
     .promise = {.loses_writes = loses_writes},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        // Faults that destroy synced data, and the loss of an arbitrary server, because the monitor
+        // is a single node. swarm.yaml kills the servers whose loss each variant tolerates.
+        .exclude(faults::kDataLoss)
+        .exclude(faults::kServerLoss)
+        .invariants(
+            Invariant<AcknowledgedIsKept>{
+                "an acknowledged write is in the log of every later leader", kNoach},
+            Invariant<FollowersFollow>{
+                "the entries that a follower has confirmed match its leader's log", kNoach},
+            Invariant<EpochsKept>{"a server that has seen a new epoch rejects older leaders",
+                                  kNoach})
+        .invariants<ChainServer>(Invariant<ChainOrder>{
+            "the log of a chain server is a prefix of its predecessor's log", kChainPaper})
+        .invariants(
+            Invariant<ReplicasAgree>{"at the end of the run, every server stores all writes that "
+                                     "the leader has acknowledged",
+                                     "Vogels 2009, Eventually Consistent", true},
+            rule<BeliefsAreTrue>("the state that a leader, a follower or the monitor records about "
+                                 "its own disk and the other servers is accurate",
+                                 kNoach),
+            Invariant<CaughtUp>{"at the end of the run, all live servers follow one leader, have "
+                                "replicated its log, and are in sync",
+                                kNoach, true, InvariantKind::kLiveness})
+        .invariants<ChainServer>(
+            rule<ChainKeepsCommits>(
+                "every entry that a chain server has committed is on the disk of every member",
+                kChainPaper),
+            Invariant<ChainIsWhole>{"at the end of the run, every live server is in the chain and "
+                                    "has committed the head's log",
+                                    kChainPaper, true, InvariantKind::kLiveness})
+        .watch<Monitor, BeliefsAreTrue>()
+        .mutant({"answers-first", "acknowledges a write that only the leader has stored",
+                 AcknowledgedIsKept::kName, kMake<AnswersFirst>, "Written"})
+        .mutant({"promotes-the-first", "promotes the first server that responds to the monitor",
+                 AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheFirst>, "Tick"})
+        .mutant({"promotes-the-shortest", "promotes the server with the shortest log",
+                 AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheShortest>, "Alive"})
+        .mutant({"promotes-the-excused", "promotes a server that is not in the in-sync set",
+                 AcknowledgedIsKept::kName, kMakeMonitor<PromotesTheExcused>, "Alive"})
+        .mutant({"keeps-its-tail", "a former leader retains its unreplicated entries",
+                 FollowersFollow::kName, kMake<KeepsItsTail>, "Ship"})
+        .mutant({"follows-old-leaders", "accepts entries from a leader that has been replaced",
+                 EpochsKept::kName, kMake<FollowsOldLeaders>, "Ship"})
+        .mutant({"leaves-who-lags", "does not resend the entries that a follower has missed",
+                 ReplicasAgree::kName, kMake<LeavesWhoLags>, "Have"})
+        .mutant({"reads-alone", "a leader serves reads without confirming its leadership",
+                 "linearizable", kMake<ReadsAlone>, "Request"})
+        .mutant({"forgets-what-it-sent", "does not resend entries to a new successor",
+                 ChainOrder::kName, kMakeChained<ForgetsWhatItSent>, "Has"})
+        .mutant({"stays-the-tail",
+                 "a tail serves reads without confirming that it is still the tail", "linearizable",
+                 kMakeChained<StaysTheTail>, "Request"})
+        .mutant({"ignores-acks", "a chain server ignores its successor's acknowledgements",
+                 ChainIsWhole::kName, kMakeChained<IgnoresAcks>, "Ack"})
+        .metric("leaders", "number of leaders or chain configurations that the monitor chose")
+        .metric("given_up",
+                "number of writes that servers discarded because a new leader lacked them");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::replication

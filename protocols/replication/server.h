@@ -163,6 +163,7 @@ class Server : public Process<Server, Beat, Ship, ShipReply, Forward, ReadIndex,
   std::uint64_t beats_ = 0;
   std::optional<Time> waits_since_;  // When it began to wait for its followers.
   bool alone_ = false;
+  SEEDBED_IDENTITY(24);
 };
 
 }  // namespace seedbed::replication

@@ -42,42 +42,18 @@ struct RetryPolicy {
   Duration timeout;
   std::uint32_t retries;
   Range<Duration> backoff;
-  Probability jitter;
 
   RetryPolicy(const Server& s, StepNumber step)
       : timeout(s.parameters().step_timeout),
         retries(s.parameters().retries),
-        backoff(s.parameters().backoff),
-        jitter(s.parameters().jitter) {
+        backoff(s.parameters().backoff) {
     if (step == kNoStep) return;
     const workflow::Step& own = s.workflow()[step];
     timeout = own.timeout.value_or(timeout);
     retries = own.retries.value_or(retries);
     backoff = own.backoff.value_or(backoff);
   }
-
-  /// The minimum and maximum backoff after this number of retries.
-  Range<Duration> pause(std::uint32_t tries) const {
-    const Int128 doubled = Int128{backoff.min.count()} << std::min(tries, 62U);
-    const Int128 longest = std::min(doubled, Int128{backoff.max.count()});
-    const Int128 shortest = longest - longest * jitter.ppb / Probability::kOne;
-    return {Duration(static_cast<std::int64_t>(shortest)),
-            Duration(static_cast<std::int64_t>(longest))};
-  }
 };
-
-/// Whether the last handler set the timer to a delay in this range.
-inline bool is_set_to(const World& world, NodeId n, TimerId timer, Range<Duration> delay) {
-  const auto due = world.timer_due(n, timer);
-  const NodeClock& clock = world.clock(n);
-  return due && clock.due(world.now(), delay.min) <= *due &&
-         *due <= clock.due(world.now(), delay.max);
-}
-
-/// Fault points may drop a first message or an answer, refuse a step, or abort a saga.
-inline bool has_fault_points(const World& world) {
-  return static_cast<bool>(world.config().fault_points.chance);
-}
 
 /// Whether the last handler sent a message of this type for which `matches` holds.
 template <class Message>

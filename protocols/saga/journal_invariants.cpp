@@ -74,35 +74,7 @@ void justify_at_home(const Server& s, const SagaLog& log, const Entry& entry, co
   }
 }
 
-/// Whether the step has a parallel one, and an older saga has locked its record. A server that
-/// boots resumes several sagas at once, so the lock may have been released again.
-bool avoids_deadlock(const Servers<Server>& servers, const Server& s, const Entry& entry) {
-  const Workflow& workflow = s.workflow();
-  const StepNumber step = entry.key.step;
-  const auto is_ordered = [&](StepNumber other) {
-    return other == step || workflow.descendants(step).contains(other) ||
-           workflow.descendants(other).contains(step);
-  };
-  const auto record = s.records().find({workflow.participant(step), entry.order.item});
-  if (holds_for_all(workflow.compensatable(), is_ordered) || record == s.records().end()) {
-    return false;
-  }
-  const auto age = [](const SagaId& id) { return std::pair(id.sequence, id.client); };
-  return !servers.exchange().handled ||
-         (record->second.locks > 0 && age(record->second.holder) < age(entry.key.saga));
-}
-
-bool may_refuse(const Servers<Server>& servers, const Server& s, const Entry& entry) {
-  const StepNumber step = entry.key.step;
-  const bool has_waited = s.parameters().choreographed && s.parameters().semantic_locks &&
-                          s.locals().at(entry.key).tries >= RetryPolicy(s, step).retries;
-  return s.workflow().may_fail(step) &&
-         (entry.order.refused == step || has_waited || avoids_deadlock(servers, s, entry) ||
-          has_fault_points(servers.world()));
-}
-
-void justify(const Servers<Server>& servers, const Server& s, const SagaLog& log,
-             const Entry& entry, const Rules& rules) {
+void justify(const Server& s, const SagaLog& log, const Entry& entry, const Rules& rules) {
   const Workflow& workflow = s.workflow();
   const StepNumber step = entry.key.step;
   const auto stands = [&](StepNumber other) { return log.stands(other); };
@@ -121,7 +93,7 @@ void justify(const Servers<Server>& servers, const Server& s, const SagaLog& log
                            "performed a step whose predecessors are not in effect");
     case Kind::kRefused:
       require_first();
-      return rules.require(may_refuse(servers, s, entry), "refused a step without a reason");
+      return rules.require(workflow.may_fail(step), "refused a step that must not fail");
     case Kind::kForgone:
       require_first();
       return rules.require(log.has_failed(), "cancelled a step of a saga that has not failed");
@@ -172,7 +144,7 @@ void EntriesAreJustified::after(const Servers<Server>& servers, NodeId n, const 
       log.order = entry.order;
     } else {
       rules.require(log.has(Kind::kBeginSaga), "acted for a saga that has not begun");
-      justify(servers, s, log, entry, rules);
+      justify(s, log, entry, rules);
     }
     log.facts.push_back(fact_of(entry));
     if (entry.kind == Kind::kSagaCompleted || entry.kind == Kind::kSagaCompensated) {

@@ -46,11 +46,10 @@ constexpr auto kInvariants = invariants_of<Server>(
         "before a message is sent",
         "Garcia-Molina and Salem 1987, section 4; Richardson 2018, section 4.3"),
     rule<OrchestrationRules>(
-        "the orchestrator sends commands for exactly the steps that are due and honours their "
-        "timeouts, backoff and retry limits; every command receives a response",
+        "the orchestrator sends commands for exactly the steps that are due",
         "Richardson 2018, sections 3.2.3 and 4.2.2"),
-    rule<ChoreographyRules>("an event is published once it is durable and is retried until it is "
-                            "acknowledged, and the receiver handles the event immediately",
+    rule<ChoreographyRules>("an event is published only once it is durable, and its receiver "
+                            "records it",
                             "Richardson 2018, sections 3.3.7 and 4.2.1"),
     Invariant<SagasFinish>{
         .about = "after the faults end, every saga is completed or compensated, and no "

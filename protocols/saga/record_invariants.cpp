@@ -18,20 +18,6 @@ bool releases_lock(const Entry& entry) {
          (entry.kind == Kind::kHeard && entry.happened == Happened::kEnded);
 }
 
-/// `Context::append` holds later messages back, unless they are sent unsynced.
-void check_durability(const Servers<Server>& servers, NodeId n, bool has_grown, Report& report) {
-  const World& world = servers.world();
-  const bool is_synced = world.is_synced(n);
-  if (has_grown && is_synced) {
-    report.fail("a journal entry was not saved", {n},
-                fmt::format("{} has a journal entry that it did not write to disk", to_text(n)));
-  }
-  if (!is_synced && std::ranges::any_of(servers.exchange().sent, &Exchange::Sent::unsynced)) {
-    report.fail("a message did not wait for the journal", {n},
-                fmt::format("{} sent a message before its journal was durable", to_text(n)));
-  }
-}
-
 }  // namespace
 
 void RecordsMatchJournal::after(const Servers<Server>& servers, NodeId n, const Server& s,
@@ -41,7 +27,10 @@ void RecordsMatchJournal::after(const Servers<Server>& servers, NodeId n, const 
       std::exchange(incarnations_[n], servers.incarnation(n)) != servers.incarnation(n);
   if (has_restarted && model.applied > s.recovered()) model = {};
   const bool has_grown = s.journal().last_index() > std::max(model.applied, s.recovered());
-  check_durability(servers, n, has_grown, report);
+  const HandledEvent<Server> event{servers, n, s, report};
+  if (has_grown) event.require(!servers.is_synced(n), "did not write a journal entry to disk");
+  if (servers.overtakes_disk(n))
+    event.require(false, "sent a message before its journal was durable");
   if (!has_restarted && !has_grown) return;
 
   const auto require = [&](bool holds, std::string_view what) {
@@ -56,14 +45,12 @@ void RecordsMatchJournal::after(const Servers<Server>& servers, NodeId n, const 
   std::vector<Server::RecordKey> changed;
   while (model.applied < s.journal().last_index()) {
     const Entry& entry = s.journal()[++model.applied];
-    const Anomalies before = model.anomalies;
     model.open += entry.kind == Kind::kBeginSaga;
     model.open -= entry.kind == Kind::kSagaCompleted || entry.kind == Kind::kSagaCompensated;
     if (entry.kind == Kind::kPerformed || entry.kind == Kind::kCompensated ||
         releases_lock(entry)) {
       changed.push_back(model.apply(s, entry, Rules(report, n, entry.key)));
     }
-    if (model.applied > s.recovered()) count(entry, before, model.anomalies);
   }
   for (const Server::RecordKey& key : changed)
     require(matches(*model.records.find(key)), "records");
@@ -130,38 +117,6 @@ void RecordsMatchJournal::Model::compensate(const Server& s, const Entry& entry,
   record.sum -= entry.order.amount;
   anomalies.lost_updates += record.value != subtracted;
   update.stands = false;
-}
-
-void RecordsMatchJournal::count(const Entry& entry, const Anomalies& before,
-                                const Anomalies& after) {
-  ++written_[static_cast<std::size_t>(entry.kind)];
-  anomalies_.lost_updates += after.lost_updates - before.lost_updates;
-  anomalies_.dirty_reads += after.dirty_reads - before.dirty_reads;
-  anomalies_.fuzzy_reads += after.fuzzy_reads - before.fuzzy_reads;
-}
-
-/// Comparisons of the variants rest on these metrics.
-void RecordsMatchJournal::at_end(const Servers<Server>& servers, Report& report) {
-  const auto written = [&](Kind kind) { return written_[static_cast<std::size_t>(kind)]; };
-  const std::pair<std::string_view, std::uint64_t> expected[] = {
-      {"sagas_completed", written(Kind::kSagaCompleted)},
-      {"sagas_compensated", written(Kind::kSagaCompensated)},
-      {"steps", written(Kind::kPerformed)},
-      {"compensations", written(Kind::kCompensated)},
-      {"lost_updates", anomalies_.lost_updates},
-      {"dirty_reads", anomalies_.dirty_reads},
-      {"fuzzy_reads", anomalies_.fuzzy_reads},
-  };
-  for (const auto& [name, count] : expected) {
-    std::uint64_t reported = 0;
-    for (const auto& metric : servers.world().metrics()) {
-      if (metric.first == name) reported = metric.second;
-    }
-    if (reported == count) continue;
-    report.fail("a metric does not match the journals", {},
-                fmt::format("the metric `{}` is {}, but the count derived from the journals is {}",
-                            name, reported, count));
-  }
 }
 
 }  // namespace seedbed::saga

@@ -2,7 +2,6 @@
 // journal_, record_, orchestrator_, choreography_ and liveness_invariants.cpp.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <string_view>
@@ -10,6 +9,7 @@
 
 #include "protocols/saga/invariant_tools.h"
 #include "protocols/saga/server.h"
+#include "sim/check/handled_event.h"
 #include "sim/check/per_node.h"
 
 namespace seedbed::saga {
@@ -62,7 +62,6 @@ class RecordsMatchJournal {
   static constexpr std::string_view kVacuousIf = "no step took effect";
   static constexpr bool kSeesMessages = true;
   void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
-  void at_end(const Servers<Server>& servers, Report& report);
 
  private:
   struct Update {
@@ -91,54 +90,29 @@ class RecordsMatchJournal {
     void perform(const Server& s, const Entry& entry, Record& record, const Rules& rules);
     void compensate(const Server& s, const Entry& entry, Record& record, Update& update);
   };
-  void count(const Entry& entry, const Anomalies& before, const Anomalies& after);
 
   PerNode<Model> models_;
   PerNode<std::uint32_t> incarnations_;
-  // As in the metrics, these totals include entries that were lost in a crash.
-  std::array<std::uint64_t, static_cast<std::size_t>(Kind::kAcked) + 1> written_{};  // By kind.
-  Anomalies anomalies_;
 };
 
-/// Variant `orchestrated`: the commands of a home, their timers, and their answers.
+/// Variant `orchestrated`: a home sends commands for exactly the steps that are due.
 class OrchestrationRules {
  public:
   static constexpr std::string_view kName = "orchestration_rules";
   static constexpr std::string_view kVacuousIf = "no orchestrated saga began";
   static constexpr bool kSeesMessages = true;
   bool concerned(NodeId, const Server& s) { return !s.parameters().choreographed; }
-  void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
-
- private:
-  /// A saga before the last event. Only sagas with unanswered commands have one.
-  struct Before {
-    Stage stage = Stage::kForward;
-    std::vector<Saga::Asked> asked;
-  };
-  void check(const Servers<Server>& servers, NodeId n, const SagaId& id, const Saga& saga,
-             Report& report);
-
-  PerNode<std::map<SagaId, Before>> before_;
-  PerNode<std::uint32_t> incarnations_;
+  static void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
 };
 
-/// Variant `choreographed`: the outbox, and the reactions to events.
+/// Variant `choreographed`: an event is durable at its sender, and recorded by its receiver.
 class ChoreographyRules {
  public:
   static constexpr std::string_view kName = "choreography_rules";
   static constexpr std::string_view kVacuousIf = "no choreographed saga began";
   static constexpr bool kSeesMessages = true;
   bool concerned(NodeId, const Server& s) { return s.parameters().choreographed; }
-  void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
-
- private:
-  /// How far the node has been checked since its last start.
-  struct Seen {
-    std::uint32_t incarnation = 0;
-    std::uint64_t entries = 0;
-    std::uint64_t newest_event = 0;
-  };
-  PerNode<Seen> seen_;
+  static void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
 };
 
 /// Unlike `no_orphan`, this invariant also fails for a saga that a node is still processing.

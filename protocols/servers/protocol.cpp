@@ -1,4 +1,4 @@
-#include "sim/protocol/protocol.h"
+#include "sim/protocol/builder.h"
 
 #include <fmt/format.h>
 
@@ -22,12 +22,6 @@ constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kMisdirect, &detail::kCorruptFile, &detail::kTruncateFile};
 /// TCP provides the order.
 constexpr std::string_view kWeatherBeyond[] = {"network.order"};
-
-constexpr MetricInfo kMetrics[] = {
-    {"server_exits", "times that a server exited by itself and was started again"},
-    {"adapter_restarts", "times that an adapter was killed because it did not respond in time"},
-    {"retransmissions", "TCP segments that were sent again"},
-};
 
 constexpr TopicInfo kTopics[] = {
     {"real-servers", "unmodified servers, TCP, UDP, sockets, client adapters, pcap, Wireshark", "",
@@ -199,9 +193,7 @@ std::vector<ServerStatus> status(const World& world) {
 
 constexpr NetworkServers kNetworkServers = {make_adapter, warmup, knows_role, idle, status};
 
-}  // namespace
-
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "servers",
     .title = "Real network servers as nodes",
     .paper = "Kingsbury, Jepsen: jepsen.io",
@@ -215,21 +207,28 @@ constinit const Protocol kProtocol = {
     .workload =
         "broadcast, commands, counter, echo, kv, lock, log, queue, set, txn, unique-ids, watch",
     .max_nodes = kMostMachines,
-    .parameters = kParametersOf<Parameters>,
     .roles = kRoles,
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kWeatherBeyond,
-    .metrics = kMetrics,
     .validate = validate,
     .recovery = recovery,
-    .make = make_process<Server, Parameters>,
     .deploy = deploy,
     .topics = kTopics,
     .real_programs = true,
     .notes = notes,
     .needs_every_server = true,
-    .network_servers = &kNetworkServers,
-    .gaps = gaps,
+    .hooks = {.network_servers = &kNetworkServers, .gaps = gaps},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        .metric("server_exits", "times that a server exited by itself and was started again")
+        .metric("adapter_restarts",
+                "times that an adapter was killed because it did not respond in time")
+        .metric("retransmissions", "TCP segments that were sent again");
+
+}  // namespace
+
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::servers

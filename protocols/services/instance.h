@@ -209,7 +209,7 @@ class Instance : public Process<Instance, Call, Answer, Worked, TimedOut, Retry,
 
  private:
   friend class AllAnswered;
-  friend class InstanceModel;
+  friend class CallsFollowPolicy;
   template <class Open>
   static const Open* find(const OpenOperations<Open>& all, std::uint64_t number) {
     return const_cast<OpenOperations<Open>&>(all).find(number);

@@ -19,85 +19,6 @@ namespace seedbed::services {
 
 namespace {
 
-constexpr auto kInvariants = invariants_of<Instance>(
-    Invariant<OwnAnswers>{"a response belongs to the request that made the call",
-                          "OpenAI 2023, March 20 ChatGPT outage: what happened"},
-    Invariant<EffectOnce>{"a write takes effect at most once per call path",
-                          "RFC 9110, section 9.2.2: idempotent methods"},
-    Invariant<InTime>{"no request is started after its deadline",
-                      "Beyer et al. 2016, Site Reliability Engineering, chapter 22: deadlines"},
-    Invariant<ValidToken>{"no request with a missing or expired token is accepted",
-                          "RFC 6750, section 3.1: invalid_token"},
-    Invariant<WithinLimit>{
-        "in any interval of t seconds, at most burst + limit * t requests from one "
-        "client are admitted",
-        "RFC 2215, the token bucket"},
-    Invariant<OneTrial>{"a half-open circuit breaker allows only its trial calls (default: one)",
-                        "Nygard 2007, Release It!, section 5.2"},
-    Invariant<OwnPool>{"the number of calls in flight to a service never exceeds the pool size",
-                       "Nygard 2007, Release It!, section 5.3: bulkheads"},
-    Invariant<SomeAreLeft>{
-        "the number of ejected instances never exceeds the maximum (default: 10% of the "
-        "instances, or one instance)",
-        "Envoy, outlier detection: max_ejection_percent"},
-    Invariant<AsManyAsWanted>{
-        "the autoscaler stops no instance that was needed in the last five minutes",
-        "Kubernetes, HorizontalPodAutoscaler: stabilization window"},
-    rule<CallsFollowPolicy>("an instance rejects, calls, retries and responds exactly as its "
-                            "queue, pools, circuit breakers, deadlines and retry policy specify",
-                            "Nygard 2007, Release It!, chapter 5"),
-    liveness<AllAnswered>("at the end of the run, no instance has a pending request, a busy "
-                          "worker, or a pool slot in use",
-                          "Nygard 2007, Release It!, chapter 4: blocked threads"));
-
-constexpr std::array kMutants = {
-    MutantInfo{
-        "keeps-cancelled-connections",
-        "reuses the connection of a call that timed out, and accepts that call's late response",
-        OwnAnswers::kName, kMake<KeepsCancelledConnections>, "CallAnswer"},
-    MutantInfo{"retries-writes", "retries a write with an unknown outcome and no idempotency key",
-               EffectOnce::kName, kMake<RetriesWrites>, "TimedOut"},
-    MutantInfo{"forgets-deadlines", "processes requests after their deadline", InTime::kName,
-               kMake<ForgetsDeadlines>, "Worked"},
-    MutantInfo{"remembers-tokens", "stops checking a client's tokens after the first valid token",
-               ValidToken::kName, kMake<RemembersTokens>, "Call"},
-    MutantInfo{"counts-by-the-window",
-               "limits the rate with a fixed window instead of a token bucket", WithinLimit::kName,
-               kMake<CountsByTheWindow>, "Call"},
-    MutantInfo{"half-opens-for-all", "allows every call while the circuit breaker is half-open",
-               OneTrial::kName, kMake<HalfOpensForAll>, "Worked"},
-    MutantInfo{"leaks-pool", "leaks the pool slot of each call that the circuit breaker rejects",
-               CallsFollowPolicy::kName, kMake<LeaksPool>, "Worked"},
-    MutantInfo{"one-pool-for-all", "shares one pool among all called services", OwnPool::kName,
-               kMake<OnePoolForAll>, "Worked"},
-    MutantInfo{"ejects-everybody", "ejects every failing instance, ignoring the maximum",
-               SomeAreLeft::kName, kMake<EjectsEverybody>, "TimedOut"},
-    MutantInfo{"scales-down-at-once", "stops instances as soon as the load drops",
-               AsManyAsWanted::kName, kMake<ScalesDownAtOnce>, "Rescale"},
-    MutantInfo{"new-key-per-attempt", "generates a new idempotency key for each retry",
-               EffectOnce::kName, kMake<NewKeyPerAttempt>, "Retry"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"timeouts", "attempts that timed out"},
-    MetricInfo{"retries", "retries of failed calls"},
-    MetricInfo{"over_budget", "retries that the retry budget prevented"},
-    MetricInfo{"hedges", "hedged attempts"},
-    MetricInfo{"late_answers", "responses that arrived after their attempt had timed out"},
-    MetricInfo{"short_circuits", "calls rejected by a circuit breaker"},
-    MetricInfo{"pool_full", "calls rejected because their pool was exhausted"},
-    MetricInfo{"overloaded", "requests rejected because the queue was full"},
-    MetricInfo{"without_token", "requests without a valid token"},
-    MetricInfo{"limited", "requests above their client's rate limit"},
-    MetricInfo{"given_up", "queued requests that were dropped after their deadline"},
-    MetricInfo{"ejections", "ejections of an instance by one of its callers"},
-    MetricInfo{"no_healthy_upstream", "calls that found all instances of a service ejected"},
-    MetricInfo{"writes_lost",
-               "acknowledged writes that some service, such as an optional one, never applied"},
-    MetricInfo{"writes_duplicated",
-               "writes that a service applied more than once, whether acknowledged or not"},
-};
-
 constexpr std::array kMeasures = {
     measure<OfSpread<busiest>>("busiest_instance",
                                "ratio of the busiest instance's load to the mean load",
@@ -337,10 +258,7 @@ constexpr std::array kTopics = {
 constexpr std::string_view kExcludedNetworkConditions[] = {"network.duplicate"};
 constexpr const FaultInfo* kExcludedFaults[] = {&faults::kDuplicate};
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "services",
     .title = "Calls between services",
     .paper =
@@ -351,24 +269,108 @@ constinit const Protocol kProtocol = {
         "failures: timeouts, retry budgets, idempotency keys, circuit breakers, outlier ejection, "
         "bulkheads, load balancing, rate limits, bounded queues, hedged requests and autoscaling.",
     .workload = "calls",
-    .parameters = kParametersOf<Parameters>,
     .roles = kRoles,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
     .beyond_its_model = kExcludedFaults,
     .weather_beyond_its_model = kExcludedNetworkConditions,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .recovery = recovery,
-    .make = kMake<Instance>,
     .deploy = deploy,
     .topics = kTopics,
     .cannot_recover = cannot_recover,
-    .meter = make_meter,
-    .recovery_under = recovery_under,
     .promise = {.sheds_load = true},
+    .hooks = {.meter = make_meter,
+              .recovery_under = recovery_under,
+              .not_explorable =
+                  "its results depend on CPU time and deadlines, and no time passes in the search"},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Instance>(kDescription)
+        .invariants(
+            Invariant<OwnAnswers>{"a response belongs to the request that made the call",
+                                  "OpenAI 2023, March 20 ChatGPT outage: what happened"},
+            Invariant<EffectOnce>{"a write takes effect at most once per call path",
+                                  "RFC 9110, section 9.2.2: idempotent methods"},
+            Invariant<InTime>{
+                "no request is started after its deadline",
+                "Beyer et al. 2016, Site Reliability Engineering, chapter 22: deadlines"},
+            Invariant<ValidToken>{"no request with a missing or expired token is accepted",
+                                  "RFC 6750, section 3.1: invalid_token"},
+            Invariant<WithinLimit>{"in any interval of t seconds, at most burst + limit * t "
+                                   "requests from one client are admitted",
+                                   "RFC 2215, the token bucket"},
+            Invariant<OneTrial>{
+                "a half-open circuit breaker allows only its trial calls (default: one)",
+                "Nygard 2007, Release It!, section 5.2"},
+            Invariant<OwnPool>{
+                "the number of calls in flight to a service never exceeds the pool size",
+                "Nygard 2007, Release It!, section 5.3: bulkheads"},
+            Invariant<SomeAreLeft>{"the number of ejected instances never exceeds the maximum "
+                                   "(default: 10% of the instances, or one instance)",
+                                   "Envoy, outlier detection: max_ejection_percent"},
+            Invariant<AsManyAsWanted>{
+                "the autoscaler stops no instance that was needed in the last five minutes",
+                "Kubernetes, HorizontalPodAutoscaler: stabilization window"},
+            rule<CallsFollowPolicy>("an instance stays within its limits on queues, timeouts and "
+                                    "retries, and its pools count exactly the calls in flight",
+                                    "Nygard 2007, Release It!, chapter 5"),
+            liveness<AllAnswered>("at the end of the run, no instance has a pending request, a "
+                                  "busy worker, or a pool slot in use",
+                                  "Nygard 2007, Release It!, chapter 4: blocked threads"))
+        .mutant<KeepsCancelledConnections>(
+            "keeps-cancelled-connections",
+            "reuses the connection of a call that timed out, and accepts that call's late response",
+            OwnAnswers::kName, "CallAnswer")
+        .mutant<RetriesWrites>("retries-writes",
+                               "retries a write with an unknown outcome and no idempotency key",
+                               EffectOnce::kName, "TimedOut")
+        .mutant<ForgetsDeadlines>("forgets-deadlines", "processes requests after their deadline",
+                                  InTime::kName, "Worked")
+        .mutant<RemembersTokens>("remembers-tokens",
+                                 "stops checking a client's tokens after the first valid token",
+                                 ValidToken::kName, "Call")
+        .mutant<CountsByTheWindow>("counts-by-the-window",
+                                   "limits the rate with a fixed window instead of a token bucket",
+                                   WithinLimit::kName, "Call")
+        .mutant<HalfOpensForAll>("half-opens-for-all",
+                                 "allows every call while the circuit breaker is half-open",
+                                 OneTrial::kName, "Worked")
+        .mutant<LeaksPool>("leaks-pool",
+                           "leaks the pool slot of each call that the circuit breaker rejects",
+                           CallsFollowPolicy::kName, "Worked")
+        .mutant<OnePoolForAll>("one-pool-for-all", "shares one pool among all called services",
+                               OwnPool::kName, "Worked")
+        .mutant<EjectsEverybody>("ejects-everybody",
+                                 "ejects every failing instance, ignoring the maximum",
+                                 SomeAreLeft::kName, "TimedOut")
+        .mutant<ScalesDownAtOnce>("scales-down-at-once",
+                                  "stops instances as soon as the load drops",
+                                  AsManyAsWanted::kName, "Rescale")
+        .mutant<NewKeyPerAttempt>("new-key-per-attempt",
+                                  "generates a new idempotency key for each retry",
+                                  EffectOnce::kName, "Retry")
+        .metric("timeouts", "attempts that timed out")
+        .metric("retries", "retries of failed calls")
+        .metric("over_budget", "retries that the retry budget prevented")
+        .metric("hedges", "hedged attempts")
+        .metric("late_answers", "responses that arrived after their attempt had timed out")
+        .metric("short_circuits", "calls rejected by a circuit breaker")
+        .metric("pool_full", "calls rejected because their pool was exhausted")
+        .metric("overloaded", "requests rejected because the queue was full")
+        .metric("without_token", "requests without a valid token")
+        .metric("limited", "requests above their client's rate limit")
+        .metric("given_up", "queued requests that were dropped after their deadline")
+        .metric("ejections", "ejections of an instance by one of its callers")
+        .metric("no_healthy_upstream", "calls that found all instances of a service ejected")
+        .metric("writes_lost",
+                "acknowledged writes that some service, such as an optional one, never applied")
+        .metric("writes_duplicated",
+                "writes that a service applied more than once, whether acknowledged or not");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::services

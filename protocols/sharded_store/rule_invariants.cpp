@@ -31,8 +31,7 @@ void MemoryMatchesDisk::after(const Servers<Server>& servers, NodeId n, const Se
   State& state = states_[n];
   const Epoch epoch = s.configuration().epoch;
   const Recovered disk = servers.world().durable(n);
-  if (!servers.world().is_synced(n) &&
-      std::ranges::any_of(servers.exchange().sent, &Exchange::Sent::unsynced)) {
+  if (servers.overtakes_disk(n)) {
     report.fail("a message does not wait for the disk", {n},
                 fmt::format("{} sent a message before its writes were synced", to_text(n)));
   }

@@ -17,41 +17,6 @@ constexpr std::string_view kMacCarthaigh = "MacCarthaigh 2018, Shuffle Sharding"
 constexpr std::string_view kKleppmann =
     "Kleppmann 2017, Designing Data-Intensive Applications, chapter 6";
 
-constexpr auto kInvariants = invariants_of<Server>(
-    Invariant<OwnRows>{"no tenant receives another tenant's row", kKleppmann},
-    Invariant<FindsAll>{"a response contains every matching row that was acknowledged before the "
-                        "request, unless a global index lags",
-                        kKleppmann},
-    Invariant<IndexAgrees>{
-        "at the end of the run, a global index contains the current version of every row",
-        kKleppmann, true},
-    rule<RowsAreDurable>("an acknowledged row is on the disks of all its replicas, and a server "
-                         "retains every update that an index lacks",
-                         kKleppmann),
-    rule<AnswersMatch>("a response contains no duplicate rows, and only rows that match the query",
-                       kKleppmann),
-    Invariant<WorkFinishes>{
-        "after the faults end, every request whose rows have a live replica receives a "
-        "response, and no index retains a stale value",
-        kKleppmann, true, InvariantKind::kLiveness});
-
-constexpr std::array kMutants = {
-    MutantInfo{"forgets-the-tenant", "does not filter rows by tenant", OwnRows::kName,
-               kMake<ForgetsTheTenant>, "Worked"},
-    MutantInfo{"takes-the-part", "responds as soon as the first of several shards has responded",
-               FindsAll::kName, kMake<TakesThePart>, "Found"},
-    MutantInfo{"answers-from-memory", "acknowledges a row before it is durable", FindsAll::kName,
-               kMake<AnswersFromMemory>, "Worked"},
-    MutantInfo{"tells-once", "never retries an index update", IndexAgrees::kName, kMake<TellsOnce>,
-               "TellAgain"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{
-        "refused",
-        "number of subrequests dropped because their queueing delay would exceed `max_queue_time`"},
-};
-
 constexpr std::array kMeasures = {
     measure<PairsThatShare<Shares::kAll>>(
         "share_all", "fraction of pairs of tenants that share all their servers", kMacCarthaigh),
@@ -114,10 +79,7 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return world.disk.restart + (p.retry + p.patience) * 2;
 }
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "shared_tables",
     .title = "Multitenant tables",
     .paper =
@@ -128,20 +90,52 @@ constinit const Protocol kProtocol = {
         "and the kind of secondary index determine what a request costs, and which tenants an "
         "overload affects.",
     .workload = "tables",
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    // Replicas do not repair each other, so lost or corrupted data stays lost.
-    .beyond_its_model = faults::kDataLoss,
-    .metrics = kMetrics,
     .measures = kMeasures,
     .recovery = recovery,
-    .make = kMake<Server>,
     .topics = kTopics,
     .needs_every_server = true,
     .promise = {.sheds_load = true},
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        // Replicas do not repair each other, so lost or corrupted data stays lost.
+        .exclude(faults::kDataLoss)
+        .invariants(
+            Invariant<OwnRows>{"no tenant receives another tenant's row", kKleppmann},
+            Invariant<FindsAll>{"a response contains every matching row that was acknowledged "
+                                "before the request, unless a global index lags",
+                                kKleppmann},
+            Invariant<IndexAgrees>{
+                "at the end of the run, a global index contains the current version of every row",
+                kKleppmann, true},
+            rule<RowsAreDurable>("an acknowledged row is on the disks of all its replicas, and a "
+                                 "server retains every update that an index lacks",
+                                 kKleppmann),
+            rule<AnswersMatch>(
+                "a response contains no duplicate rows, and only rows that match the query",
+                kKleppmann),
+            Invariant<WorkFinishes>{
+                "after the faults end, every request whose rows have a live replica receives a "
+                "response, and no index retains a stale value",
+                kKleppmann, true, InvariantKind::kLiveness})
+        .mutant<ForgetsTheTenant>("forgets-the-tenant", "does not filter rows by tenant",
+                                  OwnRows::kName, "Worked")
+        .mutant<TakesThePart>("takes-the-part",
+                              "responds as soon as the first of several shards has responded",
+                              FindsAll::kName, "Found")
+        .mutant<AnswersFromMemory>("answers-from-memory", "acknowledges a row before it is durable",
+                                   FindsAll::kName, "Worked")
+        .mutant<TellsOnce>("tells-once", "never retries an index update", IndexAgrees::kName,
+                           "TellAgain")
+        .metric("refused",
+                "number of subrequests dropped because their queueing delay would exceed "
+                "`max_queue_time`");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::shared_tables

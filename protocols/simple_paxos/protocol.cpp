@@ -13,56 +13,13 @@ namespace seedbed::simple_paxos {
 
 namespace {
 
-constexpr auto kInvariants = invariants_of<Server>(
-    Invariant<Validity>{"only a value that was proposed is chosen", "Lamport 2001, section 2.1"},
-    Invariant<Agreement>{"only a single value is chosen", "Lamport 2001, section 2.1"},
-    Invariant<LearnedIsChosen>{"a value that a process has learned was accepted by a majority",
-                               "Lamport 2001, section 2.1"},
-    Invariant<PromisesKept>{"an acceptor keeps its promises, even after a crash",
-                            "Lamport 2001, sections 2.2 (P1a) and 2.5"},
-    Invariant<AllLearn>{
-        .about = "if a majority is up at the end, every live process has learned the value",
-        .source = "Lamport 2001, sections 2.1 and 2.4",
-        .at_end = true},
-    rule<MemoryMatchesDisk>("a process writes its state to stable storage before sending it, and "
-                            "restores it after a restart",
-                            "Lamport 2001, section 2.5"),
-    rule<ProposalsAreSafe>("a proposal has a unique number, the promises of a majority, and the "
-                           "value of the highest-numbered proposal that they report",
-                           "Lamport 2001, section 2.2 (P2c)"));
-
-constexpr std::array kMutants = {
-    MutantInfo{"forgets-promise", "responds without writing to stable storage", PromisesKept::kName,
-               kMake<ForgetsPromise>, "Propose"},
-    MutantInfo{"accepts-anything", "accepts proposals that it has promised not to accept",
-               PromisesKept::kName, kMake<AcceptsAnything>, "Accept"},
-    MutantInfo{"ignores-accepted", "proposes its own value and ignores accepted values",
-               Agreement::kName, kMake<IgnoresAccepted>, "Promise"},
-    MutantInfo{"last-reported",
-               "adopts the value in the last promise instead of the highest-numbered one",
-               Agreement::kName, kMake<LastReported>, "Promise"},
-    MutantInfo{"proposes-nothing", "proposes an empty value if none was accepted before",
-               Validity::kName, kMake<ProposesNothing>, "Promise"},
-    MutantInfo{"half-is-enough", "treats half of the acceptors as a majority",
-               LearnedIsChosen::kName, kMake<HalfIsEnough>, "Promise"},
-    MutantInfo{"tries-once", "issues one proposal and never retries", AllLearn::kName,
-               kMake<TriesOnce>, "Propose"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"proposals", "proposals started with a new number"},
-};
-
 constexpr std::array kTopics = {
     TopicInfo{"single-decree Paxos", "basic Paxos", "",
               "scenarios/simple_paxos/duel.yaml: five proposers preempt one another, and all learn "
               "the same value"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "simple_paxos",
     .title = "Paxos for one value",
     .paper = "Leslie Lamport: Paxos Made Simple (2001), section 2",
@@ -72,16 +29,59 @@ constinit const Protocol kProtocol = {
     .workload = "",
     .min_nodes = 1,
     .max_nodes = ServerSet::kMost,
-    .parameters = kParametersOf<Parameters>,
-    .invariants = kInvariants.infos,
-    .watches = kInvariants.watches,
-    .mutants = kMutants,
-    // Stable storage is "preserved during failures" (2.5), and these faults break that assumption.
-    .beyond_its_model = faults::kDataLoss,
-    .metrics = kMetrics,
-    .make = kMake<Server>,
     .topics = kTopics,
     .draws_may_repeat = true,
 };
+
+constexpr auto kDefinition =
+    define_protocol<Server>(kDescription)
+        // Stable storage is "preserved during failures" (2.5), and these faults break that
+        // assumption.
+        .exclude(faults::kDataLoss)
+        .invariants(
+            Invariant<Validity>{"only a value that was proposed is chosen",
+                                "Lamport 2001, section 2.1"},
+            Invariant<Agreement>{"only a single value is chosen", "Lamport 2001, section 2.1"},
+            Invariant<LearnedIsChosen>{
+                "a value that a process has learned was accepted by a majority",
+                "Lamport 2001, section 2.1"},
+            Invariant<PromisesKept>{"an acceptor keeps its promises, even after a crash",
+                                    "Lamport 2001, sections 2.2 (P1a) and 2.5"},
+            Invariant<AllLearn>{
+                .about = "if a majority is up at the end, every live process has learned the value",
+                .source = "Lamport 2001, sections 2.1 and 2.4",
+                .at_end = true},
+            rule<MemoryMatchesDisk>("a process writes its state to stable storage before sending "
+                                    "it, and restores it after a restart",
+                                    "Lamport 2001, section 2.5"),
+            rule<ProposalsAreSafe>(
+                "a proposal has a unique number, the promises of a majority, and the value of the "
+                "highest-numbered proposal that they report",
+                "Lamport 2001, section 2.2 (P2c)"))
+        .mutant<ForgetsPromise>("forgets-promise", "responds without writing to stable storage",
+                                PromisesKept::kName, "Propose")
+        .mutant<AcceptsAnything>("accepts-anything",
+                                 "accepts proposals that it has promised not to accept",
+                                 PromisesKept::kName, "Accept")
+        .mutant<IgnoresAccepted>("ignores-accepted",
+                                 "proposes its own value and ignores accepted values",
+                                 Agreement::kName, "Promise")
+        .mutant<LastReported>(
+            "last-reported",
+            "adopts the value in the last promise instead of the highest-numbered one",
+            Agreement::kName, "Promise")
+        .mutant<ProposesNothing>("proposes-nothing",
+                                 "proposes an empty value if none was accepted before",
+                                 Validity::kName, "Promise")
+        .mutant<HalfIsEnough>("half-is-enough", "treats half of the acceptors as a majority",
+                              LearnedIsChosen::kName, "Promise")
+        .mutant<TriesOnce>("tries-once", "issues one proposal and never retries", AllLearn::kName,
+                           "Propose")
+        .metric("proposals", "proposals started with a new number");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::simple_paxos

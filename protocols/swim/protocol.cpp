@@ -39,7 +39,7 @@ constexpr auto kInvariants = invariants_of<Server>(
                         "the probe was not acknowledged",
                         "Das, Gupta and Motivala 2002, section 3.1"),
     rule<UpdatesAreApplied>(
-        "a member accepts and disseminates exactly the updates that override its current entries",
+        "a member accepts exactly the updates that override its current entries",
         "Das, Gupta and Motivala 2002, sections 4.1 and 4.2"));
 
 constexpr std::array kMutants = {
@@ -152,6 +152,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .topics = kTopics,
     .notes = notes,
+    .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
+                                "search follows only those of one seed"},
 };
 
 }  // namespace seedbed::swim

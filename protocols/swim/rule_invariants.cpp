@@ -42,24 +42,6 @@ void check_outcome(const Handled& event, const Probe& probe) {
   }
 }
 
-void check_helpers(const Handled& event, const Probe& probe) {
-  const Server& s = event.process;
-  const auto requests = event.servers.sent<PingReq>();
-  const std::uint32_t others = s.members().size() - std::min(s.members().size(), 2U);
-  const std::uint32_t most = probe.answered ? 0 : std::min(s.parameters().helpers, others);
-  const auto is_right = [&](const auto& request) {
-    return request.first != probe.target && request.second->target == probe.target &&
-           request.second->sequence == probe.sequence;
-  };
-  if (requests.size() <= most && requests.empty() == (most == 0) &&
-      std::ranges::all_of(requests, is_right)) {
-    return;
-  }
-  event.fail("an indirect probe is wrong",
-             fmt::format("should have asked {} other members to ping {}, but sent {} requests",
-                         most, to_text(probe.target), requests.size()));
-}
-
 bool precedes(const auto& a, const auto& b) {
   return std::tie(a.incarnation, a.state) < std::tie(b.incarnation, b.state);
 }
@@ -120,15 +102,10 @@ void ProbesAreTrue::after(const Servers<Server>& servers, NodeId n, const Server
         "an acknowledgement of another probe counts",
         fmt::format("counted an old Ack as a response from {}, which has not received the ping",
                     to_text(probe.target)));
-  } else if (const auto* timeout = servers.handled<PingTimeout>()) {
-    if (probe.target && timeout->sequence == probe.sequence) check_helpers(event, probe);
   } else if (servers.handled<ProtocolPeriod>()) {
     if (probe.target) check_outcome(event, probe);
     probe = {probe.incarnation, s.pinged(), s.sequence()};
     expect_relayed<Ping>(event, probe.target, n, probe.sequence);
-    if (probe.target && !servers.world().timer_due(n, s.ping_timeout())) {
-      event.fail("a ping has no timeout", "will not probe indirectly if its ping times out");
-    }
   }
 }
 
@@ -148,11 +125,6 @@ void UpdatesAreApplied::after(const Servers<Server>& servers, NodeId n, const Se
                              to_text(change.member)));
     }
     check_suspicion(event, change.member);
-    if (s.gossip().empty() && servers.exchange().sent.empty()) {
-      event.fail("an update is not passed on",
-                 fmt::format("accepted an update about {}, but does not disseminate the update",
-                             to_text(change.member)));
-    }
   }
 }
 

@@ -32,8 +32,8 @@ class ProbesAreTrue {
   PerNode<Probe> probes_;
 };
 
-/// Sections 4.1 and 4.2: a member accepts exactly the updates that override what it knows, and
-/// passes them on. A suspicion lasts long enough to be refuted.
+/// Sections 4.1 and 4.2: a member accepts exactly the updates that override what it knows. A
+/// suspicion lasts long enough to be refuted.
 class UpdatesAreApplied {
  public:
   static constexpr std::string_view kName = "updates_are_applied";

@@ -75,11 +75,6 @@ class Coordinator : public Host {
   bool coordinates() const { return coordinates_; }
   Layout layout() const { return layout_; }
   const Parameters& commit_parameters() const { return parameters_; }
-  /// How many requests of this client it remembers.
-  std::size_t remembered(NodeId client) const {
-    const auto found = clients_.find(client);
-    return found == clients_.end() ? 0 : found->second.asked.size();
-  }
 
  protected:
   void configure(const Parameters& parameters) { parameters_ = parameters; }

@@ -57,25 +57,4 @@ const TxnId* handled_txn(const auto& servers) {
   return nullptr;
 }
 
-/// The first message of this type that the handler sent to `to`, or null.
-template <class Message>
-const Message* sent_to(const auto& servers, NodeId to) {
-  for (const auto& sent : servers.exchange().sent) {
-    const Message* message = sent.to == to ? servers.template as<Message>(sent.payload) : nullptr;
-    if (message != nullptr) return message;
-  }
-  return nullptr;
-}
-
-inline bool has_fault_points(const World& world) {
-  return static_cast<bool>(world.config().fault_points.chance);
-}
-
-/// Whether the last handler set the timer to this timeout, which a fault point may cut to a tenth.
-inline bool is_set_to(const World& world, NodeId n, TimerId timer, Duration timeout) {
-  const auto due = world.timer_due(n, timer);
-  const auto is = [&](Duration wait) { return due == world.clock(n).due(world.now(), wait); };
-  return is(timeout) || (has_fault_points(world) && is(timeout / 10));
-}
-
 }  // namespace seedbed::two_phase_commit

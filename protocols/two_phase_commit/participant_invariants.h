@@ -1,5 +1,5 @@
-// The state machine of a participant, checked against the messages that it receives and sends:
-// Mohan et al. 1986, sections 2 and 3; Bernstein et al. 1987, section 7.4.
+// What a participant tells others follows from its phase: Mohan et al. 1986, sections 2 and 3;
+// Bernstein et al. 1987, section 7.4.
 //
 //     Work                Prepare               Decision
 //    ------> working ----------------> prepared --------> committed | aborted
@@ -7,15 +7,11 @@
 //               `--> aborted (wait-die, a no vote, a timeout, an abort, a peer's inquiry)
 #pragma once
 
-#include <cstdint>
-#include <map>
-#include <optional>
+#include <algorithm>
 #include <string_view>
-#include <utility>
 
 #include "protocols/two_phase_commit/invariant_tools.h"
 #include "protocols/two_phase_commit/site.h"
-#include "sim/check/per_node.h"
 
 namespace seedbed::two_phase_commit {
 
@@ -25,32 +21,33 @@ class ParticipantRules {
   static constexpr std::string_view kVacuousIf = "no participant received a transaction";
   static constexpr bool kSeesMessages = true;
   bool concerned(NodeId, const Site& s) { return !s.coordinates(); }
-  void after(const Servers<Site>& servers, NodeId n, const Site& s, Report& report);
+
+  static void after(const Servers<Site>& servers, NodeId n, const Site& s, Report& report) {
+    const TxnId* txn = handled_txn<Work, Prepare, Decision, Inquiry, ParticipantTimeout>(servers);
+    if (txn == nullptr) return;
+    const Rules rules(report, n, *txn);
+    const Participant::Local* local = entry_of(s.locals(), *txn);
+    const auto is = [&](Phase phase) { return local != nullptr && local->phase == phase; };
+    for (const auto& [to, vote] : servers.sent<Vote>()) {
+      rules.require((vote->choice == Choice::kYes) == is(Phase::kPrepared) &&
+                        (vote->choice == Choice::kReadOnly) == is(Phase::kLeft),
+                    "did not vote as its phase requires");
+    }
+    for (const auto& [to, told] : servers.sent<Decision>()) {
+      // A read-only vote is not logged, so a participant that only reads may have forgotten it.
+      rules.require(is(told->commit ? Phase::kCommitted : Phase::kAborted) &&
+                        !(s.commit_parameters().read_only && only_reads(*local)),
+                    "told a peer a decision that it cannot know");
+    }
+    rules.require(!is(Phase::kPrepared) || servers.sent<Ack>().empty(),
+                  "acknowledged a decision that it has not carried out");
+  }
 
  private:
-  /// A transaction that the participant must still remember.
-  struct Known {
-    Phase phase = Phase::kWorking;
-    TimerId timer;
-  };
-  /// The state tracked for one node, which is reset at a restart.
-  struct Node {
-    std::uint32_t incarnation = 0;
-    std::uint64_t changes = 0;
-    std::map<TxnId, Known> known;
-    std::map<NodeId, std::pair<Life, Time>> lowest_open;  // By coordinator.
-
-    /// Whether its coordinator has finished the transaction.
-    bool is_obsolete(const TxnId& txn) {
-      return std::pair(txn.life, txn.age) < lowest_open[txn.coordinator];
-    }
-    void receive(const Work& work);
-  };
-
-  static void restart(const World& world, NodeId n, const Site& s, Node& node, Report& report);
-  static void check_work(const Servers<Site>& servers, NodeId n, Node& node, Report& report);
-
-  PerNode<Node> nodes_;
+  static bool only_reads(const Participant::Local& local) {
+    const auto reads = [](const tx::Operation& op) { return op.function == tx::Function::kRead; };
+    return !local.recovered && std::ranges::all_of(local.operations, reads);
+  }
 };
 
 }  // namespace seedbed::two_phase_commit

@@ -37,14 +37,14 @@ constexpr std::array kInvariants = {
                   "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
     InvariantInfo{
         .name = CoordinatorRules::kName,
-        .about = "a coordinator executes each request once, decides according to the votes, and "
-                 "resends the decision until all required acknowledgements have arrived",
+        .about = "a coordinator decides according to the votes, and remembers the decision "
+                 "until all required acknowledgements have arrived",
         .source = "Mohan, Lindsay, Obermarck 1986, sections 2 and 3",
         .kind = InvariantKind::kRule},
     InvariantInfo{
         .name = ParticipantRules::kName,
-        .about = "a participant votes, acknowledges, sends inquiries and discards transactions as "
-                 "its phase requires, and changes phase only as the protocol specifies",
+        .about = "a participant's votes, acknowledgements and responses to peers follow from its "
+                 "phase",
         .source = "Mohan, Lindsay, Obermarck 1986, sections 2 and 3",
         .kind = InvariantKind::kRule},
     kTwoPhaseLocking,

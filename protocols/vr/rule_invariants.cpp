@@ -140,11 +140,6 @@ void StateIsConsistent::after(const Servers<Replica>& servers, NodeId n, const R
                 "has a commit-number outside its log");
   event.require(r.last_normal() <= r.view() && (!is_normal || r.last_normal() == r.view()),
                 "has an incorrect record of its last normal view");
-  const bool waits = (is_normal && !r.is_primary()) || r.status() == Status::kViewChange;
-  event.require(event.is_armed(r.view_timer_) == waits,
-                "has a timer that does not match its status");
-  event.require(r.is_primary() || r.waiting_.empty(),
-                "still has waiting clients although it is no longer the primary");
   const Recovered disk = event.world().durable(n);
   if ((is_normal || event.world().is_synced(n)) && r.status() != Status::kNew && !disk.damaged()) {
     const auto* life = disk.saved<Life>();

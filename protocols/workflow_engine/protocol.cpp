@@ -34,89 +34,6 @@ constexpr std::array kClasses = {
     NodeClass{kMake<Engine>, [](NodeId n, const Deployment&) { return n == kEngine; }},
     NodeClass{kMake<Participant>, is_participant}};
 
-constexpr std::array kInvariants = {
-    InvariantInfo{Replays::kName,
-                  "on replay, a flow's code issues the commands that its history records",
-                  "Temporal: Workflow Definition, deterministic constraints"},
-    InvariantInfo{OneResult::kName,
-                  "a step has one result in the history, however often it was attempted",
-                  "Temporal: Activity Execution"},
-    InvariantInfo{.name = NothingForgotten::kName,
-                  .about = "every open flow has a pending task or a running timer",
-                  .source = "Temporal: Workflow Execution"},
-    InvariantInfo{
-        AttemptsAreKept::kName,
-        "after a restart, the engine counts every attempt of a step that a worker has received",
-        "Temporal: Retry Policies"},
-    InvariantInfo{ExactlyOnce::kName,
-                  "each step takes effect at most once, and so does its compensation",
-                  "Richardson 2018, section 3.3.6"},
-    InvariantInfo{ReverseOrder::kName,
-                  "a step is compensated only after all steps that depend on it",
-                  "Garcia-Molina and Salem 1987, section 1"},
-    InvariantInfo{CompletedOrCompensated::kName,
-                  "all steps of a completed flow are in effect, and no step of a compensated flow "
-                  "remains in effect",
-                  "Garcia-Molina and Salem 1987, section 1"},
-    InvariantInfo{.name = HistoryIsValid::kName,
-                  .about = "each event in a history is consistent with the earlier events, and the "
-                           "engine's messages match its durable histories",
-                  .source = "Temporal: Events and Event History",
-                  .kind = InvariantKind::kRule},
-    InvariantInfo{
-        .name = TimersAreKept::kName,
-        .about =
-            "timers, step timeouts, retry limits and backoff are honoured, even across restarts",
-        .source = "Temporal: Timers, Retry Policies",
-        .kind = InvariantKind::kRule},
-    InvariantInfo{
-        .name = EveryFlowEnds::kName,
-        .about =
-            "eventually, every flow has ended, and every thread of a live worker polls for tasks",
-        .source = "Temporal: Workflow Execution",
-        .kind = InvariantKind::kLiveness}};
-
-constexpr std::array kWatches = {
-    &make_watch<Engine, OneResult, NothingForgotten, AttemptsAreKept, CompletedOrCompensated,
-                HistoryIsValid, TimersAreKept, EveryFlowEnds>,
-    &make_watch<Participant, ExactlyOnce, ReverseOrder, CompletedOrCompensated>,
-    &make_watch<Worker, Replays>};
-
-constexpr std::array kMutants = {
-    MutantInfo{"asks-the-clock", "runs steps in parallel or sequentially, depending on the clock",
-               Replays::kName, kMake<AsksTheClock>, "FlowTask"},
-    MutantInfo{"deploys-new-code",
-               "uses the new code to replay flows that were started by the old code",
-               Replays::kName, kMake<DeploysNewCode>, "FlowTask"},
-    MutantInfo{"takes-late-results", "accepts a second result for a step", OneResult::kName,
-               kMake<TakesLateResults>, "StepTaskDone"},
-    MutantInfo{"keeps-timers-in-memory", "does not restore its timers after a restart",
-               NothingForgotten::kName, kMake<KeepsTimersInMemory>, "boot"},
-    MutantInfo{"forgets-attempts", "counts the attempts of a step from zero after a restart",
-               AttemptsAreKept::kName, kMake<ForgetsAttempts>, "boot"},
-    MutantInfo{"retries-without-key", "retries a step with a new idempotency key",
-               ExactlyOnce::kName, kMake<RetriesWithoutKey>, "TaskDue"},
-    MutantInfo{"compensates-at-once",
-               "compensates all steps in parallel instead of in reverse order", ReverseOrder::kName,
-               kMake<CompensatesAtOnce>, "FlowTask"},
-    MutantInfo{"forgets-what-is-under-way",
-               "starts to compensate without waiting for the steps in flight",
-               CompletedOrCompensated::kName, kMake<IgnoresStepsInFlight>, "FlowTask"},
-};
-
-constexpr std::array kMetrics = {
-    MetricInfo{"sagas_completed", "flows that completed"},
-    MetricInfo{"sagas_compensated", "flows that were compensated"},
-    MetricInfo{"history_events", "events written to the histories"},
-    MetricInfo{"retries", "tasks that were dispatched again"},
-    MetricInfo{"steps", "steps that took effect"},
-    MetricInfo{"compensations", "steps that were compensated"},
-    MetricInfo{"lost_updates", "compensations that overwrote another flow's write"},
-    MetricInfo{"dirty_reads", "reads of a value that another flow later compensated"},
-    MetricInfo{"fuzzy_reads", "repeated reads that saw another flow's change"},
-    MetricInfo{"log_writes", "records written to the participants' journals"},
-};
-
 constexpr std::array kMeasures = {
     measure<EventsOfFlow>("events_of_flow",
                           "mean number of events in the history of a completed flow",
@@ -197,10 +114,7 @@ std::shared_ptr<const ProcessBase> make_engine_client(std::shared_ptr<const Clie
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies,
                                                 &faults::kLoseTail};
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "workflow_engine",
     .title = "A workflow engine",
     .paper = "Temporal: Workflows, Events and Event History, Retry Policies",
@@ -210,18 +124,12 @@ constinit const Protocol kProtocol = {
         "next steps. Steps run at least once, and idempotency keys make them take effect once.",
     .workload = "workflow",
     .min_nodes = 3,
-    .parameters = kParametersOf<Parameters>,
     .roles = kRoles,
-    .invariants = kInvariants,
-    .watches = kWatches,
-    .mutants = kMutants,
     .beyond_its_model = kBeyondItsModel,
-    .metrics = kMetrics,
     .fault_points = fault_points::kAll,
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Worker>,
     .deploy = deploy,
     .topics = kTopics,
     .cannot_recover = cannot_recover,
@@ -229,5 +137,79 @@ constinit const Protocol kProtocol = {
     .node_classes = kClasses,
     .client = make_engine_client,
 };
+
+constexpr auto kDefinition =
+    define_protocol<Worker>(kDescription)
+        .invariants(Invariant<Replays>{
+            "on replay, a flow's code issues the commands that its history records",
+            "Temporal: Workflow Definition, deterministic constraints"})
+        .invariants<Engine>(
+            Invariant<OneResult>{
+                "a step has one result in the history, however often it was attempted",
+                "Temporal: Activity Execution"},
+            Invariant<NothingForgotten>{"every open flow has a pending task or a running timer",
+                                        "Temporal: Workflow Execution"},
+            Invariant<AttemptsAreKept>{"after a restart, the engine counts every attempt of a step "
+                                       "that a worker has received",
+                                       "Temporal: Retry Policies"})
+        .invariants<Participant>(
+            Invariant<ExactlyOnce>{
+                "each step takes effect at most once, and so does its compensation",
+                "Richardson 2018, section 3.3.6"},
+            Invariant<ReverseOrder>{"a step is compensated only after all steps that depend on it",
+                                    "Garcia-Molina and Salem 1987, section 1"},
+            Invariant<CompletedOrCompensated>{"all steps of a completed flow are in effect, and no "
+                                              "step of a compensated flow remains in effect",
+                                              "Garcia-Molina and Salem 1987, section 1"})
+        .invariants<Engine>(
+            rule<HistoryIsValid>("each event in a history is consistent with the earlier events, "
+                                 "and the engine's messages match its durable histories",
+                                 "Temporal: Events and Event History"),
+            rule<TimersAreKept>("a restart changes no timer, step timeout or backoff",
+                                "Temporal: Timers, Retry Policies"),
+            liveness<EveryFlowEnds>("eventually, every flow has ended, and every thread of a live "
+                                    "worker polls for tasks",
+                                    "Temporal: Workflow Execution"))
+        .watch<Engine, CompletedOrCompensated>()
+        .mutant<AsksTheClock>("asks-the-clock",
+                              "runs steps in parallel or sequentially, depending on the clock",
+                              Replays::kName, "FlowTask")
+        .mutant<DeploysNewCode>(
+            "deploys-new-code",
+            "uses the new code to replay flows that were started by the old code", Replays::kName,
+            "FlowTask")
+        .mutant<TakesLateResults>("takes-late-results", "accepts a second result for a step",
+                                  OneResult::kName, "StepTaskDone")
+        .mutant<KeepsTimersInMemory>("keeps-timers-in-memory",
+                                     "does not restore its timers after a restart",
+                                     NothingForgotten::kName, "boot")
+        .mutant<ForgetsAttempts>("forgets-attempts",
+                                 "counts the attempts of a step from zero after a restart",
+                                 AttemptsAreKept::kName, "boot")
+        .mutant<RetriesWithoutKey>("retries-without-key",
+                                   "retries a step with a new idempotency key", ExactlyOnce::kName,
+                                   "TaskDue")
+        .mutant<CompensatesAtOnce>("compensates-at-once",
+                                   "compensates all steps in parallel instead of in reverse order",
+                                   ReverseOrder::kName, "FlowTask")
+        .mutant<IgnoresStepsInFlight>(
+            "forgets-what-is-under-way",
+            "starts to compensate without waiting for the steps in flight",
+            CompletedOrCompensated::kName, "FlowTask")
+        .metric("sagas_completed", "flows that completed")
+        .metric("sagas_compensated", "flows that were compensated")
+        .metric("history_events", "events written to the histories")
+        .metric("retries", "tasks that were dispatched again")
+        .metric("steps", "steps that took effect")
+        .metric("compensations", "steps that were compensated")
+        .metric("lost_updates", "compensations that overwrote another flow's write")
+        .metric("dirty_reads", "reads of a value that another flow later compensated")
+        .metric("fuzzy_reads", "repeated reads that saw another flow's change")
+        .metric("log_writes", "records written to the participants' journals");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDefinition;
 
 }  // namespace seedbed::workflow_engine

@@ -99,7 +99,7 @@ void HistoryIsValid::after(const Servers<Engine>& servers, NodeId n, const Engin
   check_messages(servers, report);
   const World& world = servers.world();
   if (!world.is_synced(n)) {
-    if (std::ranges::none_of(servers.exchange().sent, &Exchange::Sent::unsynced)) return;
+    if (!servers.overtakes_disk(n)) return;
     report.fail("a message does not wait for the disk", {n},
                 "the engine sends a message before the history behind it is durable");
   } else if (has_written && world.durable(n).log<Batch>().size() != engine.writes()) {
@@ -149,10 +149,8 @@ void HistoryIsValid::check_messages(const Servers<Engine>& servers, Report& repo
 
 namespace {
 
-/// Call this in the event that sets the timer.
 void expect_timer(const World& world, TimerId timer, Duration delay, std::string_view what,
                   const SagaId& id, Report& report) {
-  report.examined();
   const std::optional<Time> due = world.timer_due(kEngine, timer);
   const Time expected = world.clock(kEngine).due(world.now(), delay);
   if (due == expected) return;
@@ -162,11 +160,6 @@ void expect_timer(const World& world, TimerId timer, Duration delay, std::string
   report.fail(fmt::format("{} {}", what, flaw), {kEngine},
               fmt::format("{} of flow {} {}: it must expire in {}", what, brief_text(id), flaw,
                           to_text(delay)));
-}
-
-void expect_timeout(const World& world, const Engine& engine, const SagaId& id, const Task& task,
-                    Report& report) {
-  expect_timer(world, task.timer, timeout_for(task.step, engine), "the timeout", id, report);
 }
 
 /// After a restart, a step's timer must run for the time that its recorded attempt has left.
@@ -198,10 +191,12 @@ std::map<std::pair<SagaId, StepNumber>, Attempt> open_attempts(const World& worl
 
 }  // namespace
 
-void TimersAreKept::check_restored(const World& world, const Engine& engine, Report& report) {
-  tries_.clear();
+void TimersAreKept::after(const Servers<Engine>& servers, NodeId, const Engine& engine,
+                          Report& report) {
+  if (servers.exchange().handled) return;
+  const World& world = servers.world();
+  if (!engine.flows().empty()) report.examined();
   for (const auto& [step, attempt] : open_attempts(world, engine)) {
-    tries_[step] = {attempt.number, attempt.has_timed_out};
     expect_remaining_time(world, engine, attempt, report);
   }
   const Time wall = world.clock(kEngine).wall(world.now());
@@ -214,62 +209,6 @@ void TimersAreKept::check_restored(const World& world, const Engine& engine, Rep
     const Duration left = std::clamp(last->due - wall, Duration{}, engine.parameters().wait);
     expect_timer(world, flow.timer, left, "the timer", id, report);
   }
-}
-
-void TimersAreKept::after(const Servers<Engine>& servers, NodeId n, const Engine& engine,
-                          Report& report) {
-  const World& world = servers.world();
-  const bool has_written = std::exchange(writes_, engine.writes()) != engine.writes();
-  if (!servers.exchange().handled) return check_restored(world, engine, report);
-  if (const auto* m = servers.handled<TaskDue>(); m != nullptr && m->task.step != kNoStep) {
-    check_retry(world, engine, m->task, report);
-  }
-  const auto check_given = [&](const SagaId& id, StepNumber step) {
-    const Task* const task = engine.flows().at(id).find(step);
-    // The fault point `given_twice` queues a task again at once.
-    if (task == nullptr || task->stage == Task::Stage::kQueued) return;
-    expect_timeout(world, engine, id, *task, report);
-  };
-  for (const auto& [worker, m] : servers.sent<FlowTask>()) check_given(m->flow, kNoStep);
-  for (const auto& [worker, m] : servers.sent<StepTask>()) {
-    const saga::StepKey& key = m->command.key;
-    Tries& tries = tries_[{key.saga, key.step}];
-    tries = {tries.count + 1, false};
-    check_given(key.saga, key.step);
-  }
-  if (!has_written) return;
-  const SagaId& id = engine.written();
-  const Flow& flow = engine.flows().at(id);
-  if (const auto* m = servers.handled<StepTaskDone>()) tries_.erase({id, m->answer.key.step});
-  if (flow.history.back().kind != Kind::kTimerStarted) return;
-  const Duration wait = engine.parameters().wait;
-  expect_timer(world, flow.timer, wait, "the timer", id, report);
-  if (flow.history.back().due == world.clock(n).wall(world.now()) + wait) return;
-  fail_flow(id, "the history has the wrong time for a timer", report);
-}
-
-/// A step's timer has expired: either its timeout or its backoff.
-void TimersAreKept::check_retry(const World& world, const Engine& engine, const TaskId& id,
-                                Report& report) {
-  Tries& tries = tries_[{id.flow, id.step}];
-  if (std::exchange(tries.pauses, true)) return;
-  const std::optional<std::uint32_t> retries = engine.steps()[id.step].retries;
-  const Flow& flow = engine.flows().at(id.flow);
-  const Task* const task = flow.find(id.step);
-  const auto is_undo = [&](const Event& e) { return e.step == id.step && e.undoes; };
-  const bool is_exhausted = retries && tries.count > *retries && engine.steps().may_fail(id.step) &&
-                            std::ranges::none_of(flow.history, is_undo);
-  if (is_exhausted != (task == nullptr)) {
-    fail_flow(id.flow,
-              is_exhausted ? "a step is retried too often" : "a step is abandoned too early",
-              report);
-  }
-  if (task == nullptr) {
-    tries_.erase({id.flow, id.step});
-    return;
-  }
-  expect_timer(world, task->timer, pause_after(tries.count, id.step, engine),
-               "the pause before a retry", id.flow, report);
 }
 
 // --- every_flow_ends

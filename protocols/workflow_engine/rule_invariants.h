@@ -47,25 +47,13 @@ class HistoryIsValid {
   std::map<SagaId, FlowState> flows_;
 };
 
-/// A flow waits as long as its history says. A step gets its timeout, and is retried with
-/// exponential backoff until its retries are exhausted. A restart changes none of these deadlines.
+/// A restart changes neither the deadline of a flow's timer, nor a step's timeout or backoff.
 class TimersAreKept {
  public:
   static constexpr std::string_view kName = "timers_are_kept";
-  static constexpr std::string_view kVacuousIf = "the engine set no timer";
+  static constexpr std::string_view kVacuousIf = "the engine never restarted with a flow";
   static constexpr bool kSeesMessages = true;
-  void after(const Servers<Engine>& servers, NodeId n, const Engine& engine, Report& report);
-
- private:
-  struct Tries {
-    std::uint32_t count = 0;
-    bool pauses = false;
-  };
-  void check_restored(const World& world, const Engine& engine, Report& report);
-  void check_retry(const World& world, const Engine& engine, const TaskId& id, Report& report);
-
-  std::uint64_t writes_ = 0;
-  std::map<std::pair<SagaId, StepNumber>, Tries> tries_;
+  static void after(const Servers<Engine>& servers, NodeId n, const Engine& engine, Report& report);
 };
 
 /// In the end, every flow has ended, and every thread of a live worker polls for tasks.

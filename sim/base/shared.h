@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <type_traits>
 #include <utility>
 
 namespace seedbed {
@@ -36,6 +37,11 @@ class Shared {
   T* operator->() const { return &counted_->value; }
   explicit operator bool() const { return counted_ != nullptr; }
   bool operator==(const Shared&) const = default;
+  /// Only what is immutable may be shared between copies of a run (identity.h).
+  void identity(auto& h) const requires std::is_const_v<T> {
+    h(counted_ != nullptr);
+    if (counted_ != nullptr) h(counted_->value);
+  }
   /// Nobody else has it.
   bool is_sole() const { return counted_->owners == 1; }
 

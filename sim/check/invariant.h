@@ -39,6 +39,7 @@
 //       Called before the run if the scenario names it: stop excusing what the parameters allow.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <span>
@@ -139,6 +140,16 @@ class Servers {
     world_.note_inspected(n);
     return world_.incarnation(n);
   }
+  /// What a crash would leave on the node's disk now.
+  Recovered durable(NodeId n) const {
+    world_.note_inspected(n);
+    return world_.durable(n, service_);
+  }
+  /// Whether all that the node has written is durable.
+  bool is_synced(NodeId n) const {
+    world_.note_inspected(n);
+    return world_.is_synced(n, service_);
+  }
   /// Gives access to the time, the disks and the history.
   const World& world() const {
     world_.note_all_inspected();
@@ -161,6 +172,10 @@ class Servers {
       if (const M* message = as<M>(sent.payload)) found.emplace_back(sent.to, message);
     }
     return found;
+  }
+  /// Whether the handler has sent a message ahead of writes of this node that are not durable yet.
+  bool overtakes_disk(NodeId n) const {
+    return !is_synced(n) && std::ranges::any_of(exchange().sent, &Exchange::Sent::unsynced);
   }
   const Exchange& exchange() const {
     SEEDBED_ASSERT(world_.records_exchanges(), "an invariant needs kSeesMessages to see messages");

@@ -49,7 +49,7 @@ bool may_resize(const Scenario& scenario) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
   // A server's start script may be written for one size of cluster.
-  if (scenario.protocol->network_servers != nullptr) return false;
+  if (scenario.protocol->hooks.network_servers != nullptr) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);
@@ -123,7 +123,7 @@ class SwarmBuilder {
     // The final test commands take the place of one.
     if ((!scenario_.workload || scenario_.workload->listed.empty()) && !runs_commands()) {
       // The run of real servers extends this phase until they have recovered.
-      const bool can_extend = protocol().network_servers != nullptr && scenario_.workload &&
+      const bool can_extend = protocol().hooks.network_servers != nullptr && scenario_.workload &&
                               !scenario_.workload->operations && scenario_.promise.recovers;
       add(choose("calm", can_extend ? "1s" : "auto"));
     }
@@ -394,13 +394,7 @@ class SwarmBuilder {
   std::string rates(std::uint64_t usual) const {
     constexpr std::uint64_t kPercents[] = {20, 100, 100, 100, 100, 100, 300, 300, 300, 1000};
     const std::uint64_t percent = kPercents[draws_.of("load").below(std::size(kPercents))];
-    if (percent == 100) return "";
-    const auto text = [](std::uint64_t millihertz) {
-      return to_text(ValueKind::kRate,
-                     {static_cast<std::int64_t>(std::max<std::uint64_t>(millihertz, 1))});
-    };
-    return fmt::format("[{{ from: 0s, rate: {} }}, {{ from: {}, rate: {} }}]",
-                       text(usual * percent / 100), to_text(duration_), text(usual));
+    return percent == 100 ? "" : rates_during_faults(usual, percent, duration_);
   }
 
   /// Other entries of `chaos` have times within the scenario's own duration.

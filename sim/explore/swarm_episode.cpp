@@ -21,16 +21,6 @@ std::int64_t draw_among(std::initializer_list<std::int64_t> values, Rng rng) {
   return values.begin()[rng.below(values.size())];
 }
 
-/// A lower load during the faults. Retries would otherwise be most of an episode's events.
-std::string episode_rates(std::uint64_t usual, std::int64_t percent, Duration duration) {
-  const auto text = [](std::int64_t millihertz) {
-    return to_text(ValueKind::kRate, {std::max<std::int64_t>(millihertz, 1)});
-  };
-  const auto rate = static_cast<std::int64_t>(usual);
-  return fmt::format("[{{ from: 0s, rate: {} }}, {{ from: {}, rate: {} }}]",
-                     text(rate * percent / 100), to_text(duration), text(rate));
-}
-
 /// Otherwise an episode needs a whole recovery phase, and saves little by being short.
 bool can_end_early(const Scenario& scenario) {
   return scenario.workload && scenario.workload->kind == &kKvWorkload;
@@ -97,8 +87,8 @@ std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits&
                                      ? draw_among({2, 2, 10, 25}, draws.of("load"))
                                      : draw_among({25, 50, 100, 100, 300}, draws.of("load"));
     if (percent != 100) {
-      settings.push_back(
-          {"workload.rate", episode_rates(*workload->rate_millihertz, percent, duration)});
+      settings.push_back({"workload.rate", rates_during_faults(*workload->rate_millihertz,
+                                                               std::uint64_t(percent), duration)});
     }
   }
   std::vector<std::string> keys = {"round: " + to_text(whole_milliseconds(scenario.duration / 24))};
@@ -113,6 +103,14 @@ std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits&
   }
   settings.push_back({"adversary", fmt::format("{{ {} }}", fmt::join(keys, ", "))});
   return settings;
+}
+
+std::string rates_during_faults(std::uint64_t usual, std::uint64_t percent, Duration duration) {
+  const auto text = [](std::uint64_t millihertz) {
+    return to_text(ValueKind::kRate, {std::max<std::int64_t>(std::int64_t(millihertz), 1)});
+  };
+  return fmt::format("[{{ from: 0s, rate: {} }}, {{ from: {}, rate: {} }}]",
+                     text(usual * percent / 100), to_text(duration), text(usual));
 }
 
 }  // namespace seedbed

@@ -51,4 +51,7 @@ struct EpisodeLimits {
 std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits& limits,
                                   const SwarmDraws& draws);
 
+/// The value of `workload.rate` for a percentage of the usual rate, in mHz, until `duration`.
+std::string rates_during_faults(std::uint64_t usual, std::uint64_t percent, Duration duration);
+
 }  // namespace seedbed

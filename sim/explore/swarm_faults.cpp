@@ -10,6 +10,7 @@
 #include "sim/explore/swarm_points.h"
 #include "sim/explore/swarm_programs.h"
 #include "sim/explore/swarm_services.h"
+#include "sim/run/adversary/moves.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
 
@@ -41,7 +42,7 @@ class FaultDrawer {
         profile_(shape.profile),
         without_(without),
         draws_(draws),
-        servers_(protocol_.network_servers) {
+        servers_(protocol_.hooks.network_servers) {
     for (const RoleInfo& role : protocol_.roles) {
       if (servers_ == nullptr || servers_->knows_role(scenario.parameters, role.name)) {
         roles_.push_back(role);
@@ -310,9 +311,7 @@ class FaultDrawer {
   bool allows(const FaultInfo& kind) const {
     // Without connections, it is only a crash after which nothing happens to be lost.
     if (&kind == &faults::kTerminate && servers_ == nullptr) return false;
-    const bool needs_delays = &kind == &faults::kHold || &kind == &faults::kReplay;
-    return protocol_.tolerates(kind) && !is_left_out(kind.name) &&
-           !(needs_delays && scenario_.world.network.streams);
+    return adversary::may_inject(scenario_, kind) && !is_left_out(kind.name);
   }
   bool is_transient(const FaultInfo& kind) const {
     return allows(kind) && kind.harm == Harm::kNone && &kind != &faults::kJoin &&

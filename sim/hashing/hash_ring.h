@@ -52,6 +52,7 @@ class HashRing {
   bool empty() const { return points_.empty(); }
   /// What each of `members` owns, of 2^64 positions; who owns them all, one fewer.
   std::vector<std::uint64_t> shares(std::span<const Member> members) const;
+  void identity(auto& h) const { h(shape_, points_); }
 
  private:
   bool has(Member member) const;

@@ -127,7 +127,7 @@ struct ProtocolBuilder {
 
   /// Invariants are evaluated in the order in which they are added.
   template <class I>
-  constexpr auto invariant(std::string_view about, std::string_view source = "",
+  constexpr auto invariant(std::string_view about = I::kAbout, std::string_view source = "",
                            InvariantKind kind = InvariantKind::kTheorem) const {
     ProtocolBuilder next = *this;
     constexpr bool kAtEnd = requires { &I::at_end; };
@@ -135,13 +135,31 @@ struct ProtocolBuilder {
     next.lists.watches.add(&make_watch<Server, I>);
     return next;
   }
+  /// Adds several invariants over the processes of type P. They share one call per event.
+  template <class P = Server, class... I>
+  constexpr auto invariants(Invariant<I>... each) const {
+    ProtocolBuilder next = *this;
+    (next.lists.invariants.add({I::kName, each.about, each.source, each.at_end, each.kind}), ...);
+    return next.template watch<P, I...>();
+  }
+  /// Evaluates invariants that are listed already on the processes of another class, too.
+  template <class P, class... I>
+  constexpr auto watch() const {
+    ProtocolBuilder next = *this;
+    next.lists.watches.add(&make_watch<P, I...>);
+    return next;
+  }
   /// `killed_by` names the check that must detect the mutant, and `breaks` the message or timer
   /// whose handler it changes.
   template <class M>
   constexpr auto mutant(std::string_view name, std::string_view about, std::string_view killed_by,
                         std::string_view breaks = "") const {
+    return mutant({name, about, killed_by, kMake<M>, breaks});
+  }
+  /// Adds a mutant that has a factory of its own.
+  constexpr ProtocolBuilder mutant(const MutantInfo& info) const {
     ProtocolBuilder next = *this;
-    next.lists.mutants.add({name, about, killed_by, kMake<M>, breaks});
+    next.lists.mutants.add(info);
     return next;
   }
   /// Declares faults to be outside the fault model, so that swarms do not inject them.
@@ -177,12 +195,13 @@ struct ProtocolBuilder {
   operator Protocol() const&& = delete;
 };
 
-/// Starts a builder from the members in `base`. It derives `make` and `parameters` from Server.
+/// Starts a builder from the members in `base`. Unless `base` has them, `make` and `parameters`
+/// are derived from Server.
 template <class Server>
 constexpr ProtocolBuilder<Server> define_protocol(Protocol base) {
   detail::check_handlers(static_cast<const Server*>(nullptr));
-  base.make = kMake<Server>;
-  base.parameters = kParametersOf<ParametersOf<Server>>;
+  if (base.make == nullptr) base.make = kMake<Server>;
+  if (base.parameters.empty()) base.parameters = kParametersOf<ParametersOf<Server>>;
   if (base.title.empty()) base.title = base.name;
   ProtocolBuilder<Server> builder{base, {}};
   for (const InvariantInfo& info : base.invariants) builder.lists.invariants.add(info);

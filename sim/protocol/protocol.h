@@ -21,9 +21,10 @@
 #include "sim/chaos/fault.h"
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
-#include "sim/external/gap.h"
 #include "sim/metrics/write_counts.h"
+#include "sim/protocol/built_in_hooks.h"
 #include "sim/protocol/promised.h"
+#include "sim/protocol/recovery_time.h"
 #include "sim/world/config.h"
 #include "sim/world/process.h"
 
@@ -31,12 +32,10 @@ namespace seedbed {
 
 struct Workload;
 struct WorkloadConfig;
-struct ServerStatus;
 namespace detail {
 struct Application;
 }
 namespace calls {
-class Meter;
 class ServiceGraph;
 }
 namespace workflow {
@@ -137,13 +136,6 @@ struct TopicInfo {
   std::string_view see;    // "scenarios/saga/trip.yaml: what can be seen there"
 };
 
-/// A released name that scenarios may still use for some of the messages of another name.
-struct MessageAlias {
-  std::string_view name;
-  std::string_view message;
-  detail::Direction direction = detail::Direction::kAny;
-};
-
 struct ClientPlan;
 
 /// What is known before the first node boots.
@@ -168,21 +160,6 @@ struct Deployment {
 struct NodeClass {
   std::unique_ptr<ProcessBase> (*make)(std::span<const Value> parameters);
   bool (*runs_on)(NodeId node, const Deployment& deployment);
-};
-
-/// What a protocol adds whose nodes are network servers, which know nothing of Seedbed's workloads.
-struct NetworkServers {
-  /// Creates the process that runs beside each client, as its service kAdapterService, and passes
-  /// its requests on to the servers. For the workload `commands`, it is the client itself.
-  std::unique_ptr<ProcessBase> (*adapter)(const Deployment& deployment);
-  /// How long the servers get to start before clients and repeating faults begin.
-  Duration (*warmup)(std::span<const Value> parameters);
-  /// Whether the scenario says how to recognise a server of this role.
-  bool (*knows_role)(std::span<const Value> parameters, std::string_view role);
-  /// Why a run without a workload has shown nothing of the servers, or "".
-  std::string (*idle)(const World& world);
-  /// What has become of each server so far (sim/protocol/server_status.h).
-  std::vector<ServerStatus> (*status)(const World& world) = nullptr;
 };
 
 /// This machine, or what the scenario names, cannot do what a protocol needs: what() says why.
@@ -237,9 +214,8 @@ struct Protocol {
   /// servers that the run begins with, or its groups, for who uses them.
   std::string_view (*validate)(std::span<const Value> parameters, std::uint32_t nodes) = nullptr;
   /// How long after the last fault has ended the service may take to answer again; null: 10 s
-  /// in a run with a calm phase, else no promise. `asked`: some action of its own took effect.
-  std::optional<Duration> (*recovery)(std::span<const Value> parameters, const WorldConfig& world,
-                                      bool asked) = nullptr;
+  /// in a run with a calm phase, else no promise. It is a duration or a function.
+  detail::RecoveryTime recovery = {};
   /// A node's process before its first start.
   std::unique_ptr<ProcessBase> (*make)(std::span<const Value> parameters) = nullptr;
   /// Gives it what all nodes share from the beginning, such as a ring that was built by whoever
@@ -289,30 +265,22 @@ struct Protocol {
   /// Why no liveness can be expected at the end of this run, or "". It replaces the rule that a
   /// majority of the initial servers must be left.
   std::string (*cannot_recover)(const World& world) = nullptr;
-  /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
-  std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
-  Duration (*recovery_under)(std::span<const Value> parameters,
-                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
-  const NetworkServers* network_servers = nullptr;
   /// Creates the client with this zero-based number, in place of the workload's own.
   std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
                                                std::uint32_t number) = nullptr;
   /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
-  std::span<const MessageAlias> message_aliases = {};
   /// Replaces the traits that follow from `real_programs`.
   std::optional<ProtocolTraits> own_traits = {};
-  /// Returns what its programs have used in a run that Seedbed does not simulate.
-  std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
   /// What it promises besides its recovery time and the losses that it survives.
   ProtocolPromise promise = {};
+  detail::BuiltInHooks hooks = {};
 
   constexpr ProtocolTraits traits() const {
     return own_traits.value_or(real_programs ? kProgramTraits : ProtocolTraits{});
@@ -337,7 +305,7 @@ struct Protocol {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
-    if (fault.needs_servers && network_servers == nullptr) return false;
+    if (fault.needs_servers && hooks.network_servers == nullptr) return false;
     if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
@@ -376,7 +344,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 29;
+constexpr unsigned kPluginAbi = 30;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

@@ -14,6 +14,7 @@
 #include "sim/base/command_line.h"
 #include "sim/base/text.h"
 #include "sim/check/history/check_report.h"
+#include "sim/explore/swarm.h"
 #include "sim/external/base/platform.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/errors.h"
@@ -37,22 +38,44 @@ struct Source {
   Scenario scenario;
   std::string file;
   std::optional<YamlNode> root;
+  std::string text = {};
+  std::vector<Setting> settings = {};  // `scenario` and `root` already include them.
 };
 
-Source read(const std::string& file, std::vector<Setting> settings, std::string_view mutant) {
-  if (!mutant.empty()) settings.push_back({"mutant", std::string(mutant)});
-  const FileText text = read_text_file(file, kMostBytes);
-  if (!text.error.empty()) throw std::invalid_argument(file + ": " + text.error);
-  ReadResult found = read_scenario(file, text.text, settings);
+Source parse(const std::string& file, const std::string& text, std::vector<Setting> settings) {
+  ReadResult found = read_scenario(file, text, settings);
   if (!found.scenario) {
     std::string all;
     for (const ScenarioError& error : found.errors) all += error.text() + '\n';
     throw std::invalid_argument(all);
   }
   Errors errors({file});
-  std::optional<YamlNode> root = parse_yaml(text.text, 0, "", errors);
+  std::optional<YamlNode> root = parse_yaml(text, 0, "", errors);
   apply_settings(settings, *root, errors);
-  return {std::move(*found.scenario), file, std::move(root)};
+  return {std::move(*found.scenario), file, std::move(root), text, std::move(settings)};
+}
+
+Source read(const std::string& file, std::vector<Setting> settings, std::string_view mutant) {
+  if (!mutant.empty()) settings.push_back({"mutant", std::string(mutant)});
+  const FileText text = read_text_file(file, kMostBytes);
+  if (!text.error.empty()) throw std::invalid_argument(file + ": " + text.error);
+  return parse(file, text.text, std::move(settings));
+}
+
+/// Adds the settings that the swarm chooses for this seed, if the test asks for a swarm.
+Source for_seed(const Source& source, std::uint64_t seed, const Tries& tries) {
+  if (!tries.swarm) return source;
+  const auto and_then = [&](const std::vector<Setting>& more) {
+    std::vector<Setting> all = source.settings;
+    all.insert(all.end(), more.begin(), more.end());
+    return all;
+  };
+  const auto objection = [&](const std::vector<Setting>& more) {
+    const ReadResult tried = read_scenario(source.file, source.text, and_then(more));
+    return tried.scenario ? "" : tried.errors.front().message;
+  };
+  return parse(source.file, source.text,
+               and_then(draw_swarm(source.scenario, seed, source.settings, objection).settings));
 }
 
 /// Renders the conflicting operations, if the violation is in the history.
@@ -175,7 +198,7 @@ struct Found {
 };
 
 /// Runs the pinned seeds and then the range, and returns the first row that did not pass.
-Found first_failure(const Scenario& scenario, const Tries& tries,
+Found first_failure(const Source& source, const Tries& tries,
                     const std::function<RunRow(Job, const Run&, const Result&)>& to_row) {
   const Clock::time_point until = Clock::now() + tries.budget;
   const std::uint64_t pinned = tries.pinned.size();
@@ -186,7 +209,8 @@ Found first_failure(const Scenario& scenario, const Tries& tries,
     return i < pinned || (seed_at(i) <= tries.seeds.last && (i == 0 || Clock::now() < until));
   };
   const auto run_one = [&](Job job, host::Workplace& place) {
-    Run& run = place.begin(with_seed(scenario, seed_at(job.seed)));
+    const std::uint64_t seed = seed_at(job.seed);
+    Run& run = place.begin(with_seed(for_seed(source, seed, tries).scenario, seed));
     run.to_end();
     const Result result = judge(run);
     return run.scenario().breakdown ? row_of(job, result) : to_row(job, run, result);
@@ -228,7 +252,7 @@ Tried try_all(const Source& source, Tries tries) {
     if (*end != '\0') return {false, fmt::format("SEEDBED_SEED: invalid seed '{}'\n", only), 0};
   }
   const Found found =
-      first_failure(source.scenario, tries, [&](Job job, const Run& run, const Result& result) {
+      first_failure(source, tries, [&](Job job, const Run& run, const Result& result) {
         RunRow row = row_if_unexpected(job, run, result);
         if (row.ending == Ending::kFail && !source.root) row.message += picture_of(run, result);
         return row;
@@ -239,8 +263,9 @@ Tried try_all(const Source& source, Tries tries) {
   const RunRow& row = *found.row;
   std::string text = fmt::format("seed {} of {}: {}", row.job.seed, source.scenario.name,
                                  has_crashed(row) ? crash_text(row) : row.message);
-  if (row.fingerprint && source.root) text += smallest_of(source, row.job.seed, tries);
-  return {false, text + write_report(source, row.job.seed, tries), row.job.seed};
+  const Source failing = for_seed(source, row.job.seed, tries);
+  if (row.fingerprint && source.root) text += smallest_of(failing, row.job.seed, tries);
+  return {false, text + write_report(failing, row.job.seed, tries), row.job.seed};
 }
 
 }  // namespace
@@ -250,6 +275,7 @@ Tried try_seeds(const std::string& file, const Tries& tries) {
 }
 
 Tried try_seeds(const Scenario& scenario, const Tries& tries) {
+  if (tries.swarm) throw std::invalid_argument("a swarm needs a scenario file, not a Scenario");
   return try_all({scenario, scenario.file, std::nullopt}, tries);
 }
 
@@ -259,17 +285,15 @@ Tried try_mutant(const std::string& file, std::string_view mutant, const Tries& 
   for (const MutantInfo& info : source.scenario.protocol->mutants) {
     if (info.name == mutant) wanted = info.dies_by;
   }
-  const Found found =
-      first_failure(source.scenario, tries, [&](Job job, const Run&, const Result& result) {
-        RunRow row{.job = job};
-        const auto check = std::ranges::find(result.checks, wanted, &CheckResult::name);
-        if (check != result.checks.end() && check->verdict == Verdict::kFail)
-          row.ending = Ending::kFail;
-        const auto skipped = std::ranges::find(result.not_checked, wanted, &NotChecked::name);
-        if (skipped != result.not_checked.end())
-          row.message = "it was not checked: " + skipped->reason;
-        return row;
-      });
+  const Found found = first_failure(source, tries, [&](Job job, const Run&, const Result& result) {
+    RunRow row{.job = job};
+    const auto check = std::ranges::find(result.checks, wanted, &CheckResult::name);
+    if (check != result.checks.end() && check->verdict == Verdict::kFail)
+      row.ending = Ending::kFail;
+    const auto skipped = std::ranges::find(result.not_checked, wanted, &NotChecked::name);
+    if (skipped != result.not_checked.end()) row.message = "it was not checked: " + skipped->reason;
+    return row;
+  });
   if (!found.row) {
     return {false,
             fmt::format("the mutant {} survived: no seed violated {} ({} tried){}", mutant, wanted,
@@ -280,7 +304,7 @@ Tried try_mutant(const std::string& file, std::string_view mutant, const Tries& 
   const bool killed = !has_crashed(*found.row) || found.row->check == wanted;
   const std::string text = killed ? fmt::format("seed {} violates {}", seed, wanted)
                                   : fmt::format("seed {}: {}", seed, crash_text(*found.row));
-  return {killed, text + write_report(source, seed, tries), seed};
+  return {killed, text + write_report(for_seed(source, seed, tries), seed, tries), seed};
 }
 
 Tried try_every_order(const std::string& file, const Exploration& exploration,

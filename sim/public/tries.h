@@ -32,6 +32,8 @@ struct Tries {
   std::optional<unsigned> jobs = {};
   /// A file for the HTML report of the seed that fails, or that kills the mutant.
   std::string report = {};
+  /// Each seed gets its own faults and settings, as with `--swarm`. This needs a scenario file.
+  bool swarm = false;
 };
 
 /// How a test explores a small world. The bounds are the scenario's.

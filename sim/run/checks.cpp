@@ -199,7 +199,8 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
   const auto is_vacuous = [&](std::size_t i) {
     return std::holds_alternative<NotChecked>(outcomes[i]);
   };
-  if (!scenario.protocol->network_servers || !std::ranges::all_of(evaluated, is_vacuous)) return;
+  if (!scenario.protocol->hooks.network_servers || !std::ranges::all_of(evaluated, is_vacuous))
+    return;
   for (const std::size_t i : evaluated) {
     const NotChecked skipped = std::get<NotChecked>(outcomes[i]);
     outcomes[i] = undecided(skipped.name, skipped.kind, "not checked: " + skipped.reason);
@@ -234,7 +235,8 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                               text_of(step, scenario.node_names()))));
   }
   const bool runs_commands = detail::runs_commands(scenario.workload);
-  if (scenario.protocol->network_servers != nullptr) detail::add_own_test_outcomes(run, outcomes);
+  if (scenario.protocol->hooks.network_servers != nullptr)
+    detail::add_own_test_outcomes(run, outcomes);
   if (scenario.workload && !runs_commands) {
     add_workload_outcomes(run, operations, outcomes);
     add_durability_once_converged(run, operations, outcomes);
@@ -258,7 +260,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(std::move(check));
   }
   if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
-  if (scenario.protocol->network_servers != nullptr) {
+  if (scenario.protocol->hooks.network_servers != nullptr) {
     add_server_outcomes(run, operations, outcomes);
   } else if (std::optional<CheckResult> containment = check_containment(run)) {
     outcomes.emplace_back(std::move(*containment));

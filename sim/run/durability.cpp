@@ -84,7 +84,7 @@ CheckOutcome check_durability(const Run& run, const std::vector<Operation>& oper
   const std::string may_lose = why_writes_may_be_lost(run);
   // A failover of real servers that loses a write looks like a conflict, so that is no excuse.
   const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario) ||
-                       (scenario.protocol->network_servers != nullptr && may_lose.empty());
+                       (scenario.protocol->hooks.network_servers != nullptr && may_lose.empty());
   const verdict::Promise promise{.writes = {may_lose, forbids}};
   const verdict::WriteEvidence& writes = audit;
   const verdict::Evidence evidence{

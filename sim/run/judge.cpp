@@ -7,6 +7,7 @@
 #include "sim/run/measured.h"
 #include "sim/run/notes.h"
 #include "sim/run/own_tests.h"
+#include "sim/run/replays.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/run/server_checks.h"
@@ -61,6 +62,7 @@ std::string node_name(NodeId n, std::uint32_t servers) { return NodeNames{server
 Result judge(const Run& run) {
   const Scenario& scenario = run.scenario();
   const World& world = run.world();
+  detail::check_replays(world);
   const Run& planned = run.as_planned();
   std::vector<Operation> operations = measured_operations(run);
   Result result;
@@ -93,8 +95,8 @@ Result judge(const Run& run) {
   if (run.meter() != nullptr) add_readings(planned.meter()->read(planned.world()), result);
   result.fault_points = fault_points_of(run);
   result.servers = server_statuses(run);
-  if (scenario.protocol->network_servers != nullptr) result.goals = detail::goals_of(run);
-  if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);
+  if (scenario.protocol->hooks.network_servers != nullptr) result.goals = detail::goals_of(run);
+  if (scenario.protocol->hooks.gaps != nullptr) result.gaps = scenario.protocol->hooks.gaps(world);
   if (&planned != &run) operations = world.history().operations();
   add_checks(run, operations, result);
   name_gaps_if_nothing_succeeded(result);

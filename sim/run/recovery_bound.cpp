@@ -22,8 +22,8 @@ bool has_calm_phase(const Run& run) { return run.as_planned().scenario().calm > 
 std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig world, bool asked) {
   if (scenario.promise.recovery_time) return scenario.promise.recovery_time;
   if (scenario.protocol->recovery == nullptr) return kUndeclaredRecoveryTime;
-  if (scenario.protocol->recovery_under != nullptr && scenario.workload) {
-    return scenario.protocol->recovery_under(scenario.parameters, *scenario.workload);
+  if (scenario.protocol->hooks.recovery_under != nullptr && scenario.workload) {
+    return scenario.protocol->hooks.recovery_under(scenario.parameters, *scenario.workload);
   }
   world.fault_phase = scenario.duration;
   return scenario.protocol->recovery(scenario.parameters, world, asked);

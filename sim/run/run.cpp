@@ -76,7 +76,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
     tells_changes_ = true;
   }
   watch_invariants();
-  if (const auto meter = scenario_->protocol->meter) meter_ = meter(scenario_->clients_stop());
+  if (const auto make = scenario_->protocol->hooks.meter) meter_ = make(scenario_->clients_stop());
   std::vector<temporal::Property> watched = scenario_->properties;
   for (const Trigger& t : scenario_->triggers) {
     watched.push_back({"", temporal::Operator::kTrigger, t.when, {}, {}});

@@ -32,6 +32,7 @@ struct ExhaustBounds {
   bool synchronous = false;         // A timer fires only when no message or sync is pending.
   bool symmetry = true;
   bool partial_order = true;
+  bool ordered = false;  // Links are ordered. The search sets this from `network`.
 };
 
 struct ScheduleStep {

@@ -77,6 +77,8 @@ class ProcessBase {
   virtual void identify_payload(StateHasher& h, const PayloadHeader& payload) const {
     h(payload.digest);
   }
+  /// Of a process that is copied by replaying its inputs: throws if a replay behaves differently.
+  virtual void check_replay() const {}
 
  protected:
   ProcessBase() = default;
@@ -85,6 +87,10 @@ class ProcessBase {
 };
 
 namespace detail {
+
+/// A process that cannot be copied, and overrides `clone_to` (sim/library/library_process.h).
+template <class P>
+concept Rebuilt = requires { P::kIsRebuiltFromInputs; };
 
 struct Handler {
   const PayloadType* type = nullptr;
@@ -137,9 +143,9 @@ class Process : public ProcessBase {
   ProcessBase* clone_to(void* memory) const override {
     const auto& self = static_cast<const Derived&>(*this);
     constexpr bool kCopyable = requires { Derived(self); };
-    static_assert(kCopyable,
+    static_assert(kCopyable || detail::Rebuilt<Derived>,
                   "a process must be copyable: hold its members by value or in std::optional, "
-                  "not in std::unique_ptr");
+                  "or derive it from LibraryProcess (sim/public/library.h)");
     if constexpr (kCopyable) return ::new (memory) Derived(self);
     return nullptr;
   }
@@ -244,13 +250,17 @@ class Process : public ProcessBase {
 template <class Self, class Base>
 struct Mutant : Base {
   ProcessBase* clone_to(void* memory) const override {
-    // If the base is not copyable, Process reports the error.
-    if constexpr (!std::is_copy_constructible_v<Base> && !std::is_abstract_v<Base>) return nullptr;
-    else return ::new (memory) Self(static_cast<const Self&>(*this));
+    // If the base is not copyable, it is rebuilt, or Process reports the error.
+    if constexpr (!std::is_copy_constructible_v<Base> && !std::is_abstract_v<Base>) {
+      return Base::clone_to(memory);
+    } else {
+      return ::new (memory) Self(static_cast<const Self&>(*this));
+    }
   }
   std::size_t size() const override { return sizeof(Self); }
   void identify(StateHasher& h) const override {
-    detail::identify_process(static_cast<const Self&>(*this), h);
+    if constexpr (detail::Rebuilt<Base>) Base::identify(h);
+    else detail::identify_process(static_cast<const Self&>(*this), h);
   }
 };
 
@@ -281,11 +291,15 @@ using ParametersOf = decltype(detail::deduce_parameters<S>());
 /// Creates a process and passes the parameters to its `void configure(const P&)`.
 template <class S, class P = ParametersOf<S>>
 std::unique_ptr<ProcessBase> make_process([[maybe_unused]] std::span<const Value> parameters) {
-  auto process = std::make_unique<S>();
-  if constexpr (!std::same_as<P, detail::NoParameters>) {
-    process->configure(bind_parameters<P>(parameters));
+  if constexpr (detail::Rebuilt<S>) {
+    return S::template make_rebuildable<S, P>(parameters);
+  } else {
+    auto process = std::make_unique<S>();
+    if constexpr (!std::same_as<P, detail::NoParameters>) {
+      process->configure(bind_parameters<P>(parameters));
+    }
+    return process;
   }
-  return process;
 }
 
 /// The factory for a server, a mutant or a Byzantine behaviour in a protocol's registry entry.

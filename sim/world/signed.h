@@ -25,6 +25,7 @@ class Signed {
   const M* operator->() const { return &message_; }
   bool operator==(const Signed&) const = default;
   constexpr void describe(auto& d) const { d("by", by_)("message", message_); }
+  void identity(auto& h) const { h(by_, message_); }
 
  private:
   NodeId by_;

@@ -117,20 +117,25 @@ static std::uint64_t name_of_store(const DurableBase& store) {
   return store.type() != nullptr ? store.type()->id : 0;
 }
 
-void Stepper::identify_disk(const World& world, NodeId n, StateHasher& h) {
+void Storage::identify_stores(StateHasher& h) const {
+  std::uint64_t sum = 0;
+  for (const Cloned<DurableBase>& store : stores_) {
+    sum += h.apart([&] { h(name_of_store(*store)), store->identify(h); });
+  }
+  h(sum);
+}
+
+void Stepper::identify_disk(const World& world, NodeId n, bool ordered, StateHasher& h) {
   const Storage* const storage = world.service(world.node(n), {}).storage.get();
   h(storage != nullptr);
   if (storage == nullptr) return;
-  std::uint64_t stores = 0;
-  for (const Cloned<DurableBase>& store : storage->stores_) {
-    stores += h.apart([&] { h(name_of_store(*store)), store->identify(h); });
-  }
-  h(stores, storage->in_flight_);
-  identify_batch(world, n, storage->syncing(), h);
-  identify_batch(world, n, storage->gathering(), h);
+  storage->identify_stores(h);
+  h(storage->in_flight_);
+  identify_batch(world, n, storage->syncing(), ordered, h);
+  identify_batch(world, n, storage->gathering(), ordered, h);
 }
 
-void Stepper::identify_batch(const World& world, NodeId n, const WriteBatch& batch,
+void Stepper::identify_batch(const World& world, NodeId n, const WriteBatch& batch, bool ordered,
                              StateHasher& h) {
   const Storage& storage = *world.service(world.node(n), {}).storage;
   h(batch.writes.size(), batch.tags.size());
@@ -138,12 +143,12 @@ void Stepper::identify_batch(const World& world, NodeId n, const WriteBatch& bat
     h(name_of_store(*storage.stores_[write.store]), write.step, write.index);
   }
   for (const Payload tag : batch.tags) identify_payload(world, n, tag, h);
-  // Only the messages that a node sends to itself keep their order.
+  // Without ordered links, only the messages that a node sends to itself keep their order.
   std::uint64_t sends = 0;
-  std::uint64_t to_itself = 0;
+  std::vector<std::uint64_t> sent_to(world.nodes() + 1);
   for (const HeldSend& send : batch.sends) {
     sends += h.apart([&] {
-      h(send.to, send.to.node == n ? ++to_itself : 0);
+      h(send.to, ordered || send.to.node == n ? ++sent_to[send.to.node.value] : 0);
       identify_payload(world, send.to.node, send.payload, h);
     });
   }

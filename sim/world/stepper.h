@@ -63,13 +63,14 @@ class Stepper {
   /// Whether an invariant has read more than this node since the last call.
   static bool inspected_beyond(World& world, NodeId n);
   /// Hashes the node's disk, with the writes that are not durable and what waits for them.
-  static void identify_disk(const World& world, NodeId n, StateHasher& h);
+  static void identify_disk(const World& world, NodeId n, bool ordered, StateHasher& h);
   static void identify_payload(const World& world, NodeId receiver, Payload payload,
                                StateHasher& h);
   static const Rng& rng(const World& world, NodeId n);
 
  private:
-  static void identify_batch(const World& world, NodeId n, const WriteBatch& batch, StateHasher& h);
+  static void identify_batch(const World& world, NodeId n, const WriteBatch& batch, bool ordered,
+                             StateHasher& h);
 };
 
 }  // namespace seedbed

@@ -339,6 +339,8 @@ class Storage {
   std::uint64_t places() const;
   void rot(std::uint64_t place, std::uint64_t bits);
   bool damaged() const;
+  /// Hashes the stores, but not the batches, whose messages only the world can read.
+  void identify_stores(StateHasher& h) const;
 
  private:
   friend class Stepper;
@@ -392,6 +394,7 @@ class Recovered {
   bool damaged() const { return storage_ != nullptr && storage_->damaged(); }
 
  private:
+  friend class LibraryContext;
   friend class ProgramNode;
   template <class Store>
   const Store* find(const PayloadType* type) const {

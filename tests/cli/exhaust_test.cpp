@@ -71,7 +71,9 @@ TEST(ExhaustCommand, NamesTheCauseOfBadInput) {
       {"scenarios/raft/small-world.yaml --crashes many", "expected a number or `any`, got 'many'"},
       {"scenarios/raft/small-world.yaml --duplicates any --losses 1", "requires `losses: any`"},
       {"scenarios/raft/small-world.yaml --set nodes=17", "at most 16 servers and clients, got 17"},
-      {"scenarios/raft/small-world.yaml --set network.order=fifo", "in any order"},
+      {"scenarios/raft/small-world.yaml --set network.order=fifo --duplicates 1", "ordered links"},
+      {"scenarios/cache/swarm.yaml", "because its entries and leases expire"},
+      {"scenarios/hotstuff/swarm.yaml", "quorum_store"},
       {"scenarios/raft/small-world.yaml --set rules=true", "in an invariant has no identity"},
       {"scenarios/raft/small-world.yaml --set 'schedule=[]'", "use `run`"},
       {"scenarios/raft/chaos.yaml", "needs a bounded workload"}};

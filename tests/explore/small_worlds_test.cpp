@@ -64,6 +64,11 @@ std::vector<SmallWorld> tiny_worlds() {
           {"paxos", {{"nodes", "2"}, crashes(1)}},
           {"raft", {timeouts(1), {"exhaust.slow_syncs", "1"}}},
           {"vr", {timeouts(0)}},
+          {"replication", {timeouts(0)}},
+          {"quorum_store",
+           {{"workload.operations",
+             "[{ at: 1s, client: c1, write: 0, value: 1 },"
+             " { at: 1s, client: c2, read: 0 }]"}}},
           {"two_phase_commit", {duplicates(0)}},
           {"three_phase_commit", {timeouts(2)}},
           {"saga", {timeouts(2)}}};
@@ -224,6 +229,19 @@ TEST(SmallWorlds, ReductionsKeepTheShortestSchedule) {
   for (const ExhaustResult& result : with_each_reduction(world.read_mutant(), {})) {
     expect_shortest_violation(world, result);
   }
+}
+
+// Its smallest cluster is too large for a search without reductions.
+TEST(SmallWorlds, PbftPassesAndItsMergedStatesBehaveAlike) {
+  const ExhaustResult result = exhaust(SmallWorld{"pbft"}.read(), {.audits = 1000});
+  EXPECT_EQ(result.verdict, Verdict::kPass);
+  EXPECT_EQ(result.audits, 1000U);
+}
+
+TEST(SmallWorlds, QuorumReadsWithoutWriteBackAreNotLinearizable) {
+  const std::string file = testing::source_dir() + "/scenarios/quorum_store/read-inversion.yaml";
+  expect_shortest_violation({"quorum_store", {}, "", "linearizable", 16},
+                            exhaust(*open_scenario(file), {}));
 }
 
 TEST(SmallWorlds, TheAssertionFailsUnlessTheSearchIsComplete) {

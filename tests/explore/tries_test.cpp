@@ -15,5 +15,17 @@ TEST(Tries, NoSeedIsNoPass) {
   EXPECT_EQ(none.text, "0 seeds");
 }
 
+TEST(Tries, SwarmFindsWhatTheScenarioAloneCannot) {
+  const std::string file = testing::source_dir() + "/scenarios/raft/small-world.yaml";
+  Tries tries{.seeds = {1, 30}, .budget = std::chrono::minutes(10)};
+  tries.settings = {{"workload", "{ kind: kv, clients: 2, rate: 50/s }"}, {"rules", "false"}};
+  EXPECT_FALSE(try_mutant(file, "acknowledges-early", tries).as_wanted);
+  tries.swarm = true;
+  EXPECT_TRUE(try_mutant(file, "acknowledges-early", tries).as_wanted);
+  tries.seeds = {1, 20};
+  const Tried correct = try_seeds(file, tries);
+  EXPECT_TRUE(correct.as_wanted) << correct.text;
+}
+
 }  // namespace
 }  // namespace seedbed

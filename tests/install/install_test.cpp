@@ -157,7 +157,7 @@ int main(int, char** arguments) {
         run("cd relay && " + command, "CMAKE_PREFIX_PATH='" + folder_ / "usr" + "'");
     ASSERT_EQ(step.code, 0) << command << "\n" << step.out << step.err;
   }
-  EXPECT_THAT(slurp(folder_ / "relay/build/tests.xml"), HasSubstr("tests=\"2\""));
+  EXPECT_THAT(slurp(folder_ / "relay/build/tests.xml"), HasSubstr("tests=\"3\""));
 }
 
 /// Compiles only the protocol, which needs the headers, to avoid building all of Seedbed.

@@ -18,7 +18,7 @@ const std::map<std::string, int>& floors() {
       {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
       {"sim/protocol", 5}, {"sim/programs", 6}, {"protocols", 7},      {"sim/run", 7},
       {"sim/scenario", 8}, {"sim/explore", 9},  {"sim/host", 10},      {"sim/report", 11},
-      {"sim/public", 12},  {"tools", 12},      {"sim/verdict", 6}};
+      {"sim/public", 12},  {"tools", 12},      {"sim/verdict", 6},  {"sim/library", 6}};
   return kFloors;
 }
 

@@ -10,6 +10,7 @@
 #include "sim/explore/exhaust/gaps.h"
 #include "sim/explore/exhaust/independence.h"
 #include "sim/explore/exhaust/search.h"
+#include "sim/explore/exhaust/supported.h"
 #include "sim/explore/exhaust/symmetry.h"
 
 namespace seedbed {
@@ -19,16 +20,11 @@ namespace exhaustive {
 namespace {
 
 void require_explorable(const Scenario& scenario) {
-  const Protocol& protocol = *scenario.protocol;
+  require_supported(*scenario.protocol);
   const auto require = [](bool holds, const std::string& otherwise) {
     if (!holds) throw CannotRun("exhaust " + otherwise);
   };
-  require(protocol.traits().can_copy && protocol.helper == nullptr,
-          fmt::format("cannot explore {}, whose state lies outside its servers; use `sweep`",
-                      protocol.name));
   require(!scenario.schedule, "cannot explore a scenario with a `schedule`; use `run`");
-  require(!scenario.world.network.streams,
-          "delivers messages in any order; remove `order` and `transport` from `network`");
   const auto& workload = scenario.workload;
   require(!workload || workload->operations || !workload->listed.empty(),
           "needs a bounded workload; set `workload.operations` or pass --operations");
@@ -44,6 +40,10 @@ ExhaustBounds resolved_bounds(const Scenario& scenario) {
   if (!bounds.losses) bounds.losses = bounds.synchronous || is_reliable ? 0 : ExhaustBounds::kAny;
   if (bounds.synchronous && bounds.losses == ExhaustBounds::kAny) {
     throw CannotRun("exhaust.losses: expected a number with `synchronous: true`, got `any`");
+  }
+  bounds.ordered = scenario.world.network.streams.has_value();
+  if (bounds.ordered && bounds.duplicates != 0) {
+    throw CannotRun("exhaust.duplicates: expected 0, because ordered links duplicate no messages");
   }
   if (bounds.duplicates == ExhaustBounds::kAny && bounds.losses != ExhaustBounds::kAny) {
     throw CannotRun("exhaust.duplicates: `any` requires `losses: any`; give a number instead");

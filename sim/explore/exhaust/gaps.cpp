@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -83,9 +84,12 @@ std::optional<Reached> restarted_at_once(Model& model, NodeId server) {
   if (!booted) return std::nullopt;
   path = booted->path;
   successors.each(booted->state, [&](const Successor& next) {
-    const Move first = next.moves.front();
-    const bool is_its_crash =
-        first.action == Stepper::Action::kCrash && model.event(first.event).node == server;
+    // On ordered links, the losses that a crash causes precede it.
+    const auto first = std::ranges::find_if(
+        next.moves, [](Move move) { return move.action != Stepper::Action::kLose; });
+    const bool is_its_crash = first != next.moves.end() &&
+                              first->action == Stepper::Action::kCrash &&
+                              model.event(first->event).node == server;
     if (is_its_crash && !restarted) restarted = reached_by(path, next);
   });
   return restarted;

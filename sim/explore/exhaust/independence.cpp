@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "sim/explore/copies.h"
+#include "sim/run/replays.h"
 #include "sim/run/run.h"
 
 namespace seedbed::exhaustive {
@@ -30,6 +31,7 @@ class RandomWalk {
       run_.take(chosen.choice);
     }
   }
+  void check_replays() const { seedbed::detail::check_replays(run_.world()); }
   std::uint64_t hash() const { return snapshot_hash(run_.world()); }
 
  private:
@@ -67,6 +69,7 @@ bool is_copy_independent(const std::shared_ptr<const Scenario>& scenario, std::u
   constexpr std::uint64_t kStepsOfCopy = 40;
   RandomWalk never_copied(scenario, seed);
   never_copied.advance(copied_after + kStepsOfCopy);
+  never_copied.check_replays();
   const std::uint64_t expected = never_copied.hash();
 
   RandomWalk original(scenario, seed);
@@ -74,6 +77,8 @@ bool is_copy_independent(const std::shared_ptr<const Scenario>& scenario, std::u
   const std::uint64_t before = original.hash();
   RandomWalk copy = original;
   copy.advance(kStepsOfCopy);
+  copy.check_replays();
+  original.check_replays();
   if (copy.hash() != expected || original.hash() != before) return false;
   original.advance(kStepsOfCopy);
   return original.hash() == expected;

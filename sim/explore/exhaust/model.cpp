@@ -130,7 +130,7 @@ State Model::observe(const Run& run) {
   state.invariants = intern_invariants(run);
   state.history = intern_history(run).first;
   for (const Event& m : messages_of(run.world())) state.messages.push_back(intern_message(run, m));
-  std::ranges::sort(state.messages);
+  std::ranges::stable_sort(state.messages, [this](Id a, Id b) { return precedes(a, b); });
   if (run.scenario().exhaust.duplicates == ExhaustBounds::kAny) {
     state.messages.erase(std::unique(state.messages.begin(), state.messages.end()),
                          state.messages.end());
@@ -139,6 +139,19 @@ State Model::observe(const Run& run) {
 }
 
 // --- fingerprints
+
+/// On an ordered link, the hash of a message also covers its position.
+std::uint64_t Model::hash_of_messages(std::span<const Id> messages, std::size_t renaming) const {
+  std::uint64_t sum = 0;
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    std::uint64_t value = hash(event_parts_, messages[i], renaming);
+    for (std::size_t earlier = 0; is_ordered_ && earlier < i; ++earlier) {
+      if (link_of(messages[earlier]) == link_of(messages[i])) value = scramble(value + kGolden);
+    }
+    sum += value;
+  }
+  return sum;
+}
 
 std::uint64_t Model::hash_without_messages(const State& state, std::size_t r) const {
   std::uint64_t sum =
@@ -152,9 +165,8 @@ std::uint64_t Model::hash_without_messages(const State& state, std::size_t r) co
 std::uint64_t Model::fingerprint(const State& state) const {
   std::uint64_t least = ~std::uint64_t{0};
   for (std::size_t r = 0; r < renamings_.size(); ++r) {
-    std::uint64_t sum = hash_without_messages(state, r);
-    for (const Id message : state.messages) sum += hash(event_parts_, message, r);
-    least = std::min(least, sum);
+    const std::span<const Id> messages(state.messages.data(), state.messages.size());
+    least = std::min(least, hash_without_messages(state, r) + hash_of_messages(messages, r));
   }
   std::uint64_t allowance = 0;
   const Allowance& a = state.left;
@@ -280,13 +292,15 @@ void Model::verify_renamings(Id event, const Effect& effect, const std::vector<M
     const Outcome outcome = perform(event, r);
     if (!run.violations().empty()) refuse_renaming(r, n);
     const Probe probe(run, renamings_[0]);
-    std::uint64_t expected =
+    std::vector<Id> sent;
+    for (const Event& message : outcome.sent) sent.push_back(intern_message(run, message));
+    const std::uint64_t expected =
         hash(node_parts_, effect.node, r) +
-        hash(is_server(n) ? invariant_parts_ : history_parts_, effect.shared, r);
-    for (const Id message : sent_by(effect)) expected += hash(event_parts_, message, r);
-    std::uint64_t found = probe.node({renamings_[r][n.value]}).hash +
-                          (is_server(n) ? probe.invariants() : probe.history());
-    for (const Event& message : outcome.sent) found += probe.key_of(message).hash();
+        hash(is_server(n) ? invariant_parts_ : history_parts_, effect.shared, r) +
+        hash_of_messages(sent_by(effect), r);
+    const std::uint64_t found = probe.node({renamings_[r][n.value]}).hash +
+                                (is_server(n) ? probe.invariants() : probe.history()) +
+                                hash_of_messages(sent, 0);
     if (found != expected || outcome.reads_others != effect.reads_others ||
         outcome.looks != effect.looks)
       refuse_renaming(r, n);

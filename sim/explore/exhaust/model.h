@@ -39,7 +39,7 @@ struct State {  // NOLINT(bugprone-exception-escape): a move may allocate
   Id invariants = 0;
   Id history = 0;
   std::array<Id, kMostNodes> nodes{};
-  boost::container::small_vector<Id, 32> messages;  // In flight; sorted.
+  boost::container::small_vector<Id, 32> messages;  // In flight, in the order of `precedes`.
   Allowance left;
 };
 
@@ -98,6 +98,10 @@ class Model {
   const OperationTally& operations() const { return operations_; }
   OperationTally::Kinds succeeded_in(Id history) const { return succeeded_[history]; }
 
+  /// The order of a state's messages. Those of an ordered link are equivalent, and keep their
+  /// order.
+  bool precedes(Id a, Id b) const { return is_ordered_ ? link_of(a) < link_of(b) : a < b; }
+
   /// The state of a run, without an allowance.
   State observe(const Run& run);
   /// Equal for states that differ only by a renaming.
@@ -151,6 +155,10 @@ class Model {
   std::uint64_t hash(const Parts& parts, Id id, std::size_t renaming) const {
     return parts.hashes[id * renamings_.size() + renaming];
   }
+  std::pair<NodeId, NodeId> link_of(Id message) const {
+    return {events_[message].node, events_[message].from};
+  }
+  std::uint64_t hash_of_messages(std::span<const Id> messages, std::size_t renaming) const;
   std::uint64_t hash_without_messages(const State& state, std::size_t renaming) const;
   std::uint64_t key_of(const State& state, Cause cause, bool with_others, std::size_t r) const;
   std::uint64_t own_key_of(Cause cause, std::size_t renaming) const;
@@ -171,6 +179,7 @@ class Model {
   std::vector<Renaming> renamings_;
   Checks& checks_;
   bool tears_writes_;
+  bool is_ordered_ = booted_.scenario().exhaust.ordered;
   OperationTally operations_;
   std::vector<OperationTally::Kinds> succeeded_;  // For each history.
   Parts event_parts_, node_parts_, invariant_parts_, history_parts_;

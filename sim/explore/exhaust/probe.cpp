@@ -77,7 +77,7 @@ Probe::NodeIdentity Probe::node(NodeId n) const {
     h.set_timers(nullptr);
   }
   if (!is_server || !run_.scenario().protocol->draws_may_repeat) h(Stepper::rng(world, n));
-  Stepper::identify_disk(world, n, h);
+  Stepper::identify_disk(world, n, run_.scenario().exhaust.ordered, h);
   std::uint64_t pending = 0;
   for (std::size_t i = 0; i < timers.size(); ++i) {
     identity.pending[i].key.rank = timers[i].rank;

@@ -20,8 +20,8 @@ bool spend_one(std::uint8_t& left) {
 
 }  // namespace
 
-// If any message may be lost, a state with a message can do all that the state without it can.
-// Delivering a message that changes nothing then leads to nothing new.
+// If any message may be lost and overtaken, a state with a message can do all that the state
+// without it can. Delivering a message that changes nothing then leads to nothing new.
 Successors::Successors(Model& model, const ExhaustBounds& bounds, PathSource path)
     : model_(model),
       bounds_(bounds),
@@ -30,7 +30,8 @@ Successors::Successors(Model& model, const ExhaustBounds& bounds, PathSource pat
         moves.insert(moves.end(), moves_.begin(), moves_.end());
         return moves;
       }),
-      skips_idle_deliveries_(bounds.partial_order && bounds.losses == ExhaustBounds::kAny) {}
+      skips_idle_deliveries_(bounds.partial_order && !bounds.ordered &&
+                             bounds.losses == ExhaustBounds::kAny) {}
 
 void Successors::each_initial(const Visit& visit) {
   visit_ = &visit;
@@ -63,6 +64,7 @@ void Successors::each(const State& state, const Visit& visit) {
 }
 
 void Successors::deliveries(const State& state, NodeId n, NodeMask slow) {
+  if (bounds_.ordered) return ordered_deliveries(state, n, slow);
   Id previous = kNoId;
   for (const Id message : state.messages) {
     if (std::exchange(previous, message) == message || model_.event(message).node != n) continue;
@@ -75,13 +77,51 @@ void Successors::deliveries(const State& state, NodeId n, NodeMask slow) {
   }
 }
 
+/// Loses these messages as a part of the current step, which they begin unless it is `joined`.
+template <class IsLost>
+State Successors::without(State state, bool joined, IsLost is_lost) {
+  const auto lose = [&](Id message) {
+    if (!is_lost(model_.event(message))) return false;
+    moves_.push_back({message, Action::kLose, std::exchange(joined, true)});
+    return true;
+  };
+  state.messages.erase(std::remove_if(state.messages.begin(), state.messages.end(), lose),
+                       state.messages.end());
+  return state;
+}
+
+/// A reset is not silent, because it does not commute with a send on its link.
+void Successors::ordered_deliveries(const State& state, NodeId n, NodeMask slow) {
+  NodeId from;
+  for (const Id message : state.messages) {
+    if (model_.event(message).node != n || model_.event(message).from == from) continue;
+    from = model_.event(message).from;
+    take(state, {message, Action::kDeliver}, slow, true);
+    if (state.left.losses == 0) continue;
+    State reset =
+        without(state, false, [&](const auto& m) { return m.node == n && m.from == from; });
+    spend_one(reset.left.losses);
+    activity_.loss = true;
+    finish_step(reset, slow, false);
+    moves_.clear();
+  }
+}
+
+/// With ordered links, a crash is not silent for the same reason as a reset.
 void Successors::crashes(const State& state, std::uint32_t index, bool joined, NodeMask slow,
                          bool is_silent) {
   if (state.left.crashes == 0) return;
   const auto node = [&]() -> const Model::NodeInfo& { return model_.node(state.nodes[index]); };
+  const std::size_t earlier = moves_.size();
+  const State before = without(state, joined, [&, n = NodeId{index + 1}](const auto& m) {
+    return bounds_.ordered && (m.node == n || m.from == n);
+  });
+  joined |= moves_.size() > earlier;
   for (std::size_t kept = 0; kept < node().crashes.size(); ++kept) {
-    take(state, {node().crashes[kept], Action::kCrash, joined}, slow, is_silent);
+    take(before, {node().crashes[kept], Action::kCrash, joined}, slow,
+         is_silent && !bounds_.ordered);
   }
+  moves_.resize(earlier);
 }
 
 void Successors::note(Move move, const Effect& effect, bool changes_node) {
@@ -138,8 +178,9 @@ void Successors::take(const State& from, Move move, NodeMask slow, bool is_silen
 }
 
 void Successors::add_message(State& state, Id message) const {
-  const auto place = std::lower_bound(state.messages.begin(), state.messages.end(), message);
-  const bool is_present = place != state.messages.end() && *place == message;
+  const auto place = std::upper_bound(state.messages.begin(), state.messages.end(), message,
+                                      [this](Id a, Id b) { return model_.precedes(a, b); });
+  const bool is_present = place != state.messages.begin() && *(place - 1) == message;
   if (!is_present || bounds_.duplicates != ExhaustBounds::kAny) {
     state.messages.insert(place, message);
   }

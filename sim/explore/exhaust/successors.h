@@ -4,6 +4,9 @@
 // once, the node crashes first and keeps some prefix of the writes, or the sync is slow and
 // completes in a later step.
 //
+// An ordered link delivers only its oldest message. It loses messages as a connection does: a
+// reset, or a crash of either end, drops all that are in flight.
+//
 //   Successors successors(model, bounds, [&] { return path_to_state; });
 //   successors.each(state, [&](const Successor& next) { ... });
 #pragma once
@@ -64,6 +67,9 @@ class Successors {
 
  private:
   void deliveries(const State& state, NodeId n, NodeMask slow);
+  void ordered_deliveries(const State& state, NodeId n, NodeMask slow);
+  template <class IsLost>
+  State without(State state, bool joined, IsLost is_lost);
   void crashes(const State& state, std::uint32_t index, bool joined, NodeMask slow, bool is_silent);
   void note(Move move, const Effect& effect, bool changes_node);
   void take(const State& from, Move move, NodeMask slow, bool is_silent);

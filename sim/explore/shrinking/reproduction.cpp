@@ -78,6 +78,18 @@ YamlNode with(YamlNode root, std::string_view key, const std::string& value) {
   return root;
 }
 
+YamlNode with(const YamlNode& root, std::string_view outer, std::string_view key,
+              const std::string& value) {
+  return with(root, outer, to_line(with(*root.find(outer), key, value)));
+}
+
+std::vector<YamlNode> with_each_count(const YamlNode& root, std::string_view key,
+                                      std::uint32_t from, std::uint32_t to) {
+  std::vector<YamlNode> trees;
+  for (std::uint32_t n = from; n < to; ++n) trees.push_back(with(root, key, std::to_string(n)));
+  return trees;
+}
+
 YamlNode without(YamlNode root, std::string_view key) {
   std::erase_if(root.children, [&](const YamlNode& child) { return child.key == key; });
   return root;

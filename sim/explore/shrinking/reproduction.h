@@ -47,6 +47,12 @@ ReproductionSize size_of(const Reproduction& reproduction);
 
 /// `root` with the value of `key`, which is YAML on one line; or without that key.
 YamlNode with(YamlNode root, std::string_view key, const std::string& value);
+/// The same for a key of the map `outer`, which `root` must have.
+YamlNode with(const YamlNode& root, std::string_view outer, std::string_view key,
+              const std::string& value);
 YamlNode without(YamlNode root, std::string_view key);
+/// One tree for each value of `key` from `from` up to, but not including, `to`.
+std::vector<YamlNode> with_each_count(const YamlNode& root, std::string_view key,
+                                      std::uint32_t from, std::uint32_t to);
 
 }  // namespace seedbed

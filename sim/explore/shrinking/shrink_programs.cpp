@@ -97,10 +97,6 @@ class ProgramShrinker {
     return tries[*found].first;
   }
 
-  YamlNode with_workload(std::string_view key, const std::string& value) const {
-    return with(now_.root, "workload", to_line(with(*now_.root.find("workload"), key, value)));
-  }
-
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.
   void shorter_run() {
     Duration too_short;
@@ -132,7 +128,7 @@ class ProgramShrinker {
     if (!scenario_->workload || !scenario_->workload->rates.empty()) return;
     const std::uint64_t per_second = scenario_->workload->rate_millihertz.value_or(0) / 1000;
     for (std::uint64_t rate = per_second / 4; rate > 0; rate /= 4) {
-      if (!adopt({with_workload("rate", fmt::format("{}/s", rate))})) return;
+      if (!adopt({with(now_.root, "workload", "rate", fmt::format("{}/s", rate))})) return;
     }
   }
 
@@ -142,19 +138,15 @@ class ProgramShrinker {
     const std::uint32_t now =
         std::max(scenario_->workload->clients, scenario_->workload->concurrency);
     for (std::uint32_t clients = 1; clients < now; clients *= 2) {
-      candidates.push_back(with_workload("clients", fmt::format("{}", clients)));
+      candidates.push_back(with(now_.root, "workload", "clients", fmt::format("{}", clients)));
     }
     adopt(candidates);
   }
 
   /// The start script of a server configures quorums and replicas for its number of nodes.
   void fewer_nodes() {
-    if (scenario_->protocol->network_servers != nullptr) return;
-    std::vector<YamlNode> candidates;
-    for (std::uint32_t nodes = 1; nodes < std::min(scenario_->nodes, 4U); ++nodes) {
-      candidates.push_back(with(now_.root, "nodes", fmt::format("{}", nodes)));
-    }
-    adopt(candidates);
+    if (scenario_->protocol->hooks.network_servers != nullptr) return;
+    adopt(with_each_count(now_.root, "nodes", 1, std::min(scenario_->nodes, 4U)));
   }
 
   /// Replaces the fault schedule with the faults that it produced.

@@ -119,7 +119,7 @@ class Simplifier {
       candidates.push_back(with(now_.root, "network", fmt::format("{{ latency: {} }}", latency)));
     }
     if (network != nullptr && network->is_map()) {
-      candidates.push_back(with(now_.root, "network", to_line(with(*network, "latency", "2ms"))));
+      candidates.push_back(with(now_.root, "network", "latency", "2ms"));
     }
     if (!is_constant("network", "latency")) adopt(candidates, kManySeeds);
     if (is_constant("disk", "sync")) return;
@@ -154,13 +154,7 @@ class Simplifier {
     const std::shared_ptr<Scenario> scenario = scenario_of(now_);
     if (now_.root.find("groups") != nullptr) return fewer_in_groups(*scenario);
     if (!scenario->groups.empty()) return fewer_instances(*scenario);
-    std::vector<YamlNode> candidates;
-    const std::uint32_t least = std::max(scenario->protocol->min_nodes, 1U);
-    for (std::uint32_t n = least; n < scenario->nodes; ++n) {
-      candidates.push_back(with(now_.root, "nodes", fmt::format("{}", n)));
-    }
-    const bool few = scenario->servers() <= kFewNodes;
-    adopt(candidates, few ? kManySeeds : kHowEverRare);
+    fewer_servers(*scenario, "nodes", std::max(scenario->protocol->min_nodes, 1U), scenario->nodes);
   }
 
   /// The first groups, with so many nodes each and no more.
@@ -201,8 +195,7 @@ class Simplifier {
       for (std::uint32_t count = 1; count < scenario.groups[i].count; ++count) {
         YamlNode list = *now_.root.find("workload")->find("services");
         list.children[i] = with(list.children[i], "instances", fmt::format("{}", count));
-        const YamlNode fewer = with(*now_.root.find("workload"), "services", to_line(list));
-        candidates.push_back(with(now_.root, "workload", to_line(fewer)));
+        candidates.push_back(with(now_.root, "workload", "services", to_line(list)));
       }
       adopt(candidates, kManySeeds);
     }
@@ -210,12 +203,13 @@ class Simplifier {
 
   void fewer_spares() {
     const std::shared_ptr<Scenario> scenario = scenario_of(now_);
-    std::vector<YamlNode> candidates;
-    for (std::uint32_t n = 1; n < scenario->spares; ++n) {
-      candidates.push_back(with(now_.root, "spares", fmt::format("{}", n)));
-    }
-    const bool few = scenario->servers() <= kFewNodes;
-    adopt(candidates, few ? kManySeeds : kHowEverRare);
+    fewer_servers(*scenario, "spares", 1, scenario->spares);
+  }
+
+  void fewer_servers(const Scenario& s, std::string_view key, std::uint32_t from,
+                     std::uint32_t to) {
+    adopt(with_each_count(now_.root, key, from, to),
+          s.servers() <= kFewNodes ? kManySeeds : kHowEverRare);
   }
 
   void fewer_clients() {
@@ -225,8 +219,7 @@ class Simplifier {
     const auto try_fewer = [&](const std::string& key, std::uint64_t present) {
       std::vector<YamlNode> candidates;
       for (std::uint64_t n = 1; n < std::min<std::uint64_t>(present, 5); ++n) {
-        const YamlNode fewer = with(*now_.root.find("workload"), key, fmt::format("{}", n));
-        candidates.push_back(with(now_.root, "workload", to_line(fewer)));
+        candidates.push_back(with(now_.root, "workload", key, fmt::format("{}", n)));
       }
       adopt(candidates, kFewSeeds);
     };
@@ -235,8 +228,7 @@ class Simplifier {
     const auto try_values = [&](const std::string& key, std::span<const std::string_view> values) {
       std::vector<YamlNode> candidates;
       for (const std::string_view value : values) {
-        const YamlNode fewer = with(*now_.root.find("workload"), key, std::string(value));
-        candidates.push_back(with(now_.root, "workload", to_line(fewer)));
+        candidates.push_back(with(now_.root, "workload", key, std::string(value)));
       }
       adopt(candidates, kManySeeds);
     };

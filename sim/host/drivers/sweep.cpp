@@ -118,7 +118,14 @@ class Loaded {
       return row;
     }
     booted_.insert(job.scenario);
-    const Result result = judge(run);
+    Result result;
+    try {
+      result = judge(run);
+    } catch (const CannotRun& refused) {
+      RunRow row = row_without_boot(job, refused.what());
+      row.check = kCannotRun;
+      return row;
+    }
     RunRow row = row_of(job, result);
     if (!result.as_expected && !row.check.empty() && row.check == scenario->expect_violates &&
         row.ending == Ending::kFail) {

@@ -78,6 +78,7 @@ std::string bounds_text(const ExhaustResult& result) {
   add(bounds.losses.value_or(0), "loss", "losses");
   std::string text = fmt::format("{}", fmt::join(parts, ", "));
   if (!unbounded.empty()) text += fmt::format(", any number of {}", fmt::join(unbounded, " and "));
+  if (bounds.ordered) text += "; links are ordered, and a loss resets one";
   if (result.tears_writes && bounds.crashes > 0) text += "; a crash may tear writes";
   if (!bounds.timers.empty()) {
     text += fmt::format("; only these timers fire: {}", fmt::join(bounds.timers, ", "));
@@ -164,7 +165,7 @@ ExhaustJson bounds_json(const ExhaustBounds& bounds) {
           {"duplicates", bound(bounds.duplicates)}, {"losses", bound(bounds.losses.value_or(0))},
           {"slow_syncs", bound(bounds.slow_syncs)}, {"timers", bounds.timers},
           {"synchronous", bounds.synchronous},      {"symmetry", bounds.symmetry},
-          {"partial_order", bounds.partial_order}};
+          {"partial_order", bounds.partial_order},  {"ordered", bounds.ordered}};
 }
 
 ExhaustJson counterexample_json(const ExhaustResult& result, const ExhaustExtras& extras) {

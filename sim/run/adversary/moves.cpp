@@ -21,7 +21,7 @@ Fault on_links(const FaultInfo& kind, Scope links, std::uint64_t count) {
 }
 
 static bool is_left_out(const Scenario& scenario, std::string_view name) {
-  return std::ranges::count(scenario.adversary->without, name) > 0;
+  return scenario.adversary && std::ranges::count(scenario.adversary->without, name) > 0;
 }
 
 Nodes joined_servers(const World& world) {

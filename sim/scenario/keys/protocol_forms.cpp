@@ -176,7 +176,7 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
     words.push_back({kRecoveryCheck,
                      "the service responds again within its recovery time after the last fault"});
   }
-  if (judged.protocol->network_servers != nullptr) {
+  if (judged.protocol->hooks.network_servers != nullptr) {
     for (const ServerCheck& check : kServerChecks) words.push_back({check.name, check.about});
   } else if (!workloads.empty()) {
     words.push_back({kDurabilityCheck.name, kDurabilityCheck.about});
@@ -288,7 +288,7 @@ constexpr Word kPass[] = {{"pass", "no check fails"}};
 
 /// A name that resembles that of a known check is taken for a misspelling.
 bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
-  if (judged.protocol == nullptr || judged.protocol->network_servers == nullptr) return false;
+  if (judged.protocol == nullptr || judged.protocol->hooks.network_servers == nullptr) return false;
   std::vector<std::string_view> known;
   for (const Word& word : check_words(judged, true)) known.push_back(word.name);
   return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&

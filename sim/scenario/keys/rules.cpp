@@ -237,7 +237,7 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
     workload.nearest("retry").key_error(
         "has no effect, because requests to external programs are never retried");
   }
-  const bool has_adapters = s.protocol->network_servers != nullptr;
+  const bool has_adapters = s.protocol->hooks.network_servers != nullptr;
   if (s.protocol->traits().opaque_messages && !has_adapters && s.workload->kind->name == "bank") {
     workload.nearest("kind").error(
         "external programs do not support transfers; use `txn` for reads, writes and appends");
@@ -251,15 +251,16 @@ std::string unknown_role(const Fault& fault, const Scenario& s) {
   if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
   for (const Selector* selector : selectors) {
     const std::string& role = selector->role;
-    if (!role.empty() && !s.protocol->network_servers->knows_role(s.parameters, role)) return role;
+    const NetworkServers& servers = *s.protocol->hooks.network_servers;
+    if (!role.empty() && !servers.knows_role(s.parameters, role)) return role;
   }
   return "";
 }
 
 void choose_for_servers(const Cursor& root, Scenario& s) {
-  if (s.protocol == nullptr || s.protocol->network_servers == nullptr) return;
+  if (s.protocol == nullptr || s.protocol->hooks.network_servers == nullptr) return;
   if (!root.errors().none()) return;
-  const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
+  const Duration warmup = s.protocol->hooks.network_servers->warmup(s.parameters);
   if (s.first_node != 1) {
     root.nearest("first_node").error("expected n1, because server nN has the address 127.0.1.N");
   }

@@ -1,4 +1,5 @@
-// seedbed new protocol: creates a starter protocol, as a separate project or in Seedbed's tree.
+// seedbed new protocol and new library: create a starter protocol, as a separate project or in
+// Seedbed's tree, or a project that tests an existing library.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -47,19 +48,19 @@ bool is_among(std::string_view names, const std::string& name) {
 }
 
 /// The name must be valid as a namespace, a file name and a CMake target.
-void check_name(const std::string& name) {
+void check_name(std::string_view kind, const std::string& name) {
   const auto fits = [](char c) { return is_lower(c) || (c >= '0' && c <= '9') || c == '_'; };
   if (name.empty() || !is_lower(name[0]) || !std::all_of(name.begin(), name.end(), fits)) {
     throw BadInput(
-        fmt::format("new protocol: invalid name '{}': use a-z, 0-9 and _, starting with a letter, "
+        fmt::format("new {}: invalid name '{}': use a-z, 0-9 and _, starting with a letter, "
                     "such as my_lock",
-                    shown(name)));
+                    kind, shown(name)));
   }
   if (is_among(kCMakeNames, name) || name.starts_with("seedbed_")) {
-    throw BadInput(fmt::format("new protocol: the name '{}' is reserved in CMake", name));
+    throw BadInput(fmt::format("new {}: the name '{}' is reserved in CMake", kind, name));
   }
   if (find_protocol(name) != nullptr) {
-    throw BadInput(fmt::format("new protocol: a protocol named '{}' already exists", name));
+    throw BadInput(fmt::format("new {}: a protocol named '{}' already exists", kind, name));
   }
 }
 
@@ -142,7 +143,9 @@ std::string write_into_tree(const fs::path& root, const std::string& name) {
                     name);
 }
 
-std::string write_project(const fs::path& folder, const std::string& name) {
+/// `next` are further commands, in which {0} is the program and {1} its arguments for the project.
+std::string write_project(const fs::path& folder, const std::string& name,
+                          const std::vector<NewFile>& files, std::string_view next) {
   const std::string program = shell_quoted(program_called());
   const std::string where = shell_quoted(folder.string());
   const auto in_folder = [&](const std::string& file) {
@@ -150,28 +153,51 @@ std::string write_project(const fs::path& folder, const std::string& name) {
   };
   const std::string with = fmt::format("{} --plugin {}", in_folder(name + ".yaml"),
                                        in_folder("build/lib" + name + ".so"));
-  return write_new(folder, files_of("protocol/project/", name)) +
+  return write_new(folder, files) +
          fmt::format(
              "\nBuild, test and run it:\n"
              "  cmake -S {0} -B {1}\n"
              "  cmake --build {1}\n"
              "  ctest --test-dir {1}\n"
-             "  {2} run {3}\n\n"
-             "The mutant keeps-nothing has a deliberate bug. Find failing seeds with sweep, then "
-             "minimize one with shrink:\n"
-             "  {2} sweep {3} --mutant keeps-nothing\n"
-             "  {2} shrink {3} --mutant keeps-nothing --seed 1\n",
-             where, in_folder("build"), program, with);
+             "  {2} run {3}\n\n",
+             where, in_folder("build"), program, with) +
+         fmt::format(fmt::runtime(next), program, with);
 }
+
+constexpr std::string_view kNextForProtocol =
+    "The mutant keeps-nothing has a deliberate bug. Find failing seeds with sweep, then minimize "
+    "one with shrink:\n"
+    "  {0} sweep {1} --mutant keeps-nothing\n"
+    "  {0} shrink {1} --mutant keeps-nothing --seed 1\n";
+
+constexpr std::string_view kNextForLibrary =
+    "The mutant forgets-vote has a deliberate bug, which a swarm of random faults finds:\n"
+    "  {0} sweep {1} --swarm --until-failure --mutant forgets-vote\n\n"
+    "To test your own library, put it in place of miniraft/ in CMakeLists.txt, and call it from "
+    "the adapter.\n";
 
 }  // namespace
 
 static int new_protocol(const NewProtocolOptions& options) {
-  check_name(options.name);
+  check_name("protocol", options.name);
   const auto root = options.folder.empty() ? tree_around() : std::nullopt;
   const fs::path folder = options.folder.empty() ? options.name : options.folder;
-  print_wrapped(stdout,
-                root ? write_into_tree(*root, options.name) : write_project(folder, options.name));
+  const std::string& name = options.name;
+  print_wrapped(stdout, root ? write_into_tree(*root, name)
+                             : write_project(folder, name, files_of("protocol/project/", name),
+                                             kNextForProtocol));
+  return kAsExpected;
+}
+
+static int new_library(const NewProtocolOptions& options) {
+  const std::string& name = options.name;
+  check_name("library", name);
+  std::vector<NewFile> files = files_of("library/", name);
+  for (NewFile& file : files_of("protocol/project/", name)) {  // The CI jobs are the same.
+    if (file.path.string().starts_with('.')) files.push_back(std::move(file));
+  }
+  print_wrapped(stdout, write_project(options.folder.empty() ? name : options.folder, name, files,
+                                      kNextForLibrary));
   return kAsExpected;
 }
 
@@ -183,6 +209,12 @@ void add_new_protocol_command(CLI::App& app, int& exit_code) {
   command->add_option(
       "folder", options.folder,
       "output directory (default: ./NAME; inside a Seedbed checkout, the source tree itself)");
+  auto [library, library_options] =
+      add_command(app, "library", "Create an adapter that tests a C or C++ library in process",
+                  new_library, exit_code);
+  library->add_option("name", library_options.name, "name of the project, such as myraft")
+      ->required();
+  library->add_option("folder", library_options.folder, "output directory (default: ./NAME)");
 }
 
 }  // namespace seedbed::cli

@@ -138,6 +138,12 @@ constexpr ManText kManTexts[] = {
      {{{"Create the project in ./relay", "new protocol relay"},
        {"Run it after building it with CMake",
         "run relay/relay.yaml --plugin relay/build/librelay.so"}}}},
+    {"new library",
+     "Creates a CMake project with a small Raft library in C, the adapter that runs it in the "
+     "simulator, a scenario, tests and CI configuration. Replace the library with your own.",
+     {{{"Create the project in ./mylib", "new library mylib"},
+       {"Test it after building it with CMake",
+        "sweep mylib/mylib.yaml --plugin mylib/build/libmylib.so --swarm"}}}},
     {"new node",
      "Creates a program that exchanges Maelstrom's JSON messages over stdin and stdout, and a "
      "scenario that runs three copies of it under faults. The program has a deliberate bug for a "

@@ -1,0 +1,33 @@
+cmake_minimum_required(VERSION 3.25)
+project(relay LANGUAGES C CXX)
+if(NOT CMAKE_BUILD_TYPE)
+  set(CMAKE_BUILD_TYPE RelWithDebInfo)
+endif()
+
+find_package(Seedbed QUIET)
+if(NOT Seedbed_FOUND)  # Build it from source instead.
+  if("$ENV{SEEDBED_GIT}" STREQUAL "")
+    message(FATAL_ERROR "Seedbed is not installed. Install it, or set SEEDBED_GIT to its git URL. "
+                        "${Seedbed_NOT_FOUND_MESSAGE}")
+  endif()
+  include(FetchContent)
+  FetchContent_Declare(Seedbed GIT_REPOSITORY "$ENV{SEEDBED_GIT}" GIT_TAG HEAD)
+  FetchContent_MakeAvailable(Seedbed)
+endif()
+
+# The library under test. It is linked statically, so that it gets Seedbed's clocks and random
+# numbers, and it keeps its assertions.
+add_library(relay_subject STATIC miniraft/miniraft.c)
+set_target_properties(relay_subject PROPERTIES POSITION_INDEPENDENT_CODE ON)
+target_compile_options(relay_subject PRIVATE -UNDEBUG)
+
+seedbed_protocol(relay SOURCES relay.cpp)  # librelay.so, for `seedbed run --plugin`
+target_link_libraries(relay PUBLIC relay_subject)
+
+enable_testing()
+include(GoogleTest)
+find_package(GTest REQUIRED)
+add_executable(relay_test relay_test.cpp)
+target_compile_definitions(relay_test PRIVATE SCENARIO="${PROJECT_SOURCE_DIR}/relay.yaml")
+target_link_libraries(relay_test PRIVATE relay seedbed::sim GTest::gtest_main)
+gtest_discover_tests(relay_test)
