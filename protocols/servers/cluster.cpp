@@ -16,6 +16,12 @@ std::uint32_t network_of(const Cluster& cluster) {
   return (cluster.has_private_addresses ? 10U : 127U) << 24;
 }
 
+std::string aliases_of(const detail::ServiceSpec& service) {
+  std::string text = service.own_host_name.empty() ? "" : " " + service.own_host_name;
+  for (const std::string& alias : service.aliases) text += " " + alias;
+  return text;
+}
+
 }  // namespace
 
 std::string Cluster::name_of(NodeId node) const {
@@ -46,7 +52,9 @@ std::string Cluster::hosts() const {
   for (NodeId n{1}; n.value <= servers + clients; ++n.value) {
     text += fmt::format("{} {}", external::ip_text(ip_of(n)), name_of(n));
     const detail::ServiceSpec* const service = service_of(n);
-    if (service != nullptr && service->count == 1) text += fmt::format(" {}-1", service->name);
+    if (service != nullptr && service->count == 1) {
+      text += fmt::format(" {}-1{}", service->name, aliases_of(*service));
+    }
     text += service != nullptr ? fmt::format(" n{}\n", n.value) : "\n";
   }
   return text;
@@ -57,7 +65,8 @@ std::vector<std::string> Cluster::service_hosts() const {
   for (NodeId n{1}; n.value <= nodes; ++n.value) {
     const detail::ServiceSpec* const service = service_of(n);
     if (service == nullptr || service->count == 1) continue;
-    lines.push_back(fmt::format("{} {}\n", external::ip_text(ip_of(n)), service->name));
+    lines.push_back(
+        fmt::format("{} {}{}\n", external::ip_text(ip_of(n)), service->name, aliases_of(*service)));
   }
   return lines;
 }

@@ -20,6 +20,10 @@ void Server::begin_health_checks(Context& ctx, const Launch& how) {
   if (!is_checked_) return;
   const Duration pause = cluster_.application ? std::min(50_ms, check.interval) : check.interval;
   health_check_ = PendingHealthCheck{job_of(how, check.test.words()), pause};
+  if (service_.container) {  // Its words name files of the image, and not of the project.
+    std::vector<std::string>& words = health_check_->job.command;
+    std::ranges::copy_backward(check.test.words(), words.end());
+  }
   server_journal(ctx).of(ctx.self()).pending_health_check = "No run of the health check has ended.";
   ctx.cancel(health_timer_);
   health_timer_ = ctx.after(pause, HealthCheckDue{});

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/external/base/rooted_path.h"
 #include "sim/external/environment.h"
 #include "sim/external/machine/disk_folder.h"
 #include "sim/external/machine/host_paths.h"
@@ -40,6 +41,19 @@ std::string variable_in(const Variables& variables, std::string_view name) {
   return "";
 }
 
+/// The image's variables replace those that describe the host.
+void use_image_environment(Variables& variables, const detail::Container& container) {
+  std::erase_if(variables, [](const std::string& line) {
+    return line.starts_with("LANG=") || line.starts_with("TMPDIR=") ||
+           std::ranges::count(external::inherited_variables(), line) > 0;
+  });
+  for (const std::string& line : container.image_environment) {
+    const std::size_t equals = line.find('=');
+    if (equals != line.npos)
+      set_variable(variables, line.substr(0, equals), line.substr(equals + 1));
+  }
+}
+
 Variables environment_of(const Parameters& parameters, const Cluster& cluster, NodeId node) {
   Variables variables = external::node_environment();
   set_variable(variables, "HOME", "/data");
@@ -67,10 +81,15 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
     set_variable(variables, "ACCOUNTS", std::to_string(cluster.accounts));
     set_variable(variables, "BALANCE", std::to_string(cluster.bank.balance));
   }
-  set_variables(variables, parameters.env);
-  if (const detail::ServiceSpec* service = cluster.service_of(node)) {
-    set_variables(variables, service->env);
+  const detail::ServiceSpec* const service = cluster.service_of(node);
+  if (service != nullptr && !service->own_host_name.empty()) {
+    set_variable(variables, "HOSTNAME", service->own_host_name);
   }
+  if (service != nullptr && service->container && service->container->root.is_foreign()) {
+    use_image_environment(variables, *service->container);
+  }
+  set_variables(variables, parameters.env);
+  if (service != nullptr) set_variables(variables, service->env);
   return variables;
 }
 
@@ -143,12 +162,17 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
   launch.machine.writable = parameters.writable.words();
   if (parameters.user) launch.machine.user = programs::only_word(parameters.user);
+  const detail::ServiceSpec* const service = cluster.service_of(node);
+  if (service && !service->own_host_name.empty()) launch.machine.name = service->own_host_name;
+  if (service && service->container) launch.machine.root = service->container->root;
+  const external::RootOptions& root = launch.machine.root;
+  if (root.is_set()) launch.machine.scenario = launch.machine.project;
   external::ProgramOptions& program = launch.program;
   // The shell finds the program on the machine's PATH, and logs why it cannot be started.
-  program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
-  for (std::string& word : words_on(launch.machine, command)) {
-    program.command.push_back(std::move(word));
-  }
+  // An image may have no shell.
+  if (!root.is_foreign()) program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
+  std::ranges::copy(root.is_set() ? command : words_on(launch.machine, command),
+                    std::back_inserter(program.command));
   program.output_to_log = is_server;
   program.environment = environment_of(parameters, cluster, node);
   program.directory = programs::only_word(parameters.workdir);
@@ -156,7 +180,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.pauses_at_points = cluster.watches_points && is_server;
   if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
   // Without a script, Python looks for modules in the working directory, which is /data here.
-  if (script_folder(command).empty()) {
+  if (script_folder(command).empty() && !root.is_set()) {
     append_to_path(program.environment, "PYTHONPATH", "/project");
   }
   program.seed = seed;
@@ -167,7 +191,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.go_monitor_sleep = parameters.go_monitor_sleep.count();
   program.go_direct_io = parameters.go_direct_io;
   if (is_server && parameters.durable_warmup) program.durable_at = parameters.warmup.count();
-  check_needs(parameters, program.environment);
+  if (!root.is_foreign()) check_needs(parameters, program.environment);
   return launch;
 }
 
@@ -182,7 +206,7 @@ Parameters parameters_for(Parameters parameters, const Cluster& cluster, NodeId 
   }
   if (service->install) parameters.install = service->install;
   if (service->workdir) parameters.workdir = service->workdir;
-  if (service->disk) parameters.disk = service->disk;
+  if (service->disk || service->container) parameters.disk = service->disk;
   return parameters;
 }
 
@@ -222,12 +246,12 @@ Launch launch_of_commands(const Parameters& parameters, const Cluster& cluster, 
 }
 
 external::JobOptions job_of(const Launch& launch, std::vector<std::string> words) {
+  const external::RootOptions& root = launch.machine.root;
   external::JobOptions job = {.command = {"/bin/sh", "-c", R"(exec "$@" </dev/null)", "sh"},
                               .environment = launch.program.environment,
                               .directory = launch.program.directory};
-  for (std::string& word : words_on(launch.machine, std::move(words))) {
-    job.command.push_back(std::move(word));
-  }
+  if (root.is_foreign() && !external::find_rooted(root.image, "/bin/sh")) job.command.clear();
+  std::ranges::copy(words_on(launch.machine, std::move(words)), std::back_inserter(job.command));
   return job;
 }
 

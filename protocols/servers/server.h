@@ -94,6 +94,7 @@ class Server final
 
   detail::ServiceSpec service_;  // For a server without a service, it follows from the parameters.
   Time must_be_available_at_;
+  std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
   Time started_at_;
   bool has_completed_ = false;
   bool was_stopped_ = false;  // A graceful stop has ended since the latest start.

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "protocols/servers/container.h"
 #include "protocols/servers/server.h"
 
 namespace seedbed::servers {
@@ -26,6 +27,11 @@ bool is_met(detail::Dependency::Condition condition, const ServerRecord& record,
 /// The services of an application may need longer than the warm-up. Faults then wait for them.
 void Server::deploy(const Deployment& deployment) {
   Host::deploy(deployment);
+  try {
+    cluster_.application = with_images(cluster_.application);
+  } catch (const CannotRun& refused) {
+    image_error_ = refused.what();
+  }
   must_be_available_at_ = Time{} + parameters_.warmup;
   if (cluster_.application) {
     must_be_available_at_ =
@@ -34,6 +40,7 @@ void Server::deploy(const Deployment& deployment) {
 }
 
 void Server::start(Context& ctx, const Recovered&) {
+  if (!image_error_.empty()) throw CannotRun(image_error_);
   if (const detail::ServiceSpec* service = cluster_.service_of(ctx.self())) service_ = *service;
   parameters_ = parameters_for(parameters_, cluster_, ctx.self());
   if (!service_.health_check.test) service_.health_check = {parameters_.ready, 500_ms, 3'600_s};

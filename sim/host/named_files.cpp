@@ -73,6 +73,17 @@ std::vector<std::string> paths_named_by(const Scenario& scenario) {
   }
   if (scenario.application == nullptr) return paths;
   for (const detail::ServiceSpec& service : scenario.application->services) {
+    if (service.container) {  // Its commands name files of the image.
+      const std::string& image = service.container->image;
+      for (const std::string& path : {image, image + "/index.json"}) {
+        if (is_input_file(path)) paths.push_back(path);
+      }
+      for (const external::Mount& mount : service.container->root.mounts) {
+        const bool is_bound = mount.kind == external::Mount::Kind::kBind;
+        if (is_bound && is_input_file(mount.source)) paths.push_back(mount.source);
+      }
+      continue;
+    }
     for (const CommandLine command :
          {service.command, service.install, service.health_check.test}) {
       add_files_in(command.words(), paths);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "sim/base/command_line.h"
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/external/machine/root_options.h"
 
 namespace seedbed::detail {
 
@@ -30,6 +32,38 @@ struct HealthCheck {
   Duration timeout = 10_s;
 };
 
+/// The numbers are those of Linux.
+struct StopSignal {
+  std::string_view name;
+  int number = 0;
+};
+inline constexpr StopSignal kStopSignals[] = {{"SIGHUP", 1},   {"SIGINT", 2},   {"SIGQUIT", 3},
+                                              {"SIGUSR1", 10}, {"SIGUSR2", 12}, {"SIGTERM", 15},
+                                              {"SIGWINCH", 28}};
+
+/// Accepts "SIGINT", "int" or "2". Returns null for any other signal than those above.
+inline const StopSignal* find_stop_signal(std::string text) {
+  for (char& c : text) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  const auto* found = std::ranges::find_if(kStopSignals, [&](const StopSignal& s) {
+    return s.name == text || s.name.substr(3) == text || std::to_string(s.number) == text;
+  });
+  return found == std::end(kStopSignals) ? nullptr : found;
+}
+
+/// How a service runs an image. What is not set is taken from the image when a run begins.
+struct Container {
+  /// Stands for the files of the machine that runs Seedbed.
+  static constexpr std::string_view kHost = "host";
+
+  std::string image;  // A name, an absolute path, or kHost.
+  bool may_pull = true;
+  std::optional<std::vector<std::string>> entrypoint, command;
+  std::string user;
+  bool has_own_health_check = false, has_own_stop_signal = false;
+  external::RootOptions root;
+  std::vector<std::string> image_environment;
+};
+
 /// A command or folder that is not set is taken from the keys under `with:`.
 struct ServiceSpec {
   std::string name;
@@ -42,6 +76,9 @@ struct ServiceSpec {
   RestartPolicy restart = RestartPolicy::kAlways;
   int stop_signal = 15;  // SIGTERM
   Duration stop_grace_period = 10_s;
+  std::optional<Container> container;
+  std::string own_host_name;  // What its programs see, if that is not `host_name`.
+  std::vector<std::string> aliases;
 
   bool contains(NodeId node) const { return node.value - first.value < count; }
   /// "db" for the only instance, and otherwise "api-1", "api-2", ...

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/run/plugin.h"
+#include "sim/scenario/keys/compose_key.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
@@ -23,7 +24,8 @@ bool refuse_stranger(const YamlNode& root, Errors& errors) {
     errors.add(root.place, "", fmt::format("this is a Kubernetes manifest{}", kHint));
   } else if (const YamlNode* services = root.find("services");
              services != nullptr && services->is_map()) {
-    errors.add(root.place, "", fmt::format("this is a Compose file{}", kHint));
+    errors.add(root.place, "",
+               "this is a Compose file; `seedbed new app FILE` makes a scenario of it");
   } else {
     return false;
   }
@@ -55,6 +57,7 @@ ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<cons
   if (const YamlNode* project = with != nullptr ? with->find("project") : nullptr) {
     context.project = (std::filesystem::path(context.directory) / project->text).string();
   }
+  if (!detail::expand_compose_key(root, context)) return {std::nullopt, errors.take()};
   const Cursor cursor(root, context);
   read_keys(cursor, draft);
   settle_draft(cursor, draft);

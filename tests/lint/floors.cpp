@@ -122,7 +122,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"CLI/", {"tools/"}},
       {"nlohmann/",
        {"tools/", "sim/report/", "sim/scenario/", "sim/check/history/json.cpp",
-        "sim/lib/schema/json.cpp"}},
+        "sim/lib/schema/json.cpp", "sim/external/image/manifest.cpp"}},
       {"boost/",
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
         "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",

@@ -34,7 +34,8 @@ TEST(ShopTutorial, ItsCommandsPrintWhatItShows) {
 TEST(ShopTutorial, ItQuotesTheGeneratedFiles) {
   const std::string page = shop_tutorial(), folder = source_dir() + "/tools/new/app/";
   for (const auto& [fence, file] :
-       {std::pair{"```yaml\n", "scenario.yaml"}, std::pair{"```python\n", "api.py"}}) {
+       {std::pair{"```yaml\n  api:", "compose.yaml"},
+        std::pair{"```yaml\ncompose:", "scenario.yaml"}, std::pair{"```python\n", "api.py"}}) {
     const std::size_t begin = page.find('\n', page.find(fence)) + 1;
     EXPECT_THAT(slurp(folder + file),
                 ::testing::HasSubstr(page.substr(begin, page.find("```", begin) - begin)));

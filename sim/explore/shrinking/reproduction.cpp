@@ -33,6 +33,7 @@ std::string list_of(const std::vector<std::string>& lines) {
 void put_in_order(YamlNode& root) {
   constexpr std::string_view kOrder[] = {
       "name",     "about",  "plugin", "protocol", "variant",      "mutant",   "with",  "first_node",
+      "compose",
       "nodes",    "groups", "spares", "duration", "calm",         "settle",   "seed",  "tie_break",
       "network",  "clocks", "cpu",    "disk",     "fault_points", "workload", "chaos", "adversary",
       "decisions", "progress", "targets", "slo", "check", "rules", "on_violation", "expect"};

@@ -18,8 +18,9 @@ void check_commands_of_services(const Cursor& root, const Scenario& s) {
   if (s.spares > 0) root.nearest("spares").key_error("cannot be combined with services");
   if (root.nearest("with").node().find("command") != nullptr) return;
   for (std::size_t i = 0; i < s.application->services.size(); ++i) {
-    if (s.application->services[i].command) continue;
-    root.nearest("groups").item(i).missing("command", "command that starts the service, or `like`");
+    if (s.application->services[i].command || s.application->services[i].container) continue;
+    root.nearest("groups").item(i).missing("command",
+                                           "command that starts the service, or `like` or `image`");
   }
 }
 

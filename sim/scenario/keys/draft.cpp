@@ -135,6 +135,11 @@ void fields(F& f, Draft& d) {
   f("nodes", d.nodes, "number of servers, named n1, n2, ...", IntegerForm{1, kMostServers});
   f("first_node", s.first_node, "name of the first server (default: n1)",
     ChoiceForm<std::uint32_t>{kFirstNodes, "name"});
+  std::string compose;  // Its services are among the groups by now.
+  f("compose", compose,
+    "Compose file or Procfile whose services become groups; an entry of `groups` with a service's "
+    "name overrides its keys",
+    TextForm{true});
   f("groups", d, "named groups of servers, or an application's services; an alternative to `nodes`",
     detail::GroupsForm{});
   f("spares", s.spares,

@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <set>
 
 #include "sim/protocol/application.h"
 #include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/container_forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/service_catalogue.h"
@@ -27,10 +29,13 @@ constexpr Choice<RestartPolicy> kRestartPolicies[] = {
     {"on-failure", RestartPolicy::kOnFailure, "it is a job, which is repeated until it succeeds"},
     {"no", RestartPolicy::kNo, "it is a job, which must succeed"}};
 
-/// The numbers are those of Linux.
-constexpr Choice<int> kStopSignals[] = {
-    {"SIGHUP", 1, ""},   {"SIGINT", 2, ""},   {"SIGQUIT", 3, ""},  {"SIGUSR1", 10, ""},
-    {"SIGUSR2", 12, ""}, {"SIGTERM", 15, ""}, {"SIGWINCH", 28, ""}};
+constexpr auto kSignalChoices = [] {
+  std::array<Choice<int>, std::size(kStopSignals)> all = {};
+  std::ranges::transform(kStopSignals, all.begin(), [](StopSignal s) {
+    return Choice<int>{s.name, s.number, ""};
+  });
+  return all;
+}();
 
 struct LikeForm {
   static std::vector<Word> words() {
@@ -50,7 +55,33 @@ struct GroupDraft {
   ServiceSpec service;
   const CatalogueService* like = nullptr;
   CommandLine init;
+  Container container;
 };
+
+constexpr ListForm<NameForm> kAliases = {"a list of host names",
+                                         {"-_.", false, true, "a host name"}};
+
+/// The keys that only a service with an image has. complete_container lists them, too.
+template <class F>
+void container_fields(F& f, Container& c) {
+  using enum external::Mount::Kind;
+  f("image", c.image,
+    "for real servers, like the keys below: container image that the service runs: a name such as "
+    "redis:7, the path of a `docker save` "
+    "archive or an OCI layout, or `host` for this machine's own files",
+    ImageForm{});
+  f("pull", c.may_pull, "whether a missing image may be downloaded (default: true)");
+  f("entrypoint", c.entrypoint, "replaces the image's entrypoint and its command",
+    ImageCommandForm{});
+  f("user", c.user, "replaces the image's user: USER or USER:GROUP, as names or numbers",
+    TextForm{true});
+  f("mounts", c.root.mounts,
+    "map from paths in the image to files or folders of the host, of which each instance gets its "
+    "own copy; an empty value is an empty folder",
+    MountsForm{kBind});
+  f("files", c.root.mounts, "map from paths in the image to their contents", MountsForm{kText});
+  f("tmpfs", c.root.mounts, "folders in the image that a crash empties", MountsForm{kTmpfs});
+}
 
 template <class F>
 void fields(F& f, GroupDraft& group) {
@@ -62,28 +93,36 @@ void fields(F& f, GroupDraft& group) {
   f("count", s.count, "number of nodes", IntegerForm{1, kMostServers});
   f("role", role, "role of the nodes; currently every protocol has only one",
     ChoiceForm<NodeRole>{kNodeRoles, "role"});
-  f("command", s.command,
-    "for real servers, like the keys below: command that starts the service; with `like`, the "
-    "server's options",
-    WordsForm{});
+  container_fields(f, group.container);
+  const bool has_image = !group.container.image.empty();
+  constexpr std::string_view kCommand =
+      "command that starts the service; with `like`, the server's options; with `image`, the "
+      "arguments of its entrypoint";
+  if (has_image) f("command", group.container.command, kCommand, ImageCommandForm{});
+  else f("command", s.command, kCommand, WordsForm{});
   f("like", group.like, "server of the catalogue that the service runs", LikeForm{});
   f("init", group.init, "with `like: postgres` or `mariadb`: SQL files that prepare the database",
     WordsForm{WordList::kHostPaths});
   f("env", s.env, "environment variables, in addition to `with.env`", VariablesForm{});
   f("depends_on", s.depends_on, "services that its first start waits for", DependenciesForm{});
   f("healthcheck", s.health_check, "command that succeeds on the node once the service works",
-    HealthCheckForm{});
+    HealthCheckForm{has_image});
   f("install", s.install, "command that prepares each node's disk, as `with.install` does",
     WordsForm{});
   f("workdir", s.workdir, "working directory (default: `with.workdir`)",
     WordsForm{WordList::kNodeFolder});
-  f("disk", s.disk, "further folders on the disk (default: `with.disk`)",
-    WordsForm{WordList::kNodeFolders});
+  constexpr std::string_view kDisk =
+      "further folders on the disk (default: `with.disk`); with `image`, its volumes";
+  if (has_image)
+    f("disk", group.container.root.mounts, kDisk, MountsForm{external::Mount::Kind::kVolume});
+  else f("disk", s.disk, kDisk, WordsForm{WordList::kNodeFolders});
+  f("hostname", s.own_host_name, "host name that the service's programs see", kAliases.item);
+  f("aliases", s.aliases, "further names under which other services reach it", kAliases);
   f("restart", s.restart,
     "what follows an exit (default: always, or no if another service awaits its completion)",
     ChoiceForm<RestartPolicy>{kRestartPolicies, "policy"});
   f("stop_signal", s.stop_signal, "signal of a graceful stop (default: SIGTERM)",
-    ChoiceForm<int>{kStopSignals, "signal"});
+    ChoiceForm<int>{kSignalChoices, "signal"});
   f("stop_grace_period", s.stop_grace_period, "time from that signal to SIGKILL (default: 10s)");
 }
 
@@ -136,9 +175,32 @@ void complete_from_catalogue(const Cursor& at, GroupDraft& group) {
     service.health_check.test = catalogue_command(like, like.health_check);
   }
   if (at.node().find("stop_signal") == nullptr) {
-    service.stop_signal =
-        std::ranges::find(kStopSignals, like.stop_signal, &Choice<int>::name)->value;
+    service.stop_signal = find_stop_signal(std::string(like.stop_signal))->number;
   }
+}
+
+void complete_container(const Cursor& at, GroupDraft& group) {
+  using enum external::Mount::Kind;
+  const auto refuse = [&](std::initializer_list<const char*> keys, const char* reason) {
+    for (const char* key : keys) {
+      if (at.node().find(key) != nullptr) at.nearest(key).key_error(reason);
+    }
+  };
+  Container& container = group.container;
+  if (container.image.empty()) {
+    return refuse({"pull", "entrypoint", "user", "mounts", "files", "tmpfs"}, "requires `image`");
+  }
+  refuse({"like", "install"}, "cannot be combined with `image`");
+  for (const external::Mount& outer : container.root.mounts) {
+    for (const external::Mount& inner : container.root.mounts) {
+      if (outer.kind != kTmpfs || inner.kind != kVolume) continue;
+      if (!(inner.target + "/").starts_with(outer.target + "/")) continue;
+      at.nearest("disk").error(fmt::format("{} lies in the tmpfs {}", inner.target, outer.target));
+    }
+  }
+  container.has_own_health_check = at.node().find("healthcheck") != nullptr;
+  container.has_own_stop_signal = at.node().find("stop_signal") != nullptr;
+  group.service.container = std::move(container);
 }
 
 /// Whether `service` waits for `awaited`, directly or through others.
@@ -163,7 +225,8 @@ void resolve_dependencies(const Cursor& groups, Application& application, std::s
       return at.error("unknown service " + in_quotes(name) + suggestion(name, names));
     }
     ServiceSpec& other = application.services[place];
-    if (condition == kHealthy && !other.health_check.test) {
+    const bool may_inherit_check = other.container && !other.container->has_own_health_check;
+    if (condition == kHealthy && !other.health_check.test && !may_inherit_check) {
       return at.error(in_quotes(name) + " has no `healthcheck`, so it never becomes healthy");
     }
     if (condition != kCompleted || other.restart != RestartPolicy::kAlways) continue;
@@ -187,6 +250,7 @@ void define_application(const Cursor& at, std::vector<GroupDraft> groups, Scenar
     if (group.init && (group.like == nullptr || group.like->install.empty())) {
       at.item(i).nearest("init").key_error("requires `like: postgres` or `like: mariadb`");
     }
+    complete_container(at.item(i), group);
     if (group.like != nullptr) complete_from_catalogue(at.item(i), group);
     ServiceSpec& service = application.services.emplace_back(std::move(group.service));
     if (hosts.size() + service.count > most) return;  // A later rule reports this.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/container_forms.h"
 #include "sim/scenario/keys/folders.h"
 
 namespace seedbed::detail {
@@ -27,6 +28,13 @@ void fields(F& f, DependencyDraft& draft) {
 }
 
 struct HealthTestForm {
+  bool is_in_image = false;
+  void read_words(const Cursor& at, CommandLine& out) const {
+    if (!is_in_image) return WordsForm{}.read(at, out);
+    std::vector<std::string> words = {"/bin/sh", "-c", at.node().text};
+    if (!at.node().is_scalar()) ImageCommandForm{}.read(at, words = {});
+    out = keep_command(std::move(words));
+  }
   void read(const Cursor& at, CommandLine& out) const {
     const YamlNode& node = at.node();
     const std::string kind = node.is_list() && !node.children.empty() ? node.children[0].text : "";
@@ -34,8 +42,8 @@ struct HealthTestForm {
     if (kind == "CMD-SHELL" && node.children.size() != 2) {
       return at.error("expected one command after CMD-SHELL");
     }
-    if (kind == "CMD-SHELL") return WordsForm{}.read(at.item(1), out);
-    WordsForm{}.read(at, out);
+    if (kind == "CMD-SHELL") return read_words(at.item(1), out);
+    read_words(at, out);
     if (kind != "CMD" || !out) return;
     if (out.words().size() == 1) return at.error("expected a command after CMD");
     out = keep_command({out.words().begin() + 1, out.words().end()});
@@ -46,6 +54,7 @@ struct HealthTestForm {
 struct HealthCheckDraft {
   HealthCheck check;
   bool is_disabled = false;
+  bool is_in_image = false;
 };
 template <class F>
 void fields(F& f, HealthCheckDraft& draft) {
@@ -53,7 +62,7 @@ void fields(F& f, HealthCheckDraft& draft) {
       "accepted for Compose's sake; the check repeats until it passes or the run gives up";
   Duration period;
   std::uint32_t retries = 0;
-  f("test", draft.check.test, "command of the check", HealthTestForm{});
+  f("test", draft.check.test, "command of the check", HealthTestForm{draft.is_in_image});
   f("interval", draft.check.interval, "longest pause between attempts (default and limit: 500ms)",
     DurationForm{1_ms});
   f("timeout", draft.check.timeout, "time after which an attempt is killed (default: 10s)",
@@ -94,8 +103,9 @@ Shape DependenciesForm::shape() const {
 }
 
 void HealthCheckForm::read(const Cursor& at, HealthCheck& out) const {
-  if (!at.node().is_map()) return HealthTestForm{}.read(at, out.test);
+  if (!at.node().is_map()) return HealthTestForm{is_in_image}.read(at, out.test);
   HealthCheckDraft draft;
+  draft.is_in_image = is_in_image;
   MapForm<HealthCheckDraft>{}.read(at, draft);
   if (draft.is_disabled) return;
   if (at.node().find("test") == nullptr) at.missing("test", "command of the check");

@@ -17,6 +17,7 @@ struct DependenciesForm {
 
 /// A command, `[CMD, ...]`, `[CMD-SHELL, ...]`, `[NONE]`, or a map with one of these as `test`.
 struct HealthCheckForm {
+  bool is_in_image = false;
   void read(const Cursor& at, HealthCheck& out) const;
   Shape shape() const;
 };

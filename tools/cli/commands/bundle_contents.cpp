@@ -11,6 +11,7 @@
 #include "sim/external/machine/host_paths.h"
 #include "sim/host/format.h"
 #include "sim/host/named_files.h"
+#include "sim/protocol/application.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/workload/commands.h"
@@ -68,6 +69,21 @@ std::vector<fs::path> own_files_at(const std::string& path, const fs::path& proj
     if (path.starts_with("/scenario/")) files.push_back(folder / below("/scenario"));
   }
   return files;
+}
+
+/// Adds the host's files that this path of a service with an image may have led to.
+void add_mounted_files(const Scenario& scenario, const fs::path& path, std::set<fs::path>& files) {
+  if (!scenario.application) return;
+  for (const detail::ServiceSpec& service : scenario.application->services) {
+    if (!service.container) continue;
+    for (const external::Mount& mount : service.container->root.mounts) {
+      if (mount.kind != external::Mount::Kind::kBind || mount.source.empty()) continue;
+      // The working directory may be the mount.
+      const fs::path inside = path.is_absolute() ? path.lexically_relative(mount.target) : path;
+      const fs::path file = (mount.source / inside).lexically_normal();
+      if (!inside.empty() && *inside.begin() != ".." && is_regular(file)) files.insert(file);
+    }
+  }
 }
 
 /// Returns the first file of that name in the caller's PATH, or an empty path.
@@ -155,6 +171,9 @@ UsedFiles files_used_by(Run& run) {
     for (const fs::path& file : own_files_at(path, project, folders)) {
       if (is_regular(file)) used.scripts.insert(file.lexically_normal());
     }
+  }
+  for (const auto* seen : {&paths.opened, &paths.executed}) {
+    for (const std::string& path : *seen) add_mounted_files(scenario, path, used.scripts);
   }
   for (const std::string& path : paths.executed) {
     std::vector<fs::path> files = own_files_at(path, project, folders);

@@ -11,6 +11,7 @@
 #include "sim/base/command_line.h"
 #include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "tools/cli/commands/new_compose.h"
 #include "tools/cli/commands/new_files.h"
 #include "tools/cli/commands/new_like.h"
 #include "tools/cli/common/command.h"
@@ -170,7 +171,25 @@ static std::vector<NewFile> named_templates_in(std::string_view folder, const st
   return files;
 }
 
-static int new_app(const NewServerOptions& options) {
+static int new_app_from(const fs::path& file, const std::string& given_folder) {
+  const fs::path folder =
+      given_folder.empty() ? file.parent_path() / "seedbed" : fs::path(given_folder);
+  std::vector<NewFile> files = named_templates_in("compose/", "app");
+  const std::string notes = fill_in_services(file, folder, files);
+  print_wrapped(stdout,
+                write_new(folder, files) + (notes.empty() ? "" : "\nNotes:\n" + notes) +
+                    fmt::format("\nThe starter test checks that every port accepts connections "
+                                "again after the faults. Run it, and then add your own to tests/:\n"
+                                "  {0} run {1}\n"
+                                "  {0} sweep {1} --swarm --seeds 1..10\n",
+                                shell_quoted(program_called()),
+                                shell_quoted((folder / "scenario.yaml").string())));
+  return kAsExpected;
+}
+
+static int new_app(const NewServerOptions& given) {
+  if (const auto file = find_compose_file(given.name)) return new_app_from(*file, given.folder);
+  const NewServerOptions options = {given.name.empty() ? "shop" : given.name, given.folder, {}};
   const fs::path folder = folder_for("app", options);
   std::vector<NewFile> files = with_ci_jobs(folder, named_templates_in("app/", options.name));
   for (NewFile& file : files) {
@@ -182,7 +201,7 @@ static int new_app(const NewServerOptions& options) {
                               "  {0} run {1}\n"
                               "  {0} run {1} --set with.env.OUTBOX=off\n\n"
                               "To test your own application:\n"
-                              "  1. In scenario.yaml, list its services under `groups`.\n"
+                              "  1. Replace compose.yaml, and adjust `groups` in scenario.yaml.\n"
                               "  2. In tests/, call it and check it, in any language.\n"
                               "  3. Try many seeds, with random faults:\n"
                               "  {0} sweep {1} --swarm --seeds 1..10\n",
@@ -237,11 +256,13 @@ void add_new_command(CLI::App& app, int& exit_code) {
                    "copy the test of an included system, such as etcd, postgres or zookeeper")
       ->type_name("SYSTEM");
   auto [application, app_options] =
-      add_command(*command, "app", "Create a small application of two services, and its tests",
+      add_command(*command, "app", "Create the test of a Compose file, or an example application",
                   new_app, exit_code);
-  application->add_option("name", app_options.name, "name of the application (default: shop)");
-  application->add_option("folder", app_options.folder, "output directory (default: the name)");
-  app_options.name = "shop";
+  application->add_option("name", app_options.name,
+                          "Compose file or Procfile, or a name for the example (default: the "
+                          "current folder's file, or else shop)");
+  application->add_option("folder", app_options.folder,
+                          "output directory (default: seedbed beside the file, or the name)");
 }
 
 }  // namespace seedbed::cli

@@ -151,9 +151,11 @@ constexpr ManText kManTexts[] = {
      {{{"Create the program in ./node-python", "new node --language python"},
        {"Find its bug", "sweep node-python/node.yaml --seeds 1..30"}}}},
     {"new app",
-     "Writes a shop of two Python services, a scenario, test commands, a pytest test and CI jobs. "
-     "The shop passes as it is. Replace its services and commands with your own.",
-     {{{"Create the files in ./shop", "new app shop"}}}},
+     "Translates a Compose file or a Procfile into a scenario, and adds a starter test. Without "
+     "such a file, it writes an example: a shop of two Python services, with its Compose file, a "
+     "scenario, test commands, a pytest test and CI jobs.",
+     {{{"Test the services of a Compose file", "new app compose.yaml"},
+       {"Create the example in ./shop", "new app shop"}}}},
     {"new server",
      "Creates a script that starts a network server, an adapter through which clients use it, and "
      "a scenario with crashes. A small key-value server in Python stands in for yours, so the "

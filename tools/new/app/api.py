@@ -40,7 +40,7 @@ def charge(order: int) -> bool:
 
 
 def relay() -> None:
-    if os.environ["OUTBOX"] == "on":
+    if os.environ.get("OUTBOX", "on") == "on":
         # The table is an outbox: the commit of an order also records that it must be charged.
         for (order,) in sql("SELECT id FROM orders WHERE NOT paid"):
             to_charge.put(order)

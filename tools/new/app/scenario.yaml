@@ -1,4 +1,4 @@
-# Two services and the test commands in tests/. In this directory:
+# The services of compose.yaml and the test commands in tests/. In this directory:
 #
 #   seedbed run scenario.yaml                               run one seed
 #   seedbed sweep scenario.yaml --swarm --seeds 1..10       run several, with random faults
@@ -9,10 +9,10 @@ protocol: servers
 with:
   env: { OUTBOX: "on" }
   needs: { python3: apt-get install python3 }
-groups:
-  # - { name: db, like: postgres, init: schema.sql }
-  - { name: payments, command: python3 payments.py }
-  - { name: api, count: 2, command: python3 api.py, depends_on: [payments] }
+compose: compose.yaml
+groups:    # These lines replace the images with this machine's Python, so that no Docker is needed.
+  - { name: payments, image: host }
+  - { name: api, image: host }
 duration: 10s
 clocks: { start: @start@ }    # The date that programs see. Certificates must be valid on it.
 workload: { kind: commands, folder: tests }

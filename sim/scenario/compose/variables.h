@@ -1,0 +1,40 @@
+// The variables of a Compose project: their substitution in values, and the files that define them.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace seedbed::compose {
+
+/// Returns nothing for a variable that is not set.
+using Lookup = std::function<std::optional<std::string>(const std::string& name)>;
+
+/// In the order of their first definitions.
+using Variables = std::vector<std::pair<std::string, std::string>>;
+void define(Variables& variables, const std::string& name, std::string value);
+std::optional<std::string> value_in(const Variables& variables, const std::string& name);
+/// Looks in the environment of this process.
+std::optional<std::string> shell_variable(const std::string& name);
+
+class SyntaxError : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+  int line = 0;  // It is set only for a file.
+};
+
+/// Substitutes $NAME, ${NAME} and the forms with a default, an alternative or a required value.
+/// Appends the names that are not set and have no default to `unset`. Throws SyntaxError.
+std::string interpolate(std::string_view text, const Lookup& lookup,
+                        std::vector<std::string>& unset);
+
+/// Adds the definitions of an env file. A value may use `lookup`, and then the earlier definitions.
+/// With `is_raw`, quotes and `$` have no meaning. Throws SyntaxError.
+void read_env_file(std::string_view text, bool is_raw, const Lookup& lookup, Variables& variables,
+                   std::vector<std::string>& unset);
+
+}  // namespace seedbed::compose

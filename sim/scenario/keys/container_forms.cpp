@@ -1,0 +1,88 @@
+#include "sim/scenario/keys/container_forms.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/compose/mount_rules.h"
+#include "sim/scenario/forms/reader.h"
+#include "sim/scenario/keys/service_forms.h"
+#include "sim/scenario/keys/shell_command.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr ListForm<TextForm> kImageWords = {"a list of words"};
+
+std::string existing_host_path(const Cursor& at, const std::string& text) {
+  std::error_code missing;
+  std::string path = std::filesystem::canonical(
+      std::filesystem::path(at.in_project().directory()) / text, missing);
+  if (missing) at.error(in_quotes(text) + ": no such file or folder");
+  return path;
+}
+
+std::string mount_target(const Cursor& at, const std::string& path) {
+  if (const std::string problem = mount_target_problem(path); !problem.empty()) at.error(problem);
+  return (std::filesystem::path(path) / "").lexically_normal().parent_path();
+}
+
+}  // namespace
+
+void ImageForm::read(const Cursor& at, std::string& out) const {
+  TextForm{true}.read(at, out);
+  if (out.empty()) return;
+  const bool is_archive = out.find(".tar") != out.npos && out.find(':') == out.npos;
+  if (out.starts_with('.') || out.starts_with('/') || is_archive) {
+    out = existing_host_path(at, out);
+    return;
+  }
+  const NameForm name = {"-_./:@", false, true};
+  const auto is_allowed = [&](char c) { return name.complaint(std::string{'a', c}).empty(); };
+  if (!name.complaint(out.substr(0, 1)).empty() || !std::ranges::all_of(out, is_allowed)) {
+    at.error("expected an image such as redis:7 or ./app.tar, got " + in_quotes(out));
+  }
+}
+Shape ImageForm::shape() const { return TextForm{true}.shape(); }
+
+void ImageCommandForm::read(const Cursor& at, std::vector<std::string>& out) const {
+  if (at.node().is_list()) return kImageWords.read(at, out);
+  std::string line;
+  TextForm{true}.read(at, line);
+  out = has_shell_syntax(line) ? std::vector<std::string>{"/bin/sh", "-c", line}
+                               : split_command(line);
+  if (out.empty() && !line.empty()) at.error("the command has an unterminated quote");
+}
+Shape ImageCommandForm::shape() const {
+  return Shape::either({TextForm{true}.shape(), kImageWords.shape()});
+}
+
+void MountsForm::read(const Cursor& at, std::vector<external::Mount>& out) const {
+  using enum external::Mount::Kind;
+  if (kind == kVolume || kind == kTmpfs) {
+    std::vector<std::string> targets;
+    NamesForm{}.read(at, targets);
+    if (!at.errors().clean(at.path())) return;
+    for (const std::string& target : targets) out.push_back({kind, mount_target(at, target)});
+    return;
+  }
+  if (!at.expect_map("a map whose keys are absolute paths")) return;
+  for (const YamlNode& child : at.node().children) {
+    const Cursor entry = at.child(child);
+    std::string source;
+    TextForm{}.read(entry, source);
+    if (kind == kBind && !source.empty()) {
+      source = existing_host_path(entry, source);
+      const std::string problem = source.empty() ? "" : mount_source_problem(source);
+      if (!problem.empty()) entry.error(problem);
+    }
+    out.push_back({kind, mount_target(entry, child.key), source});
+  }
+}
+Shape MountsForm::shape() const {
+  using enum external::Mount::Kind;
+  if (kind == kVolume || kind == kTmpfs) return NamesForm{}.shape();
+  return {.kind = Shape::Kind::kMap, .open = true};
+}
+
+}  // namespace seedbed::detail
