@@ -47,15 +47,12 @@ class Traits {
  public:
   explicit Traits(history::Source source) {
     constexpr std::size_t kEnough = 1 << 20;
-    if (source.text.size() > kEnough) {
-      source.text = source.text.substr(0, source.text.rfind('\n', kEnough) + 1);
-    }
-    try {
-      history::for_each_operation(
-          source, nullptr, [&](const Value& map) { look(map); }, [] {});
-    } catch (const history::BadHistory&) {
-      return;  // The check itself reports the error.
-    }
+    const std::string_view whole = source.text;
+    if (whole.size() > kEnough) source.text = whole.substr(0, whole.rfind('\n', kEnough) + 1);
+    look_at_all(source);
+    if (whole.size() <= kEnough || !adds_by_key()) return;
+    source.text = whole;  // Any later operation can refute that guess.
+    look_at_all(source);
   }
 
   bool has_keys() const { return has_keys_; }
@@ -72,9 +69,20 @@ class Traits {
     return has_pairs_ && !has_single_values_ && !has_keys_ && !is_of_a_run_;
   }
   /// Whether the history has one counter or set for each key, which is read with [key nil].
-  bool adds_by_key() const { return adds_ && workload_ == "lin-kv" && has_only_pairs(); }
+  bool adds_by_key() const {
+    return adds_ && workload_ == "lin-kv" && has_only_pairs() && !has_single_results_;
+  }
 
  private:
+  void look_at_all(const history::Source& source) {
+    try {
+      history::for_each_operation(
+          source, nullptr, [&](const Value& map) { look(map); }, [] {});
+    } catch (const history::BadHistory&) {
+      return;  // The check itself reports the error.
+    }
+  }
+
   void look(const Value& map) {
     is_of_a_run_ |= map.get("seedbed") != nullptr;
     const std::string_view function = client_function(map);
@@ -84,6 +92,7 @@ class Traits {
     has_keys_ |= key != nullptr && !key->is_nil();
     const Value value = map.get("value") != nullptr ? *map.get("value") : Value();
     if (type->is("invoke")) look_at_request(function, value);
+    else has_single_results_ |= !value.is_nil() && !is_two_items(value);
     if (function == "txn") look_at_transaction(value, type->is("ok"));
   }
 
@@ -123,6 +132,7 @@ class Traits {
   bool is_of_a_run_ = false;
   bool has_keys_ = false;
   bool has_single_values_ = false;
+  bool has_single_results_ = false;
   bool has_pairs_ = false;
   bool adds_ = false;
   bool reads_zero_ = false;

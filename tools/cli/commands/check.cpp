@@ -191,8 +191,10 @@ CheckOptions check_options(const CheckHistoryOptions& options, const ModelChoice
   o.init = options.init;
   o.session_per_line = options.session_per_line;
   o.independent = options.independent || choice.independent;
-  // Unlike linearizability, other levels can hold for each key and still fail for all together.
-  if (choice.independent && !options.independent && !o.level_left_out &&
+  // Unlike linearizability, a register's other levels can hold for each key but not for all.
+  const std::string_view model = choice.model.check->name;
+  const bool is_register = model == "kv" || model.ends_with("register");
+  if (is_register && choice.independent && !options.independent && !o.level_left_out &&
       o.level != "linearizable") {
     throw BadInput(
         fmt::format("--level {}: every value in this history is [key value]; add --independent to "
