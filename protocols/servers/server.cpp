@@ -12,6 +12,13 @@
 
 namespace seedbed::servers {
 
+/// The scenario reader turns a command with shell syntax into `sh -c SCRIPT sh FILE...`.
+static std::string_view shell_remark(CommandLine command) {
+  const std::vector<std::string>& words = command.words();
+  if (words.size() < 4 || words[1] != "-c" || words[3] != "sh") return "";
+  return "; its command has shell syntax and ran in /bin/sh, which a list of words would avoid";
+}
+
 const RoleInfo* find_role(std::string_view name) {
   for (const RoleInfo& role : kRoles) {
     if (!name.empty() && (role.name == name || role.also == name)) return &role;
@@ -148,9 +155,9 @@ void Server::on_exit(Context& ctx, int status) {
   if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {
     const ServerExit& last = record.exits.back();
     throw CannotRun(fmt::format(
-        "the server on {} cannot start: it {}{}{}{}", cluster_.name_of(ctx.self()), last.how,
+        "the server on {} cannot start: it {}{}{}{}{}", cluster_.name_of(ctx.self()), last.how,
         record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
-        own_gaps(ctx), quoted_log(last.log)));
+        shell_remark(parameters_.command), own_gaps(ctx), quoted_log(last.log)));
   }
   if (!record.has_given_up) ctx.after(parameters_.restart, Relaunch{});
 }

@@ -7,26 +7,63 @@ namespace seedbed::testing {
 namespace {
 
 TEST(ShellSyntax, IsRecognized) {
-  for (const char* text : {"a && b",        "a|b",
-                           "a; b",          "a &",
-                           "a >log",        "a 2>&1",
-                           "a <in",         "a $NODE",
-                           "a \"${NODE}\"", "a $(b)",
-                           "a `b`",         "a\nb\n",
-                           "a \\\n -b",     "X=1 a",
-                           "rm *.pid",      "a ~/b",
-                           "a # it's b",    "(a)",
-                           "cd a",          "exec a",
-                           "! a",           "cat <<E\nit's\nE\n"}) {
+  for (const char* text : {"a && b",
+                           "a|b",
+                           "a; b",
+                           "a &",
+                           "a >log",
+                           "a 2>&1",
+                           "a <in",
+                           "a $NODE",
+                           "a \"${NODE}\"",
+                           "a $(b)",
+                           "a `b`",
+                           "a\nb\n",
+                           "a \\\n -b",
+                           "X=1 a",
+                           "rm *.pid",
+                           "a ~/b",
+                           "a # it's b",
+                           "(a)",
+                           "cd a",
+                           "exec a",
+                           "! a",
+                           "cat <<E\nit's\nE\n",
+                           "a -b|c",
+                           "curl http://b/health|grep ok",
+                           "a --b=c&&d",
+                           "a --b=c; d",
+                           "a --b=c&",
+                           "a --id=n$NODE_ID",
+                           "a --port=$port",
+                           "a b${c}",
+                           "a --b=c;d >log",
+                           "a --b=c>log"}) {
     EXPECT_TRUE(has_shell_syntax(text)) << text;
   }
 }
 
 TEST(ShellSyntax, IsNotSeenInCommandsThatWorkedAsWords) {
-  for (const char* text :
-       {"sh start.sh", "a --b=c\n", "\na\n  --b c\n\n  -d\n", "sh -c 'a && $b'", "a '>' \"|\"",
-        "bash -ec \"x=1; echo $x\"", "java -cp lib/* Main", "redis-server --bind *", "a b#c d$",
-        "python3 -c print(1)", "a \"b\\nc\"", "a 'unterminated && b"}) {
+  for (const char* text : {"sh start.sh",
+                           "a --b=c\n",
+                           "\na\n  --b c\n\n  -d\n",
+                           "sh -c 'a && $b'",
+                           "a '>' \"|\"",
+                           "bash -ec \"x=1; echo $x\"",
+                           "java -cp lib/* Main",
+                           "redis-server --bind *",
+                           "a b#c d$",
+                           "python3 -c print(1)",
+                           "a \"b\\nc\"",
+                           "a 'unterminated && b",
+                           "a --password=pa$word",
+                           "a Pa$$w0rd",
+                           "java Main$Inner",
+                           "a --peer=n1:2888;2181;x --sync=always",
+                           "a --peers n1;n2",
+                           "a http://b/?c=1&d=2",
+                           "a --match=b|c",
+                           "a\n--b=c;d"}) {
     EXPECT_FALSE(has_shell_syntax(text)) << text;
   }
 }
@@ -50,6 +87,18 @@ TEST_F(Commands, AChainRunsInAShellAndFindsTheScenariosScript) {
       run("install: rm -rf /data/old && sh setup.sh, command: 'echo id=$(cat id); sleep 9'"),
       HasSubstr("id=n1"));
   EXPECT_EQ(slurp(path("setup.sh")), "echo $NODE >id");
+}
+
+TEST_F(Commands, AnOptionReachesTheProgramAsWritten) {
+  write("args.sh", "printf '[%s]' \"$@\"; echo; sleep 99");
+  EXPECT_THAT(run("command: 'sh args.sh --password=pa$word --peer=n1:2888;2181 --sync=always'"),
+              HasSubstr("[--password=pa$word][--peer=n1:2888;2181][--sync=always]"));
+}
+
+TEST_F(Commands, AServerThatCannotStartSaysWhetherAShellRanIt) {
+  EXPECT_THAT(run("command: 'absent a|b'"), HasSubstr("ran in /bin/sh"));
+  EXPECT_THAT(run("command: absent a"),
+              AllOf(HasSubstr("cannot start"), Not(HasSubstr("ran in /bin/sh"))));
 }
 
 TEST_F(Commands, ABlockIsAScript) {

@@ -15,11 +15,19 @@ struct ShellToken {
   std::string text;          // Without quotes.
   bool is_operator = false;  // A comment and a line break count as operators.
   bool expands = false, expands_in_quotes = false, has_wildcard = false;
+  bool has_inner_dollar = false;  // As in pa$word, which only a script would expand.
 };
 
 bool is_any_of(std::string_view text, std::initializer_list<std::string_view> choices) {
   return std::ranges::find(choices, text) != choices.end();
 }
+
+constexpr std::string_view kNameCharacters =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789";
+
+bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
+bool is_lowercase(char c) { return c >= 'a' && c <= 'z'; }
+bool is_alphanumeric(char c) { return c != '_' && kNameCharacters.find(c) != kNameCharacters.npos; }
 
 /// Splits a script into words and operators. It omits the bodies of here-documents.
 class ShellScanner {
@@ -63,6 +71,16 @@ class ShellScanner {
            (c == ')' && depth_ > 0);
   }
 
+  /// Whether a dollar sign continues a word, and is not followed by a name in capitals.
+  bool is_inner_dollar() const {
+    const std::size_t before = text_.find_last_not_of('$', at_);
+    if (text_[at_] != '$' || before == text_.npos || !is_alphanumeric(text_[before])) return false;
+    const std::string_view rest = text_.substr(at_ + 1);
+    const std::string_view name = rest.substr(0, rest.find_first_not_of(kNameCharacters));
+    if (rest.starts_with('{') || rest.starts_with('(')) return false;
+    return name.empty() || !is_capital(name[0]) || std::ranges::any_of(name, is_lowercase);
+  }
+
   bool read_word(ShellToken& token) {
     char quote = 0;
     for (; at_ < text_.size() && (quote != 0 || !ends_word(text_[at_])); ++at_) {
@@ -76,7 +94,9 @@ class ShellScanner {
       const bool escapes = c == '\\' && (quote == 0 || next == '"' || next == '$' || next == '\\');
       const bool substitutes = c == '`' || (c == '$' && next != ' ' && next != '"' && next != '\n');
       if (escapes && at_ + 1 < text_.size()) ++at_;
-      if (escapes || substitutes) (quote == 0 ? token.expands : token.expands_in_quotes) = true;
+      if (substitutes && is_inner_dollar()) token.has_inner_dollar = true;
+      else if (escapes || substitutes)
+        (quote == 0 ? token.expands : token.expands_in_quotes) = true;
       token.expands |= c == '~' && at_ == token.from;
       token.has_wildcard |= c == '*' && quote == 0;
     }
@@ -101,15 +121,38 @@ class ShellScanner {
 };
 
 bool is_assignment(std::string_view word) {
-  constexpr std::string_view kName =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789";
-  const std::size_t end = word.find_first_not_of(kName);
+  const std::size_t end = word.find_first_not_of(kNameCharacters);
   return end != 0 && end != word.npos && word[end] == '=';
 }
 
 /// Such a word precedes a command.
 bool is_shell_keyword(std::string_view word) {
   return is_any_of(word, {"!", "{", "do", "elif", "else", "exec", "if", "then", "until", "while"});
+}
+
+/// Such a word is more likely the next command of a script than the rest of an argument.
+bool is_common_command(std::string_view word) {
+  return is_shell_keyword(word) ||
+         is_any_of(word, {"awk", "bash", "cat", "cut", "echo", "exit", "grep", "head", "jq", "sed",
+                          "sh", "sleep", "sort", "tail", "tee", "test", "tr", "wait", "wc"});
+}
+
+/// Whether the operator stands within an option's value or a URL, as in `--peer=a;b`, `--peer a;b`
+/// or `http://a/?b=1&c=2`.
+bool is_within_argument(std::span<const ShellToken> tokens, std::size_t i) {
+  const auto continues = [&](std::size_t k) {
+    return k > 0 && k < tokens.size() && tokens[k - 1].to == tokens[k].from &&
+           tokens[k - 1].text != "\n";
+  };
+  if (!is_any_of(tokens[i].text, {";", "&", "|"}) || !continues(i) || !continues(i + 1) ||
+      tokens[i + 1].is_operator || is_common_command(tokens[i + 1].text)) {
+    return false;
+  }
+  std::size_t first = i;
+  while (continues(first)) --first;
+  const std::string& word = tokens[first].text;
+  if (word.starts_with('-')) return word.find('=') != word.npos;
+  return word.find("://") != word.npos || (first > 0 && tokens[first - 1].text.starts_with("--"));
 }
 
 /// Some syntax is left to the program, because it is more likely meant for that.
@@ -121,11 +164,12 @@ bool is_syntax(std::span<const ShellToken> tokens, std::size_t i) {
     const ShellToken* const next = i + 1 < tokens.size() ? &tokens[i + 1] : nullptr;
     return i > 0 && next != nullptr && next->text != "\n" && !next->text.starts_with('-');
   }
+  if (token.is_operator) return !is_within_argument(tokens, i);
   const bool is_script = i > 1 && tokens[i - 2].text.ends_with("sh") && before.starts_with('-') &&
                          before.ends_with('c');
   const bool is_own_pattern = is_any_of(before, {"-cp", "-classpath", "--class-path"}) ||
                               (token.text == "*" && before.starts_with("--"));
-  return token.is_operator || token.expands || (token.expands_in_quotes && !is_script) ||
+  return token.expands || (token.expands_in_quotes && !is_script) ||
          (token.has_wildcard && !is_own_pattern);
 }
 
@@ -161,7 +205,8 @@ std::vector<std::string> shell_command(
       continue;
     }
     if (is_program && token.text == "cd") break;  // Later names are relative to that folder.
-    const bool is_literal = !token.expands && !token.expands_in_quotes && !token.has_wildcard;
+    const bool is_literal = !token.expands && !token.expands_in_quotes && !token.has_wildcard &&
+                            !token.has_inner_dollar;
     const bool is_input = redirection.empty() || redirection == "<";
     if (is_literal && is_input && !token.text.starts_with('/') &&
         is_file(token.text, is_program && redirection.empty())) {
