@@ -198,7 +198,6 @@ constexpr Protocol kDescription = {
         "each consumer group reads all records in order, regardless of when the group joins.",
     .workload = "messages",
     .min_nodes = 3,
-    .parameters = kMarkedParameters,
     .roles = kRoles,
     .actions = kActions,
     .fault_points = fault_points::kAll,
@@ -217,6 +216,7 @@ constexpr Protocol kDescription = {
 
 constexpr auto kDefinition =
     define_protocol<Node>(kDescription)
+        .parameters(kMarkedParameters)
         // A node cannot detect a wiped disk, a lying fsync or a lost log tail. No node replaces n1
         // or the only replica of a partition, so no node may be lost permanently, as one with a
         // damaged disk is.

@@ -106,8 +106,9 @@ constexpr Protocol kDescription = {
     .notes = notes,
     .helper = make_services,
     .client = make_client<Client>,
+    .message_aliases = kMessageAliases,
     .own_traits = traits(),
-    .hooks = {.message_aliases = kMessageAliases, .gaps = gaps},
+    .gaps = gaps,
 };
 
 constexpr auto kDefinition =

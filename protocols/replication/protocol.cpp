@@ -198,7 +198,6 @@ constexpr Protocol kDescription = {
     .measures = kMeasures,
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Server>,
     .topics = kTopics,
     .promises = promises,
     .cannot_recover = cannot_recover,

@@ -217,7 +217,8 @@ constexpr Protocol kDescription = {
     .real_programs = true,
     .notes = notes,
     .needs_every_server = true,
-    .hooks = {.network_servers = &kNetworkServers, .gaps = gaps},
+    .network_servers = &kNetworkServers,
+    .gaps = gaps,
 };
 
 constexpr auto kDefinition =

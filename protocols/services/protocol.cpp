@@ -278,10 +278,10 @@ constexpr Protocol kDescription = {
     .deploy = deploy,
     .topics = kTopics,
     .cannot_recover = cannot_recover,
+    .meter = make_meter,
+    .recovery_under = recovery_under,
     .promise = {.sheds_load = true},
-    .hooks = {.meter = make_meter,
-              .recovery_under = recovery_under,
-              .not_explorable =
+    .hooks = {.not_explorable =
                   "its results depend on CPU time and deadlines, and no time passes in the search"},
 };
 

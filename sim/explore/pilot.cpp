@@ -130,7 +130,7 @@ void measure_outage(Run& run, Pilot& pilot) {
 }  // namespace
 
 std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
-  if (scenario.protocol->hooks.network_servers == nullptr || !scenario.workload) return nullptr;
+  if (scenario.protocol->network_servers == nullptr || !scenario.workload) return nullptr;
   auto pilot = std::make_shared<Scenario>(scenario);
   pilot->world.seed = 1;
   pilot->chaos.clear();

@@ -49,7 +49,7 @@ bool may_resize(const Scenario& scenario) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
   // A server's start script may be written for one size of cluster.
-  if (scenario.protocol->hooks.network_servers != nullptr) return false;
+  if (scenario.protocol->network_servers != nullptr) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);
@@ -123,7 +123,7 @@ class SwarmBuilder {
     // The final test commands take the place of one.
     if ((!scenario_.workload || scenario_.workload->listed.empty()) && !runs_commands()) {
       // The run of real servers extends this phase until they have recovered.
-      const bool can_extend = protocol().hooks.network_servers != nullptr && scenario_.workload &&
+      const bool can_extend = protocol().network_servers != nullptr && scenario_.workload &&
                               !scenario_.workload->operations && scenario_.promise.recovers;
       add(choose("calm", can_extend ? "1s" : "auto"));
     }

@@ -42,7 +42,7 @@ class FaultDrawer {
         profile_(shape.profile),
         without_(without),
         draws_(draws),
-        servers_(protocol_.hooks.network_servers) {
+        servers_(protocol_.network_servers) {
     for (const RoleInfo& role : protocol_.roles) {
       if (servers_ == nullptr || servers_->knows_role(scenario.parameters, role.name)) {
         roles_.push_back(role);

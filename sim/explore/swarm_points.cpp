@@ -27,7 +27,7 @@ class PilotedDrawer {
                 std::span<const std::string> without, std::span<const std::string> actions, Rng rng)
       : scenario_(scenario),
         pilot_(pilot),
-        from_(scenario.protocol->hooks.network_servers->warmup(scenario.parameters)),
+        from_(scenario.protocol->network_servers->warmup(scenario.parameters)),
         window_(duration - from_),
         boot_(pilot.boot > Duration{} ? pilot.boot : 1_s),
         failover_(std::max(pilot.failover, boot_)),
@@ -140,7 +140,7 @@ class PilotedDrawer {
     const Protocol& protocol = *scenario_.protocol;
     const std::string_view leader = protocol.roles[0].name;
     if (percent(10)) return percent(50) ? "majority" : "all";
-    const bool is_known = protocol.hooks.network_servers->knows_role(scenario_.parameters, leader);
+    const bool is_known = protocol.network_servers->knows_role(scenario_.parameters, leader);
     return is_known && percent(60) ? std::string(leader) : "random";
   }
 
@@ -196,7 +196,7 @@ std::vector<std::string> draw_piloted_faults(const Scenario& scenario, Duration 
                                              std::span<const std::string> without,
                                              std::span<const std::string> actions,
                                              const SwarmDraws& draws) {
-  if (duration <= scenario.protocol->hooks.network_servers->warmup(scenario.parameters)) return {};
+  if (duration <= scenario.protocol->network_servers->warmup(scenario.parameters)) return {};
   return PilotedDrawer(scenario, duration, pilot, without, actions, draws.of("piloted faults"))
       .draw();
 }

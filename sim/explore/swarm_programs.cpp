@@ -52,7 +52,7 @@ std::string draw_action_entry(const Scenario& scenario, Duration duration, const
                               const SwarmDraws& draws) {
   constexpr std::int64_t kCounts[] = {3, 8, 20};
   const Protocol& protocol = *scenario.protocol;
-  const Duration from = protocol.hooks.network_servers->warmup(scenario.parameters);
+  const Duration from = protocol.network_servers->warmup(scenario.parameters);
   Rng rng = draws.of("action " + name);
   const std::int64_t count = kCounts[rng.below(std::size(kCounts))];
   const std::int64_t half_gap =
@@ -60,7 +60,7 @@ std::string draw_action_entry(const Scenario& scenario, Duration duration, const
   std::string_view who = draw_value("random | random | leader | all", scenario.nodes, rng);
   // The command may belong to any one of an application's services.
   if (scenario.application) who = "all";
-  if (who == "leader" && !protocol.hooks.network_servers->knows_role(scenario.parameters, who))
+  if (who == "leader" && !protocol.network_servers->knows_role(scenario.parameters, who))
     who = "random";
   return fmt::format("{{ id: swarm-action-{}, every: {}..{}, from: {}, action: \"{}\", on: {} }}",
                      hash_text(name) % 100'000, to_text(1_ms * half_gap), to_text(3_ms * half_gap),

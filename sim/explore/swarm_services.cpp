@@ -17,7 +17,7 @@ class EverydayDrawer {
   EverydayDrawer(const Scenario& scenario, Duration duration, std::span<const std::string> without,
                  Rng rng)
       : scenario_(scenario),
-        from_(scenario.protocol->hooks.network_servers->warmup(scenario.parameters)),
+        from_(scenario.protocol->network_servers->warmup(scenario.parameters)),
         until_(duration),
         without_(without),
         rng_(rng) {}

@@ -94,6 +94,15 @@ struct ProtocolLists {
   BoundedList<MetricInfo> metrics;
 };
 
+constexpr void move_hooks_to_members(Protocol& protocol) {
+  const BuiltInHooks hooks = protocol.hooks;
+  if (hooks.meter) protocol.meter = hooks.meter;
+  if (hooks.recovery_under) protocol.recovery_under = hooks.recovery_under;
+  if (hooks.network_servers) protocol.network_servers = hooks.network_servers;
+  if (!hooks.message_aliases.empty()) protocol.message_aliases = hooks.message_aliases;
+  if (hooks.gaps) protocol.gaps = hooks.gaps;
+}
+
 template <class Handled, class... Listed>
 constexpr bool require_listed() {
   static_assert((std::same_as<Handled, Listed> || ...),
@@ -169,6 +178,12 @@ struct ProtocolBuilder {
     return next;
   }
   constexpr auto exclude(const FaultInfo& fault) const { return exclude(std::array{&fault}); }
+  /// Replaces the parameters that were derived from Server.
+  constexpr auto parameters(std::span<const Parameter> list) const {
+    ProtocolBuilder next = *this;
+    next.base.parameters = list;
+    return next;
+  }
   /// Declares a name for `Context::maybe`.
   constexpr auto fault_point(std::string_view name, std::string_view about) const {
     ProtocolBuilder next = *this;
@@ -195,13 +210,14 @@ struct ProtocolBuilder {
   operator Protocol() const&& = delete;
 };
 
-/// Starts a builder from the members in `base`. Unless `base` has them, `make` and `parameters`
-/// are derived from Server.
+/// Starts a builder from the members in `base`. It derives `make` and `parameters` from Server,
+/// even if `base` has them, so that a variant can reuse another protocol's description.
 template <class Server>
 constexpr ProtocolBuilder<Server> define_protocol(Protocol base) {
   detail::check_handlers(static_cast<const Server*>(nullptr));
-  if (base.make == nullptr) base.make = kMake<Server>;
-  if (base.parameters.empty()) base.parameters = kParametersOf<ParametersOf<Server>>;
+  base.make = kMake<Server>;
+  base.parameters = kParametersOf<ParametersOf<Server>>;
+  detail::move_hooks_to_members(base);
   if (base.title.empty()) base.title = base.name;
   ProtocolBuilder<Server> builder{base, {}};
   for (const InvariantInfo& info : base.invariants) builder.lists.invariants.add(info);

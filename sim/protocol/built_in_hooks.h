@@ -47,15 +47,13 @@ struct NetworkServers {
 namespace detail {
 
 struct BuiltInHooks {
-  /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
-  std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
-  Duration (*recovery_under)(std::span<const Value> parameters,
-                             const WorkloadConfig& workload) = nullptr;
+  // Release 0.5 had these five members of Protocol here. `define_protocol` moves them back.
+  std::unique_ptr<calls::Meter> (*meter)(Time) = nullptr;
+  Duration (*recovery_under)(std::span<const Value>, const WorkloadConfig&) = nullptr;
   const NetworkServers* network_servers = nullptr;
   std::span<const MessageAlias> message_aliases = {};
-  /// Returns what its programs have used in a run that Seedbed does not simulate.
-  std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
+  std::vector<external::Gap> (*gaps)(const World&) = nullptr;
+
   /// Why an exhaustive search would say nothing about its guarantees. It follows "because".
   std::string_view not_explorable = {};
 };

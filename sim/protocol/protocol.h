@@ -265,19 +265,28 @@ struct Protocol {
   /// Why no liveness can be expected at the end of this run, or "". It replaces the rule that a
   /// majority of the initial servers must be left.
   std::string (*cannot_recover)(const World& world) = nullptr;
+  /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
+  std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
+  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
+  Duration (*recovery_under)(std::span<const Value> parameters,
+                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
+  const NetworkServers* network_servers = nullptr;
   /// Creates the client with this zero-based number, in place of the workload's own.
   std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
                                                std::uint32_t number) = nullptr;
   /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
+  std::span<const MessageAlias> message_aliases = {};
   /// Replaces the traits that follow from `real_programs`.
   std::optional<ProtocolTraits> own_traits = {};
+  /// Returns what its programs have used in a run that Seedbed does not simulate.
+  std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
   /// What it promises besides its recovery time and the losses that it survives.
   ProtocolPromise promise = {};
   detail::BuiltInHooks hooks = {};
@@ -305,7 +314,7 @@ struct Protocol {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
-    if (fault.needs_servers && hooks.network_servers == nullptr) return false;
+    if (fault.needs_servers && network_servers == nullptr) return false;
     if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
@@ -344,7 +353,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 30;
+constexpr unsigned kPluginAbi = 31;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

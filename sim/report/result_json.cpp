@@ -209,7 +209,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
   for (const auto& [metric, value] : r.metrics) json["metrics"][metric] = value;
   if (!r.services.empty()) json["services"] = services_json(r.services);
   if (!r.servers.empty()) json["servers"] = servers_json(r.servers, name);
-  if (run.scenario().protocol->hooks.gaps != nullptr) json["gaps"] = gap_list_json(r.gaps);
+  if (run.scenario().protocol->gaps != nullptr) json["gaps"] = gap_list_json(r.gaps);
   if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;
   json["fault_points"] = Json::array();

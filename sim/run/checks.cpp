@@ -13,6 +13,7 @@
 #include "sim/run/durability.h"
 #include "sim/run/liveness.h"
 #include "sim/run/measured.h"
+#include "sim/run/own_names.h"
 #include "sim/run/own_tests.h"
 #include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
@@ -54,6 +55,8 @@ CheckResult as_found(const Run& run, std::string_view name) {
 CheckOutcome invariant_outcome(const Run& run, const InvariantInfo& info) {
   const auto because = [&](std::string_view why) { return unchecked(info.name, "always", why); };
   if (!is_selected(run.scenario(), info.name)) return because(kNotListed);
+  if (detail::has_property(run.scenario(), info.name))
+    return because(reason_to_omit(run.scenario(), info));
   CheckResult check = as_found(run, info.name);
   if (check.verdict == Verdict::kFail) return check;
   if (const auto why = reason_to_omit(run.scenario(), info); !why.empty()) return because(why);
@@ -163,7 +166,7 @@ void add_durability_once_converged(const Run& run, const std::vector<Operation>&
   auto* const check = std::get_if<CheckResult>(&outcomes.back());
   if (check == nullptr || check->name != "durability" || check->verdict != Verdict::kFail) return;
   const std::string why = why_too_early_to_converge(run, check->name);
-  if (why.empty() || run.scenario().expects_violation_of(check->name)) return;
+  if (why.empty() || detail::expects_built_in(run.scenario(), check->name)) return;
   *check = undecided(check->name, check->kind, why);
 }
 
@@ -199,8 +202,7 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
   const auto is_vacuous = [&](std::size_t i) {
     return std::holds_alternative<NotChecked>(outcomes[i]);
   };
-  if (!scenario.protocol->hooks.network_servers || !std::ranges::all_of(evaluated, is_vacuous))
-    return;
+  if (!scenario.protocol->network_servers || !std::ranges::all_of(evaluated, is_vacuous)) return;
   for (const std::size_t i : evaluated) {
     const NotChecked skipped = std::get<NotChecked>(outcomes[i]);
     outcomes[i] = undecided(skipped.name, skipped.kind, "not checked: " + skipped.reason);
@@ -235,8 +237,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                               text_of(step, scenario.node_names()))));
   }
   const bool runs_commands = detail::runs_commands(scenario.workload);
-  if (scenario.protocol->hooks.network_servers != nullptr)
-    detail::add_own_test_outcomes(run, outcomes);
+  if (scenario.protocol->network_servers != nullptr) detail::add_own_test_outcomes(run, outcomes);
   if (scenario.workload && !runs_commands) {
     add_workload_outcomes(run, operations, outcomes);
     add_durability_once_converged(run, operations, outcomes);
@@ -260,7 +261,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(std::move(check));
   }
   if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
-  if (scenario.protocol->hooks.network_servers != nullptr) {
+  if (scenario.protocol->network_servers != nullptr) {
     add_server_outcomes(run, operations, outcomes);
   } else if (std::optional<CheckResult> containment = check_containment(run)) {
     outcomes.emplace_back(std::move(*containment));
@@ -326,6 +327,7 @@ bool is_as_expected(const Run& run, const Result& result) {
 
 void add_checks(const Run& run, const std::vector<Operation>& operations, Result& result) {
   for (CheckOutcome& outcome : outcomes_of(run, operations)) {
+    detail::yield_name(run.scenario(), outcome);
     NotChecked* const skipped = std::get_if<NotChecked>(&outcome);
     if (skipped == nullptr) {
       result.checks.push_back(std::get<CheckResult>(std::move(outcome)));

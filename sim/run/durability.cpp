@@ -5,6 +5,7 @@
 
 #include "sim/run/evidence.h"
 #include "sim/run/implied.h"
+#include "sim/run/own_names.h"
 #include "sim/run/write_audit.h"
 #include "sim/verdict/durability.h"
 #include "sim/workload/service_graph.h"
@@ -21,7 +22,7 @@ CheckOutcome durability_not_checked(std::string why) {
 }
 
 bool asks_for_durability(const Scenario& scenario) {
-  return scenario.names(kDurability) || scenario.expects_violation_of(kDurability);
+  return detail::asks_for_built_in(scenario, kDurability);
 }
 
 /// A scenario that demonstrates another violation does not have to list its consequences.
@@ -84,7 +85,7 @@ CheckOutcome check_durability(const Run& run, const std::vector<Operation>& oper
   const std::string may_lose = why_writes_may_be_lost(run);
   // A failover of real servers that loses a write looks like a conflict, so that is no excuse.
   const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario) ||
-                       (scenario.protocol->hooks.network_servers != nullptr && may_lose.empty());
+                       (scenario.protocol->network_servers != nullptr && may_lose.empty());
   const verdict::Promise promise{.writes = {may_lose, forbids}};
   const verdict::WriteEvidence& writes = audit;
   const verdict::Evidence evidence{

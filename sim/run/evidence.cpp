@@ -42,7 +42,7 @@ verdict::Conditions conditions_of(const Run& run) {
           .is_lossy = network.loss || network.corrupt || !network.links.empty() ||
                       network.decisions != nullptr,
           .has_recovery_phase = scenario.calm > Duration{},
-          .ends_early = scenario.protocol->hooks.network_servers != nullptr &&
+          .ends_early = scenario.protocol->network_servers != nullptr &&
                         server_journal(run.world()).ends_early,
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};
@@ -74,7 +74,7 @@ verdict::Promise promise_of(const Run& run) {
     promise.retry_after = workload.retry_after();
     promise.clients_fail_over = workload.retry_after() * 2 <= workload.timeout;
   }
-  if (protocol.hooks.network_servers != nullptr && !scenario.promise.serving) {
+  if (protocol.network_servers != nullptr && !scenario.promise.serving) {
     promise.has_read_only_replicas = true;
     if (!server_journal(run.world()).needs_all_to_serve) promise.serving = PromisedServers::kAny;
   }

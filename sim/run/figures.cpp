@@ -37,7 +37,7 @@ MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>&
 }  // namespace
 
 Time clients_start(const Scenario& scenario) {
-  const NetworkServers* const servers = scenario.protocol->hooks.network_servers;
+  const NetworkServers* const servers = scenario.protocol->network_servers;
   return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
 }
 

@@ -5,6 +5,7 @@
 
 #include <vector>
 
+#include "sim/run/own_names.h"
 #include "sim/run/result.h"
 #include "sim/run/scenario.h"
 
@@ -16,7 +17,7 @@ CheckOutcome unless_implied(const Scenario& scenario, CheckOutcome outcome,
                             const std::vector<CheckOutcome>& others, auto implies) {
   const CheckResult* const check = std::get_if<CheckResult>(&outcome);
   if (check == nullptr || check->verdict != Verdict::kFail) return outcome;
-  if (scenario.names(check->name) || scenario.expects_violation_of(check->name)) return outcome;
+  if (detail::asks_for_built_in(scenario, check->name)) return outcome;
   for (const CheckOutcome& other : others) {
     const CheckResult* const cause = std::get_if<CheckResult>(&other);
     if (cause == nullptr || cause->verdict != Verdict::kFail || !implies(*cause)) continue;

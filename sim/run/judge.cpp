@@ -95,8 +95,8 @@ Result judge(const Run& run) {
   if (run.meter() != nullptr) add_readings(planned.meter()->read(planned.world()), result);
   result.fault_points = fault_points_of(run);
   result.servers = server_statuses(run);
-  if (scenario.protocol->hooks.network_servers != nullptr) result.goals = detail::goals_of(run);
-  if (scenario.protocol->hooks.gaps != nullptr) result.gaps = scenario.protocol->hooks.gaps(world);
+  if (scenario.protocol->network_servers != nullptr) result.goals = detail::goals_of(run);
+  if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);
   if (&planned != &run) operations = world.history().operations();
   add_checks(run, operations, result);
   name_gaps_if_nothing_succeeded(result);

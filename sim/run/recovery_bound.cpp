@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/protocol/server_journal.h"
 #include "sim/run/liveness.h"
+#include "sim/run/own_names.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
 #include "sim/workload/workload.h"
@@ -22,8 +23,8 @@ bool has_calm_phase(const Run& run) { return run.as_planned().scenario().calm > 
 std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig world, bool asked) {
   if (scenario.promise.recovery_time) return scenario.promise.recovery_time;
   if (scenario.protocol->recovery == nullptr) return kUndeclaredRecoveryTime;
-  if (scenario.protocol->hooks.recovery_under != nullptr && scenario.workload) {
-    return scenario.protocol->hooks.recovery_under(scenario.parameters, *scenario.workload);
+  if (scenario.protocol->recovery_under != nullptr && scenario.workload) {
+    return scenario.protocol->recovery_under(scenario.parameters, *scenario.workload);
   }
   world.fault_phase = scenario.duration;
   return scenario.protocol->recovery(scenario.parameters, world, asked);
@@ -97,8 +98,8 @@ std::string too_many_lost(const Run& run) {
 }  // namespace
 
 bool is_audited(const Scenario& scenario) {
-  if (!scenario.expect_violates.empty() && !scenario.expects_violation_of("recovery") &&
-      !scenario.expects_violation_of("serving")) {
+  if (!scenario.expect_violates.empty() && !detail::expects_built_in(scenario, "recovery") &&
+      !detail::expects_built_in(scenario, "serving")) {
     return false;
   }
   if (scenario.calm > Duration{} && is_selected(scenario, "recovery")) return true;

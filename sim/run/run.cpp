@@ -14,6 +14,7 @@
 #include "sim/run/durability.h"
 #include "sim/run/extension.h"
 #include "sim/run/liveness.h"
+#include "sim/run/own_names.h"
 #include "sim/run/result.h"
 #include "sim/run/server_traffic.h"
 #include "sim/workload/commands.h"
@@ -44,6 +45,7 @@ bool judges_clients_by(const Scenario& scenario, std::string_view check) {
 }
 
 std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant) {
+  if (detail::has_property(scenario, invariant.name)) return "a property replaces it";
   if (invariant.kind == InvariantKind::kTheorem) return "";
   if (invariant.kind == InvariantKind::kLiveness && scenario.calm == Duration{}) {
     return "the scenario has no recovery phase (`calm`)";
@@ -76,7 +78,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
     tells_changes_ = true;
   }
   watch_invariants();
-  if (const auto make = scenario_->protocol->hooks.meter) meter_ = make(scenario_->clients_stop());
+  if (const auto make = scenario_->protocol->meter) meter_ = make(scenario_->clients_stop());
   std::vector<temporal::Property> watched = scenario_->properties;
   for (const Trigger& t : scenario_->triggers) {
     watched.push_back({"", temporal::Operator::kTrigger, t.when, {}, {}});

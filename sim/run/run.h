@@ -204,7 +204,7 @@ class Run {
   detail::PingPong ping_pong_;
   Cloned<detail::Adversary> adversary_;
   std::map<OperationId, NodeId> directed_;
-  bool has_real_servers_ = scenario_->protocol->hooks.network_servers != nullptr;
+  bool has_real_servers_ = scenario_->protocol->network_servers != nullptr;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -7,6 +7,7 @@
 #include "sim/run/extension.h"
 #include "sim/run/liveness.h"
 #include "sim/run/overload.h"
+#include "sim/run/own_names.h"
 #include "sim/run/recovery.h"
 #include "sim/run/run.h"
 #include "sim/workload/client_timers.h"
@@ -28,9 +29,10 @@ static Duration extra_settling(const Run& run) {
 
 /// Further operations could hide such a violation, for example by repairing a replica.
 static bool shows_another_violation(const Run& planned) {
-  if (planned.scenario().expects_violation_of("recovery")) return false;
+  if (detail::expects_built_in(planned.scenario(), "recovery")) return false;
   return std::ranges::any_of(judge(planned).checks, [](const CheckResult& check) {
-    return check.verdict == Verdict::kFail && (check.kind != "run" || check.name == "durability");
+    return check.verdict == Verdict::kFail &&
+           (check.kind != "run" || check.name.ends_with("durability"));
   });
 }
 

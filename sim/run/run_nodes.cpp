@@ -146,7 +146,7 @@ void Run::add_workload() {
   }
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
-  const NetworkServers* const servers = scenario_->protocol->hooks.network_servers;
+  const NetworkServers* const servers = scenario_->protocol->network_servers;
   if (config.kind->runs_commands) {
     world_.add_node({servers->adapter(deployment_of(*scenario_))},
                     servers->warmup(scenario_->parameters));

@@ -193,7 +193,7 @@ CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) con
     return skipped(kServingCheck, std::string(kEndedEarly));
   CheckResult check = passed(kServingCheck);
   if (!run_.scenario().workload) {
-    const std::string why = run_.scenario().protocol->hooks.network_servers->idle(run_.world());
+    const std::string why = run_.scenario().protocol->network_servers->idle(run_.world());
     if (why.empty()) return skipped(kServingCheck, "there is no workload");
     doubt(check, why + gaps_remark(journal_.observations.all_gaps()));
     return check;
@@ -218,7 +218,7 @@ CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) con
 }  // namespace
 
 std::vector<ServerStatus> server_statuses(const Run& run) {
-  const NetworkServers* const servers = run.scenario().protocol->hooks.network_servers;
+  const NetworkServers* const servers = run.scenario().protocol->network_servers;
   if (servers == nullptr || servers->status == nullptr) return {};
   std::vector<ServerStatus> all = servers->status(run.world());
   // A run may end while a fault keeps a node down, which only its faults tell from a removal.

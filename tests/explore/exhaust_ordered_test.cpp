@@ -57,9 +57,9 @@ class NeverReceives {
   SEEDBED_IDENTITY(1);
 };
 
-constexpr auto kDefinition =
-    define_protocol<Counter>({.name = "counter", .parameters = kParametersOf<Forbidden>})
-        .invariant<NeverReceives>("");
+constexpr auto kDefinition = define_protocol<Counter>({.name = "counter"})
+                                 .parameters(kParametersOf<Forbidden>)
+                                 .invariant<NeverReceives>("");
 constexpr Protocol kCounter = kDefinition;
 
 /// Returns the sequences that n2 receives in some schedule.

@@ -6,6 +6,7 @@
 
 #include "sim/base/list_text.h"
 #include "sim/run/durability.h"
+#include "sim/run/own_names.h"
 #include "sim/run/workload_checks.h"
 
 namespace seedbed::exhaustive {
@@ -32,7 +33,7 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   entries_.push_back({"assert", "always", ""});
   if (scenario.workload) add_history_checks();
   if (checks_durability_of_schedules(scenario)) {
-    entries_.push_back({.name = "durability",
+    entries_.push_back({.name = detail::built_in_name(scenario, "durability"),
                         .kind = "history",
                         .reason = "no read completes within the bounds",
                         .finds_lost_writes = true});
@@ -41,7 +42,7 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
                       .kind = "run",
                       .reason = kRestsOnTime,
                       .is_undecided = scenario.steady.has_value()});
-  entries_.push_back({"recovery", "run", kRestsOnTime});
+  entries_.push_back({detail::built_in_name(scenario, "recovery"), "run", kRestsOnTime});
   const auto add_requested = [&](const std::string& name, const char* kind) {
     entries_.push_back({name, kind, kRestsOnTime, nullptr, nullptr, true, true});
   };

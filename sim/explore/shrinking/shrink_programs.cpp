@@ -145,7 +145,7 @@ class ProgramShrinker {
 
   /// The start script of a server configures quorums and replicas for its number of nodes.
   void fewer_nodes() {
-    if (scenario_->protocol->hooks.network_servers != nullptr) return;
+    if (scenario_->protocol->network_servers != nullptr) return;
     adopt(with_each_count(now_.root, "nodes", 1, std::min(scenario_->nodes, 4U)));
   }
 

@@ -130,7 +130,7 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
 
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget) {
-  if (scenario->protocol->hooks.network_servers != nullptr && budget.story + budget.no_return > 0) {
+  if (scenario->protocol->network_servers != nullptr && budget.story + budget.no_return > 0) {
     return detail::story_of_servers(scenario, violation, std::nullopt);
   }
   Run whole(scenario);  // It owns the texts of the operations.

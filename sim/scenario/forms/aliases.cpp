@@ -33,6 +33,9 @@ std::string_view Aliases::name(std::string_view scope, std::string_view key, Spe
       return to == Spelling::kReleased ? p.name : p.standard_name;
     }
   }
+  if (const Protocol* protocol = scope == "chaos" ? find_protocol(protocol_) : nullptr) {
+    if (std::ranges::count(protocol->actions, key, &ProtocolAction::name) > 0) return key;
+  }
   for (const KeyAlias& alias : key_aliases()) {
     if (alias.scope != scope || (key != alias.released && key != alias.standard)) continue;
     return to == Spelling::kReleased ? alias.released : alias.standard;

@@ -41,6 +41,8 @@ class Cursor {
     moved.is_in_project_ = true;
     return moved;
   }
+  /// The same place, with another value.
+  Cursor with_node(const YamlNode& node) const { return {node, *this, path_}; }
   void note_data_file(const std::string& path) const { context_->data_files.push_back(path); }
 
   /// A complaint about the value here; about its key; about a key that is not here but should be.

@@ -28,7 +28,7 @@ void resolve_called_servers(const Cursor& root, Draft& draft) {
   WorkloadConfig& config = *draft.scenario.workload;
   const Cursor at = root.nearest("workload").nearest("servers");
   if (config.server_names.empty()) return;
-  if (draft.scenario.protocol->hooks.network_servers == nullptr) {
+  if (draft.scenario.protocol->network_servers == nullptr) {
     return at.key_error("requires `protocol: servers`");
   }
   const Who who = who_of(draft);

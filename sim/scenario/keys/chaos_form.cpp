@@ -156,6 +156,14 @@ void check_timing(const Cursor& at, const Timing& timing) {
   }
 }
 
+/// Returns the entry without the protocol's own actions, which may have the name of a newer key.
+YamlNode without_actions(YamlNode entry, const Protocol* protocol) {
+  std::erase_if(entry.children, [&](const YamlNode& child) {
+    return protocol && std::ranges::count(protocol->actions, child.key, &ProtocolAction::name) > 0;
+  });
+  return entry;
+}
+
 struct EntryForm {
   const Who* who;
 
@@ -165,11 +173,16 @@ struct EntryForm {
       ListForm<FaultForm>{"a list of faults", FaultForm{who}, 1});
   }
 
-  void read(const Cursor& at, ChaosEntry& out) const {
-    if (!at.expect_map("a fault, such as { at: 5s, crash: leader, for: 3s }")) return;
-    Reader reader(at);
+  void read(const Cursor& entry, ChaosEntry& out) const {
+    if (!entry.expect_map("a fault, such as { at: 5s, crash: leader, for: 3s }")) return;
+    const YamlNode common_keys = without_actions(entry.node(), who->protocol);
+    const Cursor at = entry.with_node(common_keys);
+    Reader reader(entry);
     Timing timing;
-    fields(reader, timing);
+    const auto read_common = [&](std::string_view key, auto&&... rest) {
+      if (common_keys.find(key) || !entry.node().find(key)) reader(key, rest...);
+    };
+    fields(read_common, timing);
     who->has_subject = at.node().find("after") != nullptr;
     if (at.node().find("one_of") != nullptr) {
       one_of(reader, out);
@@ -199,7 +212,7 @@ struct EntryForm {
     out.ends_after = timing.ends_after;
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
-    out.text = to_line(at.node());
+    out.text = to_line(entry.node());
     if (at.node().find("gap") == nullptr) return check_timing(at, timing);
     out.alternates = true;
     out.every = timing.gap.value_or(Range<Duration>{});

@@ -430,7 +430,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   PropertyWords words;
   words.protocol = protocol.name;
   words.has_logs = protocol.real_programs;
-  words.has_points = protocol.hooks.network_servers != nullptr;
+  words.has_points = protocol.network_servers != nullptr;
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   std::vector<Value> defaults;
   for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);
@@ -449,7 +449,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
     }
     add(words.functions, workload->functions);
   }
-  for (const MessageAlias& alias : protocol.hooks.message_aliases) {
+  for (const MessageAlias& alias : protocol.message_aliases) {
     add(words.messages, {&alias.name, 1});
   }
   if (!words.functions.empty()) words.functions.push_back(temporal::kAnyOperation);

@@ -282,7 +282,7 @@ void GroupsForm::read(const Cursor& at, Draft& draft) const {
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const YamlNode* const key = service_key_in(at.item(i).node());
     if (key == nullptr) continue;
-    if (protocol->hooks.network_servers != nullptr) {
+    if (protocol->network_servers != nullptr) {
       return define_application(at, std::move(groups), draft.scenario);
     }
     return at.item(i).child(*key).key_error("requires `protocol: servers`");

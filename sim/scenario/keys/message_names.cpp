@@ -151,8 +151,8 @@ std::string MessageNames::objection_to_timer(std::string_view name) const {
 }
 
 const MessageAlias* find_message_alias(const Protocol& protocol, std::string_view name) {
-  const auto found = std::ranges::find(protocol.hooks.message_aliases, name, &MessageAlias::name);
-  return found == protocol.hooks.message_aliases.end() ? nullptr : &*found;
+  const auto found = std::ranges::find(protocol.message_aliases, name, &MessageAlias::name);
+  return found == protocol.message_aliases.end() ? nullptr : &*found;
 }
 
 }  // namespace seedbed

@@ -70,7 +70,7 @@ void MessageResolver::resolve(const Cursor& at, Decisions& decisions) {
       if (decision.node().find(verb) != nullptr) message_at(decision.nearest(verb));
     }
   }
-  if (scenario_.protocol->hooks.message_aliases.empty()) return;
+  if (scenario_.protocol->message_aliases.empty()) return;
   std::vector<Decision> all = *decisions;
   for (Decision& decision : all) {
     const MessageAlias* alias = find_message_alias(*scenario_.protocol, decision.message);

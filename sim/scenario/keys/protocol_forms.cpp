@@ -10,6 +10,7 @@
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
+#include "sim/run/own_names.h"
 #include "sim/run/server_checks.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/folders.h"
@@ -176,7 +177,7 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
     words.push_back({kRecoveryCheck,
                      "the service responds again within its recovery time after the last fault"});
   }
-  if (judged.protocol->hooks.network_servers != nullptr) {
+  if (judged.protocol->network_servers != nullptr) {
     for (const ServerCheck& check : kServerChecks) words.push_back({check.name, check.about});
   } else if (!workloads.empty()) {
     words.push_back({kDurabilityCheck.name, kDurabilityCheck.about});
@@ -213,13 +214,14 @@ struct CheckNameForm {
     const std::string& name = at.node().text;
     const auto is_property = [&](const temporal::Property& p) { return p.name == name; };
     if (built_in && std::ranges::none_of(properties, is_property) &&
-        detail::may_name_own_test(judged, name)) {
+        (name.starts_with(detail::kBuiltInPrefix) || detail::may_name_own_test(judged, name))) {
       return TextForm{true}.read(at, out);
     }
     const auto& invariants = judged.protocol->invariants;
     const bool own = std::any_of(invariants.begin(), invariants.end(),
                                  [&](const InvariantInfo& i) { return i.name == name; });
-    if (!own && is_of_workloads(name) && judged.workloads().empty()) {
+    if (!own && std::ranges::none_of(properties, is_property) && is_of_workloads(name) &&
+ judged.workloads().empty()) {
       return at.error(fmt::format("{} requires a workload, but the scenario has none", name));
     }
     std::vector<Word> words = check_words(judged, built_in);
@@ -288,7 +290,7 @@ constexpr Word kPass[] = {{"pass", "no check fails"}};
 
 /// A name that resembles that of a known check is taken for a misspelling.
 bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
-  if (judged.protocol == nullptr || judged.protocol->hooks.network_servers == nullptr) return false;
+  if (judged.protocol == nullptr || judged.protocol->network_servers == nullptr) return false;
   std::vector<std::string_view> known;
   for (const Word& word : check_words(judged, true)) known.push_back(word.name);
   return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&
@@ -398,17 +400,13 @@ void CheckForm::read(const Cursor& at, Scenario& out) const {
   }
   if (!names.empty() || count == 0) out.checks = names;
   if (!at.errors().clean(at.path())) return;
-  std::vector<std::string_view> known;
-  if (judged.protocol != nullptr) {
-    const std::vector<Word> words = check_words({judged.protocol, nullptr, true}, true);
-    for (const Word& word : words) known.push_back(word.name);
-  }
   std::vector<std::string_view> listed;
   std::size_t next_name = 0, next_property = 0;
   for (std::size_t i = 0; i < count; ++i) {
     const bool own = at.item(i).node().is_map();
     const std::string& name = own ? out.properties[next_property++].name : names[next_name++];
-    if (own && std::find(known.begin(), known.end(), name) != known.end()) {
+    // Any other name is the user's to take (sim/run/own_names.h).
+    if (own && (name == kAssertCheck || name == kProgressCheck)) {
       at.item(i).nearest("name").error(in_quotes(name) + " is already the name of a check");
     } else if (std::find(listed.begin(), listed.end(), name) != listed.end()) {
       at.item(i).error("duplicate entry");

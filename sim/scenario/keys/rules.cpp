@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/liveness.h"
+#include "sim/run/own_names.h"
 #include "sim/run/recovery.h"
 #include "sim/run/server_checks.h"
 #include "sim/scenario/forms/forms.h"
@@ -237,7 +238,7 @@ void choose_for_programs(const Cursor& root, Scenario& s) {
     workload.nearest("retry").key_error(
         "has no effect, because requests to external programs are never retried");
   }
-  const bool has_adapters = s.protocol->hooks.network_servers != nullptr;
+  const bool has_adapters = s.protocol->network_servers != nullptr;
   if (s.protocol->traits().opaque_messages && !has_adapters && s.workload->kind->name == "bank") {
     workload.nearest("kind").error(
         "external programs do not support transfers; use `txn` for reads, writes and appends");
@@ -251,16 +252,16 @@ std::string unknown_role(const Fault& fault, const Scenario& s) {
   if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
   for (const Selector* selector : selectors) {
     const std::string& role = selector->role;
-    const NetworkServers& servers = *s.protocol->hooks.network_servers;
+    const NetworkServers& servers = *s.protocol->network_servers;
     if (!role.empty() && !servers.knows_role(s.parameters, role)) return role;
   }
   return "";
 }
 
 void choose_for_servers(const Cursor& root, Scenario& s) {
-  if (s.protocol == nullptr || s.protocol->hooks.network_servers == nullptr) return;
+  if (s.protocol == nullptr || s.protocol->network_servers == nullptr) return;
   if (!root.errors().none()) return;
-  const Duration warmup = s.protocol->hooks.network_servers->warmup(s.parameters);
+  const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
   if (s.first_node != 1) {
     root.nearest("first_node").error("expected n1, because server nN has the address 127.0.1.N");
   }
@@ -382,10 +383,9 @@ void check_objectives(const Cursor& root, const Scenario& s) {
   if (!s.slo.empty() && !s.workload && root.errors().clean("workload")) {
     root.nearest("slo").error("objectives require a workload, but the scenario has none");
   }
-  const bool own = std::ranges::count(s.properties, kSloCheck, &temporal::Property::name) > 0;
-  if (own && !s.slo.empty()) {
+  if (detail::has_property(s, kSloCheck) && !s.slo.empty()) {
     root.nearest("slo").error("a property under `check` is also named 'slo'; rename it");
-  } else if (!own && s.slo.empty() && s.expects_violation_of(kSloCheck)) {
+  } else if (s.protocol != nullptr && s.slo.empty() && detail::expects_built_in(s, kSloCheck)) {
     root.nearest("expect").error("the scenario has no objectives under `slo` to violate");
   }
 }
@@ -400,6 +400,7 @@ void check_expectation(const Cursor& root, const Scenario& s) {
     if (!s.progress && name == kProgressCheck) {
       at.error("`progress` is off, so it cannot be violated");
     }
+    if (detail::has_property(s, name) || name.starts_with(detail::kBuiltInPrefix)) continue;
     if (!s.promise.recovers && name == kRecoveryCheck) {
       at.error("`promise.recovery` is `none`, so it cannot be violated");
     }
@@ -408,9 +409,7 @@ void check_expectation(const Cursor& root, const Scenario& s) {
     if (name == kRecoveryCheck && s.protocol != nullptr && is_audited(s)) continue;
     const Judged judged{s.protocol, s.workload ? s.workload->kind : nullptr};
     if (detail::may_name_own_test(judged, name)) continue;
-    const bool own = std::any_of(s.properties.begin(), s.properties.end(),
-                                 [&](const auto& property) { return property.name == name; });
-    if (!own && !s.names(name)) {
+    if (!s.names(name)) {
       at.error(in_quotes(name) + " is not listed in `check`, so it cannot be violated");
     }
   }

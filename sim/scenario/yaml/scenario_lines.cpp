@@ -24,7 +24,7 @@ std::string thousandths(std::uint64_t n) {
 /// `only` has no syntax for a direction, so this writes the alias that implies it.
 std::string only_text(const Fault& fault) {
   for (const Protocol* protocol : all_protocols()) {
-    for (const MessageAlias& alias : protocol->hooks.message_aliases) {
+    for (const MessageAlias& alias : protocol->message_aliases) {
       if (alias.message != fault.only || alias.direction != fault.direction) continue;
       return std::string(alias.name);
     }

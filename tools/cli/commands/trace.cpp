@@ -129,7 +129,7 @@ void write_window(const TraceOptions& options, const Output& out, Run& run) {
   if (window.from >= window.until) throw BadInput("--until: must be later than --from");
   const ExportFormat* format = export_format_named(options.format);
   if (const Protocol& protocol = *run.scenario().protocol;
-      options.format == "pcap" && protocol.hooks.network_servers == nullptr) {
+      options.format == "pcap" && protocol.network_servers == nullptr) {
     throw BadInput(fmt::format(
         "--export pcap: expected `protocol: servers`, got {}, whose messages are not packets",
         protocol.name));

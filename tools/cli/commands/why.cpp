@@ -90,7 +90,7 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
               const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = initial_scenario(simulation);
-  const bool has_servers = scenario->protocol->hooks.network_servers != nullptr;
+  const bool has_servers = scenario->protocol->network_servers != nullptr;
   if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
     const Violation violation = wanted_violation(judge(simulation), options.check);
     print_needed_faults(simulation, violation, command, options.json, options.runs);

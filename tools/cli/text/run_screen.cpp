@@ -136,8 +136,7 @@ std::string run_screen(const Run& run, const Result& result,
   layout.add(note_lines(result) + '\n');
   (result.verdict == Verdict::kFail ? lay_out_failures : lay_out_checks)(run, result, layout);
   layout.add('\n' + render_summary(run, result) + '\n');
-  if (result.verdict == Verdict::kPass &&
-      run.scenario().protocol->hooks.network_servers != nullptr) {
+  if (result.verdict == Verdict::kPass && run.scenario().protocol->network_servers != nullptr) {
     layout.add("This was one seed. `seedbed sweep` tries more.\n", Priority::kMedium);
   }
   std::vector<Layout::Form> forms;

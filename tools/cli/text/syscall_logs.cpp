@@ -11,8 +11,7 @@ namespace seedbed::cli {
 std::vector<std::string> node_files(const Scenario& scenario, const std::string& folder,
                                     std::string_view extension) {
   const NodeNames names = scenario.node_names();
-  const bool has_adapters =
-      scenario.protocol->hooks.network_servers != nullptr && scenario.workload;
+  const bool has_adapters = scenario.protocol->network_servers != nullptr && scenario.workload;
   const std::uint32_t nodes = scenario.servers() + (has_adapters ? scenario.workload->clients : 0);
   std::vector<std::string> paths;
   for (NodeId n{1}; n.value <= nodes; ++n.value) {

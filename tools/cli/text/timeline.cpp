@@ -68,8 +68,7 @@ void add_stops(const Run& run, const Result& result, std::vector<Moment>& moment
   };
   // A real server is also down while it waits for others, and some time after a stop signal.
   std::optional<ServerJournal> journal;
-  if (run.scenario().protocol->hooks.network_servers != nullptr)
-    journal = server_journal(run.world());
+  if (run.scenario().protocol->network_servers != nullptr) journal = server_journal(run.world());
   auto fault = result.faults.begin();
   const auto& changes = run.world().role_changes();
   for (std::uint64_t i = changes.first_index(); i <= changes.last_index(); ++i) {
