@@ -21,12 +21,16 @@ function(git out)
   set(${out} "${text}" PARENT_SCOPE)
 endfunction()
 
+set(revision v${version})
 if(EXISTS ${root}/.git)  # Otherwise git might find the repository of an enclosing project.
   set(ENV{TZ} UTC)
   git(commit log -1 --no-show-signature --abbrev=8 --date=format-local:%Y%m%d%H%M --format=+%cd.g%h)
   git(changes status --porcelain -- ${folders})
   git(log rev-parse --path-format=absolute --git-path logs/HEAD)
   string(APPEND version "${commit}")
+  if(commit)
+    git(revision rev-parse HEAD)
+  endif()
   if(commit AND changes)
     string(APPEND version .modified)
   endif()
@@ -37,7 +41,7 @@ endif()
 
 file(WRITE ${output} "#include \"tools/cli/common/build_id.h\"
 
-seedbed::cli::BuildId seedbed::cli::build_id() { return {\"${version}\", 0x${sources}U}; }
+seedbed::cli::BuildId seedbed::cli::build_id() { return {\"${version}\", 0x${sources}U, \"${revision}\"}; }
 ")
 cmake_path(REPLACE_FILENAME output version.txt OUTPUT_VARIABLE version_file)
 file(WRITE ${version_file} ${version})

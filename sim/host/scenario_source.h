@@ -13,14 +13,13 @@
 #include "sim/explore/swarm.h"
 #include "sim/host/errors.h"
 #include "sim/host/listener.h"
+#include "sim/host/version.h"
 #include "sim/run/scenario.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
 namespace seedbed::host {
-
-inline constexpr const char* kVersion = "0.1.0";
 
 struct ScenarioOptions {
   std::string file;

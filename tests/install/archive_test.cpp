@@ -36,6 +36,10 @@ TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
   EXPECT_EQ(in_project(".seedbed/bin/seedbed " + run).out, seedbed(run).out);
   EXPECT_EQ(in_project("ls .seedbed/share/seedbed/sim/concepts.md").code, 0);
 
+  const Outcome tried =
+      shell("tests/install/try_release.sh '" + folder / "my db/.seedbed/bin" + "'");
+  EXPECT_EQ(tried.code, 0) << tried.out << tried.err;
+
   // Every library that is not a part of glibc is in the archive.
   const Outcome missing = in_project(
       "for name in $(ldd .seedbed/bin/seedbed | awk '$2 == \"=>\" { print $1 }'); do "
@@ -61,9 +65,10 @@ TEST(Version, NamesTheCommitAndChangesWithTheSources) {
     EXPECT_EQ(o.code, 0) << o.err;
     return o.out;
   };
-  const auto sources_in = [](const std::string& text) { return text.substr(text.find("0x")); };
+  const auto sources_in = [](const std::string& text) { return text.substr(text.find("0x"), 18); };
   const std::string plain = generated_after("mkdir sim && echo a >sim/a.h");
   EXPECT_THAT(plain, HasSubstr("\"1.2.3\""));
+  EXPECT_THAT(plain, HasSubstr("\"v1.2.3\""));
   const std::string committed = generated_after(
       "git init -q && git add sim && git -c user.name=a -c user.email=a commit -qm a");
   EXPECT_THAT(committed, ::testing::ContainsRegex("\"1.2.3[+][0-9]{12}[.]g[0-9a-f]{8}\""));

@@ -70,6 +70,20 @@ class Install : public ::testing::Test {
                  " && " + command);
   }
 
+  /// Generates the project `relay`, and a repository of the current sources for it to fetch. The
+  /// commit that the project names is followed by one that cannot be built.
+  void generate_with_repository() const {
+    const Outcome committed = run(commit_sources(folder_ / "seedbed"));
+    ASSERT_EQ(committed.code, 0) << committed.err;
+    run("'" + binary() + "' new protocol relay");
+    const std::string generator = shell("git rev-parse HEAD").out.substr(0, 40);
+    ASSERT_THAT(slurp(folder_ / "relay/CMakeLists.txt"), HasSubstr("GIT_TAG " + generator));
+    const Outcome moved = run("sed -i \"s/" + generator + "/$(git -C seedbed rev-parse HEAD)/\" " +
+                              "relay/CMakeLists.txt && cd seedbed && git rm -q CMakeLists.txt && " +
+                              "git -c user.name=a -c user.email=a commit -qm broken");
+    ASSERT_EQ(moved.code, 0) << moved.err;
+  }
+
   /// Generates a project with `program`, runs the commands that it prints, and expects a bug to be
   /// found.
   void expect_a_project_works(const std::string& program, const std::string& environment) const {
@@ -163,9 +177,7 @@ int main(int, char** arguments) {
 /// Compiles only the protocol, which needs the headers, to avoid building all of Seedbed.
 TEST_F(Install, AProjectFetchesTheSources) {
   if (!fs::exists(source_dir() + "/.git")) GTEST_SKIP() << "this is no repository";
-  const Outcome committed = run(commit_sources(folder_ / "seedbed"));
-  ASSERT_EQ(committed.code, 0) << committed.err;
-  run("'" + binary() + "' new protocol relay");
+  ASSERT_NO_FATAL_FAILURE(generate_with_repository());
   const std::string configure =
       "cmake -S relay -B relay/build -D CMAKE_DISABLE_FIND_PACKAGE_Seedbed=ON";
   const Outcome refused = run(configure);
@@ -180,8 +192,7 @@ TEST_F(Install, AProjectFetchesTheSources) {
 
 /// The project turns on warnings that our sources are not free of, and makes them errors.
 TEST_F(InstallLong, AProjectBuildsAllOfTheSourcesThatItFetches) {
-  ASSERT_EQ(run(commit_sources(folder_ / "seedbed")).code, 0);
-  run("'" + binary() + "' new protocol relay");
+  ASSERT_NO_FATAL_FAILURE(generate_with_repository());
   const Outcome built =
       run("sed -i 's/^  FetchContent_MakeAvailable.*/add_compile_options(-Wpadded -Werror)\\n&\\n"
           "set_directory_properties(PROPERTIES COMPILE_OPTIONS \"\")/' relay/CMakeLists.txt && "

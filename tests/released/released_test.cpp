@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/host/version.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"
@@ -90,7 +91,8 @@ TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
   std::map<std::string, int> accepted = accepted_differences(release);
   for (const std::string& file : scenarios_in(root)) {
     // These need gigabytes of memory, or servers that are not installed.
-    const bool is_too_costly = file.starts_with("bench/") || file.starts_with("servers/");
+    const bool is_too_costly = file.starts_with("bench/") || file.starts_with("servers/") ||
+                               file.starts_with("applications/");
     const Outcome outcome = run_file(is_too_costly ? "validate" : "run", root / file);
     const auto difference = accepted.extract(file);
     EXPECT_EQ(outcome.code, difference ? difference.mapped() : 0) << file << "\n"
@@ -99,9 +101,25 @@ TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
   for (const auto& [file, code] : accepted) ADD_FAILURE() << release << " has no file " << file;
 }
 
-INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong,
-                         ::testing::Values("e0f9697", "860a4b9", "187dc7b0"),
+std::vector<std::string> released_commits() {
+  std::vector<std::string> commits;
+  std::ifstream list(source_dir() + "/cmake/releases.txt");
+  for (std::string line; std::getline(list, line);) {
+    if (!line.starts_with('#')) commits.push_back(line.substr(line.find(' ') + 1));
+  }
+  return commits;
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong, ::testing::ValuesIn(released_commits()),
                          [](const auto& tested) { return tested.param; });
+
+TEST(Releases, EachHasItsOwnNumberAndItsNotes) {
+  const std::string list = slurp(source_dir() + "/cmake/releases.txt");
+  EXPECT_EQ(list.find(fmt::format("\n{} ", host::kVersion)), list.npos) << "raise kVersion";
+  const std::string notes = slurp(source_dir() + "/scenarios/upgrading.md");
+  EXPECT_NE(notes.find(fmt::format("\n## {}\n", host::kVersion)), notes.npos);
+  EXPECT_TRUE(seedbed("--version").out.starts_with(fmt::format("seedbed {}", host::kVersion)));
+}
 
 }  // namespace
 }  // namespace seedbed::testing

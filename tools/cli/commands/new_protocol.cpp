@@ -6,10 +6,12 @@
 #include <filesystem>
 #include <optional>
 
+#include "sim/host/version.h"
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/new_files.h"
+#include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
@@ -91,6 +93,8 @@ std::vector<NewFile> files_of(std::string_view folder, const std::string& name) 
       file.text = replaced(std::move(file.text), "protocol: relay", R"(protocol: "relay")");
     }
     file.text = replaced(replaced(std::move(file.text), "relay", name), "Relay", title_of(name));
+    file.text = replaced(std::move(file.text), "@version@", host::kVersion);
+    file.text = replaced(std::move(file.text), "@revision@", build_id().revision);
   }
   return files;
 }

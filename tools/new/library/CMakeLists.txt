@@ -4,14 +4,16 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE RelWithDebInfo)
 endif()
 
-find_package(Seedbed QUIET)
-if(NOT Seedbed_FOUND)  # Build it from source instead.
+find_package(Seedbed @version@ QUIET)
+if(NOT Seedbed_FOUND)  # Build it from source instead, at the commit that wrote this file.
   if("$ENV{SEEDBED_GIT}" STREQUAL "")
-    message(FATAL_ERROR "Seedbed is not installed. Install it, or set SEEDBED_GIT to its git URL. "
+    message(FATAL_ERROR "Seedbed is not installed with its headers, which the archive lacks. Install "
+                        "@version@ or later, or set SEEDBED_GIT to its git URL. "
                         "${Seedbed_NOT_FOUND_MESSAGE}")
   endif()
   include(FetchContent)
-  FetchContent_Declare(Seedbed GIT_REPOSITORY "$ENV{SEEDBED_GIT}" GIT_TAG HEAD)
+  FetchContent_Declare(Seedbed GIT_REPOSITORY "$ENV{SEEDBED_GIT}"
+                       GIT_TAG @revision@)
   FetchContent_MakeAvailable(Seedbed)
 endif()
 

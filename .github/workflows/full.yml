@@ -1,0 +1,21 @@
+# Runs every check each night, and before each release. .ci/run alone omits some by what has changed.
+name: full
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_call:
+  workflow_dispatch:
+jobs:
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    container:
+      image: debian:bookworm
+      # The tests trace programs, and some of them create namespaces.
+      options: --init --cap-add=SYS_PTRACE --security-opt seccomp=unconfined
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }  # Some tests read earlier releases.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run --full

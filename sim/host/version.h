@@ -1,0 +1,8 @@
+// The number of the next release. CMakeLists.txt reads it, and cmake/releases.txt lists the others.
+#pragma once
+
+namespace seedbed::host {
+
+inline constexpr const char* kVersion = "0.6.0";
+
+}  // namespace seedbed::host
