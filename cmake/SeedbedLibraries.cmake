@@ -27,7 +27,8 @@ if(seedbed_missing)
 endif()
 
 # The allocator is optional, and the sanitizers bring their own.
-if(NOT SEEDBED_SANITIZE AND NOT CMAKE_CROSSCOMPILING AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+if(NOT SEEDBED_SANITIZE AND NOT SEEDBED_SANITIZED_SOURCES AND NOT CMAKE_CROSSCOMPILING
+   AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
   find_library(SEEDBED_MIMALLOC mimalloc)
 endif()
 

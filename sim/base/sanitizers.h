@@ -19,4 +19,10 @@ inline constexpr bool kAddressSanitizer = false;
 inline constexpr bool kAddressSanitizer = false;
 #endif
 
+namespace detail {
+
+/// Unlike kAddressSanitizer, this is also true if only other units of the program are sanitized.
+bool has_address_sanitizer();
+
+}  // namespace detail
 }  // namespace seedbed

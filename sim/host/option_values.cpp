@@ -56,7 +56,7 @@ Probability share_of(const std::string& text, const char* option) {
 unsigned jobs_of(unsigned asked) { return asked != 0 ? asked : external::usable_cpus(); }
 
 std::uint64_t memory_for(unsigned processes) {
-  if (kAddressSanitizer) return 0;
+  if (detail::has_address_sanitizer()) return 0;
   // An eighth is reserved for this process, which must outlive the others to report on them.
   return external::usable_memory() / 8 * 7 / std::max(processes, 1U);
 }

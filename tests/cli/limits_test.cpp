@@ -92,7 +92,7 @@ TEST_P(LimitOfMemory, EndsAStormAndNamesItsMessage) {
 
 GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(LimitOfMemory);
 INSTANTIATE_TEST_SUITE_P(Commands, LimitOfMemory,
-                         ::testing::ValuesIn(kAddressSanitizer
+                         ::testing::ValuesIn(detail::has_address_sanitizer()
                                                  ? std::vector<const char*>{}
                                                  : std::vector{"run", "sweep --seeds 1"}));
 

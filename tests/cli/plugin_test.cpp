@@ -45,7 +45,7 @@ std::string careless(const std::string& mutant) {
 class Slips : public ::testing::TestWithParam<Slip> {
  protected:
   void SetUp() override {
-    if (kAddressSanitizer) GTEST_SKIP() << "which has its own words for what it sees";
+    if (detail::has_address_sanitizer()) GTEST_SKIP() << "which has its own words for what it sees";
   }
   std::string mutant() const { return GetParam().mutant; }
   bool loops() const { return mutant() == "loops"; }
@@ -226,14 +226,14 @@ TEST(OwnWorkload, ComesWithItsClientsAndChecks) {
 
 TEST(InProcess, TheDebuggerFindsWhatItIsToStopAt) {
   const std::string command = "run " + careless("follows-null");
-  if (!kAddressSanitizer) {
+  if (!detail::has_address_sanitizer()) {
     EXPECT_EQ(seedbed(command + "--in-process").code, 128 + SIGSEGV);
   }
   EXPECT_EQ(seedbed(command + "--break-at 5").code, 128 + SIGTRAP);
 }
 
 TEST(Trace, GoesUpToTheEventThatEndedTheProcess) {
-  if (kAddressSanitizer) GTEST_SKIP();
+  if (detail::has_address_sanitizer()) GTEST_SKIP();
   TemporaryFolder folder;
   const std::string trace = folder / "trace.txt";
   const std::string command = "run " + careless("exits");

@@ -1,0 +1,35 @@
+"""Parses the units of a clang++ build that hold the files named on stdin, with warnings as errors.
+
+    git diff --name-only | python3 tools/ci/clang_syntax.py build/asan
+
+A header is parsed in one unit that includes it.
+"""
+import os
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from units import sources_using, units_by_source
+
+
+def main() -> int:
+    build = Path(sys.argv[1])
+    units = units_by_source(build)
+    commands: set[str] = set()
+    for path in sorted(sys.stdin.read().splitlines(), key=lambda path: path.endswith(".h")):
+        if not path.endswith((".cpp", ".h")):
+            continue
+        known = [units[s].command + " -fsyntax-only -Werror" for s in sources_using(path) if s in units]
+        if known and commands.isdisjoint(known):
+            commands.add(known[0])
+        elif not known and path.startswith(("sim/", "protocols/", "tools/cli/")):
+            if not Path(path).read_text().startswith("// Forwarding header"):
+                commands.add(f"clang++ -std=c++20 -fsyntax-only -w -I{Path.cwd()} -xc++ {Path.cwd() / path}")
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        codes = pool.map(lambda command: subprocess.call(command, shell=True, cwd=build), sorted(commands))
+        return 1 if any(list(codes)) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

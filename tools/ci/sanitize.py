@@ -1,0 +1,170 @@
+"""Compiles only the changed units with g++'s sanitizers, and runs the tests that are nearest to them.
+
+    python3 tools/ci/sanitize.py BASE
+
+Run it in the root of the checkout, after tools/test: all other objects then come from the compiler
+cache, and the times of that run decide how many tests fit. It prints what does not fit.
+"""
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import textwrap
+from pathlib import Path
+from xml.etree import ElementTree
+
+from changes import changed_files
+from units import Unit, sources_using, units_by_source
+
+RELEASE = Path("build/release")
+BUILD = Path("build/sanitized-units")
+MOST_UNITS = 6
+TEST_SECONDS = 70.0  # As measured without sanitizers.
+START_SECONDS = 0.04  # What the sanitizers add to the start of each test.
+
+# These are no part of the program or of a folder's tests, or run where a sanitizer cannot.
+UNSANITIZABLE = ("bench/", "scenarios/", "sim/external/preload/", "sim/external/ptrace/stub_code.",
+                 "tests/controls/", "tests/embedding/", "tests/external/testdata/", "tests/plugin/",
+                 "tools/cli/allocator/", "tools/cli/run_only/", "tools/new/")
+
+# The folders of tests that reach a folder of sources, nearest first, where no folder has its name.
+TESTED_BY = {
+    "protocols/maelstrom": "protocols programs",
+    "protocols/servers": "protocols programs",
+    "protocols": "protocols run",
+    "sim/external/image": "protocols",
+    "sim/interfaces": "workload protocols run",
+    "sim/library": "run cli",
+    "sim/programs": "programs protocols",
+    "sim/protocol": "run protocols",
+    "sim/scenario/compose": "scenario cli",
+    "sim/explore": "explore cli",
+    "sim/host": "cli",
+    "sim/public": "explore cli",
+    "sim/report": "cli",
+    "tools/cli": "cli",
+    "tests/support": "run",
+}
+
+
+def test_folders(path: str) -> list[str]:
+    for prefix, folders in TESTED_BY.items():
+        if path.startswith(prefix + "/"):
+            return folders.split()
+    parts = Path(path.replace("sim/lib/", "sim/")).parts
+    own = [parts[1]] if any(Path("tests", parts[1]).rglob("*_test.cpp")) else []
+    return own if parts[0] == "tests" else own + ["run"]
+
+
+def choose_units(changed: list[str], units: dict[str, Unit]) -> tuple[dict[str, str], list[str]]:
+    """Returns a source for each unit to sanitize, and the changed files that are in none of them."""
+    users = {path: [source for source in sources_using(path) if source in units] for path in changed}
+    chosen: dict[str, str] = {}
+    # Each file gets one unit. Further users of headers get what remains.
+    for sources in [*(found[:1] for found in users.values()), *users.values()]:
+        for source in sources:
+            if len(chosen) < MOST_UNITS:
+                chosen.setdefault(units[source].file, source)
+    omitted = [path for path, found in users.items()
+               if found and not any(units[source].file in chosen for source in found)]
+    return chosen, omitted
+
+
+def nearest_names(files: list[str]) -> list[str]:
+    """Returns parts of the names of the tests that are written for these files."""
+    names = [Path(file).parts[1] for file in files if file.startswith("protocols/")]
+    for file in files:
+        stem = Path(file).stem.removesuffix("_test")
+        tests = [*Path("tests").rglob(f"{stem}*_test.cpp"),
+                 *(Path(s) for s in sources_using(str(Path(file).with_suffix(".h")))[1:]),
+                 *Path("tests", Path(file).parent).glob("*_test.cpp")]
+        for test in tests:
+            if test.parts[0] == "tests":
+                suites = re.findall(r"^TEST\w*\((\w+),", test.read_text(), re.MULTILINE)
+                names += [suite + "." for suite in suites]
+    return sorted(set(names))
+
+
+def choose_tests(folders: list[str], names: list[str]) -> tuple[list[str], int]:
+    """Returns the numbers of the tests to run, and how many more the folders have."""
+    results = ElementTree.parse(RELEASE / "test-results.xml").iter("testcase")
+    seconds = {case.attrib["name"]: float(case.attrib["time"]) + START_SECONDS for case in results}
+    listing = subprocess.run(["ctest", "--test-dir", BUILD, "-N"], check=True, text=True,
+                             stdout=subprocess.PIPE).stdout
+    tests = [(number, name) for number, name in re.findall(r"Test +#(\d+): (\S+)", listing)
+             if name in seconds and name.partition(".")[0] in folders]
+
+    def cost(test: tuple[str, str]) -> float:
+        name = test[1]
+        is_near = any(part in name for part in names)
+        return seconds[name] * (1 if is_near else 20 * (1 + folders.index(name.partition(".")[0])))
+
+    chosen, left = [], TEST_SECONDS
+    for number, name in sorted(tests, key=cost):
+        if seconds[name] <= left:
+            chosen.append(number)
+            left -= seconds[name]
+    return chosen, len(tests) - len(chosen)
+
+
+def build(sources: list[str], folders: list[str]) -> bool:
+    (BUILD / ".configured").unlink(missing_ok=True)
+    script = 'root=$PWD && . tools/setup.sh && for target; do ensure_built sanitized-units "$target"; done'
+    return subprocess.call(["sh", "-c", script, "sh", *(folder + "_test" for folder in folders)],
+                           env={**os.environ, "SEEDBED_SANITIZED_SOURCES": ";".join(sources)}) == 0
+
+
+def run_tests(numbers: list[str]) -> int:
+    """Returns the number of failures. A report counts even if the test expects its program to fail."""
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "numbers").write_text(",".join(["0,0,0", *numbers]))
+        options = f"log_path={folder}/report"
+        result = subprocess.run(
+            ["ctest", "--test-dir", BUILD, "-j", str(os.cpu_count()), "--output-on-failure",
+             "--no-tests=error", "-I", f"{folder}/numbers"],
+            text=True, errors="replace", stdout=subprocess.PIPE,
+            env={**os.environ, "ASAN_OPTIONS": options + ":detect_leaks=0",
+                 "UBSAN_OPTIONS": options + ":print_stacktrace=1"})
+        if result.returncode != 0:
+            print(re.sub(r"(?m)^( +Start +\d+: .*|.* Test +#.* Passed .*)\n", "", result.stdout))
+        reports = [file.read_text() for file in sorted(Path(folder).glob("report*"))]
+        reports = [report for report in reports if re.search("ERROR|runtime error", report)]
+        if reports:
+            print(reports[0].partition("Shadow bytes")[0].rstrip())
+        failed = re.search(r"(\d+) tests failed", result.stdout)
+        return max(int(failed[1]) if failed else 0, result.returncode != 0, bool(reports))
+
+
+def say(text: str) -> None:
+    print(textwrap.fill("seedbed: " + text, 80, subsequent_indent="  ", break_on_hyphens=False), flush=True)
+
+
+def main(base: str) -> int:
+    changed = [path for path in changed_files(base) if path.endswith((".cpp", ".h")) and Path(path).exists()]
+    units = {source: unit for source, unit in units_by_source(RELEASE).items()
+             if not source.startswith(UNSANITIZABLE)}
+    chosen, omitted = choose_units(changed, units)
+    if others := [path for path in changed if path.endswith(".cpp") and path not in units]:
+        say("not sanitized, because they are in no unit that can be: " + ", ".join(others))
+    if not chosen:
+        say("no unit of the program or the tests has changed, so none is sanitized")
+        return 0
+    covered = [path for path in changed if path not in omitted]
+    say("sanitizing the units of " + ", ".join(chosen.values()))
+    if omitted:
+        say(f"not sanitized, because the limit is {MOST_UNITS} units: " + ", ".join(omitted))
+    folders = list(dict.fromkeys(f for source in chosen.values() for f in test_folders(source)))
+    if not build(list(chosen.values()), folders):
+        return 4
+    commands = units_by_source(BUILD)
+    assert all("-fsanitize=address" in commands[source].command for source in chosen.values())
+    numbers, more = choose_tests(folders, nearest_names(covered))
+    say(f"running {len(numbers)} tests of {', '.join(folders)}; {more} slower ones are omitted")
+    failed = run_tests(numbers)
+    print(f"{len(numbers) - failed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1]))
