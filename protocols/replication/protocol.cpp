@@ -208,6 +208,7 @@ constexpr Protocol kDescription = {
 
 constexpr auto kDefinition =
     define_protocol<Server>(kDescription)
+        .factory(kMake<Server>)
         // Faults that destroy synced data, and the loss of an arbitrary server, because the monitor
         // is a single node. swarm.yaml kills the servers whose loss each variant tolerates.
         .exclude(faults::kDataLoss)

@@ -178,7 +178,12 @@ struct ProtocolBuilder {
     return next;
   }
   constexpr auto exclude(const FaultInfo& fault) const { return exclude(std::array{&fault}); }
-  /// Replaces the parameters that were derived from Server.
+  /// These replace the factory and the parameters that were derived from Server.
+  constexpr auto factory(decltype(Protocol::make) make) const {
+    ProtocolBuilder next = *this;
+    next.base.make = make;
+    return next;
+  }
   constexpr auto parameters(std::span<const Parameter> list) const {
     ProtocolBuilder next = *this;
     next.base.parameters = list;

@@ -36,7 +36,7 @@ void expect_published_verdicts(const std::string& folder, std::uintmax_t most_by
     if (std::filesystem::file_size(path.substr(0, path.rfind('#'))) > most_bytes) continue;
     const Outcome o =
         seedbed(fmt::format("check '{}' --model {} --format {} {} {}", path, row.model, row.format,
-                            row.options, row.level.empty() ? "" : "--level " + row.level));
+                            row.options, row.level.empty() ? "" : "--level '" + row.level + "'"));
     ++checked;
     EXPECT_NE(o.code, 2) << line << "\n" << o.err;
     // check/verdicts_test.cpp explains these differences from the published verdicts.
