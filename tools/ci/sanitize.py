@@ -20,7 +20,7 @@ from units import Unit, sources_using, units_by_source
 RELEASE = Path("build/release")
 BUILD = Path("build/sanitized-units")
 MOST_UNITS = 6
-TEST_SECONDS = 70.0  # As measured without sanitizers.
+TEST_SECONDS = 60.0  # As measured without sanitizers.
 START_SECONDS = 0.04  # What the sanitizers add to the start of each test.
 
 # These are no part of the program or of a folder's tests, or run where a sanitizer cannot.
@@ -119,7 +119,8 @@ def run_tests(numbers: list[str]) -> int:
     """Returns the number of failures. A report counts even if the test expects its program to fail."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "numbers").write_text(",".join(["0,0,0", *numbers]))
-        options = f"log_path={folder}/report"
+        # Some tests crash a plugin on purpose. Any other crash fails its test.
+        options = f"log_path={folder}/report:handle_segv=0:handle_sigbus=0:handle_sigfpe=0"
         result = subprocess.run(
             ["ctest", "--test-dir", BUILD, "-j", str(os.cpu_count()), "--output-on-failure",
              "--no-tests=error", "-I", f"{folder}/numbers"],
@@ -133,7 +134,7 @@ def run_tests(numbers: list[str]) -> int:
         if reports:
             print(reports[0].partition("Shadow bytes")[0].rstrip())
         failed = re.search(r"(\d+) tests failed", result.stdout)
-        return max(int(failed[1]) if failed else 0, result.returncode != 0, bool(reports))
+        return max(int(failed[1]) if failed else 0, int(result.returncode != 0 or bool(reports)))
 
 
 def say(text: str) -> None:
