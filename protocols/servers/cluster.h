@@ -9,8 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/ids.h"
+#include "protocols/servers/parameters.h"
 #include "sim/protocol/application.h"
+#include "sim/protocol/protocol.h"
 #include "sim/workload/config.h"
 
 namespace seedbed::servers {
@@ -24,15 +25,12 @@ struct Cluster {
   std::uint32_t clients = 0;
   bool has_private_addresses = false;
   bool runs_commands = false;  // The client is the machine of the test commands.
-  bool watches_logs = false, watches_points = false;  // See Deployment.
-  std::shared_ptr<const detail::Application> application = {};
+  bool watches_logs = false, watches_points = false;            // See Deployment.
+  std::shared_ptr<const detail::Application> application = {};  // It covers all nodes.
   std::uint32_t accounts = 0;  // It is 0 unless the workload is `bank`.
   BankConfig bank = {};
 
-  /// Returns null for a client, and for a server that belongs to no service.
-  const detail::ServiceSpec* service_of(NodeId node) const {
-    return application ? application->of(node) : nullptr;
-  }
+  const detail::ServiceSpec& service_of(NodeId node) const { return *application->of(node); }
   std::string name_of(NodeId node) const;
   std::uint32_t ip_of(NodeId node) const;
   /// Returns the service that has the sockets of this IP address, if there is one.
@@ -44,5 +42,9 @@ struct Cluster {
   /// The value of NODES on this node: "n1 n2 n3", or the instances of its own service.
   std::string node_names(NodeId node) const;
 };
+
+/// Completes the scenario's services from the keys under `with:`. If it has none, `with.command` is
+/// the only one. The last service is that of the clients.
+detail::Application application_of(const Parameters& parameters, const Deployment& deployment);
 
 }  // namespace seedbed::servers

@@ -110,7 +110,7 @@ void require_health_checks(const detail::Application& application) {
 std::shared_ptr<const detail::Application> with_images(
     std::shared_ptr<const detail::Application> application) {
   const auto has_image = [](const detail::ServiceSpec& s) { return s.container.has_value(); };
-  if (!application || std::ranges::none_of(application->services, has_image)) return application;
+  if (std::ranges::none_of(application->services, has_image)) return application;
   auto completed = std::make_shared<detail::Application>(*application);
   for (detail::ServiceSpec& service : completed->services) {
     try {

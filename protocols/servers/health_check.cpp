@@ -9,16 +9,14 @@
 
 namespace seedbed::servers {
 
-/// `with.ready` runs only if the warm-up or a rolling restart may wait for it. The pauses of a
-/// service begin short, so that a chain of dependencies starts quickly.
 void Server::begin_health_checks(Context& ctx, const Launch& how) {
   const detail::HealthCheck& check = service_.health_check;
   const bool is_warming_up = ctx.self().value <= cluster_.nodes && !server_journal(ctx).ready_at &&
                              ctx.true_now() < Time{} + parameters_.warmup;
   const bool follows_stop = std::exchange(was_stopped_, false);
-  is_checked_ = check.test && (cluster_.application || is_warming_up || follows_stop);
+  is_checked_ = check.test && (check.follows_every_start || is_warming_up || follows_stop);
   if (!is_checked_) return;
-  const Duration pause = cluster_.application ? std::min(50_ms, check.interval) : check.interval;
+  const Duration pause = std::min(check.first_pause, check.interval);
   health_check_ = PendingHealthCheck{job_of(how, check.test.words()), pause};
   if (service_.container) {  // Its words name files of the image, and not of the project.
     std::vector<std::string>& words = health_check_->job.command;

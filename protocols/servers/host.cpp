@@ -12,7 +12,8 @@ void Host::deploy(const Deployment& deployment) {
   cluster_.runs_commands = deployment.workload && deployment.workload->kind->runs_commands;
   cluster_.watches_logs = deployment.watches_logs;
   cluster_.watches_points = deployment.watches_points;
-  cluster_.application = deployment.application;
+  cluster_.application =
+      std::make_shared<const detail::Application>(application_of(parameters_, deployment));
   if (deployment.workload == nullptr || deployment.workload->kind != &kBankWorkload) return;
   cluster_.accounts = deployment.workload->keys;
   cluster_.bank = deployment.workload->bank;
@@ -56,11 +57,9 @@ void Host::check_setup(Context& ctx, const external::ProgramFailed& failed, bool
       fmt::format("the program {}{}{}", failed.what(), own_gaps(ctx), quoted_log(log_excerpt())));
 }
 
-/// A start script that succeeds may leave a daemon behind. A service ends with its first process,
-/// as a container does.
 bool Host::has_exited(Context& ctx) const {
   ProgramNode node(ctx);
-  if (cluster_.service_of(ctx.self()) != nullptr) return node->ended().has_value();
+  if (!cluster_.service_of(ctx.self()).may_daemonize) return node->ended().has_value();
   return !node->alive() || node->ended().value_or(0) != 0;
 }
 

@@ -55,10 +55,11 @@ void use_image_environment(Variables& variables, const detail::Container& contai
 }
 
 Variables environment_of(const Parameters& parameters, const Cluster& cluster, NodeId node) {
+  const detail::ServiceSpec& service = cluster.service_of(node);
   Variables variables = external::node_environment();
   set_variable(variables, "HOME", "/data");
   set_variable(variables, "TMPDIR", "/tmp");
-  if (parameters.workdir) set_variable(variables, "PWD", programs::only_word(parameters.workdir));
+  if (service.workdir) set_variable(variables, "PWD", programs::only_word(service.workdir));
   if (parameters.user) set_variable(variables, "USER", programs::only_word(parameters.user));
   set_variable(variables, "NODE", cluster.name_of(node));
   set_variable(variables, "NODES", cluster.node_names(node));
@@ -67,29 +68,24 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
   set_variable(variables, "ANTITHESIS_SDK_LOCAL_OUTPUT", external::kSdkFile);
   set_variable(variables, "ANTITHESIS_STOP_FAULTS", external::kStopFaultsScript);
   if (cluster.watches_logs) set_variable(variables, "PYTHONUNBUFFERED", "1");
-  if (cluster.application) {
+  if (cluster.application->has_host_names) {
     set_variable(variables, "HOSTNAME", cluster.name_of(node));
-    set_variable(variables, "RESOLV_MULTI",
-                 "on");  // A lookup returns all of a service's addresses.
+    set_variable(variables, "RESOLV_MULTI", "on");  // A lookup returns all of a name's addresses.
   }
   if (cluster.runs_commands && node.value > cluster.servers) {
     set_variable(variables, "SHARED", "/data");
-    set_variable(variables, "PYTEST_ADDOPTS",
-                 "-p no:cacheprovider");  // It would write to /project.
+    set_variable(variables, "PYTEST_ADDOPTS", "-p no:cacheprovider");  // It writes to /project.
   }
   if (cluster.accounts > 0) {
     set_variable(variables, "ACCOUNTS", std::to_string(cluster.accounts));
     set_variable(variables, "BALANCE", std::to_string(cluster.bank.balance));
   }
-  const detail::ServiceSpec* const service = cluster.service_of(node);
-  if (service != nullptr && !service->own_host_name.empty()) {
-    set_variable(variables, "HOSTNAME", service->own_host_name);
-  }
-  if (service != nullptr && service->container && service->container->root.is_foreign()) {
-    use_image_environment(variables, *service->container);
+  if (!service.own_host_name.empty()) set_variable(variables, "HOSTNAME", service.own_host_name);
+  if (service.container && service.container->root.is_foreign()) {
+    use_image_environment(variables, *service.container);
   }
   set_variables(variables, parameters.env);
-  if (service != nullptr) set_variables(variables, service->env);
+  set_variables(variables, service.env);
   return variables;
 }
 
@@ -147,6 +143,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                    const std::string& scripts, const std::vector<std::string>& command,
                    std::uint64_t seed) {
   const bool is_server = node.value <= cluster.servers;
+  const detail::ServiceSpec& service = cluster.service_of(node);
   const auto processors = static_cast<int>(parameters.processors);
   const std::vector<std::string>& project = parameters.project.words();
   Launch launch;
@@ -158,13 +155,12 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .seed = seed,
                     .split = parameters.split};
   launch.machine.shuffled_hosts = cluster.service_hosts();
-  if (is_server) launch.machine.disk = parameters.disk.words();
+  launch.machine.disk = service.disk.words();
   if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
   launch.machine.writable = parameters.writable.words();
   if (parameters.user) launch.machine.user = programs::only_word(parameters.user);
-  const detail::ServiceSpec* const service = cluster.service_of(node);
-  if (service && !service->own_host_name.empty()) launch.machine.name = service->own_host_name;
-  if (service && service->container) launch.machine.root = service->container->root;
+  if (!service.own_host_name.empty()) launch.machine.name = service.own_host_name;
+  if (service.container) launch.machine.root = service.container->root;
   const external::RootOptions& root = launch.machine.root;
   if (root.is_set()) launch.machine.scenario = launch.machine.project;
   external::ProgramOptions& program = launch.program;
@@ -175,7 +171,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     std::back_inserter(program.command));
   program.output_to_log = is_server;
   program.environment = environment_of(parameters, cluster, node);
-  program.directory = programs::only_word(parameters.workdir);
+  program.directory = programs::only_word(service.workdir);
   program.pauses_after_log_line = cluster.watches_logs;
   program.pauses_at_points = cluster.watches_points && is_server;
   if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
@@ -197,23 +193,10 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
 
 }  // namespace
 
-Parameters parameters_for(Parameters parameters, const Cluster& cluster, NodeId node) {
-  const detail::ServiceSpec* const service = cluster.service_of(node);
-  if (service == nullptr) return parameters;
-  if (service->command) {
-    parameters.command = service->command;
-    parameters.install = parameters.ready = {};  // These belong to the other command.
-  }
-  if (service->install) parameters.install = service->install;
-  if (service->workdir) parameters.workdir = service->workdir;
-  if (service->disk || service->container) parameters.disk = service->disk;
-  return parameters;
-}
-
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
                  std::uint64_t seed, std::span<const detail::Upgrade> upgrades) {
-  const bool is_server = node.value <= cluster.servers;
-  if (is_server && !parameters.command) {
+  const detail::ServiceSpec& service = cluster.service_of(node);
+  if (node.value <= cluster.servers && !service.command) {
     throw CannotRun("missing command that starts a server: set `with: { command: ... }`");
   }
   if (cluster.clients > 0 && !cluster.runs_commands && !parameters.client) {
@@ -223,17 +206,16 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
     throw CannotRun(fmt::format("expected at most {0} servers and {0} clients, got {1} and {2}",
                                 kMostMachines, cluster.servers, cluster.clients));
   }
-  for (const std::string& folder : parameters.disk.words()) {
+  for (const std::string& folder : service.disk.words()) {
     const std::string problem = external::disk_folder_problem(folder);
     if (!problem.empty()) throw CannotRun(fmt::format("with.disk: {}: {}", folder, problem));
   }
-  const CommandLine own = is_server ? parameters.command : parameters.client;
-  CommandLine command = own;
+  CommandLine command = service.command;
   for (const detail::Upgrade& upgrade : upgrades) {
     if (upgrade.command) command = upgrade.command;
   }
-  Launch launch =
-      launch_with(parameters, cluster, node, script_folder(own.words()), command.words(), seed);
+  Launch launch = launch_with(parameters, cluster, node, script_folder(service.command.words()),
+                              command.words(), seed);
   for (const detail::Upgrade& upgrade : upgrades) {
     set_variables(launch.program.environment, upgrade.env);
   }
@@ -258,8 +240,9 @@ external::JobOptions job_of(const Launch& launch, std::vector<std::string> words
 Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node) {
   cluster.clients = 0;
   cluster.watches_logs = false;
-  return launch_with(parameters, cluster, node, script_folder(parameters.command.words()),
-                     parameters.install.words(), 0);
+  const detail::ServiceSpec& service = cluster.service_of(node);
+  return launch_with(parameters, cluster, node, script_folder(service.command.words()),
+                     service.install.words(), 0);
 }
 
 }  // namespace seedbed::servers

@@ -19,11 +19,7 @@ struct Launch {
   external::ProgramOptions program;
 };
 
-/// Returns the parameters with the commands and folders of the node's service in their place.
-Parameters parameters_for(Parameters parameters, const Cluster& cluster, NodeId node);
-
-/// The node runs `command` if it is a server, and `client` otherwise. Throws CannotRun if the
-/// scenario lacks that, or if this machine lacks something that `needs` lists.
+/// Throws CannotRun if the node has no command, or if this machine lacks what `needs` lists.
 Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId node,
                  std::uint64_t seed, std::span<const detail::Upgrade> upgrades = {});
 /// The same for the machine of the test commands, whose program only keeps it alive.

@@ -39,7 +39,7 @@ void Server::configure(const Parameters& parameters) {
 }
 
 void Server::on_new_machine(Context& ctx) {
-  if (!parameters_.install) return;
+  if (!service_.install) return;
   const Launch how = installation_of(parameters_, cluster_, ctx.self());
   const std::string subject = "the command `install` on " + cluster_.name_of(ctx.self());
   std::shared_ptr<const external::Installation> done;
@@ -151,13 +151,13 @@ void Server::on_exit(Context& ctx, int status) {
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
   record.has_given_up = service_.restart == RestartPolicy::kNo;
   const bool is_booting = ctx.true_now() <= Time{} + parameters_.warmup ||
-                          (cluster_.application && !server_journal(ctx).available_at);
+                          (cluster_.application->is_awaited && !server_journal(ctx).available_at);
   if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {
     const ServerExit& last = record.exits.back();
     throw CannotRun(fmt::format(
         "the server on {} cannot start: it {}{}{}{}{}", cluster_.name_of(ctx.self()), last.how,
         record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
-        shell_remark(parameters_.command), own_gaps(ctx), quoted_log(last.log)));
+        shell_remark(service_.command), own_gaps(ctx), quoted_log(last.log)));
   }
   if (!record.has_given_up) ctx.after(parameters_.restart, Relaunch{});
 }

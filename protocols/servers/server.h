@@ -92,7 +92,7 @@ class Server final
   std::string_view role_;
   std::uint64_t announced_at_ = 0;  // In milliseconds of true time.
 
-  detail::ServiceSpec service_;  // For a server without a service, it follows from the parameters.
+  detail::ServiceSpec service_;
   Time must_be_available_at_;
   std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
   Time started_at_;

@@ -33,7 +33,7 @@ void Server::deploy(const Deployment& deployment) {
     image_error_ = refused.what();
   }
   must_be_available_at_ = Time{} + parameters_.warmup;
-  if (cluster_.application) {
+  if (cluster_.application->is_awaited) {
     must_be_available_at_ =
         must_be_available_at_ + (deployment.clients_stop - must_be_available_at_) / 2;
   }
@@ -41,17 +41,15 @@ void Server::deploy(const Deployment& deployment) {
 
 void Server::start(Context& ctx, const Recovered&) {
   if (!image_error_.empty()) throw CannotRun(image_error_);
-  if (const detail::ServiceSpec* service = cluster_.service_of(ctx.self())) service_ = *service;
-  parameters_ = parameters_for(parameters_, cluster_, ctx.self());
-  if (!service_.health_check.test) service_.health_check = {parameters_.ready, 500_ms, 3'600_s};
+  service_ = cluster_.service_of(ctx.self());
   has_completed_ = server_journal(ctx).of(ctx.self()).has_completed;
   // The machine must exist for the packets that arrive while the server waits for others.
   if (awaits_dependencies(ctx) || has_completed_) {
     const Launch how = launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next());
     if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
   }
-  const bool is_awaited =
-      cluster_.application || (parameters_.ready && ctx.self().value <= cluster_.nodes);
+  const bool is_awaited = cluster_.application->is_awaited ||
+                          (service_.health_check.test && ctx.self().value <= cluster_.nodes);
   if (is_awaited && ctx.true_now() < must_be_available_at_) {
     ctx.after(must_be_available_at_ - ctx.true_now(), WarmupEnded{});
   }
@@ -99,16 +97,16 @@ bool Server::is_available(Time now, Duration margin) const {
 void Server::on(Context& ctx, const WarmupEnded&) {
   const ServerJournal& journal = server_journal(ctx);
   const ServerRecord& record = journal.of(ctx.self());
-  if (journal.ready_at || (cluster_.application && journal.available_at)) return;
+  const bool may_be_late = cluster_.application->is_awaited;
+  if (journal.ready_at || (may_be_late && journal.available_at)) return;
   if (is_available(ctx.true_now(), {}) || awaits_dependencies(ctx)) {
-    if (cluster_.application) ctx.after(1_s, WarmupEnded{});  // Another service is to blame.
+    if (may_be_late) ctx.after(1_s, WarmupEnded{});  // Another service is to blame.
     return;
   }
   const std::string limit =
-      cluster_.application
-          ? fmt::format("{} (if it needs longer, raise `with.warmup` and `duration`)",
-                        to_text(must_be_available_at_))
-          : "the warm-up of " + to_text(parameters_.warmup);
+      may_be_late ? fmt::format("{} (if it needs longer, raise `with.warmup` and `duration`)",
+                                to_text(must_be_available_at_))
+                  : "the warm-up of " + to_text(parameters_.warmup);
   // The check comes last, because a long log would hide it.
   const bool has_check = !record.pending_health_check.empty();
   throw CannotRun(

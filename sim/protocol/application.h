@@ -1,5 +1,5 @@
-// The services of an application: what each group of real servers runs, and in which order they
-// start. The keys follow the Compose specification.
+// What each node of real servers runs, and in which order they start. `with.command`, a group,
+// `like`, an image, a Compose service and a line of a Procfile all become a ServiceSpec.
 #pragma once
 
 #include <algorithm>
@@ -30,6 +30,9 @@ struct HealthCheck {
   CommandLine test;
   Duration interval = 500_ms;  // The longest pause between two attempts.
   Duration timeout = 10_s;
+  Duration first_pause = 50_ms;  // It is short, so that a chain of dependencies starts quickly.
+  /// Otherwise it runs only if the warm-up or a rolling restart may wait for it.
+  bool follows_every_start = true;
 };
 
 /// The numbers are those of Linux.
@@ -64,10 +67,9 @@ struct Container {
   std::vector<std::string> image_environment;
 };
 
-/// A command or folder that is not set is taken from the keys under `with:`.
 struct ServiceSpec {
-  std::string name;
-  NodeId first;  // Its nodes have consecutive ids.
+  std::string name;  // If it is empty, its nodes are n1, n2, ... or c1, c2, ...
+  NodeId first;      // Its nodes have consecutive ids.
   std::uint32_t count = 1;
   CommandLine command, install, workdir, disk;
   TextMap env;
@@ -79,6 +81,8 @@ struct ServiceSpec {
   std::optional<Container> container;
   std::string own_host_name;  // What its programs see, if that is not `host_name`.
   std::vector<std::string> aliases;
+  /// It lives on if its first process exits with code 0, unlike a container.
+  bool may_daemonize = false;
 
   bool contains(NodeId node) const { return node.value - first.value < count; }
   /// "db" for the only instance, and otherwise "api-1", "api-2", ...
@@ -89,6 +93,9 @@ struct ServiceSpec {
 
 struct Application {
   std::vector<ServiceSpec> services;  // By rising node id.
+  bool has_host_names = true;
+  /// Faults and tests wait until all servers are available, even after the warm-up.
+  bool is_awaited = true;
 
   /// Both return null if there is no such service.
   const ServiceSpec* of(NodeId node) const {
