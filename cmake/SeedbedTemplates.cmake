@@ -30,6 +30,27 @@ std::span<const seedbed::host::PageFile> seedbed::host::page_files() {
   set(${out} ${source} PARENT_SCOPE)
 endfunction()
 
+# seedbed_catalogue(OUT): does the same with the scripts of the servers that `like` can name.
+function(seedbed_catalogue out)
+  set(folder ${PROJECT_SOURCE_DIR}/sim/servers/spec/catalogue)
+  file(GLOB scripts ${folder}/*.sh)
+  seedbed_watch("${folder};${scripts}")
+  file(GLOB scripts RELATIVE ${folder} ${folder}/*.sh)
+  seedbed_embedded(entries ${folder} ${scripts})
+  string(REPLACE ".sh\",\n" "\",\n" entries "${entries}")
+  set(source ${PROJECT_BINARY_DIR}/catalogue.cpp)
+  file(CONFIGURE OUTPUT ${source} @ONLY CONTENT
+       [[#include "sim/scenario/keys/service_catalogue.h"
+
+std::span<const seedbed::detail::CatalogueService> seedbed::detail::service_catalogue() {
+  static constexpr CatalogueService kServices[] = {
+@entries@  };
+  return kServices;
+}
+]])
+  set(${out} ${source} PARENT_SCOPE)
+endfunction()
+
 # seedbed_templates(OUT): does the same with tools/new, for tools/cli/help/templates.h. In these
 # files, @packages@ expands to Seedbed's build dependencies. The systems of scenarios/servers are
 # added under servers/, for `new server --like`.

@@ -159,6 +159,10 @@ YamlNode ScenarioSource::tree(std::span<const Setting> more) const {
   return std::move(*root);
 }
 
+void note_warnings(const Scenario& scenario, Listener& listener) {
+  for (const std::string& warning : scenario.warnings) listener.note("warning: " + warning);
+}
+
 void load_plugins(const std::vector<std::string>& paths) {
   for (const std::string& path : paths) {
     const std::string wrong = load_plugin(path);

@@ -45,6 +45,7 @@ void load_plugins(const std::vector<std::string>& paths);
 /// error of the file. `drawn`: what swarm drew, as lines PATH=VALUE.
 std::shared_ptr<const Scenario> load_scenario(const ScenarioOptions& options, Listener& listener,
                                               std::vector<std::string>* drawn = nullptr);
+void note_warnings(const Scenario& scenario, Listener& listener);
 
 /// All of it is empty if the scenario needs no pilot run.
 struct PilotOutcome {

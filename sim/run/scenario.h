@@ -130,6 +130,8 @@ struct Scenario {
   std::shared_ptr<const detail::Application> application;
   CommandLine host_names;
   bool watches_points = false;  // Real servers report their points even if no fault needs them.
+  /// What a file that the scenario names does not do as its author may expect, with the place.
+  std::vector<std::string> warnings;
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }

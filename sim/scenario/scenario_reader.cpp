@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "sim/run/plugin.h"
-#include "sim/scenario/keys/compose_key.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
@@ -57,7 +56,6 @@ ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<cons
   if (const YamlNode* project = with != nullptr ? with->find("project") : nullptr) {
     context.project = (std::filesystem::path(context.directory) / project->text).string();
   }
-  if (!detail::expand_compose_key(root, context)) return {std::nullopt, errors.take()};
   const Cursor cursor(root, context);
   read_keys(cursor, draft);
   settle_draft(cursor, draft);

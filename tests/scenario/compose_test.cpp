@@ -4,8 +4,8 @@
 
 #include "sim/base/rng.h"
 #include "sim/protocol/application.h"
+#include "sim/scenario/compose/project.h"
 #include "sim/scenario/compose/variables.h"
-#include "sim/scenario/keys/compose_key.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tests/support/images.h"
@@ -84,9 +84,10 @@ class ComposeFile : public ::testing::Test {
   /// Returns the groups or the errors. The test's folder is shown as "~".
   std::string translated(const std::string& text, const std::string& name = "compose.yaml") {
     write(name, text);
-    project_ = detail::read_compose_project(folder_ / name);
-    std::string result = project_.errors.empty() ? to_line(project_.groups) : "";
-    for (const ScenarioError& error : project_.errors) result += error.text() + "\n";
+    project_ = compose::read_project(folder_ / name, *find_protocol("servers"));
+    std::string result =
+        project_.has_errors() ? "" : to_line(detail::groups_from(project_.services));
+    for (const ScenarioError& error : project_.take_errors()) result += error.text() + "\n";
     const std::string path = std::filesystem::path(folder_ / "").parent_path();
     for (std::size_t at = 0; (at = result.find(path)) != result.npos;)
       result.replace(at, path.size(), "~");
@@ -117,7 +118,7 @@ TEST_F(ComposeFile, BothSpellingsOfEachKeyAgree) {
        "depends_on: { b: service_started }"},
       {"healthcheck: { test: a || b, timeout: 1m1.5s }",
        "healthcheck: { test: [CMD-SHELL, a || b], timeout: 61500ms }",
-       R"(test: [CMD-SHELL, "a || b"], timeout: 61500ms)"},
+       R"(test: [CMD, /bin/sh, -c, "a || b"], timeout: 61.5s)"},
       {"healthcheck: { disable: true }", "healthcheck: { test: [NONE] }", "test: [NONE]"},
       {"volumes: ['v:/d/', /e]",
        "volumes: [{ type: volume, source: v, target: /d }, { type: volume, target: /e }]",
@@ -227,6 +228,59 @@ groups: [{ name: api, image: host, count: 2 }, { name: more, command: sleep 9 },
   EXPECT_EQ(services[0].env.entries(), (Variables{{"A", "1"}, {"B", "2"}}));
   EXPECT_EQ(services[1].container.value().image, "host");
   EXPECT_EQ(services[1].count, 2U);
+}
+
+TEST_F(ComposeFile, AKeyOfTheScenarioReplacesOnlyItsOwnPart) {
+  write("compose.yaml", R"(
+services:
+  a: { image: i, build: ., volumes: [/v], tmpfs: /t, depends_on: [b], healthcheck: { test: x } }
+  b: { image: i, command: redis-server --save 1, stop_signal: HUP, working_dir: /w, user: u })");
+  const ReadResult read = read_scenario(folder_ / "s.yaml", R"(
+protocol: servers
+compose: compose.yaml
+groups: [{ name: a, image: j, disk: [/d], depends_on: [], healthcheck: [NONE] },
+         { name: b, like: redis }])",
+                                        {});
+  ASSERT_TRUE(read.scenario) << read.errors[0].text();
+  const auto& services = read.scenario.value().application->services;
+  const detail::Container& container = services[0].container.value();
+  ASSERT_EQ(container.root.mounts.size(), 2U);
+  EXPECT_EQ(container.root.mounts[0].target + container.root.mounts[1].target, "/t/d");
+  EXPECT_TRUE(container.may_pull && container.has_own_health_check);
+  EXPECT_TRUE(services[0].depends_on.empty() && !services[0].health_check.test);
+  EXPECT_THAT(to_text(services[1].command.words()), ::testing::EndsWith("redis --save 1"));
+  EXPECT_EQ(services[1].stop_signal, 15);
+  EXPECT_FALSE(services[1].workdir);
+}
+
+TEST_F(ComposeFile, RulesBetweenServicesNameTheLineInTheFile) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"depends_on: [a]", "compose.yaml:4:17: services.a.depends_on: 'a' depends on itself"},
+      {"depends_on: { b: { condition: service_completed_successfully } }", "compose.yaml:4:17: "},
+      {"volumes: [/t/v]\n    tmpfs: /t", "compose.yaml:4:14: services.a.volumes: /t/v lies in"},
+      {"hostname: a b", "compose.yaml:4:15: services.a.hostname: 'a b' is not a host name"}};
+  for (const auto& [keys, message] : cases) {
+    write("compose.yaml",
+          fmt::format("services:\n  a:\n    image: i\n    {}\n  b: {{ image: i, restart: always }}",
+                      keys));
+    const ReadResult read = read_scenario(
+        folder_ / "s.yaml",
+        "{ protocol: servers, compose: compose.yaml, chaos: [{ at: 9s, crash: b }] }", {});
+    ASSERT_EQ(read.errors.size(), 1U) << keys;
+    EXPECT_THAT(read.errors[0].text(), HasSubstr(message));
+  }
+}
+
+TEST_F(ComposeFile, TheScenarioKeepsItsWarningsWithTheirPlaces) {
+  write("compose.yaml", "services:\n  a:\n    image: i\n    user: a$NO_SUCH\n    mem_limit: 1g");
+  write("compose.override.yaml", "");
+  const ReadResult read =
+      read_scenario(folder_ / "s.yaml", "{ protocol: servers, compose: compose.yaml }", {});
+  EXPECT_THAT(
+      read.scenario.value().warnings,
+      ::testing::ElementsAre(HasSubstr("compose.yaml:4:11: The variable NO_SUCH is not set"),
+                             HasSubstr("compose.yaml:5:5: `mem_limit` has no effect"),
+                             HasSubstr("compose.yaml: compose.override.yaml is not applied")));
 }
 
 // A random value of a valid file is replaced. Nothing may throw or crash.

@@ -54,7 +54,7 @@ class Loaded {
     std::string errors;
     for (ScenarioSource& source : sources_ = read_sources(options)) {
       try {
-        scenarios_.push_back(source.read());
+        note_warnings(*scenarios_.emplace_back(source.read()), listener);
       } catch (const BadInput& e) {
         errors += (errors.empty() ? "" : "\n") + std::string(e.what());
       }

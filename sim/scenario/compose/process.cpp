@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "sim/protocol/application.h"
 #include "sim/scenario/compose/translation.h"
 
 namespace seedbed::compose {
@@ -93,6 +92,9 @@ Variables environment_of(const Cursor& service, Translation& t) {
   add_env_files(service, t, variables);
   // A name without a value takes that of the shell, or is removed.
   const auto add = [&](const std::string& name, std::optional<std::string> value) {
+    if (name.empty() || name.find('=') != name.npos) {
+      service.nearest("environment").error("expected a name without '=', got " + in_quotes(name));
+    }
     if (!value) value = t.variable(name);
     if (value) define(variables, name, *value);
     else std::erase_if(variables, [&](const auto& entry) { return entry.first == name; });
@@ -113,7 +115,7 @@ Variables environment_of(const Cursor& service, Translation& t) {
   return variables;
 }
 
-void translate_health_check(const Cursor& at, Translation& t, YamlNode& group) {
+void translate_health_check(const Cursor& at, Translation& t, detail::ServiceDraft& draft) {
   allow_only(
       at, {"test", "interval", "timeout", "retries", "start_period", "start_interval", "disable"});
   std::vector<std::string> test = texts_of(at, "test");
@@ -123,47 +125,43 @@ void translate_health_check(const Cursor& at, Translation& t, YamlNode& group) {
   const bool is_valid = test[0] == "NONE" || (test[0] == "CMD" && test.size() > 1) ||
                         (test[0] == "CMD-SHELL" && test.size() > 1);
   if (!is_valid) at.nearest("test").error("expected NONE, or CMD or CMD-SHELL and a command");
+  if (!is_valid || test[0] == "NONE") test.resize(1);
   // Docker passes further words to the shell as its arguments.
-  if (test[0] == "CMD-SHELL" && test.size() > 2) {
-    test.erase(test.begin());
-    test.insert(test.begin(), {"CMD", "/bin/sh", "-c"});
-  }
-  YamlNode check;
-  put(check, "test", node_of(test));
+  if (test[0] == "CMD-SHELL") test.insert(test.begin() + 1, {"/bin/sh", "-c"});
+  detail::HealthCheck& check = draft.service.health_check;
+  if (test.size() > 1) check.test = keep_command({test.begin() + 1, test.end()});
   const std::optional<Cursor> given = find(at, "timeout");
-  const std::string timeout = given ? duration_of(*given) : "0s";
-  put(check, "timeout", node_of(timeout == "0s" ? "30s" : timeout));
-  put(group, "healthcheck", std::move(check));
+  check.timeout = given ? duration_of(*given) : Duration{};
+  if (check.timeout == Duration{}) check.timeout = 30_s;
+  draft.given("healthcheck", at);
   t.project.notes.insert("A health check runs at least twice a second, and only until it passes.");
 }
 
 }  // namespace
 
-void translate_process(const Cursor& service, Translation& t, YamlNode& group) {
-  for (const char* key : {"entrypoint", "command"}) {
+void translate_process(const Cursor& service, Translation& t, detail::ServiceDraft& draft) {
+  for (const auto& [key, words] : {std::pair{"entrypoint", &draft.container.entrypoint},
+                                   std::pair{"command", &draft.container.command}}) {
     const std::optional<Cursor> at = find(service, key);
     if (!at) continue;
-    const bool is_line = at->node().is_scalar();
-    put(group, key, node_of(is_line ? words_in(*at, at->node().text) : texts_of(service, key)));
+    *words = at->node().is_scalar() ? words_in(*at, at->node().text) : texts_of(service, key);
+    draft.given(key, *at);
   }
-  if (const Variables variables = environment_of(service, t); !variables.empty()) {
-    put(group, "env", node_of(variables));
-  }
-  if (const std::string user = text_of(service, "user"); !user.empty()) {
-    put(group, "user", node_of(user));
-  }
+  draft.service.env = text_map_of(environment_of(service, t));
+  draft.container.user = text_of(service, "user");
   if (const std::string folder = text_of(service, "working_dir"); !folder.empty()) {
     if (!folder.starts_with('/')) service.nearest("working_dir").error("expected an absolute path");
-    put(group, "workdir", node_of(folder));
+    draft.service.workdir = keep_command({folder});
   }
-  if (const auto at = find(service, "healthcheck")) translate_health_check(*at, t, group);
+  if (const auto at = find(service, "healthcheck")) translate_health_check(*at, t, draft);
   if (const auto at = find(service, "stop_signal")) {
     const detail::StopSignal* const signal = detail::find_stop_signal(text_of(*at));
-    if (signal != nullptr) put(group, "stop_signal", node_of(std::string(signal->name)));
+    if (signal != nullptr) draft.service.stop_signal = signal->number;
     else at->error("this signal is not supported");
+    draft.given("stop_signal", *at);
   }
   if (const auto at = find(service, "stop_grace_period")) {
-    put(group, "stop_grace_period", node_of(duration_of(*at)));
+    draft.service.stop_grace_period = duration_of(*at);
   }
 }
 

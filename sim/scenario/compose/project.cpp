@@ -19,6 +19,7 @@ void interpolate_values(YamlNode& node, const std::string& path, Translation& t,
   } catch (const SyntaxError& error) {
     errors.add(node.place, path, error.what());
   }
+  t.warn_of_unset(node.place);
   for (std::size_t i = 0; i < node.children.size(); ++i) {
     YamlNode& child = node.children[i];
     interpolate_values(child, node.is_map() ? path_of_key(path, child.key) : path_of_item(path, i),
@@ -45,45 +46,42 @@ void translate_file(const std::filesystem::path& file, Errors& errors, Translati
   const FileText text = read_text_file(file, kMostBytes);
   if (!text.error.empty()) return errors.add_elsewhere(file, 0, 0, "", text.error);
   t.add_env_file(t.folder / ".env", false, t.dot_env, errors);
+  Project::Document& document = *t.project.document;
   if (file.filename().string().starts_with("Procfile") || file.filename() == "procfile") {
-    return translate_procfile(decode_text(text.text).text, errors, t);
+    return translate_procfile(decode_text(text.text).text, t);
   }
   std::optional<YamlNode> root = parse_yaml(text.text, 0, "", errors);
   if (!root) return;
-  define_project_name(*root, t);
-  interpolate_values(*root, "", t, errors);
-  ReadContext context{errors, t.folder};
-  translate_compose(Cursor(*root, context), t);
+  document.root = std::move(*root);
+  define_project_name(document.root, t);
+  t.unset.clear();  // They are found again, with their places.
+  interpolate_values(document.root, "", t, errors);
+  translate_compose(Cursor(document.root, document.context), t);
 
   const std::string override =
       fmt::format("{}.override{}", file.stem().string(), file.extension().string());
   if (std::error_code missing; std::filesystem::exists(t.folder / override, missing)) {
-    t.project.notes.insert(
+    t.warn(
+        {0, 0},
         override + " is not applied. To include it, name the output of `docker compose config`.");
   }
 }
 
 }  // namespace
 
-Project read_project(const std::string& file,
-                     const std::function<bool(std::string_view)>& is_reserved) {
-  Translation t;
+Project read_project(const std::string& file, const Protocol& protocol) {
+  Translation t = {.protocol = protocol, .file = file};
   t.folder = std::filesystem::absolute(file).lexically_normal().parent_path();
-  t.is_reserved = is_reserved;
-  t.project.groups.kind = YamlNode::Kind::kSequence;
   t.project.files = {std::filesystem::absolute(file)};
-  Errors errors({file});
+  t.project.document.reset(new Project::Document{Errors({file})});
+  t.project.document->context.project = t.folder;
+  Errors& errors = t.project.document->errors;
   try {
     translate_file(file, errors, t);
   } catch (const SyntaxError& error) {
     errors.add({}, "", error.what());
   }
-  if (errors.none() && t.project.groups.children.empty())
-    errors.add({}, "", "no service would run");
-  for (const std::string& name : t.unset) {
-    t.project.notes.insert(fmt::format("The variable {} is not set, so it is empty.", name));
-  }
-  t.project.errors = errors.take();
+  if (errors.none() && t.project.services.empty()) errors.add({}, "", "no service would run");
   return std::move(t.project);
 }
 

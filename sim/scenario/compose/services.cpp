@@ -5,10 +5,14 @@
 #include <charconv>
 
 #include "sim/scenario/compose/translation.h"
+#include "sim/scenario/keys/container_forms.h"
+#include "sim/scenario/keys/service_forms.h"
 
 namespace seedbed::compose {
 
 namespace {
+
+using detail::ServiceDraft;
 
 constexpr std::string_view kTranslated[] = {
     "build",       "command", "configs",      "container_name",
@@ -59,8 +63,8 @@ bool refuse_known(const Cursor& entry) {
   return found != std::end(kRefusals);
 }
 
-void note_no_effect(const std::string& key, Translation& t) {
-  t.project.notes.insert(fmt::format("`{}` has no effect.", key));
+void note_no_effect(const Cursor& entry, Translation& t, std::string_view parents = "") {
+  t.warn(entry.node().key_place, fmt::format("`{}{}` has no effect.", parents, entry.node().key));
 }
 
 void check_keys(const Cursor& service, Translation& t) {
@@ -68,7 +72,7 @@ void check_keys(const Cursor& service, Translation& t) {
     const std::string& key = entry.node().key;
     if (key.starts_with("x-") || std::ranges::count(kTranslated, key) > 0) continue;
     if (std::ranges::count(kWithoutEffect, key) > 0) {
-      note_no_effect(key, t);
+      note_no_effect(entry, t);
     } else if (!(key == "privileged" && !flag_of(service, key)) && !refuse_known(entry)) {
       entry.key_error("unknown key" +
                       suggestion(key, {std::begin(kTranslated), std::end(kTranslated)}));
@@ -113,7 +117,7 @@ bool is_enabled(const Cursor& service, const Translation& t) {
          });
 }
 
-void translate_image(const Cursor& service, Translation& t, YamlNode& group) {
+void translate_image(const Cursor& service, Translation& t, ServiceDraft& draft) {
   const bool is_built = find(service, "build").has_value();
   const std::string project = t.variable("COMPOSE_PROJECT_NAME").value_or("");
   std::string image = text_of(service, "image");
@@ -122,16 +126,17 @@ void translate_image(const Cursor& service, Translation& t, YamlNode& group) {
     image = project + "-" + service.node().key;
     for (char& c : image) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
-  put(group, "image", node_of(image.starts_with('.') ? t.host_path(image) : image));
+  detail::ImageForm::check(draft.at("image"), draft.container.image = image);
   const std::string policy = text_of(service, "pull_policy", "missing");
-  if (is_built || policy == "never") put(group, "pull", plain_node("false"));
-  else if (policy != "missing" && policy != "if_not_present") note_no_effect("pull_policy", t);
+  if (is_built || policy == "never") draft.container.may_pull = false;
+  else if (policy != "missing" && policy != "if_not_present")
+    note_no_effect(service.nearest("pull_policy"), t);
   if (is_built)
     t.project.notes.insert(
         "Seedbed builds no image. Run `docker compose build` after each change.");
 }
 
-void translate_restart(const Cursor& service, Translation& t, YamlNode& group) {
+void translate_restart(const Cursor& service, Translation& t, ServiceDraft& draft) {
   std::string policy = text_of(service, "restart", "no");
   if (policy == "false") policy = "no";
   if (policy != "no" && policy != "always" && policy != "on-failure" &&
@@ -145,7 +150,7 @@ void translate_restart(const Cursor& service, Translation& t, YamlNode& group) {
                          "placement", "resources", "rollback_config", "update_config"});
     for (const Cursor& entry : entries_of(*deploy)) {
       const std::string& key = entry.node().key;
-      if (key != "replicas" && key != "restart_policy") note_no_effect("deploy." + key, t);
+      if (key != "replicas" && key != "restart_policy") note_no_effect(entry, t, "deploy.");
     }
   }
   if (const auto at = deploy ? find(*deploy, "restart_policy") : std::nullopt) {
@@ -155,20 +160,24 @@ void translate_restart(const Cursor& service, Translation& t, YamlNode& group) {
     if (policy == "on-failure" && condition != policy) {
       at->nearest("condition").error("expected none, on-failure or any");
     }
-    if (find(*at, "delay")) note_no_effect("deploy.restart_policy.delay", t);
+    if (const auto delay = find(*at, "delay")) note_no_effect(*delay, t, "deploy.restart_policy.");
   }
-  put(group, "restart", node_of(policy));
+  draft.given("restart", service.nearest("restart"));
+  for (const auto& known : detail::kRestartPolicies) {
+    if (known.name == policy) draft.service.restart = known.value;
+  }
 }
 
-void translate_dependencies(const Cursor& service, const Translation& t, YamlNode& group) {
-  Variables conditions;
+void translate_dependencies(const Cursor& service, const Translation& t, ServiceDraft& draft) {
+  std::vector<detail::Dependency>& dependencies = draft.service.depends_on;
+  draft.given("depends_on", service.nearest(find(service, "depends_on") ? "depends_on" : "links"));
   const auto add = [&](const Cursor& at, const std::string& name) {
-    const std::string condition = text_of(at, "condition", "service_started");
-    if (condition != "service_started" && condition != "service_healthy" &&
-        condition != "service_completed_successfully") {
-      at.nearest("condition").error("unknown condition " + in_quotes(condition));
-    }
-    if (t.names.contains(name)) define(conditions, t.names.at(name), condition);
+    detail::Dependency dependency = {t.group_name(name)};
+    if (const auto given = find(at, "condition"))
+      detail::kConditionForm.read(*given, dependency.condition);
+    std::erase_if(dependencies,
+                  [&](const auto& other) { return other.service == dependency.service; });
+    if (t.running.contains(name)) dependencies.push_back(std::move(dependency));
     else if (flag_of(at, "required", true))
       at.error(in_quotes(name) + " is not a service that runs");
   };
@@ -184,12 +193,11 @@ void translate_dependencies(const Cursor& service, const Translation& t, YamlNod
   } else {
     for (const Cursor& at : items_of(service, "depends_on")) add(at, text_of(at));
   }
-  if (!conditions.empty()) put(group, "depends_on", node_of(conditions));
 }
 
 /// `linked` holds the names that the links of other services give to this one.
 void translate_names(const Cursor& service, std::set<std::string> linked, Translation& t,
-                     YamlNode& group) {
+                     ServiceDraft& draft) {
   std::set<std::string> aliases = std::move(linked);
   aliases.insert({service.node().key, text_of(service, "container_name")});
   const std::optional<Cursor> networks = find(service, "networks");
@@ -202,10 +210,14 @@ void translate_names(const Cursor& service, std::set<std::string> linked, Transl
     }
   }
   aliases.erase("");
-  aliases.erase(t.names.at(service.node().key));
-  if (!aliases.empty()) put(group, "aliases", node_of(std::vector(aliases.begin(), aliases.end())));
-  if (const std::string name = text_of(service, "hostname"); !name.empty()) {
-    put(group, "hostname", node_of(name));
+  aliases.erase(draft.service.name);
+  for (const std::string& alias : aliases) {
+    const std::string wrong = detail::kHostNameForm.complaint(alias);
+    if (!wrong.empty()) service.key_error(wrong);
+  }
+  draft.service.aliases.assign(aliases.begin(), aliases.end());
+  if (!text_of(service, "hostname").empty()) {
+    detail::kHostNameForm.read(service.nearest("hostname"), draft.service.own_host_name);
   }
 }
 
@@ -220,7 +232,7 @@ void list_ports(const Cursor& service, Translation& t) {
       const std::optional<int> port = number_in(text.substr(0, text.find_first_of("-/")));
       if (!port) at.error("expected a port, such as 80 or 8080:80");
       else if (!text.ends_with("/udp"))
-        t.project.ports.emplace(t.names.at(service.node().key), *port);
+        t.project.ports.emplace(t.group_name(service.node().key), *port);
     }
   }
   if (find(service, "ports")) {
@@ -249,29 +261,28 @@ void translate_compose(const Cursor& root, Translation& t) {
   for (const Cursor& service : all ? entries_of(*all) : std::vector<Cursor>{}) {
     const std::string& name = service.node().key;
     if (!is_enabled(service, t) || replicas_of(service) == 0) {
-      t.project.notes.insert(
-          fmt::format("{} does not run, because of its profiles or replicas.", name));
+      t.warn(service.node().key_place,
+             fmt::format("{} does not run, because of its profiles or replicas.", name));
       continue;
     }
     services.push_back(service);
-    t.names[name] = t.group_name(name);
+    t.running.insert(name);
     for (const Cursor& at : items_of(service, "links")) {
       const std::string link = text_of(at);
       linked[link.substr(0, link.find(':'))].insert(link.substr(link.find(':') + 1));
     }
   }
   for (const Cursor& service : services) {
-    YamlNode& group = t.project.groups.children.emplace_back();
     const int replicas = service.errors().clean(service.path()) ? replicas_of(service) : 1;
+    ServiceDraft& draft = t.add_service(service);
+    draft.service.count = static_cast<std::uint32_t>(replicas);
     check_keys(service, t);
-    put(group, "name", node_of(t.names.at(service.node().key)));
-    if (replicas > 1) put(group, "count", plain_node(std::to_string(replicas)));
-    translate_image(service, t, group);
-    translate_process(service, t, group);
-    translate_storage(root, service, replicas, t, group);
-    translate_names(service, linked[service.node().key], t, group);
-    translate_dependencies(service, t, group);
-    translate_restart(service, t, group);
+    translate_image(service, t, draft);
+    translate_process(service, t, draft);
+    translate_storage(root, service, t, draft);
+    translate_names(service, linked[service.node().key], t, draft);
+    translate_dependencies(service, t, draft);
+    translate_restart(service, t, draft);
     list_ports(service, t);
   }
 }

@@ -3,12 +3,15 @@
 
 #include <algorithm>
 
-#include "sim/scenario/compose/mount_rules.h"
 #include "sim/scenario/compose/translation.h"
+#include "sim/scenario/keys/container_forms.h"
 
 namespace seedbed::compose {
 
 namespace {
+
+using detail::mount_target;
+using MountKind = external::Mount::Kind;
 
 struct Volume {
   std::string type, source, target;
@@ -49,30 +52,29 @@ Volume long_volume(const Cursor& at) {
 
 class Storage {
  public:
-  Storage(const Cursor& root, const Cursor& service, int replicas, Translation& t)
-      : root_(root), service_(service), replicas_(replicas), t_(t) {}
+  Storage(const Cursor& root, const Cursor& service, Translation& t, detail::ServiceDraft& draft)
+      : root_(root), service_(service), t_(t), draft_(draft) {}
 
-  void translate(YamlNode& group) {
+  void translate() {
+    draft_.given("disk", service_.nearest("volumes"));
     for (const Cursor& at : items_of(service_, "volumes")) {
       add_volume(at, at.node().is_map() ? long_volume(at) : short_volume(at));
     }
     for (const Cursor& at : items_of(service_, "tmpfs")) {
       const std::string text = text_of(at);
-      tmpfs_.push_back(target_of(at, text.substr(0, text.find(':'))));
+      mount({MountKind::kTmpfs, mount_target(at, text.substr(0, text.find(':')))});
     }
     for (const Cursor& at : items_of(service_, "secrets")) add_file(at, "secrets", "/run/secrets/");
     for (const Cursor& at : items_of(service_, "configs")) add_file(at, "configs", "/");
-    if (!volumes_.empty()) put(group, "disk", node_of(volumes_));
-    if (!mounts_.empty()) put(group, "mounts", node_of(mounts_));
-    if (!files_.empty()) put(group, "files", node_of(files_));
-    if (!tmpfs_.empty()) put(group, "tmpfs", node_of(tmpfs_));
   }
 
  private:
-  static std::string target_of(const Cursor& at, const std::string& path) {
-    const std::string problem = detail::mount_target_problem(path);
-    if (!problem.empty()) at.error(problem);
-    return (std::filesystem::path(path) / "").lexically_normal().parent_path();
+  /// It replaces an earlier mount of the same kind at that path.
+  void mount(external::Mount added) {
+    std::erase_if(draft_.container.root.mounts, [&](const external::Mount& other) {
+      return other.kind == added.kind && other.target == added.target;
+    });
+    draft_.container.root.mounts.push_back(std::move(added));
   }
 
   /// Returns the entry of a top-level section such as `volumes`.
@@ -86,10 +88,10 @@ class Storage {
   }
 
   void add_volume(const Cursor& at, const Volume& volume) {
-    const std::string target = target_of(at, volume.target);
+    const std::string target = mount_target(at, volume.target);
     if (volume.is_read_only) t_.project.notes.insert("A read-only mount is writable, too.");
     if (volume.type == "tmpfs") {
-      tmpfs_.push_back(target);
+      mount({MountKind::kTmpfs, target});
     } else if (volume.type == "bind") {
       add_bind(at, volume.source, target, volume.may_create_source);
       t_.project.notes.insert(
@@ -97,7 +99,7 @@ class Storage {
           "nor another service.");
     } else if (volume.type == "volume") {
       if (!volume.source.empty()) claim_volume(at, volume.source);
-      volumes_.push_back(target);
+      mount({MountKind::kVolume, target});
     } else {
       at.nearest("type").error("expected the type volume, bind or tmpfs");
     }
@@ -107,7 +109,7 @@ class Storage {
     const std::optional<Cursor> declared = declaration(at, "volumes", name);
     if (!declared) return;
     const auto [owner, is_first] = t_.owners.try_emplace(name, at.path());
-    if (!is_first || replicas_ > 1) {
+    if (!is_first || draft_.service.count > 1) {
       return at.error(fmt::format(
           "the volume {} cannot be shared with {}, because each instance has its own disk",
           in_quotes(name), is_first ? "other replicas" : owner->second));
@@ -121,20 +123,19 @@ class Storage {
   void add_bind(const Cursor& at, const std::string& source, const std::string& target,
                 bool may_be_missing) {
     using std::filesystem::file_type;
-    const std::string path = t_.host_path(source);
     std::error_code missing;
+    const std::string path = std::filesystem::weakly_canonical(t_.host_path(source), missing);
     const file_type type = std::filesystem::status(path, missing).type();
     const bool is_plain = missing || type == file_type::regular || type == file_type::directory;
-    if (source.empty() || !is_plain || path.ends_with(".sock") ||
-        !detail::mount_source_problem(path).empty()) {
+    if (source.empty() || !is_plain || path.ends_with(".sock") || !detail::may_be_mounted(path)) {
       at.error(in_quotes(source) + " cannot be mounted: expected an ordinary file or folder");
     } else if (missing && !may_be_missing) {
       at.error(in_quotes(source) + ": no such file or folder");
     } else if (missing) {
-      t_.project.notes.insert(
-          fmt::format("{} does not exist, so an empty folder is mounted.", source));
+      t_.warn(at.node().place,
+              fmt::format("{} does not exist, so an empty folder is mounted.", source));
     }
-    define(mounts_, target, missing ? "" : path);
+    mount({MountKind::kBind, target, missing ? "" : path});
   }
 
   void add_file(const Cursor& at, const char* section, const std::string& folder) {
@@ -142,33 +143,31 @@ class Storage {
     if (is_long) allow_only(at, {"source", "target", "uid", "gid", "mode"});
     const std::string name = is_long ? text_of(at, "source") : text_of(at);
     const std::string given = text_of(at, "target", name);
-    const std::string target = target_of(at, given.starts_with('/') ? given : folder + given);
+    const std::string target = mount_target(at, given.starts_with('/') ? given : folder + given);
     const std::optional<Cursor> declared = declaration(at, section, name);
     if (!declared) return;
     allow_only(*declared, {"file", "environment", "content", "name", "labels"});
     if (const auto file = find(*declared, "file"))
       return add_bind(*file, text_of(*file), target, false);
     if (const auto content = find(*declared, "content"))
-      return define(files_, target, text_of(*content));
+      return mount({MountKind::kText, target, text_of(*content)});
     const std::string variable = text_of(*declared, "environment");
-    if (const auto value = t_.variable(variable)) return define(files_, target, *value);
+    if (const auto value = t_.variable(variable)) return mount({MountKind::kText, target, *value});
     if (!declared->errors().clean(declared->path())) return;
     declared->error(variable.empty() ? "expected `file`, `environment` or `content`"
                                      : fmt::format("the variable {} is not set", variable));
   }
 
   const Cursor &root_, &service_;
-  int replicas_;
   Translation& t_;
-  std::vector<std::string> volumes_, tmpfs_;
-  Variables mounts_, files_;  // By target.
+  detail::ServiceDraft& draft_;
 };
 
 }  // namespace
 
-void translate_storage(const Cursor& root, const Cursor& service, int replicas, Translation& t,
-                       YamlNode& group) {
-  Storage(root, service, replicas, t).translate(group);
+void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
+                       detail::ServiceDraft& draft) {
+  Storage(root, service, t, draft).translate();
 }
 
 }  // namespace seedbed::compose

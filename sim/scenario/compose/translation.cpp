@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text_encoding.h"
+#include "sim/scenario/keys/groups_form.h"
 #include "sim/scenario/yaml/text_file.h"
 
 namespace seedbed::compose {
@@ -26,12 +27,13 @@ bool Translation::add_env_file(const std::string& path, bool is_raw, Variables& 
   if (std::error_code missing; !std::filesystem::is_regular_file(path, missing)) return false;
   project.files.push_back(path);
   try {
-    const FileText file = read_text_file(path, kMostBytes);
-    const DecodedText decoded = decode_text(file.text);
-    if (file.text.size() > kMostBytes) throw SyntaxError("the file is larger than 16 MiB");
-    if (!(file.error + decoded.error).empty()) throw SyntaxError(file.error + decoded.error);
+    const FileText read = read_text_file(path, kMostBytes);
+    const DecodedText decoded = decode_text(read.text);
+    if (read.text.size() > kMostBytes) throw SyntaxError("the file is larger than 16 MiB");
+    if (!(read.error + decoded.error).empty()) throw SyntaxError(read.error + decoded.error);
     const Lookup lookup = [this](const std::string& name) { return variable(name); };
     read_env_file(decoded.text, is_raw, lookup, variables, unset);
+    warn_of_unset({0, 0}, path);
   } catch (const SyntaxError& error) {
     errors.add_elsewhere(path, error.line, std::min(error.line, 1), "", error.what());
   }
@@ -43,7 +45,30 @@ std::string Translation::group_name(const std::string& service) const {
   std::ranges::replace(name, '.', '-');
   const bool starts_with_letter =
       !name.empty() && (name[0] | 0x20) >= 'a' && (name[0] | 0x20) <= 'z';
-  return !starts_with_letter || name == "clients" || is_reserved(name) ? "service-" + name : name;
+  return !starts_with_letter || name == "clients" || is_taken(name, &protocol) ? "service-" + name
+                                                                               : name;
+}
+
+detail::ServiceDraft& Translation::add_service(const Cursor& entry) {
+  detail::ServiceDraft& draft = project.services.emplace_back();
+  draft.given("", entry);
+  draft.given("image", entry.nearest("image"));
+  draft.service.name = group_name(entry.node().key);
+  const std::string wrong = detail::kGroupNameForm.complaint(draft.service.name);
+  if (!wrong.empty()) entry.key_error(wrong);
+  return draft;
+}
+
+void Translation::warn(Place place, const std::string& message, const std::string& other_file) {
+  if (!project.notes.insert(message).second) return;
+  project.warnings.push_back(
+      {other_file.empty() ? file : other_file, place.line, place.column, "", message});
+}
+
+void Translation::warn_of_unset(Place place, const std::string& other_file) {
+  for (const std::string& name : std::exchange(unset, {})) {
+    warn(place, fmt::format("The variable {} is not set, so it is empty.", name), other_file);
+  }
 }
 
 // --- Reading
@@ -97,7 +122,7 @@ void allow_only(const Cursor& map, std::initializer_list<std::string_view> keys)
   }
 }
 
-std::string duration_of(const Cursor& at) {
+Duration duration_of(const Cursor& at) {
   constexpr std::pair<std::string_view, std::int64_t> kUnits[] = {{"ns", 1},
                                                                   {"us", 1'000},
                                                                   {"ms", 1'000'000},
@@ -123,48 +148,11 @@ std::string duration_of(const Cursor& at) {
     if (!is_valid || unit == std::end(kUnits) || total > kLongest) {
       at.error("expected a duration of at most 1000h, such as 10s or 1m30s, got " +
                in_quotes(text));
-      return "1s";
+      return 1_s;
     }
     rest.remove_prefix(unit->first.size());
   } while (!rest.empty());
-  const std::int64_t ms = (total + 999'999) / 1'000'000;
-  return ms % 1'000 == 0 ? fmt::format("{}s", ms / 1'000) : fmt::format("{}ms", ms);
-}
-
-// --- Building
-
-YamlNode plain_node(std::string text) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::kScalar;
-  node.text = std::move(text);
-  return node;
-}
-
-YamlNode node_of(std::string text) {
-  YamlNode node = plain_node(std::move(text));
-  node.quoted = true;
-  return node;
-}
-
-YamlNode node_of(const std::vector<std::string>& items) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::kSequence;
-  for (const std::string& item : items) node.children.push_back(node_of(item));
-  return node;
-}
-
-YamlNode node_of(const Variables& entries) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::kMap;
-  for (const auto& [key, value] : entries) node.children.emplace_back(node_of(value)).key = key;
-  return node;
-}
-
-void put(YamlNode& map, std::string key, YamlNode value) {
-  map.kind = YamlNode::Kind::kMap;
-  value.key = std::move(key);
-  if (YamlNode* const old = map.find(value.key)) *old = std::move(value);
-  else map.children.push_back(std::move(value));
+  return 1_ms * ((total + 999'999) / 1'000'000);
 }
 
 }  // namespace seedbed::compose

@@ -1,4 +1,4 @@
-// What the parts of the translation share: the project so far, and ways to read and build values.
+// What the parts of the translation share: the project so far, and ways to read values.
 #pragma once
 
 #include <filesystem>
@@ -15,13 +15,14 @@
 namespace seedbed::compose {
 
 struct Translation {
-  Project project;
+  const Protocol& protocol;
+  std::string file;  // As it was named.
+  Project project = {};
   std::filesystem::path folder;  // Of the file.
   Variables dot_env;
-  std::vector<std::string> unset;             // The variables that were used without a value.
-  std::map<std::string, std::string> names;   // The group of each service that runs.
+  std::vector<std::string> unset;  // The variables without a value that have no warning yet.
+  std::set<std::string> running;   // The services that no profile or scale leaves out.
   std::map<std::string, std::string> owners;  // The service that uses each named volume.
-  std::function<bool(std::string_view)> is_reserved;
 
   /// The shell's variables precede those of `.env`.
   std::optional<std::string> variable(const std::string& name) const;
@@ -31,17 +32,22 @@ struct Translation {
   bool add_env_file(const std::string& path, bool is_raw, Variables& variables, Errors& errors);
   /// Returns a valid name for a service's group.
   std::string group_name(const std::string& service) const;
+  /// Adds the service that this entry of the file defines.
+  detail::ServiceDraft& add_service(const Cursor& entry);
+  /// Adds a note, and a warning at its first place.
+  void warn(Place place, const std::string& message, const std::string& other_file = "");
+  void warn_of_unset(Place place, const std::string& other_file = "");
 };
 
-// --- The parts, which add their keys to `group`
+// --- The parts
 
-void translate_compose(const Cursor& root, Translation& t);                      // services.cpp
-void translate_procfile(std::string_view text, Errors& errors, Translation& t);  // procfile.cpp
-/// Translates the command, the environment and the health check. It is in process.cpp.
-void translate_process(const Cursor& service, Translation& t, YamlNode& group);
-/// Translates volumes, tmpfs, secrets and configs. It is in storage.cpp.
-void translate_storage(const Cursor& root, const Cursor& service, int replicas, Translation& t,
-                       YamlNode& group);
+void translate_compose(const Cursor& root, Translation& t);
+void translate_procfile(std::string_view text, Translation& t);
+/// Translates the command, the environment and the health check.
+void translate_process(const Cursor& service, Translation& t, detail::ServiceDraft& draft);
+/// Translates volumes, tmpfs, secrets and configs.
+void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
+                       detail::ServiceDraft& draft);
 
 // --- Reading. Each function reports a value of the wrong kind, and then returns a default.
 
@@ -55,17 +61,7 @@ std::vector<Cursor> items_of(const Cursor& map, std::string_view key);
 std::vector<Cursor> entries_of(const Cursor& map);
 /// Refuses all other keys of the map, except for extensions.
 void allow_only(const Cursor& map, std::initializer_list<std::string_view> keys);
-/// Converts a duration such as 1m30s to a scenario's spelling.
-std::string duration_of(const Cursor& at);
-
-// --- Building
-
-YamlNode node_of(std::string text);
-YamlNode node_of(const std::vector<std::string>& items);
-YamlNode node_of(const Variables& entries);
-/// A number or a boolean, which has no quotes.
-YamlNode plain_node(std::string text);
-/// Makes `map` a map, and adds or replaces the key.
-void put(YamlNode& map, std::string key, YamlNode value);
+/// Reads a duration such as 1m30s, and rounds it up to milliseconds.
+Duration duration_of(const Cursor& at);
 
 }  // namespace seedbed::compose

@@ -180,6 +180,12 @@ std::optional<std::string> value_in(const Variables& variables, const std::strin
   return found == variables.end() ? std::nullopt : std::optional(found->second);
 }
 
+TextMap text_map_of(const Variables& variables) {
+  std::vector<std::string> words;
+  for (const auto& [name, value] : variables) words.insert(words.end(), {name, value});
+  return {words.empty() ? 0 : keep_command(std::move(words)).number};
+}
+
 std::optional<std::string> shell_variable(const std::string& name) {
   for (char** each = environ; *each != nullptr; ++each) {
     const std::string_view line = *each;

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/command_line.h"
+
 namespace seedbed::compose {
 
 /// Returns nothing for a variable that is not set.
@@ -18,6 +20,7 @@ using Lookup = std::function<std::optional<std::string>(const std::string& name)
 using Variables = std::vector<std::pair<std::string, std::string>>;
 void define(Variables& variables, const std::string& name, std::string value);
 std::optional<std::string> value_in(const Variables& variables, const std::string& name);
+TextMap text_map_of(const Variables& variables);
 /// Looks in the environment of this process.
 std::optional<std::string> shell_variable(const std::string& name);
 

@@ -14,16 +14,6 @@ namespace seedbed::detail {
 
 namespace {
 
-void check_commands_of_services(const Cursor& root, const Scenario& s) {
-  if (s.spares > 0) root.nearest("spares").key_error("cannot be combined with services");
-  if (root.nearest("with").node().find("command") != nullptr) return;
-  for (std::size_t i = 0; i < s.application->services.size(); ++i) {
-    if (s.application->services[i].command || s.application->services[i].container) continue;
-    root.nearest("groups").item(i).missing("command",
-                                           "command that starts the service, or `like` or `image`");
-  }
-}
-
 void resolve_called_servers(const Cursor& root, Draft& draft) {
   WorkloadConfig& config = *draft.scenario.workload;
   const Cursor at = root.nearest("workload").nearest("servers");
@@ -100,7 +90,8 @@ void settle_application(const Cursor& root, Draft& draft) {
   Scenario& s = draft.scenario;
   if (s.protocol == nullptr) return;
   check_server_faults(root, s);
-  if (s.application) check_commands_of_services(root, s);
+  if (s.application && s.spares > 0)
+    root.nearest("spares").key_error("cannot be combined with services");
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/scenario/compose/mount_rules.h"
 #include "sim/scenario/forms/reader.h"
-#include "sim/scenario/keys/service_forms.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/shell_command.h"
 
 namespace seedbed::detail {
@@ -13,6 +12,12 @@ namespace seedbed::detail {
 namespace {
 
 constexpr ListForm<TextForm> kImageWords = {"a list of words"};
+
+constexpr const char* kMountablePaths =
+    "expected a path other than /, and outside /dev, /proc and /sys";
+constexpr const char* kProvidedPaths[] = {"/.seedbed/",          "/etc/hostname/",   "/etc/hosts/",
+                                          "/etc/ld.so.preload/", "/etc/machine-id/", "/etc/mtab/",
+                                          "/etc/nsswitch.conf/", "/etc/resolv.conf/"};
 
 std::string existing_host_path(const Cursor& at, const std::string& text) {
   std::error_code missing;
@@ -22,16 +27,32 @@ std::string existing_host_path(const Cursor& at, const std::string& text) {
   return path;
 }
 
-std::string mount_target(const Cursor& at, const std::string& path) {
-  if (const std::string problem = mount_target_problem(path); !problem.empty()) at.error(problem);
-  return (std::filesystem::path(path) / "").lexically_normal().parent_path();
+}  // namespace
+
+bool may_be_mounted(const std::string& path) {
+  const std::string folder = std::filesystem::path(path + "/").lexically_normal();
+  return folder != "/" && !folder.starts_with("/dev/") && !folder.starts_with("/proc/") &&
+         !folder.starts_with("/sys/");
 }
 
-}  // namespace
+std::string mount_target(const Cursor& at, const std::string& path) {
+  const std::filesystem::path folder = (std::filesystem::path(path) / "").lexically_normal();
+  const auto is_below = [&](const char* own) { return folder.string().starts_with(own); };
+  if (!path.starts_with('/')) {
+    at.error("expected an absolute path as the target");
+  } else if (std::ranges::any_of(kProvidedPaths, is_below)) {
+    at.error("expected another target, since Seedbed provides " + path);
+  } else if (!may_be_mounted(path)) {
+    at.error(kMountablePaths);
+  }
+  return folder.parent_path();
+}
 
 void ImageForm::read(const Cursor& at, std::string& out) const {
   TextForm{true}.read(at, out);
-  if (out.empty()) return;
+  if (!out.empty()) check(at, out);
+}
+void ImageForm::check(const Cursor& at, std::string& out) {
   const bool is_archive = out.find(".tar") != out.npos && out.find(':') == out.npos;
   if (out.starts_with('.') || out.starts_with('/') || is_archive) {
     out = existing_host_path(at, out);
@@ -73,8 +94,7 @@ void MountsForm::read(const Cursor& at, std::vector<external::Mount>& out) const
     TextForm{}.read(entry, source);
     if (kind == kBind && !source.empty()) {
       source = existing_host_path(entry, source);
-      const std::string problem = source.empty() ? "" : mount_source_problem(source);
-      if (!problem.empty()) entry.error(problem);
+      if (!source.empty() && !may_be_mounted(source)) entry.error(kMountablePaths);
     }
     out.push_back({kind, mount_target(entry, child.key), source});
   }

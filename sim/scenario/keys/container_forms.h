@@ -13,6 +13,8 @@ namespace seedbed::detail {
 /// The name of an image, `host`, or the path of an archive or a layout.
 struct ImageForm {
   void read(const Cursor& at, std::string& out) const;
+  /// Reports an invalid name, and makes a path absolute.
+  static void check(const Cursor& at, std::string& out);
   Shape shape() const;
 };
 
@@ -21,6 +23,10 @@ struct ImageCommandForm {
   void read(const Cursor& at, std::vector<std::string>& out) const;
   Shape shape() const;
 };
+
+bool may_be_mounted(const std::string& path);
+/// Reports a path at which nothing can be mounted, and returns its normal form.
+std::string mount_target(const Cursor& at, const std::string& path);
 
 /// A map from targets to sources, or for the other kinds a list of targets. It appends to `out`.
 struct MountsForm {

@@ -76,7 +76,8 @@ Who who_of(const Draft& draft) {
   who.clients = draft.workload ? draft.workload->clients : 0;
   who.protocol = draft.scenario.protocol;
   who.certain = draft.errors != nullptr && who.protocol != nullptr &&
-                !(draft.nodes && draft.groups) && draft.errors->clean("nodes") &&
+                !(draft.groups && (draft.nodes || draft.groups->empty())) &&
+                draft.errors->clean("nodes") &&
                 draft.errors->clean("groups") && draft.errors->clean("spares") &&
                 draft.errors->clean("first_node") && draft.errors->clean("workload") &&
                 draft.errors->clean("network.topology");
@@ -135,13 +136,13 @@ void fields(F& f, Draft& d) {
   f("nodes", d.nodes, "number of servers, named n1, n2, ...", IntegerForm{1, kMostServers});
   f("first_node", s.first_node, "name of the first server (default: n1)",
     ChoiceForm<std::uint32_t>{kFirstNodes, "name"});
-  std::string compose;  // Its services are among the groups by now.
-  f("compose", compose,
+  f("compose", d.compose,
     "Compose file or Procfile whose services become groups; an entry of `groups` with a service's "
     "name overrides its keys",
     TextForm{true});
   f("groups", d, "named groups of servers, or an application's services; an alternative to `nodes`",
     detail::GroupsForm{});
+  if constexpr (std::same_as<F, Reader>) detail::read_groups(f.at(), d);
   f("spares", s.spares,
     "number of spare servers that can join later; they are numbered after `nodes`",
     IntegerForm{0, kMostServers});

@@ -20,7 +20,8 @@ struct Draft {
   std::string_view protocol;  // as it is written
   ParameterValues with;
   std::optional<std::uint32_t> nodes;
-  std::optional<std::vector<NodeGroup>> groups;
+  std::string compose;
+  std::optional<std::vector<NodeGroup>> groups;  // It is empty if they could not be read.
   std::optional<WorkloadConfig> workload;
   bool calm_is_auto = false;
   bool has_targets = true;

@@ -26,6 +26,7 @@ Value folder_value(const std::filesystem::path& folder) {
 }
 
 constexpr ListForm<TextForm> kListOfWords = {"a list of words", {true}, 1};
+constexpr ListForm<TextForm> kServiceNames = {"a list of services", {true}};
 
 /// Looks beside the scenario, and then in the current folder.
 std::optional<std::filesystem::path> find_named_file(const Cursor& at, const std::string& word) {
@@ -69,19 +70,7 @@ void read_command(const Cursor& at, Value& out) {
   }
   if (!at.node().is_list()) words = words_of_command(at, text);
   if (words.empty()) return at.error("the command has an unterminated quote");
-  for (std::string& word : words) {
-    if (const auto file = find_named_file(at, word)) word = absolute_file(*file);
-  }
-  const std::string& program = words[0];
-  const bool is_on_node = program.starts_with("/data/") || program.starts_with("/project/") ||
-                          program.starts_with("/scenario/");
-  if (std::error_code failed; program.find('/') != program.npos && !is_on_node &&
-                              !std::filesystem::exists(program, failed)) {
-    return at.error(
-        fmt::format("{}: no such file in the scenario's directory or the current directory",
-                    in_quotes(program)));
-  }
-  out.lo = keep_command(std::move(words)).number;
+  out.lo = command_of_words(at, std::move(words)).number;
 }
 
 /// Reads one word, or a list of them if `may_be_list`. `finish` checks or completes each.
@@ -127,6 +116,29 @@ void read_host_folder(const Cursor& at, Value& out) {
 }
 
 }  // namespace
+
+CommandLine command_of_words(const Cursor& at, std::vector<std::string> words) {
+  for (std::string& word : words) {
+    if (const auto file = find_named_file(at, word)) word = absolute_file(*file);
+  }
+  const std::string& program = words[0];
+  const bool is_on_node = program.starts_with("/data/") || program.starts_with("/project/") ||
+                          program.starts_with("/scenario/");
+  if (std::error_code failed; program.find('/') != program.npos && !is_on_node &&
+                              !std::filesystem::exists(program, failed)) {
+    at.error(fmt::format("{}: no such file in the scenario's directory or the current directory",
+                         in_quotes(program)));
+  }
+  return keep_command(std::move(words));
+}
+
+void NamesForm::read(const Cursor& at, std::vector<std::string>& out) const {
+  if (at.node().is_list()) return kServiceNames.read(at, out);
+  TextForm{true}.read(at, out.emplace_back());
+}
+Shape NamesForm::shape() const {
+  return Shape::either({TextForm{true}.shape(), kServiceNames.shape()});
+}
 
 void read_words(const Parameter& parameter, const Cursor& at, Value& out) {
   switch (static_cast<WordList>(parameter.bounds.lo)) {

@@ -27,6 +27,15 @@ struct VariablesForm {
   Shape shape() const;
 };
 
+/// One name, or a list of them.
+struct NamesForm {
+  void read(const Cursor& at, std::vector<std::string>& out) const;
+  Shape shape() const;
+};
+
+/// Makes the names of the scenario's files absolute, and reports a program that is missing.
+CommandLine command_of_words(const Cursor& at, std::vector<std::string> words);
+
 /// The value that names the folder of the document that holds `at`.
 Value folder_of_document(const Cursor& at);
 

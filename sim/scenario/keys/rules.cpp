@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 
 #include "sim/base/text.h"
 #include "sim/protocol/word_list.h"
@@ -60,22 +59,6 @@ void check_services(const Cursor& root, const Draft& draft, const std::vector<No
     root.nearest("nodes").error(fmt::format(
         "must equal the total number of service instances ({}); omit `nodes` to use that number",
         sum));
-  }
-}
-
-void check_groups(const Cursor& root, const Draft& draft) {
-  const Cursor at = root.nearest("groups");
-  if (draft.nodes) at.key_error("`groups` and `nodes` are mutually exclusive");
-  std::set<std::string> seen;
-  for (std::size_t i = 0; i < draft.groups->size(); ++i) {
-    const NodeGroup& g = (*draft.groups)[i];
-    if (g.name.empty()) continue;
-    if (is_taken(g.name, draft.scenario.protocol)) {
-      at.item(i).nearest("name").error(in_quotes(g.name) +
-                                       " is a reserved selector in `chaos`; choose another name");
-    } else if (!seen.insert(g.name).second) {
-      at.item(i).nearest("name").error(in_quotes(g.name) + " is already the name of another group");
-    }
   }
 }
 
@@ -145,10 +128,12 @@ void check_count(const Cursor& at, const Scenario& s) {
 void count_nodes(const Cursor& root, Draft& draft) {
   Scenario& s = draft.scenario;
   const Errors& errors = root.errors();
-  if (draft.groups) check_groups(root, draft);
+  const Cursor groups = root.nearest(draft.compose.empty() ? "groups" : "compose");
+  if (draft.groups && draft.nodes) groups.key_error("`groups` and `nodes` are mutually exclusive");
   const auto services = service_groups(draft);
   if (services) check_services(root, draft, *services);
   if (!errors.clean("nodes") || !errors.clean("groups")) return;
+  if (draft.groups && draft.groups->empty()) return;
   s.nodes = draft.nodes.value_or(s.world.network.topology.nodes().value_or(s.nodes));
   if (draft.groups || services) {
     s.groups = services ? *services : *draft.groups;
@@ -160,7 +145,7 @@ void count_nodes(const Cursor& root, Draft& draft) {
     }
     s.nodes = static_cast<std::uint32_t>(sum);
   }
-  check_count(root.nearest(draft.groups ? "groups" : "nodes"), s);
+  check_count(draft.groups ? groups : root.nearest("nodes"), s);
   check_spares(root, s);
   check_topology(root, draft);
 }

@@ -10,15 +10,6 @@ namespace seedbed::detail {
 
 namespace {
 
-constexpr ListForm<TextForm> kServiceNames = {"a list of services", {true}};
-
-constexpr Choice<Dependency::Condition> kConditions[] = {
-    {"service_started", Dependency::Condition::kStarted, "it has been started"},
-    {"service_healthy", Dependency::Condition::kHealthy, "its health check has passed"},
-    {"service_completed_successfully", Dependency::Condition::kCompleted,
-     "it has exited with code 0"}};
-constexpr ChoiceForm<Dependency::Condition> kConditionForm = {kConditions, "condition"};
-
 struct DependencyDraft {
   Dependency::Condition condition = Dependency::Condition::kStarted;
 };
@@ -75,14 +66,6 @@ void fields(F& f, HealthCheckDraft& draft) {
 
 }  // namespace
 
-void NamesForm::read(const Cursor& at, std::vector<std::string>& out) const {
-  if (at.node().is_list()) return kServiceNames.read(at, out);
-  TextForm{true}.read(at, out.emplace_back());
-}
-Shape NamesForm::shape() const {
-  return Shape::either({TextForm{true}.shape(), kServiceNames.shape()});
-}
-
 void DependenciesForm::read(const Cursor& at, std::vector<Dependency>& out) const {
   if (!at.node().is_map()) {
     std::vector<std::string> names;
@@ -98,8 +81,9 @@ void DependenciesForm::read(const Cursor& at, std::vector<Dependency>& out) cons
   }
 }
 Shape DependenciesForm::shape() const {
-  return Shape::either(
-      {TextForm{true}.shape(), kServiceNames.shape(), {.kind = Shape::Kind::kMap, .open = true}});
+  Shape shape = NamesForm{}.shape();
+  shape.parts.push_back({.kind = Shape::Kind::kMap, .open = true});
+  return shape;
 }
 
 void HealthCheckForm::read(const Cursor& at, HealthCheck& out) const {

@@ -7,7 +7,6 @@
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/protocol_forms.h"
-#include "sim/scenario/keys/service_forms.h"
 #include "sim/scenario/keys/services_form.h"
 #include "sim/scenario/keys/suite_form.h"
 #include "sim/scenario/keys/workflow_form.h"
@@ -159,7 +158,7 @@ void workload_fields(F& f, WorkloadConfig& config, const Workload* kind) {
   if (kind == nullptr || std::ranges::count(kind->parameters, "servers", &Parameter::name) == 0) {
     f("servers", config.server_names,
       "with real servers: the services or servers that clients call (default: all)",
-      detail::NamesForm{});
+      NamesForm{});
   }
   own_fields(f, config, kind);
   f("operations", config,

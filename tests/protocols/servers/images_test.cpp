@@ -206,6 +206,15 @@ TEST_F(AppImages, SkopeoIsUsedWithoutAnEngineButNeverForAnImageThatIsBuiltLocall
                     Not(HasSubstr("docker://mine"))));
 }
 
+TEST_F(AppImages, CommandsPrintTheWarningsOfAComposeFileOnce) {
+  service("image: host, command: sleep 99$NO_SUCH");
+  for (const std::string command : {"run", "sweep --seeds 1..2", "validate"}) {
+    const std::string err = seedbed(command + " " + folder_ / "app.yaml").err;
+    EXPECT_THAT(err, AllOf(HasSubstr("warning:"), HasSubstr("compose.yaml:2:"))) << command;
+    EXPECT_EQ(err.find("NO_SUCH"), err.rfind("NO_SUCH")) << err;
+  }
+}
+
 TEST_F(AppImages, StarterTestOfAProcfileFailsIfThePortStaysClosed) {
   SEEDBED_NEEDS("python3");
   write("Procfile", "release: echo ready\nweb: $SERVER\n");

@@ -156,7 +156,7 @@ duration: 12s
 chaos: [{ at: 2.5s, crash: db, for: 100ms }, { at: 8s, stop: db, for: 100ms }])");
     const Outcome outcome = run();
     if (outcome.code == 2) {
-      EXPECT_THAT(outcome, Ends(2, std::string(known.installation)));
+      EXPECT_THAT(outcome, Ends(2, std::string(known.field("installation"))));
     } else {
       EXPECT_THAT(outcome, Ends(0, "healthy"));
       EXPECT_GT(time_of("db", "has passed", true), 8) << known.name;

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/scenario/keys/compose_key.h"
+#include "sim/scenario/compose/project.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/common/command.h"
@@ -61,13 +61,11 @@ std::optional<fs::path> find_compose_file(const std::string& argument) {
 
 std::string fill_in_services(const fs::path& file, const fs::path& folder,
                              std::vector<NewFile>& templates) {
-  const compose::Project project = detail::read_compose_project(file);
-  if (!project.errors.empty()) refuse_with(project.errors);
   // The scenario reader has further rules, such as that dependencies form no cycle.
-  const std::string check = "protocol: servers\ngroups: " + to_line(project.groups);
-  ReadResult read = read_scenario(file, check, {});
-  for (ScenarioError& error : read.errors) error.line = error.column = 0;
+  const std::string check = "protocol: servers\ncompose: " + text_to_line(file.filename().string());
+  const ReadResult read = read_scenario(file, check, {});
   if (!read.scenario) refuse_with(read.errors);
+  const compose::Project project = compose::read_project(file, *read.scenario->protocol);
 
   const fs::path home = fs::absolute(file).lexically_normal().parent_path();
   std::string ports, notes;
@@ -78,7 +76,7 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
       {"@tests@", text_to_line(fs::proximate(fs::absolute(folder) / "tests", home).string())},
       {"@file@", text_to_line(file.filename().string())},
       {"    # @ports@\n", ports},
-      {" @groups@", groups_text(project.groups, home)}};
+      {" @groups@", groups_text(detail::groups_from(project.services), canonical(home))}};
   for (NewFile& each : templates) {
     for (const auto& [placeholder, value] : values) {
       const std::size_t at = each.text.find(placeholder);

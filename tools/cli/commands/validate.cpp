@@ -26,6 +26,7 @@ static int validate(const ValidateOptions& options) {
     const ReadResult read = read_scenario_file(installed_or_here(file), {});
     for (const ScenarioError& error : read.errors) print_wrapped(stderr, error.text() + '\n');
     bad += !read.scenario.has_value();
+    if (Console console; read.scenario) host::note_warnings(*read.scenario, console);
     if (!read.scenario || read.scenario->compare.keys.empty()) continue;
     ComparisonOptions comparison;
     comparison.files = {file};

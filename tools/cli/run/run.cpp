@@ -363,6 +363,8 @@ int run_loaded(const RunOptions& options, const LoadedRun& loaded) {
 static int run(const RunOptions& options) {
   LoadedRun loaded;
   loaded.scenario = load(options.scenario, &loaded.drawn);
+  Console console;
+  host::note_warnings(*loaded.scenario, console);
   Outputs outputs(inputs_of(*loaded.scenario));
   loaded.files = open_run_files(outputs, options, *loaded.scenario);
   return outputs.keep_on_bad_input([&] { return run_loaded(options, loaded); });
