@@ -33,7 +33,6 @@ std::string signature_of(const std::vector<std::string>& output) {
 void CommandRunner::deploy(const Deployment& deployment) {
   Host::deploy(deployment);
   config_ = std::make_shared<const WorkloadConfig>(*deployment.workload);
-  stops_at_ = deployment.clients_stop;
 }
 
 void CommandRunner::start(Context& ctx, const Recovered&) {
@@ -51,7 +50,6 @@ void CommandRunner::start(Context& ctx, const Recovered&) {
   ctx.history().start(ctx.self());
   launch_ = launch_of_commands(parameters_, cluster_, ctx.self(), ctx.rng().next(), suite.folder);
   launch(ctx, launch_);
-  ctx.after({}, NextCommand{});
 }
 
 std::vector<const detail::TestCommand*> CommandRunner::commands_of(Kind kind) const {
@@ -73,22 +71,25 @@ void CommandRunner::on(Context& ctx, const NextCommand&) {
   for (const int job : overdue) cancel(ctx, job);
   advance(ctx);
   ctx.cancel(timer_);
-  const Time next = next_step_at(now);
+  const Time next = next_step_at();
   if (next != Time::never()) timer_ = ctx.after(std::max(next - now, 1_ns), NextCommand{});
 }
 
+void CommandRunner::on(Context& ctx, const detail::BeginPhase& m) {
+  phase_ = m.phase;
+  stops_at_ = m.drivers_stop;
+  if (const std::vector<const Command*> first = commands_of(Kind::kFirst);
+      phase_ == Phase::kSetUp && !first.empty()) {
+    invoke(ctx, {drawn_from(first, ctx.draw("first", 0))});
+  }
+  if (phase_ == Phase::kFaults) begin_driving(ctx);
+  if (phase_ == Phase::kAudit) begin_checking(ctx);
+  on(ctx, NextCommand{});
+}
+
 void CommandRunner::advance(Context& ctx) {
-  if (phase_ == Phase::kWaiting && server_journal(ctx).available_at) {
-    phase_ = Phase::kFirst;
-    const std::vector<const Command*> first = commands_of(Kind::kFirst);
-    if (!first.empty()) invoke(ctx, {drawn_from(first, ctx.draw("first", 0))});
-  }
-  if (phase_ == Phase::kFirst && running_.empty()) begin_driving(ctx);
-  if (phase_ == Phase::kDriving && ctx.true_now() >= stops_at_) begin_draining(ctx);
-  if (phase_ == Phase::kDriving) enqueue_due_commands(ctx);
-  if (phase_ == Phase::kDraining && running_.empty() && server_journal(ctx).has_recovered) {
-    begin_checking(ctx);
-  }
+  if (phase_ == Phase::kFaults && ctx.true_now() >= stops_at_) begin_draining(ctx);
+  if (phase_ == Phase::kFaults) enqueue_due_commands(ctx);
   // A command can end in the turn in which it starts, and the run must learn of a failure first.
   if (!queued_.empty() && may_start(*queued_.front().command) &&
       server_journal(ctx).tests.failures.empty()) {
@@ -96,16 +97,15 @@ void CommandRunner::advance(Context& ctx) {
     queued_.pop_front();
     invoke(ctx, std::move(next));
     ctx.after({}, NextCommand{});
-  } else if (phase_ == Phase::kChecking && running_.empty() && queued_.empty()) {
-    phase_ = Phase::kDone;
-    server_journal(ctx).tests.is_done = true;
+  } else if (running_.empty() && queued_.empty()) {
+    server_journal(ctx).tests.finished = phase_;
   }
 }
 
 /// A singleton is the only driver of its run.
 void CommandRunner::begin_driving(Context& ctx) {
-  phase_ = Phase::kDriving;
-  server_journal(ctx).tests.is_prepared = true;
+  loops_.clear();
+  has_killed_ = false;
   if (!config_->listed.empty()) return;
   std::vector<const Command*> drivers = commands_of(Kind::kParallelDriver);
   for (const Command* serial : commands_of(Kind::kSerialDriver)) drivers.push_back(serial);
@@ -151,7 +151,7 @@ bool CommandRunner::may_start(const Command& command) const {
 /// An `eventually_` command kills the others. They may finish if a `finally_` command requires
 /// that, or if the run would otherwise have no finished driver.
 void CommandRunner::begin_draining(Context& ctx) {
-  phase_ = Phase::kDraining;
+  phase_ = Phase::kRecover;
   queued_.clear();
   if (commands_of(Kind::kEventually).empty() || !commands_of(Kind::kFinally).empty()) return;
   if (!server_journal(ctx).tests.has_finished_a_driver) return;
@@ -159,7 +159,6 @@ void CommandRunner::begin_draining(Context& ctx) {
 }
 
 void CommandRunner::begin_checking(Context& ctx) {
-  phase_ = Phase::kChecking;
   detail::TestRecord& tests = server_journal(ctx).tests;
   for (const Command* command : commands_of(Kind::kEventually)) queued_.push_back({command});
   const bool has_other_check = !queued_.empty();
@@ -176,14 +175,10 @@ void CommandRunner::begin_checking(Context& ctx) {
   }
 }
 
-Time CommandRunner::next_step_at(Time now) const {
-  constexpr Duration kPollInterval = 20_ms;
+Time CommandRunner::next_step_at() const {
   Time next = Time::never();
   for (const auto& [job, invocation] : running_) next = std::min(next, invocation.deadline);
-  if (phase_ == Phase::kWaiting || (phase_ == Phase::kDraining && running_.empty())) {
-    return now + kPollInterval;
-  }
-  if (phase_ != Phase::kDriving) return next;
+  if (phase_ != Phase::kFaults) return next;
   for (const Loop& loop : loops_) next = std::min(next, loop.due);
   return std::min({next, stops_at_, planned_.empty() ? next : planned_.front().planned_at});
 }

@@ -1,10 +1,7 @@
 // The client of the workload `commands`. All test commands run on its machine, so they share files
-// as the processes of one container do.
-//
-//   waiting -> first -> driving -> draining -> checking -> done
-//
-// It waits for the servers, runs one `first_` command, starts drivers and `anytime_` commands until
-// the clients' time is over, lets them end, and runs the final commands once the servers are back.
+// as the processes of one container do. The run tells it when each phase begins. To set up, it runs
+// one `first_` command. Under faults, it starts drivers and `anytime_` commands until their time is
+// over, and lets them end. In the audit, it runs the final commands.
 #pragma once
 
 #include <cstdint>
@@ -23,18 +20,20 @@ namespace seedbed::servers {
 /// A command may be due to start or to be killed.
 struct NextCommand {};
 
-class CommandRunner final : public HostProcess<CommandRunner, NextCommand>, public Host {
+class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase>,
+                            public Host {
  public:
   void deploy(const Deployment& deployment);
 
   void start(Context& ctx, const Recovered&);
   using Host::on;
   void on(Context& ctx, const NextCommand&);
+  void on(Context& ctx, const detail::BeginPhase& m);
 
  private:
   using Command = detail::TestCommand;
   using Kind = Command::Kind;
-  enum class Phase : std::uint8_t { kWaiting, kFirst, kDriving, kDraining, kChecking, kDone };
+  using Phase = detail::Phase;
 
   /// A closed loop that starts one of its commands after each pause.
   struct Loop {
@@ -61,7 +60,7 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand>, publ
   void begin_checking(Context& ctx);
   void invoke(Context& ctx, Invocation invocation);
   void cancel(Context& ctx, int job);
-  Time next_step_at(Time now) const;
+  Time next_step_at() const;
   Duration pause(Context& ctx, std::size_t loop) const;
 
   void on_job(Context& ctx, const external::JobReport& report) override;
@@ -74,7 +73,7 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand>, publ
   const detail::TestTemplate* template_ = nullptr;  // It lies in `config_`.
   Launch launch_;
 
-  Phase phase_ = Phase::kWaiting;
+  Phase phase_ = Phase::kBoot;
   std::vector<Loop> loops_;
   std::deque<Invocation> planned_;           // Those of the scenario's list, by time.
   std::deque<Invocation> queued_;            // They are due, and start in this order.

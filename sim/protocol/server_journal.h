@@ -49,6 +49,14 @@ struct ServerRecord {
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
 };
 
+/// Only the owner of the phases changes this.
+struct PhaseState {
+  detail::Phase phase = {}, told = {};  // The second is what the test commands know.
+  std::optional<Time> faults_end;       // It replaces `duration` in a later round.
+  Time wakes_at;
+  bool has_recovered = false;  // The servers are back, or their recovery time has passed.
+};
+
 struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
@@ -58,10 +66,8 @@ struct ServerJournal {
   std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
   Observations observations;                            // They include those of the adapters.
   detail::TestRecord tests;
-  /// The run sets these two once all servers are available: after the warm-up, and after the last
-  /// fault or its recovery time.
-  std::optional<Time> available_at;
-  bool has_recovered = false;
+  PhaseState phases;
+  std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.
 

@@ -13,6 +13,15 @@
 
 namespace seedbed::detail {
 
+/// sim/servers/checks/phases.h describes them.
+enum class Phase : std::uint8_t { kBoot, kSetUp, kFaults, kRecover, kAudit, kDone };
+
+/// Tells the machine of the test commands to do its part of a phase.
+struct BeginPhase {
+  Phase phase = Phase::kBoot;
+  Time drivers_stop;
+};
+
 struct AssertionRecord {
   enum class Kind : std::uint8_t { kAlways, kSometimes, kReachable, kUnreachable };
   Kind kind = Kind::kAlways;
@@ -50,9 +59,8 @@ struct TestRecord {
   bool has_finished_a_driver = false;
   std::string missing_final_check;  // Why the template's final commands did not run, or "".
   Time last_command_end;
-  bool is_prepared = false;  // The `first_` command has ended.
-  bool is_done = false;      // The last command has ended.
-  Time quiet_until;          // A program has asked for no faults before this time.
+  Phase finished = Phase::kBoot;  // The latest phase whose commands have all ended.
+  Time quiet_until;               // A program has asked for no faults before this time.
 };
 
 }  // namespace seedbed::detail

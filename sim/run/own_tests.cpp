@@ -66,7 +66,8 @@ CheckOutcome outcome_of_commands(const Run& run, const ServerJournal& journal) {
                     "`duration`",
                     to_text(run.scenario().workload->timeout)));
   }
-  if (!tests.is_done) return undecided("the run ended before its last command");
+  if (journal.phases.phase != Phase::kDone)
+    return undecided("the run ended before its last command");
   if (!tests.missing_final_check.empty()) return undecided(tests.missing_final_check);
   CheckResult check{name, "run", Verdict::kPass, "", {}};
   const auto has_responded = [](const ServerRecord& r) { return r.last_response.has_value(); };

@@ -15,9 +15,9 @@
 #include "sim/run/extension.h"
 #include "sim/run/liveness.h"
 #include "sim/run/own_names.h"
+#include "sim/run/phases.h"
 #include "sim/run/result.h"
 #include "sim/run/server_traffic.h"
-#include "sim/workload/commands.h"
 #include "sim/workload/witnesses.h"
 #include "sim/workload/workload.h"
 
@@ -266,7 +266,7 @@ SEEDBED_HOT void Run::take_step() {
     if (!report_.empty()) found_all(report_.take());
   }
   if (has_real_servers_) [[unlikely]]
-    attend_to_servers();
+    detail::advance_phases(*this);
   if (meter_) [[unlikely]]
     meter_->look(world_, step.node, chaos_.records().size());
   if (!measures_.empty() && !over_) take_measures(step.node);
@@ -326,20 +326,27 @@ bool Run::measured() const {
 }
 
 void Run::act(std::uint32_t action) {
-  if (has_real_servers_) attend_to_servers();  // It decides whether a fault must wait.
+  if (has_real_servers_) detail::advance_phases(*this);  // It decides whether a fault must wait.
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kAdversaryActs) return adversary_->act(*this);
   if (action == kHeal) chaos_.heal(world_);
   if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
     stop_or_extend_clients();
   }
-  const bool has_calm = scenario_->calm > Duration{} || detail::runs_commands(scenario_->workload);
-  if (action == kHeal && has_calm) {
+  if (action == kHeal && scenario_->calm > Duration{}) {
     world_.calm_down();
     if (may_extend_recovery(*scenario_)) ping_pong_.start(world_);
   }
-  if (action == kEnd && !is_stale_end() && !extends_settling() && !waits_for_servers()) end();
+  if (action == kEnd && !is_stale_end() && !extends_settling() && !waits_for_phases()) end();
   if (action > kEnd && scenario_->schedule) act_on_schedule(action);
+}
+
+bool Run::waits_for_phases() {
+  constexpr Duration kStep = 500_ms;
+  if (!has_real_servers_ || world_.now() >= cut_off_at_ || !detail::has_open_phase(*this)) return false;
+  extension_.settle += kStep;
+  world_.schedule_action(world_.now() + kStep, kEnd);
+  return true;
 }
 
 void Run::tell_faults() {

@@ -109,6 +109,15 @@ class Run {
   /// protocol promises no recovery from this run's faults. Returns whether it did.
   bool end_if_recovered();
 
+  // --- For the owner of the phases of real servers
+
+  void report(Report::Finding finding) { found(std::move(finding)); }
+  /// Faults that are due between these times wait.
+  void hold_faults(Time from, Time until) { chaos_.hold_back(from, until); }
+  void end_faults() { chaos_.end_all(world_); }
+  /// Makes an event happen at this time.
+  void wake_at(Time at) { world_.schedule_action(at, kWake); }
+
   // --- other futures: of a copy, taken where its own begins
 
   /// From here on everything that is drawn comes out otherwise; what is under way, and timers that
@@ -142,6 +151,7 @@ class Run {
     kInstantEnds,
     kClientsStop,
     kAdversaryActs,
+    kWake,
   };
   static constexpr std::size_t kMostViolations = 100;
 
@@ -166,8 +176,7 @@ class Run {
   void tell_changes(const Step& step);
   void fire_triggers(const Step& step);
   void tell_faults();
-  void attend_to_servers();
-  bool waits_for_servers();
+  bool waits_for_phases();
   void stop_or_extend_clients();
   bool is_stale_end() const;
   bool extends_settling();

@@ -1,4 +1,7 @@
 // The workload `commands`, and the assertions of Antithesis's SDKs.
+#include "sim/protocol/server_journal.h"
+#include "sim/run/phases.h"
+#include "sim/scenario/scenario_reader.h"
 #include "tests/protocols/servers/application.h"
 
 namespace seedbed::testing {
@@ -24,6 +27,29 @@ class TestCommands : public ApplicationTest {
   static constexpr const char* kTrue = R"("hit": true, "must_hit": true, "condition": true)";
   static constexpr const char* kFalse = R"("hit": true, "must_hit": true, "condition": false)";
 };
+
+TEST_F(TestCommands, FaultsRecoveryAndAuditCanBeRepeatedInOneRun) {
+  command("first_a", "mkdir first");
+  command("serial_driver_s", "touch driven");
+  command("eventually_e", "set -e; rm driven; echo >>audits; [ $(wc -l <audits) -lt 3 ]");
+  Simulation simulation(open_scenario(folder_ / "app.yaml", {{{"settle", "60s"}}}));
+  const auto finish_round = [&] {
+    while (detail::has_open_phase(simulation) && simulation.step()) continue;
+    return server_journal(simulation.world()).tests.commands.at("eventually_e").finished;
+  };
+  ASSERT_EQ(finish_round(), 1U);
+  detail::repeat_phases(simulation, 1_s);
+  Fault crash;
+  crash.info = &faults::kCrash;
+  ASSERT_TRUE(simulation.begin_fault(crash));
+  ASSERT_EQ(finish_round(), 2U);
+  EXPECT_TRUE(simulation.violations().empty());
+  EXPECT_EQ(server_journal(simulation.world()).servers[0].starts, 2U);
+  detail::repeat_phases(simulation, 1_s);
+  ASSERT_EQ(finish_round(), 3U);
+  ASSERT_EQ(simulation.violations().size(), 1U);
+  EXPECT_EQ(simulation.violations()[0].check, "eventually_e");
+}
 
 TEST_F(TestCommands, EachKindRunsInItsPhaseAndWithItsPeersOnly) {
   command("first_a", "mkdir $SHARED/first && sleep 1 && mkdir running");
