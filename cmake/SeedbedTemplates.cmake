@@ -40,7 +40,7 @@ function(seedbed_catalogue out)
   string(REPLACE ".sh\",\n" "\",\n" entries "${entries}")
   set(source ${PROJECT_BINARY_DIR}/catalogue.cpp)
   file(CONFIGURE OUTPUT ${source} @ONLY CONTENT
-       [[#include "sim/scenario/keys/service_catalogue.h"
+       [[#include "sim/servers/spec/service_catalogue.h"
 
 std::span<const seedbed::detail::CatalogueService> seedbed::detail::service_catalogue() {
   static constexpr CatalogueService kServices[] = {

@@ -109,6 +109,7 @@ constexpr Protocol kDescription = {
     .message_aliases = kMessageAliases,
     .own_traits = traits(),
     .gaps = gaps,
+    .hooks = {.runtime = detail::program_runtime},
 };
 
 constexpr auto kDefinition =

@@ -121,6 +121,10 @@ struct FaultInfo {
 
 /// All of them, family by family, in the order of the documentation.
 std::span<const FaultInfo* const> all_faults();
+namespace detail {
+/// Those that no runtime adds (sim/run/runtime.h).
+std::span<const FaultInfo* const> engine_faults();
+}  // namespace detail
 /// "crash", or what the protocol calls its action.
 std::string_view name_of(const Fault& fault);
 

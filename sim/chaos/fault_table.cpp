@@ -5,7 +5,6 @@
 #include "sim/base/text.h"
 #include "sim/chaos/common_fields.h"
 #include "sim/chaos/selector.h"
-#include "sim/chaos/server_faults.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -22,13 +21,6 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kSlow,
     &faults::kJoin,
     &faults::kLeave,
-    // The processes and connections of real servers.
-    &faults::kStopGracefully,
-    &faults::kRollingRestart,
-    &faults::kResetConnections,
-    &faults::kDropConnections,
-    &faults::kStall,
-    &detail::kRunAction,
     // Traitors.
     &faults::kBetray,
     // Links.
@@ -60,8 +52,6 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kBitRot,
     &faults::kSyncLies,
     &faults::kMisdirect,
-    &detail::kCorruptFile,
-    &detail::kTruncateFile,
     // The end of them.
     &faults::kHeal,
 };
@@ -114,7 +104,7 @@ constinit const FaultInfo faults::kAction = {
     .ends_itself = true,
 };
 
-std::span<const FaultInfo* const> all_faults() { return kFaults; }
+std::span<const FaultInfo* const> detail::engine_faults() { return kFaults; }
 
 std::string_view name_of(const Fault& fault) {
   return fault.action != nullptr ? fault.action->name : fault.info->name;

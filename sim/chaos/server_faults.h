@@ -1,13 +1,4 @@
-// The faults that run a scenario's own action on a real server, or damage one of its files.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include "sim/chaos/fault.h"
-
-namespace seedbed::detail {
-
-extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile;
-
-/// Where they keep the name of the action, or the pattern of the file.
-inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
-
-}  // namespace seedbed::detail
+#include "sim/servers/faults/server_faults.h"  // IWYU pragma: export

@@ -10,11 +10,10 @@
 #include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
-#include "sim/explore/swarm_programs.h"
 #include "sim/explore/swarm_weather.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
-#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -48,8 +47,7 @@ bool may_resize(const Scenario& scenario) {
   const auto is_specific = [](const ChaosEntry& entry) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
-  // A server's start script may be written for one size of cluster.
-  if (scenario.protocol->network_servers != nullptr) return false;
+  if (const auto sizes = detail::runtime_of(scenario).sizes(scenario); sizes.min == sizes.max) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);
@@ -120,13 +118,7 @@ class SwarmBuilder {
     if (is_episode_) add_episode();
     add_chaos();
     // A script has no further operations for a calm phase.
-    // The final test commands take the place of one.
-    if ((!scenario_.workload || scenario_.workload->listed.empty()) && !runs_commands()) {
-      // The run of real servers extends this phase until they have recovered.
-      const bool can_extend = protocol().network_servers != nullptr && scenario_.workload &&
-                              !scenario_.workload->operations && scenario_.promise.recovers;
-      add(choose("calm", can_extend ? "1s" : "auto"));
-    }
+    if (!scenario_.workload || scenario_.workload->listed.empty()) add(choose("calm", "auto"));
     const auto& invariants = protocol().invariants;
     if (std::ranges::count(invariants, InvariantKind::kRule, &InvariantInfo::kind) > 0) {
       add(choose("rules", "true"));
@@ -141,7 +133,7 @@ class SwarmBuilder {
  private:
   const Protocol& protocol() const { return *scenario_.protocol; }
 
-  bool runs_commands() const { return detail::runs_commands(scenario_.workload); }
+  const detail::Runtime& runtime() const { return detail::runtime_of(scenario_); }
 
   /// Whether the file has a deadline or an availability, and the command line asks for no target.
   bool has_other_targets() const {
@@ -165,6 +157,7 @@ class SwarmBuilder {
   /// One setting, or none if the path is not drawn or the draw leaves it as it is.
   std::vector<Setting> choose(const std::string& path, std::string_view values) const {
     Rng rng = draws_.of(path);
+    values = runtime().swarm_values(scenario_, path, values);
     const std::string_view value = draw_value(values, nodes_, rng);
     if (value.empty() || !is_drawn(path)) return {};
     return {{path, std::string(value)}};
@@ -261,9 +254,7 @@ class SwarmBuilder {
 
   void add_weather() {
     const auto pick = [this](const std::string& path, std::string_view values) {
-      // These would also hit the `first_` command. Faults of the same kinds wait for it.
-      const bool loses = path == "network.loss" || path == "network.corrupt";
-      return loses && runs_commands() ? std::vector<Setting>{} : choose(path, values);
+      return choose(path, values);
     };
     add_each(draw_weather(protocol(), is_episode_, draws_, pick));
   }
@@ -365,10 +356,10 @@ class SwarmBuilder {
       for (Setting& s : choose(fmt::format("workload.{}", key), values))
         settings.push_back(std::move(s));
     };
-    draw("clients", is_episode_ || runs_commands() ? " | | 2 | 3" : " | 1 | 3 | 10");
+    draw("clients", is_episode_ ? " | | 2 | 3" : " | 1 | 3 | 10");
     if (is_pinned("workload.kind")) return add_each(settings);
     if (protocol().traits().costly_runs) {
-      const auto keys = detail::program_workload_draws(workload, draws_);
+      const auto keys = runtime().workload_values(workload, draws_);
       for (const auto& [key, values] : keys) draw(key, values);
       draw_own_settings(workload, settings);
       return add_each(settings);

@@ -7,10 +7,8 @@
 #include <map>
 
 #include "sim/base/text.h"
-#include "sim/explore/swarm_points.h"
-#include "sim/explore/swarm_programs.h"
-#include "sim/explore/swarm_services.h"
 #include "sim/run/adversary/moves.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
 
@@ -41,26 +39,15 @@ class FaultDrawer {
         duration_(shape.duration),
         profile_(shape.profile),
         without_(without),
-        draws_(draws),
-        servers_(protocol_.network_servers) {
+        draws_(draws) {
     for (const RoleInfo& role : protocol_.roles) {
-      if (servers_ == nullptr || servers_->knows_role(scenario.parameters, role.name)) {
-        roles_.push_back(role);
-      }
+      if (detail::runtime_of(scenario).knows_role(scenario, role.name)) roles_.push_back(role);
     }
   }
 
   std::vector<std::string> draw() && {
     choose_window();
     rng_ = draws_.of("faults");
-    if (servers_ != nullptr && profile_ != SwarmProfile::kQuiet) {
-      // Most seeds of an application have only the faults of everyday operation.
-      const bool has_only_these =
-          detail::is_application(scenario_) && draws_.happens("only everyday", 70);
-      const int count = has_only_these ? 3 : draws_.happens("some everyday", 30) ? 1 : 0;
-      entries_ = detail::draw_everyday_faults(scenario_, duration_, count, without_, draws_);
-      if (has_only_these) return std::move(entries_);
-    }
     switch (profile_) {
       case SwarmProfile::kQuiet: break;
       case SwarmProfile::kLight: add_light_faults(); break;
@@ -188,8 +175,6 @@ class FaultDrawer {
   void add_losses() {
     using namespace faults;
     if (nodes_ == 1) return;  // Nothing would be left to check.
-    // An application's own checks expect all of its services back, unless it promises more.
-    if (detail::is_application(scenario_) && scenario_.promise.survives.value_or(0) == 0) return;
     // A minority of all servers may be the majority of a group, or serve most of the clients that
     // do not retry elsewhere.
     const bool asks_once = scenario_.workload && scenario_.workload->kind->asks_once;
@@ -248,8 +233,9 @@ class FaultDrawer {
     const std::uint64_t which = draws_.of("window").below(100);
     from_ = which < 60 ? duration_ / 10 : Duration{};
     until_ = which < 90 ? duration_ : duration_ / 10;
-    if (servers_ == nullptr) return;
-    from_ = std::max(from_, servers_->warmup(scenario_.parameters));
+    const Duration warmup = detail::runtime_of(scenario_).warmup(scenario_);
+    if (warmup == Duration{}) return;
+    from_ = std::max(from_, warmup);
     until_ = duration_;
   }
 
@@ -309,8 +295,6 @@ class FaultDrawer {
 
   bool is_left_out(std::string_view name) const { return std::ranges::count(without_, name) > 0; }
   bool allows(const FaultInfo& kind) const {
-    // Without connections, it is only a crash after which nothing happens to be lost.
-    if (&kind == &faults::kTerminate && servers_ == nullptr) return false;
     return adversary::may_inject(scenario_, kind) && !is_left_out(kind.name);
   }
   bool is_transient(const FaultInfo& kind) const {
@@ -372,7 +356,6 @@ class FaultDrawer {
   SwarmProfile profile_;
   std::span<const std::string> without_;
   const SwarmDraws& draws_;
-  const NetworkServers* servers_;
   std::vector<RoleInfo> roles_;  // Those that a server can have in this scenario.
   Rng rng_;
   Duration from_;  // Faults begin between these two times.
@@ -395,24 +378,11 @@ SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
 std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without,
                                      const SwarmDraws& draws) {
-  std::vector<std::string> omitted(without.begin(), without.end()), entries;
-  const std::vector<std::string> actions = detail::draw_action_names(scenario, without, draws);
-  if (shape.pilot != nullptr) {
-    for (std::string& name : detail::faults_without_effect(scenario, *shape.pilot)) {
-      omitted.push_back(std::move(name));
-    }
-    // Most seeds of an application have the faults of everyday operation instead.
-    const std::uint32_t share = detail::is_application(scenario) ? 30 : 65;
-    if (shape.profile != SwarmProfile::kQuiet && draws.happens("piloted", share)) {
-      entries = detail::draw_piloted_faults(scenario, shape.duration, *shape.pilot, omitted,
-                                            actions, draws);
-    }
-  }
-  if (entries.empty()) entries = FaultDrawer(scenario, shape, omitted, draws).draw();
-  for (const std::string& name : actions) {
-    entries.push_back(detail::draw_action_entry(scenario, shape.duration, name, draws));
-  }
-  return entries;
+  const auto usual = [&](const std::vector<std::string>& omitted) {
+    return FaultDrawer(scenario, shape, omitted, draws).draw();
+  };
+  return detail::runtime_of(scenario).draw_faults(scenario, shape, {without.begin(), without.end()},
+                                                  draws, usual);
 }
 
 }  // namespace seedbed

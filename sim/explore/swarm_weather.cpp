@@ -76,8 +76,6 @@ std::vector<Setting> draw_weather(const Protocol& protocol, bool is_episode,
     } else if (weather.is_harsh && !is_storm) {
       if ((mild && path != "clocks") || !draws.happens("has " + path, 40)) continue;
     }
-    // A model writes a few bytes where a real program writes whole pages.
-    if (path == "disk.bandwidth" && protocol.real_programs) values = " | 100Mbps | 1Gbps";
     for (Setting& s : choose(path, values)) chosen.push_back(std::move(s));
   }
   suit_streams(chosen);

@@ -10,9 +10,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/host/installed.h"
-#include "sim/protocol/application.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -67,28 +67,8 @@ std::vector<std::string> paths_named_by(const Scenario& scenario) {
     if (holds(protocol.parameters[i], WordList::kHostPaths)) continue;  // These are outputs.
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
   }
-  if (scenario.workload) add_files_in(scenario.workload->only_command.words(), paths);
-  for (const ChaosEntry& entry : scenario.chaos) {
-    for (const Fault& fault : entry.one_of) add_files_in(fault.command.words(), paths);
-  }
-  if (scenario.application == nullptr) return paths;
-  for (const detail::ServiceSpec& service : scenario.application->services) {
-    if (service.container) {  // Its commands name files of the image.
-      const std::string& image = service.container->image;
-      for (const std::string& path : {image, image + "/index.json"}) {
-        if (is_input_file(path)) paths.push_back(path);
-      }
-      for (const external::Mount& mount : service.container->root.mounts) {
-        const bool is_bound = mount.kind == external::Mount::Kind::kBind;
-        if (is_bound && is_input_file(mount.source)) paths.push_back(mount.source);
-      }
-      continue;
-    }
-    for (const CommandLine command :
-         {service.command, service.install, service.health_check.test}) {
-      add_files_in(command.words(), paths);
-    }
-  }
+  for (const auto& words : detail::runtime_of(protocol).named_commands(scenario))
+    add_files_in(words, paths);
   return paths;
 }
 

@@ -5,14 +5,15 @@
 #include <cstdio>
 #include <stdexcept>
 
-#include "sim/explore/pilot.h"
 #include "sim/host/limits.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
 PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) {
   constexpr int kCannotStart = 2;
-  const std::shared_ptr<const Scenario> piloted = detail::pilot_scenario(scenario);
+  const detail::Runtime& runtime = detail::runtime_of(scenario);
+  const std::shared_ptr<const Scenario> piloted = runtime.pilot_scenario(scenario);
   if (piloted == nullptr) return {};
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::tmpfile(), std::fclose);
   if (file == nullptr) throw std::runtime_error("cannot create a temporary file");
@@ -22,7 +23,7 @@ PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) 
   Workplace place;
   const Outcome outcome = run_apart(limits_of(options, 1), place, [&] {
     try {
-      return respond(detail::encode_pilot(detail::run_pilot(place.begin(piloted))), 0);
+      return respond(runtime.run_pilot(place.begin(piloted)), 0);
     } catch (const CannotRun& refused) {
       return respond(refused.what(), kCannotStart);
     } catch (const std::exception&) {
@@ -34,7 +35,7 @@ PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) 
   for (int c = 0; (c = std::fgetc(file.get())) != EOF;) bytes += static_cast<char>(c);
   if (outcome.exit_code == kCannotStart) return {.why_no_start = std::move(bytes)};
   if (outcome.exit_code != 0) return {.has_broken_down = true};
-  return {std::make_shared<const detail::Pilot>(detail::decode_pilot(bytes))};
+  return {runtime.read_pilot(bytes)};
 }
 
 }  // namespace seedbed::host

@@ -109,7 +109,7 @@ class Alarm {
     now_.event = event;
     const auto over = [](auto time, auto limit) { return limit != kNone && time >= limit; };
     // One event may be the whole boot of a real program. The tracer has its own limit for that.
-    const auto longest_event = now_.place->has_real_programs() ? kNone : now_.longest_event;
+    const auto longest_event = now_.place->has_costly_runs() ? kNone : now_.longest_event;
     if (!over(now_.passed, now_.timeout) && !over(now_.in_event, longest_event)) return;
     if (now_.in_event > kNone) now_.place->blame_event(now_.in_event);
     signal(SIGPROF, SIG_DFL);
@@ -179,7 +179,7 @@ void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, cons
     RunRow row = run_guarded(job, place, run_one);
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now() - start);
     // A worker is killed in the end, and the CPU time of programs that still ran would be lost.
-    if (place.has_real_programs()) place.end_run();
+    if (place.has_costly_runs()) place.end_run();
     Alarm::stop();
     row.wall_us = static_cast<std::uint64_t>(took.count());
     const std::string bytes = encode(row);

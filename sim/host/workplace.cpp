@@ -41,13 +41,13 @@ Workplace::Workplace() {
 
 Workplace::~Workplace() {
   if (begun_) end_run();
-  if (shared_->real_programs) external::remove_abandoned_folders();
+  if (shared_->costly_runs) external::remove_abandoned_folders();
   munmap(shared_, sizeof(Shared));
 }
 
 Run& Workplace::begin(std::shared_ptr<const Scenario> scenario) {
   end_run();
-  if (scenario->protocol->real_programs) shared_->real_programs = true;
+  if (scenario->protocol->traits().costly_runs) shared_->costly_runs = true;
   const std::uint32_t number = shared_->begun;
   for (const Death& death : deaths_) {
     if (death.run != number) continue;

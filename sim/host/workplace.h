@@ -56,7 +56,7 @@ class Workplace {
 
   /// Returns the event in progress, or 0 if the run has not started or has finished.
   std::uint64_t event() const;
-  bool has_real_programs() const { return shared_->real_programs; }
+  bool has_costly_runs() const { return shared_->costly_runs; }
   /// Fills in the run's progress, and whether it was in a message storm.
   void describe(Death& death) const;
   /// Returns the number of runs before the current one.
@@ -83,7 +83,7 @@ class Workplace {
     std::atomic<std::int64_t> blamed = 0;
     std::atomic<std::int64_t> cpu_us = 0;
     std::atomic<int> exit_code = -1;
-    std::atomic<bool> real_programs = false;  // Whether any ran and left temporary folders.
+    std::atomic<bool> costly_runs = false;  // These may leave processes and temporary folders.
   };
   Run& run() const { return *std::launder(reinterpret_cast<Run*>(shared_->run)); }
 

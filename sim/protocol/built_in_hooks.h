@@ -46,6 +46,10 @@ struct NetworkServers {
 
 namespace detail {
 
+class Runtime;
+/// The runtime of programs that are no network servers. sim/servers defines it.
+const Runtime& program_runtime();
+
 struct BuiltInHooks {
   // Release 0.5 had these five members of Protocol here. `define_protocol` moves them back.
   std::unique_ptr<calls::Meter> (*meter)(Time) = nullptr;
@@ -56,6 +60,7 @@ struct BuiltInHooks {
 
   /// Why an exhaustive search would say nothing about its guarantees. It follows "because".
   std::string_view not_explorable = {};
+  const Runtime& (*runtime)() = nullptr;  // See sim/run/runtime.h.
 };
 
 }  // namespace detail

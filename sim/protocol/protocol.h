@@ -283,7 +283,7 @@ struct Protocol {
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
   std::span<const MessageAlias> message_aliases = {};
-  /// Replaces the traits that follow from `real_programs`.
+  /// Replaces the usual traits of a model or a program.
   std::optional<ProtocolTraits> own_traits = {};
   /// Returns what its programs have used in a run that Seedbed does not simulate.
   std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
@@ -309,12 +309,14 @@ struct Protocol {
     return i;
   }
 
+  /// Whether the fault can affect its nodes at all.
+  bool admits(const FaultInfo& fault) const { return !fault.needs_servers || network_servers; }
   /// Whether the fault is within its fault model.
   bool tolerates(const FaultInfo& fault) const {
     const auto excludes = [&](const FaultInfo& f) {
       return std::ranges::find(beyond_its_model, &f) != beyond_its_model.end();
     };
-    if (fault.needs_servers && network_servers == nullptr) return false;
+    if (!admits(fault)) return false;
     if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
     const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;

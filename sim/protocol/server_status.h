@@ -28,6 +28,8 @@ struct ServerStatus {
   std::vector<std::string> outside_paths = {};   // What it changed outside its own disk.
   std::string name = {};                         // "n1", or a service's host name.
   bool has_completed = false;                    // It is a job that has exited with code 0.
+  bool must_serve = true;                        // It is unwell if it has served nothing.
+  std::vector<Time> exited_at = {};              // The times of `exits`.
 };
 
 }  // namespace seedbed

@@ -9,17 +9,14 @@
 
 #include "sim/base/text.h"
 #include "sim/run/availability_check.h"
-#include "sim/run/containment.h"
 #include "sim/run/durability.h"
 #include "sim/run/liveness.h"
 #include "sim/run/measured.h"
 #include "sim/run/own_names.h"
-#include "sim/run/own_tests.h"
 #include "sim/run/recovery.h"
-#include "sim/run/server_checks.h"
+#include "sim/run/runtime.h"
 #include "sim/run/slo_check.h"
 #include "sim/run/workload_checks.h"
-#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -175,7 +172,6 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
                            std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
   WorkloadChecks checks(run);
-  std::vector<std::size_t> evaluated;
   for (const WorkloadCheck& check : scenario.workload->kind->checks) {
     if (!judges_clients_by(scenario, check.name)) {
       if (check.only_if_listed) continue;
@@ -185,7 +181,6 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
     } else if (run.stopped_early()) {
       outcomes.emplace_back(undecided(check.name, "history", why_stopped(run)));
     } else {
-      evaluated.push_back(outcomes.size());
       outcomes.push_back(checks.evaluate(check));
       const CheckResult* const result = std::get_if<CheckResult>(&outcomes.back());
       if (result == nullptr || result->verdict == Verdict::kPass) continue;
@@ -197,15 +192,6 @@ void add_workload_outcomes(const Run& run, const std::vector<Operation>& operati
         outcomes.back() = unchecked(check.name, "history", why);
       }
     }
-  }
-  // Real servers that are misconfigured leave nothing to examine, which must not look like success.
-  const auto is_vacuous = [&](std::size_t i) {
-    return std::holds_alternative<NotChecked>(outcomes[i]);
-  };
-  if (!scenario.protocol->network_servers || !std::ranges::all_of(evaluated, is_vacuous)) return;
-  for (const std::size_t i : evaluated) {
-    const NotChecked skipped = std::get<NotChecked>(outcomes[i]);
-    outcomes[i] = undecided(skipped.name, skipped.kind, "not checked: " + skipped.reason);
   }
 }
 
@@ -236,14 +222,12 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
                   fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
                               text_of(step, scenario.node_names()))));
   }
-  const bool runs_commands = detail::runs_commands(scenario.workload);
-  if (scenario.protocol->network_servers != nullptr) detail::add_own_test_outcomes(run, outcomes);
-  if (scenario.workload && !runs_commands) {
+  if (scenario.workload) {
     add_workload_outcomes(run, operations, outcomes);
     add_durability_once_converged(run, operations, outcomes);
   }
   outcomes.push_back(progress_outcome(run, operations));
-  if ((scenario.workload || scenario.protocol->recovery != nullptr) && !runs_commands) {
+  if (scenario.workload || scenario.protocol->recovery != nullptr) {
     outcomes.push_back(recovery_outcome(run, operations));
   }
   if (scenario.availability && run.stopped_early()) {
@@ -261,11 +245,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
     outcomes.emplace_back(std::move(check));
   }
   if (!scenario.slo.empty()) outcomes.push_back(slo_outcome(run));
-  if (scenario.protocol->network_servers != nullptr) {
-    add_server_outcomes(run, operations, outcomes);
-  } else if (std::optional<CheckResult> containment = check_containment(run)) {
-    outcomes.emplace_back(std::move(*containment));
-  }
+  detail::runtime_of(scenario).add_checks(run, operations, outcomes);
   return outcomes;
 }
 

@@ -1,14 +1,4 @@
-// The check that real programs keep their state where faults can reach it.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <optional>
-
-#include "sim/run/result.h"
-#include "sim/run/run.h"
-
-namespace seedbed {
-
-/// Returns nothing unless some real program has changed a file outside its node.
-std::optional<CheckResult> check_containment(const Run& run);
-
-}  // namespace seedbed
+#include "sim/servers/programs/containment.h"  // IWYU pragma: export

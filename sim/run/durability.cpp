@@ -37,8 +37,8 @@ std::string why_writes_may_be_lost(const Run& run) {
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.info->harm == Harm::kGone) {
       gone.insert(fault.on.begin(), fault.on.end());
-    } else if (!fault.on.empty() && !protocol.tolerates(*fault.info) && !protocol.real_programs) {
-      // A real program declares no fault model; the list of its host only guides swarms.
+    } else if (!fault.on.empty() &&
+               !detail::runtime_of(protocol).is_within_fault_model(protocol, *fault.info)) {
       return fmt::format("`{}` is outside the fault model", fault.name);
     }
   }
@@ -83,10 +83,9 @@ CheckOutcome check_durability(const Run& run, const std::vector<Operation>& oper
   const Scenario& scenario = run.scenario();
   const AuditedWrites audit = write_evidence(run);
   const std::string may_lose = why_writes_may_be_lost(run);
-  // A failover of real servers that loses a write looks like a conflict, so that is no excuse.
-  const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario) ||
-                       (scenario.protocol->network_servers != nullptr && may_lose.empty());
-  const verdict::Promise promise{.writes = {may_lose, forbids}};
+  const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario);
+  verdict::Promise promise{.writes = {may_lose, forbids}};
+  detail::runtime_of(scenario).complete_promise(run, promise);
   const verdict::WriteEvidence& writes = audit;
   const verdict::Evidence evidence{
       .now = run.world().now(), .events = run.world().events(), .writes = writes};

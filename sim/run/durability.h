@@ -4,10 +4,17 @@
 
 #include <vector>
 
-#include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
+
+inline constexpr ServerCheck kDurabilityCheck = {
+    "durability",
+    "No acknowledged write is missing at the end of the run, whatever `check:` lists. It passes "
+    "only if a write from before the last crash was verified. A protocol may allow losses, as with "
+    "asynchronous replication, and the result then says why. `lost_writes: forbid` accepts no such "
+    "reason, and `lost_writes: allow` turns the check off."};
 
 /// Whether clients must help to reveal lost writes (sim/workload/witnesses.h), because neither the
 /// scenario's other checks nor the protocol's own count would.

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/protocol/server_journal.h"
 #include "sim/run/extension.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/coordination.h"
 
 namespace seedbed {
@@ -42,8 +42,6 @@ verdict::Conditions conditions_of(const Run& run) {
           .is_lossy = network.loss || network.corrupt || !network.links.empty() ||
                       network.decisions != nullptr,
           .has_recovery_phase = scenario.calm > Duration{},
-          .ends_early = scenario.protocol->network_servers != nullptr &&
-                        server_journal(run.world()).ends_early,
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};
 }
@@ -53,7 +51,7 @@ verdict::Conditions conditions_of(const Run& run) {
 verdict::Promise promise_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   const Protocol& protocol = *scenario.protocol;
-  if (!scenario.workload || scenario.workload->kind->runs_commands) return {};
+  if (!scenario.workload) return {};
   const WorkloadConfig& workload = *scenario.workload;
   const bool is_custom = std::ranges::count(protocol.workloads, workload.kind) > 0;
   verdict::Promise promise{
@@ -74,10 +72,7 @@ verdict::Promise promise_of(const Run& run) {
     promise.retry_after = workload.retry_after();
     promise.clients_fail_over = workload.retry_after() * 2 <= workload.timeout;
   }
-  if (protocol.network_servers != nullptr && !scenario.promise.serving) {
-    promise.has_read_only_replicas = true;
-    if (!server_journal(run.world()).needs_all_to_serve) promise.serving = PromisedServers::kAny;
-  }
+  detail::runtime_of(protocol).complete_promise(run, promise);
   return promise;
 }
 
@@ -98,6 +93,7 @@ verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operati
                                 .has_restarted = world.incarnation(n) > 1});
   }
   add_faults(run, evidence);
+  detail::runtime_of(run.scenario()).complete_evidence(run, evidence);
   return evidence;
 }
 

@@ -5,6 +5,7 @@
 #include "sim/metrics/availability.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -37,8 +38,7 @@ MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>&
 }  // namespace
 
 Time clients_start(const Scenario& scenario) {
-  const NetworkServers* const servers = scenario.protocol->network_servers;
-  return Time{} + (servers == nullptr ? Duration{} : servers->warmup(scenario.parameters));
+  return Time{} + detail::runtime_of(scenario).warmup(scenario);
 }
 
 std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations) {

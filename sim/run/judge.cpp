@@ -6,11 +6,10 @@
 #include "sim/run/figures.h"
 #include "sim/run/measured.h"
 #include "sim/run/notes.h"
-#include "sim/run/own_tests.h"
 #include "sim/run/replays.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
-#include "sim/run/server_checks.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
 
@@ -94,8 +93,7 @@ Result judge(const Run& run) {
   }
   if (run.meter() != nullptr) add_readings(planned.meter()->read(planned.world()), result);
   result.fault_points = fault_points_of(run);
-  result.servers = server_statuses(run);
-  if (scenario.protocol->network_servers != nullptr) result.goals = detail::goals_of(run);
+  detail::runtime_of(scenario).add_results(run, result);
   if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);
   if (&planned != &run) operations = world.history().operations();
   add_checks(run, operations, result);

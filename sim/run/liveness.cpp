@@ -5,7 +5,6 @@
 #include "sim/base/text.h"
 #include "sim/run/evidence.h"
 #include "sim/run/overload.h"
-#include "sim/workload/commands.h"
 
 namespace seedbed {
 
@@ -46,6 +45,8 @@ std::string entries_in_the_warmup(const Run& run) {
   return "";
 }
 
+}  // namespace
+
 std::string why_faults_were_idle(const Run& run) {
   if (const std::string idle = entries_without_effect(run); !idle.empty()) {
     return "fault not injected, because nothing matched: " + idle;
@@ -56,8 +57,6 @@ std::string why_faults_were_idle(const Run& run) {
   }
   return entries_in_the_warmup(run);
 }
-
-}  // namespace
 
 std::string describe_unused_field(const Run& run, std::size_t entry) {
   const ChaosEntry& written = run.scenario().chaos[entry];
@@ -82,11 +81,7 @@ CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operat
   }
   verdict::Promise promise = promise_of(run);
   promise.is_audited = false;
-  CheckOutcome outcome = outcome_of_rules(verdict::kProgress, {promise, evidence});
-  if (!detail::runs_commands(scenario.workload)) return outcome;
-  // The check `commands` judges the workload, which leaves only the faults to this one.
-  if (!evidence.faults.idle.empty()) return outcome;
-  return CheckResult{std::string(verdict::kProgress), "run", Verdict::kPass, "", {}};
+  return outcome_of_rules(verdict::kProgress, {promise, evidence});
 }
 
 CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations) {

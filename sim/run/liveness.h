@@ -15,6 +15,9 @@ namespace seedbed {
 /// waited longer than the scenario allows, and every entry of chaos took effect on some node.
 CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operations);
 
+/// Names the entries of the user's `chaos` that had no effect, or returns "".
+std::string why_faults_were_idle(const Run& run);
+
 /// Describes a Byzantine node of this entry of the user's `chaos` whose field no node has
 /// falsified, or returns "".
 std::string describe_unused_field(const Run& run, std::size_t entry);

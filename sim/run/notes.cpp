@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "sim/chaos/touched.h"
-#include "sim/protocol/server_journal.h"
 #include "sim/run/figures.h"
 #include "sim/run/result.h"
 #include "sim/workload/workload.h"
@@ -85,15 +84,6 @@ std::string slow_clients(const Run& run) {
       started * 100 / planned);
 }
 
-/// Returns a note if an application's services took longer to start than the warm-up.
-std::string late_services(const Run& run) {
-  if (!run.scenario().application) return "";
-  const std::optional<Time> at = server_journal(run.world()).available_at;
-  if (!at || *at < clients_start(run.scenario()) + 100_ms) return "";
-  return fmt::format("faults waited until {} for the services to start; raise `with.warmup`",
-                     to_text(*at));
-}
-
 /// Adds a note on each of the user's entries that selected nodes but touched nothing there.
 void add_untouched(const Run& run, std::vector<std::string>& notes) {
   if (run.stopped_early()) return;
@@ -134,8 +124,8 @@ void add_honest_liars(const Run& run, std::vector<std::string>& notes) {
 
 std::vector<std::string> notes_on(const Run& run) {
   std::vector<std::string> notes;
-  for (std::string note : {outsiders(run), left_out(run.scenario()), no_order(run.scenario()),
-                           slow_clients(run), late_services(run)}) {
+  for (std::string note :
+       {outsiders(run), left_out(run.scenario()), no_order(run.scenario()), slow_clients(run)}) {
     if (!note.empty()) notes.push_back(std::move(note));
   }
   add_untouched(run, notes);

@@ -4,11 +4,11 @@
 #include <set>
 
 #include "sim/base/text.h"
-#include "sim/protocol/server_journal.h"
 #include "sim/run/liveness.h"
 #include "sim/run/own_names.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/workload.h"
 #include "sim/world/relief.h"
 
@@ -34,11 +34,6 @@ std::optional<Duration> recovery_time(const Scenario& scenario, WorldConfig worl
 Duration longest_backlog(const WorldConfig& world) {
   const auto& streams = world.network.streams;
   return 1_s + (streams ? streams->reset_after / 2 : Duration{});
-}
-
-/// The server may take its grace period after the end of such a fault.
-bool is_graceful_stop(const FaultRecord& fault) {
-  return fault.info == &faults::kStopGracefully || fault.info == &faults::kRollingRestart;
 }
 
 bool had_action(const Run& run) {
@@ -109,7 +104,6 @@ bool is_audited(const Scenario& scenario) {
 
 bool checks_recovery(const Scenario& scenario) {
   if (!scenario.workload || !scenario.promise.recovers) return false;
-  if (scenario.workload->kind->runs_commands) return false;
   const bool has_bound = scenario.protocol->recovery != nullptr || scenario.calm > Duration{};
   return is_audited(scenario) || (has_bound && is_selected(scenario, "recovery"));
 }
@@ -143,7 +137,7 @@ bool has_unstated_loss(const Run& run) {
            const auto is_lost = [&](NodeId n) {
              return n.value <= scenario.nodes && has_lost(run, fault, n);
            };
-           return (protocol.real_programs || protocol.tolerates(*fault.info)) &&
+           return detail::runtime_of(protocol).is_within_fault_model(protocol, *fault.info) &&
                   std::ranges::any_of(fault.on, is_lost);
          });
 }
@@ -161,9 +155,7 @@ Time end_of_faults(const Run& run) {
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.exact->persists) last = std::max(last, fault.until.value_or(fault.at));
   }
-  if (std::ranges::any_of(run.chaos().records(), is_graceful_stop)) {
-    last = std::max(last, server_journal(run.world()).stops_ended_at);
-  }
+  last = std::max(last, detail::runtime_of(run.scenario()).end_of_faults(run));
   if (has_calm_phase(run) || run.extension().reliable_at) return std::max(last, healed);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty()) continue;

@@ -15,8 +15,8 @@
 #include "sim/run/extension.h"
 #include "sim/run/liveness.h"
 #include "sim/run/own_names.h"
-#include "sim/run/phases.h"
 #include "sim/run/result.h"
+#include "sim/run/runtime.h"
 #include "sim/run/server_traffic.h"
 #include "sim/workload/witnesses.h"
 #include "sim/workload/workload.h"
@@ -70,7 +70,8 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
       world_(scenario_->schedule ? Stepper::config_for(scenario_->world) : scenario_->world,
              scenario_->nodes, scenario_->spares),
       chaos_(std::shared_ptr<const ChaosPlan>(scenario_, &scenario_->chaos),
-             scenario_->world.seed) {
+             scenario_->world.seed),
+      runtime_(&detail::runtime_of(*scenario_)) {
   add_servers();
   add_clients();
   if (needs_witnesses(*scenario_)) {
@@ -265,8 +266,8 @@ SEEDBED_HOT void Run::take_step() {
     if (temporal_->has_triggered()) fire_triggers(step);
     if (!report_.empty()) found_all(report_.take());
   }
-  if (has_real_servers_) [[unlikely]]
-    detail::advance_phases(*this);
+  if (has_phases_) [[unlikely]]
+    has_phases_ = runtime_->advance_phases(*this);
   if (meter_) [[unlikely]]
     meter_->look(world_, step.node, chaos_.records().size());
   if (!measures_.empty() && !over_) take_measures(step.node);
@@ -326,7 +327,7 @@ bool Run::measured() const {
 }
 
 void Run::act(std::uint32_t action) {
-  if (has_real_servers_) detail::advance_phases(*this);  // It decides whether a fault must wait.
+  runtime_->advance_phases(*this);  // It decides whether a fault must wait.
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kAdversaryActs) return adversary_->act(*this);
   if (action == kHeal) chaos_.heal(world_);
@@ -343,7 +344,7 @@ void Run::act(std::uint32_t action) {
 
 bool Run::waits_for_phases() {
   constexpr Duration kStep = 500_ms;
-  if (!has_real_servers_ || world_.now() >= cut_off_at_ || !detail::has_open_phase(*this)) return false;
+  if (world_.now() >= cut_off_at_ || !runtime_->has_open_phase(*this)) return false;
   extension_.settle += kStep;
   world_.schedule_action(world_.now() + kStep, kEnd);
   return true;

@@ -109,7 +109,7 @@ class Run {
   /// protocol promises no recovery from this run's faults. Returns whether it did.
   bool end_if_recovered();
 
-  // --- For the owner of the phases of real servers
+  // --- For a runtime that has phases of its own
 
   void report(Report::Finding finding) { found(std::move(finding)); }
   /// Faults that are due between these times wait.
@@ -213,7 +213,8 @@ class Run {
   detail::PingPong ping_pong_;
   Cloned<detail::Adversary> adversary_;
   std::map<OperationId, NodeId> directed_;
-  bool has_real_servers_ = scenario_->protocol->network_servers != nullptr;
+  const detail::Runtime* runtime_ = nullptr;
+  bool has_phases_ = true;  // Until the runtime says otherwise.
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -3,7 +3,7 @@
 
 #include "sim/run/recovery.h"
 #include "sim/run/run.h"
-#include "sim/workload/commands.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/plan.h"
 #include "sim/workload/workload.h"
 #include "sim/world/nearest.h"
@@ -67,10 +67,6 @@ static bool has_trigger(const Scenario& scenario, temporal::Happens what) {
                              [&](const Trigger& trigger) { return mentions(trigger.when, what); });
 }
 
-static bool may_stall(const ChaosEntry& entry) {
-  return std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
-}
-
 static Deployment deployment_of(const Scenario& scenario,
                                 std::span<const std::uint32_t> groups = {}) {
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
@@ -78,11 +74,9 @@ static Deployment deployment_of(const Scenario& scenario,
   deployment.groups = groups;
   deployment.application = scenario.application;
   deployment.clients_stop = scenario.clients_stop();
-  deployment.watches_logs = scenario.application || detail::runs_commands(scenario.workload) ||
-                            has_trigger(scenario, temporal::Happens::kLogs);
-  deployment.watches_points = scenario.watches_points ||
-                              has_trigger(scenario, temporal::Happens::kReaches) ||
-                              std::ranges::any_of(scenario.chaos, may_stall);
+  deployment.watches_logs = has_trigger(scenario, temporal::Happens::kLogs);
+  deployment.watches_points =
+      scenario.watches_points || has_trigger(scenario, temporal::Happens::kReaches);
   if (scenario.workload) {
     deployment.clients = scenario.workload->clients;
     deployment.service = scenario.workload->kind->service;
@@ -146,30 +140,20 @@ void Run::add_workload() {
   }
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
-  const NetworkServers* const servers = scenario_->protocol->network_servers;
-  if (config.kind->runs_commands) {
-    world_.add_node({servers->adapter(deployment_of(*scenario_))},
-                    servers->warmup(scenario_->parameters));
-    return;
-  }
+  Deployment deployment = deployment_of(*scenario_);
+  deployment.workload = &config;
+  if (runtime_->add_clients(world_, *scenario_, deployment)) return;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),
-                                     scenario_->final_reads_at(), servers != nullptr);
+                                     scenario_->final_reads_at(), false);
   constexpr std::uint32_t kMostWatched = 64;
-  if (checks_recovery(*scenario_) && is_audited(*scenario_) && servers == nullptr &&
-      !plan->is_listed() && world_.servers() <= kMostWatched) {
+  if (checks_recovery(*scenario_) && is_audited(*scenario_) && !plan->is_listed() &&
+      world_.servers() <= kMostWatched) {
     traffic_.resize(world_.servers());
     world_.record_exchanges();
   }
   const auto own = scenario_->protocol->client;
   const auto make = own != nullptr ? own : config.kind->client;
-  for (std::uint32_t i = 0; i < config.clients; ++i) {
-    if (servers == nullptr) {
-      world_.add_node({make(plan, i)});
-    } else {
-      world_.add_node({make(plan, i), servers->adapter(deployment_of(*scenario_))},
-                      servers->warmup(scenario_->parameters));
-    }
-  }
+  for (std::uint32_t i = 0; i < config.clients; ++i) world_.add_node({make(plan, i)});
 }
 
 }  // namespace seedbed

@@ -194,7 +194,7 @@ struct WorkloadConfig {
   std::vector<std::string> server_names;
   /// Of `commands`. They share one node, so the reader moves `clients` to `concurrency`.
   std::shared_ptr<const detail::TestSuite> suite;
-  CommandLine only_command;
+  CommandLine suite_folder, only_command;
   std::uint32_t concurrency = 1;
 
   Duration retry_after() const { return retry.value_or(std::max(timeout / 5, kLeastRetry)); }

@@ -1,9 +1,7 @@
 #include "sim/workload/workload.h"
 
-#include <algorithm>
 #include <vector>
 
-#include "sim/workload/commands.h"
 #include "sim/workload/coordination.h"
 
 namespace seedbed {
@@ -11,20 +9,15 @@ namespace seedbed {
 namespace {
 
 constexpr const Workload* kBuiltIn[] = {
-    &kBankWorkload, &kBroadcastWorkload, &kCallsWorkload, &detail::kCommandsWorkload,
+    &kBankWorkload, &kBroadcastWorkload, &kCallsWorkload,
     &kCounterWorkload, &kDocumentsWorkload, &kEchoWorkload, &kKvWorkload, &detail::kLockWorkload,
     &kLogWorkload, &kLookupWorkload, &kMembershipWorkload, &kMessagesWorkload,
     &detail::kQueueWorkload, &kSetWorkload, &kTablesWorkload, &kTxnWorkload, &kUniqueIdsWorkload,
     &detail::kWatchWorkload, &kWorkflowWorkload};
 
-std::vector<const Workload*>& workload_table() {
-  static std::vector<const Workload*> workloads(std::begin(kBuiltIn), std::end(kBuiltIn));
-  return workloads;
-}
-
 }  // namespace
 
-std::span<const Workload* const> all_workloads() { return workload_table(); }
+std::span<const Workload* const> detail::engine_workloads() { return kBuiltIn; }
 
 const Workload* find_workload(std::string_view name) {
   for (const Workload* workload : all_workloads()) {
@@ -41,19 +34,6 @@ std::vector<Value> settings_of(const WorkloadConfig& config) {
                                                 : parameter.initial);
   }
   return values;
-}
-
-bool add_workload(const Workload& workload) {
-  // Released plugins were free to use these names.
-  for (const Workload* newer : {&detail::kCommandsWorkload, &detail::kLockWorkload,
-                                &detail::kQueueWorkload, &detail::kWatchWorkload}) {
-    if (workload.name == newer->name) std::erase(workload_table(), newer);
-  }
-  if (find_workload(workload.name) != nullptr) return false;
-  const auto by_name = [](const Workload* a, const Workload* b) { return a->name < b->name; };
-  auto& all = workload_table();
-  all.insert(std::upper_bound(all.begin(), all.end(), &workload, by_name), &workload);
-  return true;
 }
 
 }  // namespace seedbed

@@ -21,6 +21,7 @@
 
 namespace seedbed {
 
+class Cursor;
 struct ClientPlan;
 struct LostWriteSearch;
 struct Operation;
@@ -55,12 +56,11 @@ struct WorkloadField {
   using Member = std::variant<In<std::uint32_t>, In<std::int64_t>, In<Probability>,
                               In<std::optional<Duration>>, In<KvMix>, In<Asks>, In<TxnModel>,
                               In<std::shared_ptr<const workflow::Workflow>>, In<WorkloadConfig>,
-                              In<std::shared_ptr<const calls::ServiceGraph>>,
-                              In<std::shared_ptr<const detail::TestSuite>>, In<CommandLine>>;
+                              In<std::shared_ptr<const calls::ServiceGraph>>, In<CommandLine>>;
   std::string_view name;
   Member member;  // the whole configuration: how keys are distributed
   std::string_view about;
-  std::int64_t least = 0;  // of a number
+  std::int64_t least = 0;  // Of a number. For a command line, it is its WordList.
   std::int64_t most = 1'000'000;
 };
 
@@ -147,7 +147,14 @@ struct Workload {
   bool (*asks_for_rejection)(const Operation& op) = nullptr;
   /// Its operations are the user's programs, which judge the system themselves. It has no `client`.
   bool runs_commands = false;
+  /// Completes the configuration once the keys under `workload:` have been read.
+  void (*settle)(const Cursor& keys, WorkloadConfig& config) = nullptr;
 };
+
+namespace detail {
+/// Those that no runtime adds (sim/run/runtime.h).
+std::span<const Workload* const> engine_workloads();
+}  // namespace detail
 
 /// Returns the value of each of `config.kind->parameters`: the scenario's, or else the default.
 std::vector<Value> settings_of(const WorkloadConfig& config);

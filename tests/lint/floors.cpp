@@ -17,8 +17,9 @@ const std::map<std::string, int>& floors() {
       {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 4},
       {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
       {"sim/protocol", 5}, {"sim/programs", 6}, {"protocols", 7},      {"sim/run", 7},
-      {"sim/scenario", 8}, {"sim/explore", 9},  {"sim/host", 10},      {"sim/report", 11},
-      {"sim/public", 12},  {"tools", 12},      {"sim/verdict", 6},  {"sim/library", 6}};
+      {"sim/scenario", 8}, {"sim/explore", 9},  {"sim/servers", 10},   {"sim/host", 11},
+      {"sim/report", 12},  {"sim/public", 13},  {"tools", 13},         {"sim/verdict", 6},
+      {"sim/library", 6}};
   return kFloors;
 }
 
@@ -122,7 +123,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"CLI/", {"tools/"}},
       {"nlohmann/",
        {"tools/", "sim/report/", "sim/scenario/", "sim/check/history/json.cpp",
-        "sim/lib/schema/json.cpp", "sim/external/image/manifest.cpp"}},
+        "sim/lib/schema/json.cpp", "sim/servers/image/manifest.cpp"}},
       {"boost/",
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
         "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",

@@ -22,6 +22,8 @@ group_of() {
     sim/base/* | sim/external/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
     sim/check/handled_event.h | sim/check/periodic_timer.h) group=invariants ;;
     sim/check/* | sim/lib/schema/*) group=checks ;;
+    sim/servers/node/* | sim/servers/faults/* | sim/servers/image/*) group=server-nodes ;;
+    sim/servers/*) group=servers ;;
     sim/host/* | sim/report/*) group=${1%/*} ;;
     sim/explore/* | sim/public/* | sim/run/* | sim/scenario/*) group=runs ;;
     sim/*) group=engine ;;
@@ -32,7 +34,7 @@ group_of() {
     tests/controls/plugin/twin.cpp) group=$1 ;; # Two plugins have the same entry point.
     tests/support/paths.cpp) group=$1 ;; # Its SEEDBED_PLUGIN is a path, not the public macro.
     tests/cli/* | tests/install/* | tests/pages/* | tests/report/*) group=command-tests ;;
-    tests/protocols/*) group=protocol-tests ;;
+    tests/protocols/* | tests/servers/*) group=protocol-tests ;;
     *) group=${1%%/*} ;;
   esac
 }

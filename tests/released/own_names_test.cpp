@@ -12,8 +12,8 @@
 #include "sim/check/history/check_report.h"
 #include "sim/public/run.h"
 #include "sim/public/workload.h"
-#include "sim/run/server_checks.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/servers/checks/server_checks.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::testing {

@@ -31,14 +31,12 @@ UNSANITIZABLE = ("bench/", "scenarios/", "sim/external/preload/", "sim/external/
 # The folders of tests that reach a folder of sources, nearest first, where no folder has its name.
 TESTED_BY = {
     "protocols/maelstrom": "protocols programs",
-    "protocols/servers": "protocols programs",
     "protocols": "protocols run",
-    "sim/external/image": "protocols",
     "sim/interfaces": "workload protocols run",
     "sim/library": "run cli",
-    "sim/programs": "programs protocols",
+    "sim/programs": "programs servers",
+    "sim/servers": "servers programs",
     "sim/protocol": "run protocols",
-    "sim/scenario/compose": "scenario cli",
     "sim/explore": "explore cli",
     "sim/host": "cli",
     "sim/public": "explore cli",

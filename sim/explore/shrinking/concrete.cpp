@@ -5,7 +5,6 @@
 
 #include "sim/scenario/yaml/scenario_lines.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/workload/commands.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -127,9 +126,11 @@ std::vector<ListedOperation> operations_of(const Run& run) {
                       texts ? std::string(op.asked) : std::string(), sagas});
   }
   for (const auto& [id, server] : run.directed_operations()) listed[id].server = server;
-  if (detail::runs_commands(workload)) {  // The other commands run by themselves.
-    std::erase_if(listed, [](const auto& op) { return op.function != detail::kRunFunction; });
-  }
+  // Some operations happen by themselves, and a scenario cannot list them.
+  std::erase_if(listed, [&](const ListedOperation& op) {
+    return texts && std::ranges::count(workload->kind->functions, op.function) == 0 &&
+           !workload->kind->complaint(*workload, op.function, op.value).empty();
+  });
   return listed;
 }
 

@@ -15,6 +15,7 @@
 #include "sim/explore/shrinking/concrete.h"
 #include "sim/explore/shrinking/shrink.h"
 #include "sim/run/result.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed {
@@ -143,10 +144,9 @@ class ProgramShrinker {
     adopt(candidates);
   }
 
-  /// The start script of a server configures quorums and replicas for its number of nodes.
   void fewer_nodes() {
-    if (scenario_->protocol->network_servers != nullptr) return;
-    adopt(with_each_count(now_.root, "nodes", 1, std::min(scenario_->nodes, 4U)));
+    const std::uint32_t least = detail::runtime_of(*scenario_).sizes(*scenario_).min;
+    adopt(with_each_count(now_.root, "nodes", least, std::min(scenario_->nodes, 4U)));
   }
 
   /// Replaces the fault schedule with the faults that it produced.

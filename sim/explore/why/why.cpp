@@ -4,7 +4,7 @@
 
 #include "sim/explore/why/but_for.h"
 #include "sim/explore/why/confirmation.h"
-#include "sim/explore/why/server_story.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
 
@@ -130,8 +130,9 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
 
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget) {
-  if (scenario->protocol->network_servers != nullptr && budget.story + budget.no_return > 0) {
-    return detail::story_of_servers(scenario, violation, std::nullopt);
+  if (Why own; budget.story + budget.no_return > 0 &&
+               detail::runtime_of(*scenario).explain(scenario, violation, std::nullopt, own)) {
+    return own;
   }
   Run whole(scenario);  // It owns the texts of the operations.
   if (!violation.subjects.operations.empty() || is_liveness(*scenario, violation)) whole.to_end();

@@ -43,7 +43,7 @@ struct Attempts {
       const auto scenario = make(job.seed);
       if (scenario == nullptr) return row;
       // The workplace removes the programs' files if this candidate is cancelled.
-      if (scenario->protocol->real_programs) return run_in(place, job, scenario);
+      if (scenario->protocol->traits().costly_runs) return run_in(place, job, scenario);
       if (fails_so(scenario, fingerprint)) row.fingerprint = fingerprint;
       return row;
     };

@@ -277,7 +277,7 @@ void read_fault(Reader& reader, const Who& who, Fault& out) {
   if (joins) who.named = known.named;
   if (joins) check_joiners(at.nearest(faults::kJoin.name), out.who, who);
   if (meant.fault == &faults::kBetray) check_way(at, out, who);
-  if (out.info->needs_servers && who.protocol != nullptr && !who.protocol->network_servers) {
+  if (who.protocol != nullptr && !who.protocol->admits(*out.info)) {
     at.nearest(meant.name()).key_error("requires `protocol: servers`");
   }
   if (good) reader.finish(written, keys_of_entries());

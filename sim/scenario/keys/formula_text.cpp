@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/chaos/fault.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/errors.h"
 #include "sim/workload/workload.h"
@@ -429,8 +430,7 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
 PropertyWords words_of_properties(const Protocol& protocol) {
   PropertyWords words;
   words.protocol = protocol.name;
-  words.has_logs = protocol.real_programs;
-  words.has_points = protocol.network_servers != nullptr;
+  detail::runtime_of(protocol).add_words(words);
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   std::vector<Value> defaults;
   for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);
@@ -444,7 +444,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   };
   for (const Workload* workload : all_workloads()) {
     if (!protocol.offers(workload->service)) continue;
-    if (protocol.client == nullptr || !protocol.real_programs) {
+    if (!protocol.traits().maelstrom_workloads) {
       add(words.messages, workload->replies);
     }
     add(words.functions, workload->functions);

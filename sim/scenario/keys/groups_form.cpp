@@ -1,8 +1,7 @@
 #include "sim/scenario/keys/groups_form.h"
+#include "sim/run/runtime.h"
 
 #include <algorithm>
-
-#include "sim/scenario/keys/service_keys.h"
 
 namespace seedbed::detail {
 
@@ -45,8 +44,7 @@ void add_group(const Cursor& name, NodeGroup group, Draft& draft) {
 
 void read_groups(const Cursor& root, Draft& draft) {
   const Protocol* const protocol = draft.scenario.protocol;
-  if (protocol != nullptr && protocol->network_servers != nullptr)
-    return read_services(root, draft);
+  if (protocol != nullptr && runtime_of(*protocol).read_groups(root, draft)) return;
   if (protocol != nullptr && !draft.compose.empty())
     root.nearest("compose").key_error(kRequiresServers);
   if (root.node().find("groups") == nullptr) return;
@@ -58,7 +56,12 @@ void read_groups(const Cursor& root, Draft& draft) {
 }
 
 Shape GroupsForm::shape() const {
-  return Shape::list_of({.kind = Shape::Kind::kMap, .fields = service_keys()}, 1);
+  ShapeWriter writer;
+  NodeGroup scratch;
+  group_fields(writer, scratch.name, scratch.count);
+  Shape group = {.kind = Shape::Kind::kMap, .fields = writer.take()};
+  for (const Runtime* runtime : all_runtimes()) runtime->describe_group(group);
+  return Shape::list_of(std::move(group), 1);
 }
 
 }  // namespace seedbed::detail

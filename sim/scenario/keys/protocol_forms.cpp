@@ -10,8 +10,9 @@
 #include "sim/run/declared_checks.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run_measures.h"
+#include "sim/run/durability.h"
 #include "sim/run/own_names.h"
-#include "sim/run/server_checks.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/property_form.h"
@@ -177,9 +178,9 @@ std::vector<Word> check_words(const Judged& judged, bool built_in) {
     words.push_back({kRecoveryCheck,
                      "the service responds again within its recovery time after the last fault"});
   }
-  if (judged.protocol->network_servers != nullptr) {
-    for (const ServerCheck& check : kServerChecks) words.push_back({check.name, check.about});
-  } else if (!workloads.empty()) {
+  const std::span<const ServerCheck> own = detail::runtime_of(*judged.protocol).checks();
+  for (const ServerCheck& check : own) words.push_back({check.name, check.about});
+  if (!workloads.empty() && std::ranges::count(words, kDurabilityCheck.name, &Word::name) == 0) {
     words.push_back({kDurabilityCheck.name, kDurabilityCheck.about});
   }
   for (const InvariantInfo& info : judged.protocol->invariants) {
@@ -288,14 +289,12 @@ constexpr Word kPass[] = {{"pass", "no check fails"}};
 
 }  // namespace
 
-/// A name that resembles that of a known check is taken for a misspelling.
 bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
-  if (judged.protocol == nullptr || judged.protocol->network_servers == nullptr) return false;
+  if (judged.protocol == nullptr) return false;
   std::vector<std::string_view> known;
   for (const Word& word : check_words(judged, true)) known.push_back(word.name);
   return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&
-         (nearest(name, known).empty() || name.find_first_of(" .") != name.npos ||
-          (judged.workload != nullptr && judged.workload->runs_commands));
+         runtime_of(*judged.protocol).may_name_test(judged.workload, name, known);
 }
 
 void PluginForm::read(const Cursor& at, std::string& out) const {

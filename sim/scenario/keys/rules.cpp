@@ -8,11 +8,11 @@
 #include "sim/base/text.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/liveness.h"
+#include "sim/run/durability.h"
 #include "sim/run/own_names.h"
 #include "sim/run/recovery.h"
-#include "sim/run/server_checks.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/forms/forms.h"
-#include "sim/scenario/keys/application_rules.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extent.h"
@@ -211,77 +211,11 @@ void check_operations(const Cursor& root, Scenario& s) {
   }
 }
 
-/// What Maelstrom's programs are used to: clients that wait for 5 s, and last reads 10 s after the
-/// end, for some gossip every 5 s.
-void choose_for_programs(const Cursor& root, Scenario& s) {
-  if (s.protocol == nullptr || !s.protocol->real_programs) return;
-  if (root.node().find("settle") == nullptr) s.settle = 20_s;
-  if (!s.workload) return;
-  const Cursor workload = root.nearest("workload");
-  if (workload.node().find("timeout") == nullptr) s.workload->timeout = 5_s;
-  if (!s.protocol->traits().has_request_ids && workload.node().find("retry") != nullptr) {
-    workload.nearest("retry").key_error(
-        "has no effect, because requests to external programs are never retried");
-  }
-  const bool has_adapters = s.protocol->network_servers != nullptr;
-  if (s.protocol->traits().opaque_messages && !has_adapters && s.workload->kind->name == "bank") {
-    workload.nearest("kind").error(
-        "external programs do not support transfers; use `txn` for reads, writes and appends");
-  }
-}
-
-/// Returns a role that the fault selects but that no server can have, or "".
-std::string unknown_role(const Fault& fault, const Scenario& s) {
-  std::vector<const Selector*> selectors = {&fault.who, &fault.link.from, &fault.link.to,
-                                            &fault.on.who};
-  if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
-  for (const Selector* selector : selectors) {
-    const std::string& role = selector->role;
-    const NetworkServers& servers = *s.protocol->network_servers;
-    if (!role.empty() && !servers.knows_role(s.parameters, role)) return role;
-  }
-  return "";
-}
-
-void choose_for_servers(const Cursor& root, Scenario& s) {
-  if (s.protocol == nullptr || s.protocol->network_servers == nullptr) return;
+/// Only a runtime can resolve these names.
+void check_called_servers(const Cursor& root, const Scenario& s) {
+  if (!s.workload || s.workload->server_names.empty() || !s.workload->servers.empty()) return;
   if (!root.errors().none()) return;
-  const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
-  if (s.first_node != 1) {
-    root.nearest("first_node").error("expected n1, because server nN has the address 127.0.1.N");
-  }
-  if (warmup >= s.duration) {
-    root.nearest("duration")
-        .error(fmt::format("expected more than the warm-up of {}, which is part of it, got {}",
-                           to_text(warmup), to_text(s.duration)));
-  }
-  if (s.workload) {
-    // Real servers respond in no simulated time, so clients that never pause are very expensive.
-    const YamlNode& keys = root.nearest("workload").node();
-    if (keys.find("think") == nullptr && keys.find("rate") == nullptr) s.workload->think = 100_ms;
-    const auto is_early = [&](const ListedOperation& op) { return op.at < Time{} + warmup; };
-    if (std::ranges::any_of(s.workload->listed, is_early)) {
-      root.nearest("workload")
-          .error(fmt::format("an operation starts during the warm-up of {}", to_text(warmup)));
-    }
-  }
-  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
-    const Cursor at = root.nearest("chaos").item(i);
-    if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
-    for (const Fault& fault : s.chaos[i].one_of) {
-      if (fault.info == &faults::kBetray) {
-        at.error("real servers cannot be made Byzantine; to silence one, use `one_way`");
-      } else if (fault.info == &faults::kLoseTail) {
-        at.error("real servers have files, not log entries; use `sync_lies` or `bit_rot`");
-      }
-      if (const std::string role = unknown_role(fault, s); !role.empty()) {
-        at.error(
-            fmt::format("no server can be recognised as {0}; name a line of its log in "
-                        "`with: {{ roles: {{ {0}: TEXT }} }}`",
-                        role));
-      }
-    }
-  }
+  root.nearest("workload").nearest("servers").key_error("requires `protocol: servers`");
 }
 
 /// Released versions of `maelstrom test` wrote `first_node`, which earlier scenarios cannot have,
@@ -390,8 +324,9 @@ void check_expectation(const Cursor& root, const Scenario& s) {
       at.error("`promise.recovery` is `none`, so it cannot be violated");
     }
     if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;
-    if (std::ranges::count(kServerChecks, name, &ServerCheck::name) > 0) continue;
-    if (name == kRecoveryCheck && s.protocol != nullptr && is_audited(s)) continue;
+    if (s.protocol == nullptr || name == kDurabilityCheck.name) continue;
+    if (std::ranges::count(detail::runtime_of(s).checks(), name, &ServerCheck::name) > 0) continue;
+    if (name == kRecoveryCheck && is_audited(s)) continue;
     const Judged judged{s.protocol, s.workload ? s.workload->kind : nullptr};
     if (detail::may_name_own_test(judged, name)) continue;
     if (!s.names(name)) {
@@ -442,9 +377,8 @@ void settle_draft(const Cursor& root, Draft& draft) {
   count_nodes(root, draft);
   choose_parameters(root, draft);
   check_workload(root, draft);
-  choose_for_programs(root, draft.scenario);
-  choose_for_servers(root, draft.scenario);
-  detail::settle_application(root, draft);
+  if (draft.scenario.protocol) detail::runtime_of(draft.scenario).settle(root, draft);
+  check_called_servers(root, draft.scenario);
   choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);
   check_operations(root, draft.scenario);

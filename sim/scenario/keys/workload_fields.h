@@ -8,7 +8,6 @@
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/protocol_forms.h"
 #include "sim/scenario/keys/services_form.h"
-#include "sim/scenario/keys/suite_form.h"
 #include "sim/scenario/keys/workflow_form.h"
 #include "sim/workload/workload.h"
 
@@ -109,10 +108,8 @@ struct WorkloadFieldVisitor {
       f(field.name, out, field.about, WorkflowForm{});
     } else if constexpr (std::same_as<T, std::shared_ptr<const calls::ServiceGraph>>) {
       f(field.name, out, field.about, ServicesForm{});
-    } else if constexpr (std::same_as<T, std::shared_ptr<const detail::TestSuite>>) {
-      f(field.name, out, field.about, detail::SuiteForm{});
     } else if constexpr (std::same_as<T, CommandLine>) {
-      f(field.name, out, field.about, WordsForm{});
+      f(field.name, out, field.about, WordsForm{static_cast<WordList>(field.least)});
     } else if constexpr (std::same_as<T, WorkloadConfig>) {
       f(field.name, out, field.about, DistributionForm{});
     } else {

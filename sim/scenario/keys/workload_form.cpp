@@ -4,7 +4,6 @@
 #include <limits>
 
 #include "sim/base/text.h"
-#include "sim/scenario/keys/application_rules.h"
 #include "sim/scenario/keys/workload_fields.h"
 
 namespace seedbed {
@@ -274,7 +273,7 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
-  if (kind->runs_commands) detail::settle_commands(at, out);
+  if (kind->settle != nullptr) kind->settle(at, out);
   const std::vector<std::string_view> known = reader.known();
   const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
   if (std::ranges::all_of(at.node().children, is_known)) return;

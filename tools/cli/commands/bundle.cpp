@@ -11,6 +11,7 @@
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
 
@@ -172,9 +173,7 @@ int bundle(const BundleOptions& options) {
   const Reproduction reproduction = reproduction_of(options.scenario);
   const std::shared_ptr<const Scenario> origin = scenario_of(reproduction);
   if (origin == nullptr) throw std::runtime_error("cannot reload the scenario");
-  if (!origin->protocol->real_programs) {
-    throw BadInput("bundle is for real programs; `shrink -o` writes a model's failure as one file");
-  }
+  require_programs(*origin, "bundle", "failures `shrink -o` writes as one file");
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
     Run& run = place.begin(origin);
     const UsedFiles used = files_used_by(run);

@@ -11,10 +11,10 @@
 #include "sim/external/machine/host_paths.h"
 #include "sim/host/format.h"
 #include "sim/host/named_files.h"
-#include "sim/protocol/application.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/yaml/text_file.h"
-#include "sim/workload/commands.h"
+#include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::cli {
 
@@ -154,7 +154,7 @@ UsedFiles files_used_by(Run& run) {
   std::set<fs::path> folders;
   std::vector<std::string> named = host::inputs_of(scenario);
   std::erase(named, scenario.file);
-  if (detail::runs_commands(scenario.workload)) {
+  if (scenario.workload && scenario.workload->suite) {
     for (const auto& commands : scenario.workload->suite->templates) {
       for (const detail::TestCommand& command : commands)
         named.insert(named.end(), command.words.begin(), command.words.end());

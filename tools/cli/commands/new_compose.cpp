@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/scenario/compose/project.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "sim/servers/compose/project.h"
 #include "tools/cli/common/command.h"
 
 namespace seedbed::cli {

@@ -90,9 +90,9 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
               const std::string& shrunk) {
   simulation.to_end();
   const auto scenario = initial_scenario(simulation);
-  const bool has_servers = scenario->protocol->network_servers != nullptr;
-  if (has_servers && !options.event && breakdown_of(simulation) == nullptr) {
-    const Violation violation = wanted_violation(judge(simulation), options.check);
+  const bool has_ended = !options.event && breakdown_of(simulation) == nullptr;
+  if (const Result result = has_ended ? judge(simulation) : Result{}; !result.servers.empty()) {
+    const Violation violation = wanted_violation(result, options.check);
     print_needed_faults(simulation, violation, command, options.json, options.runs);
     return kAsExpected;
   }

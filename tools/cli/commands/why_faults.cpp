@@ -7,9 +7,9 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/why/needed_faults.h"
-#include "sim/explore/why/server_story.h"
 #include "sim/host/worker.h"
 #include "sim/run/result.h"
+#include "sim/run/runtime.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
@@ -66,7 +66,9 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
       },
       most_runs);
   begin_next_run();
-  const Why story = detail::story_of_servers(initial_scenario(failed), violation, found.needed);
+  Why story;
+  detail::runtime_of(failed.scenario())
+      .explain(initial_scenario(failed), violation, found.needed, story);
   progress.end();
   const std::vector<ExplainedFault> faults = explained_faults(failed, found);
   if (json) {

@@ -71,10 +71,7 @@ struct RunFiles {
 
 Output open_syscalls(Outputs& outputs, const std::string& folder, const Scenario& scenario) {
   if (folder.empty()) return {};
-  if (!scenario.protocol->real_programs) {
-    throw BadInput(fmt::format("--syscalls: expected real programs, got the protocol {}, whose "
-                               "nodes make no system calls", scenario.protocol->name));
-  }
+  require_programs(scenario, "--syscalls", "nodes make no system calls");
   Output opened = outputs.open("--syscalls", folder, FileKind::kFolder);
   for (const std::string& file : node_files(scenario, folder, SyscallLogs::kExtension)) {
     outputs.open("--syscalls", file, FileKind::kNodeLog);

@@ -44,11 +44,8 @@ void lay_out_figures(const Run& run, const Result& r, Layout& layout) {
   const Impact impact = impact_of(run);
   layout.add(set_apart(load_table(impact)), Priority::kMedium);
   layout.add(set_apart(service_table(r.services)), Priority::kMedium);
-  const auto is_well = [&](const ServerStatus& s) {
-    const auto& workload = run.scenario().workload;
-    const bool must_serve =
-        !workload || (!workload->kind->runs_commands && workload->servers.empty());
-    return s.has_completed || (s.is_running && (s.served > 0 || !must_serve));
+  const auto is_well = [](const ServerStatus& s) {
+    return s.has_completed || (s.is_running && (s.served > 0 || !s.must_serve));
   };
   if (!std::ranges::all_of(r.servers, is_well)) {
     layout.add(set_apart(server_table(run.world(), r.servers)), Priority::kHigh);
@@ -136,7 +133,7 @@ std::string run_screen(const Run& run, const Result& result,
   layout.add(note_lines(result) + '\n');
   (result.verdict == Verdict::kFail ? lay_out_failures : lay_out_checks)(run, result, layout);
   layout.add('\n' + render_summary(run, result) + '\n');
-  if (result.verdict == Verdict::kPass && run.scenario().protocol->network_servers != nullptr) {
+  if (result.verdict == Verdict::kPass && !result.servers.empty()) {
     layout.add("This was one seed. `seedbed sweep` tries more.\n", Priority::kMedium);
   }
   std::vector<Layout::Form> forms;

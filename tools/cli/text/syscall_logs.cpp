@@ -5,19 +5,27 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "sim/host/errors.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::cli {
 
 std::vector<std::string> node_files(const Scenario& scenario, const std::string& folder,
                                     std::string_view extension) {
   const NodeNames names = scenario.node_names();
-  const bool has_adapters = scenario.protocol->network_servers != nullptr && scenario.workload;
-  const std::uint32_t nodes = scenario.servers() + (has_adapters ? scenario.workload->clients : 0);
+  const std::uint32_t nodes =
+      std::max(scenario.servers(), detail::runtime_of(scenario).program_nodes(scenario));
   std::vector<std::string> paths;
   for (NodeId n{1}; n.value <= nodes; ++n.value) {
     paths.push_back((std::filesystem::path(folder) / names(n).append(extension)).string());
   }
   return paths;
+}
+
+void require_programs(const Scenario& scenario, std::string_view what, std::string_view instead) {
+  if (scenario.protocol->real_programs) return;
+  throw host::BadInput(fmt::format("{}: expected real programs, got the protocol {}, whose {}",
+                                   what, scenario.protocol->name, instead));
 }
 
 SyscallLogs::SyscallLogs(const Scenario& scenario, const std::string& folder) {

@@ -20,6 +20,8 @@ namespace seedbed::cli {
 /// Returns a path in `folder` for each server and each adapter, in the order of their nodes.
 std::vector<std::string> node_files(const Scenario& scenario, const std::string& folder,
                                     std::string_view extension);
+/// Throws BadInput for a model. `instead` completes a sentence about its protocol: "whose ...".
+void require_programs(const Scenario& scenario, std::string_view what, std::string_view instead);
 
 class SyscallLogs : public Observer {
  public:

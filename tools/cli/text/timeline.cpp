@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/protocol/server_journal.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -66,16 +65,14 @@ void add_stops(const Run& run, const Result& result, std::vector<Moment>& moment
   const auto tell = [&](NodeId n, const Stops& s) {
     if (s.count > 0) moments.push_back(moment_of(run, n, s));
   };
-  // A real server is also down while it waits for others, and some time after a stop signal.
-  std::optional<ServerJournal> journal;
-  if (run.scenario().protocol->network_servers != nullptr) journal = server_journal(run.world());
   auto fault = result.faults.begin();
   const auto& changes = run.world().role_changes();
   for (std::uint64_t i = changes.first_index(); i <= changes.last_index(); ++i) {
     const RoleChange& change = changes[i];
     if (change.role != "down" || change.node.value > run.world().servers()) continue;
-    if (journal &&
-        std::ranges::count(journal->of(change.node).exits, change.at, &ServerExit::at) == 0)
+    // A real server is also down while it waits for others, and some time after a stop signal.
+    if (!result.servers.empty() &&
+        std::ranges::count(result.servers[change.node.value - 1].exited_at, change.at) == 0)
       continue;
     for (; fault != result.faults.end() && fault->at <= change.at; ++fault) {
       for (const NodeId n : fault->on) {

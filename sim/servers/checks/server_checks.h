@@ -1,0 +1,62 @@
+// The checks that apply only to real servers. Every run of them has these checks, whatever its
+// scenario lists under `check:`.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "sim/run/durability.h"
+#include "sim/servers/programs/containment.h"
+
+namespace seedbed {
+
+inline constexpr ServerCheck kNoCrashCheck = {
+    "no_crash",
+    "No process of a real server dies of SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE or SIGTRAP, or "
+    "with a report of AddressSanitizer. A "
+    "server may abort while its disk fails, or after a fault has damaged its data. With `with: { "
+    "exits: forbid }`, any other exit fails the check too."};
+inline constexpr ServerCheck kRunningCheck = {
+    "running",
+    "At the end of the run, every real server is running and does not keep exiting, unless a fault "
+    "has removed it or damaged its data."};
+inline constexpr ServerCheck kServingCheck = {
+    "serving",
+    "Every real server that clients call serves requests after the last fault. The check fails if "
+    "one that had served is still silent after `with.recovery`. The verdict is unknown if one "
+    "never served, only refuses requests, or had less time. With `with: { serving: any }`, one "
+    "server that serves is enough."};
+namespace detail {
+inline constexpr ServerCheck kHealthyCheck = {
+    "healthy",
+    "After the last fault, every service that has a `healthcheck` passes it within "
+    "`with.recovery`, unless a fault has removed a server or damaged its data."};
+inline constexpr ServerCheck kCommandsCheck = {
+    "commands",
+    "The test commands have shown something: a driver has finished, a command has ended after the "
+    "first fault, and a final check has run if there is one. Otherwise the verdict is unknown. "
+    "Each command is also a check of its own, which a non-zero exit fails."};
+inline constexpr ServerCheck kAssertionsCheck = {
+    "assertions",
+    "All that real programs write to the file of Antithesis's SDKs can be read. Otherwise the "
+    "verdict is unknown. Each assertion is also a check of its own, named by its message."};
+inline constexpr ServerCheck kActionsCheck = {
+    "actions",
+    "Each action that `chaos` runs exits with code 0 at least once. Otherwise the verdict is "
+    "unknown. If only a swarm ran that action, its other faults may be the reason, and the check "
+    "is "
+    "not evaluated."};
+}  // namespace detail
+inline constexpr ServerCheck kServerChecks[] = {
+    kNoCrashCheck,        kRunningCheck,         kServingCheck,          kDurabilityCheck,
+    kContainmentCheck,    detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck,
+    detail::kActionsCheck};
+
+/// Returns one entry per server, or none if the nodes are not real servers.
+std::vector<ServerStatus> server_statuses(const Run& run);
+
+/// Adds to the outcomes of all other checks.
+void add_server_outcomes(const Run& run, const std::vector<Operation>& operations,
+                         std::vector<CheckOutcome>& outcomes);
+
+}  // namespace seedbed

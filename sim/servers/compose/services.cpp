@@ -1,0 +1,290 @@
+// The services of a Compose file: which of them run, under which names, and in which order.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "sim/servers/compose/translation.h"
+#include "sim/servers/spec/container_forms.h"
+#include "sim/servers/spec/service_forms.h"
+
+namespace seedbed::compose {
+
+namespace {
+
+using detail::ServiceDraft;
+
+constexpr std::string_view kTranslated[] = {
+    "build",       "command", "configs",      "container_name",
+    "depends_on",  "deploy",  "entrypoint",   "env_file",
+    "environment", "expose",  "healthcheck",  "hostname",
+    "image",       "links",   "network_mode", "networks",
+    "platform",    "ports",   "profiles",     "pull_policy",
+    "restart",     "scale",   "secrets",      "stop_grace_period",
+    "stop_signal", "tmpfs",   "user",         "volumes",
+    "working_dir"};
+
+/// These limit, tune or describe a container, without changing what its programs do.
+constexpr std::string_view kWithoutEffect[] = {
+    "annotations",    "attach",        "blkio_config",
+    "cap_add",        "cap_drop",      "cgroup",
+    "cgroup_parent",  "cpu_count",     "cpu_percent",
+    "cpu_period",     "cpu_quota",     "cpu_rt_period",
+    "cpu_rt_runtime", "cpu_shares",    "cpus",
+    "cpuset",         "develop",       "dns",
+    "dns_opt",        "dns_search",    "group_add",
+    "init",           "label_file",    "labels",
+    "logging",        "mem_limit",     "mem_reservation",
+    "mem_swappiness", "memswap_limit", "oom_kill_disable",
+    "oom_score_adj",  "pids_limit",    "read_only",
+    "security_opt",   "shm_size",      "stdin_open",
+    "storage_opt",    "sysctls",       "tty",
+    "ulimits"};
+
+struct Refusal {
+  std::string_view keys, reason;
+};
+constexpr Refusal kRefusals[] = {
+    {" extends include ", "name the output of `docker compose config` instead, which resolves it"},
+    {" ipc pid uts volumes_from ", "each instance has its own machine"},
+    {" domainname external_links extra_hosts mac_address ",
+     "the simulated network holds only the services, at addresses that Seedbed assigns"},
+    {" post_start pre_start pre_stop ", "put the hook's command into the service's own"},
+    {" credential_spec device_cgroup_rules devices gpus isolation models privileged provider "
+     "runtime use_api_socket userns_mode ",
+     "it needs a container engine or the host's devices"}};
+
+bool refuse_known(const Cursor& entry) {
+  const auto* found = std::ranges::find_if(kRefusals, [&](const Refusal& r) {
+    return r.keys.find(" " + entry.node().key + " ") != r.keys.npos;
+  });
+  if (found != std::end(kRefusals))
+    entry.key_error(fmt::format("not supported: {}", found->reason));
+  return found != std::end(kRefusals);
+}
+
+void note_no_effect(const Cursor& entry, Translation& t, std::string_view parents = "") {
+  t.warn(entry.node().key_place, fmt::format("`{}{}` has no effect.", parents, entry.node().key));
+}
+
+void check_keys(const Cursor& service, Translation& t) {
+  for (const Cursor& entry : entries_of(service)) {
+    const std::string& key = entry.node().key;
+    if (key.starts_with("x-") || std::ranges::count(kTranslated, key) > 0) continue;
+    if (std::ranges::count(kWithoutEffect, key) > 0) {
+      note_no_effect(entry, t);
+    } else if (!(key == "privileged" && !flag_of(service, key)) && !refuse_known(entry)) {
+      entry.key_error("unknown key" +
+                      suggestion(key, {std::begin(kTranslated), std::end(kTranslated)}));
+    }
+  }
+  const std::string platform = text_of(service, "platform", "linux");
+  if (platform != "linux" && platform != "linux/amd64" && platform != "linux/x86_64") {
+    service.nearest("platform").error("only linux/amd64 is supported");
+  }
+  if (text_of(service, "network_mode", "bridge") != "bridge") {
+    service.nearest("network_mode")
+        .error("not supported: each instance has its own machine on one network");
+  }
+}
+
+std::optional<int> number_in(std::string_view text) {
+  int number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const bool is_whole = error == std::errc() && end == text.data() + text.size();
+  return is_whole && number >= 0 ? std::optional(number) : std::nullopt;
+}
+
+int replicas_of(const Cursor& service) {
+  const std::optional<Cursor> deploy = find(service, "deploy");
+  std::optional<int> replicas;
+  for (const auto& at :
+       {find(service, "scale"), deploy ? find(*deploy, "replicas") : std::nullopt}) {
+    if (!at) continue;
+    const std::optional<int> count = number_in(text_of(*at));
+    if (!count) at->error("expected a number of instances");
+    else if (replicas && replicas != count) at->error("must equal `scale`");
+    replicas = count;
+  }
+  return replicas.value_or(1);
+}
+
+bool is_enabled(const Cursor& service, const Translation& t) {
+  const std::string active = "," + t.variable("COMPOSE_PROFILES").value_or("") + ",";
+  const std::vector<Cursor> profiles = items_of(service, "profiles");
+  return profiles.empty() || active == ",*," || std::ranges::any_of(profiles, [&](const Cursor& p) {
+           return active.find("," + text_of(p) + ",") != active.npos;
+         });
+}
+
+void translate_image(const Cursor& service, Translation& t, ServiceDraft& draft) {
+  const bool is_built = find(service, "build").has_value();
+  const std::string project = t.variable("COMPOSE_PROJECT_NAME").value_or("");
+  std::string image = text_of(service, "image");
+  if (image.empty() && !is_built) service.error("expected `image` or `build`");
+  if (image.empty()) {
+    image = project + "-" + service.node().key;
+    for (char& c : image) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  }
+  detail::ImageForm::check(draft.at("image"), draft.container.image = image);
+  const std::string policy = text_of(service, "pull_policy", "missing");
+  if (is_built || policy == "never") draft.container.may_pull = false;
+  else if (policy != "missing" && policy != "if_not_present")
+    note_no_effect(service.nearest("pull_policy"), t);
+  if (is_built)
+    t.project.notes.insert(
+        "Seedbed builds no image. Run `docker compose build` after each change.");
+}
+
+void translate_restart(const Cursor& service, Translation& t, ServiceDraft& draft) {
+  std::string policy = text_of(service, "restart", "no");
+  if (policy == "false") policy = "no";
+  if (policy != "no" && policy != "always" && policy != "on-failure" &&
+      policy != "unless-stopped") {
+    service.nearest("restart").error(
+        "expected no, always, unless-stopped, or on-failure without a limit");
+  }
+  const std::optional<Cursor> deploy = find(service, "deploy");
+  if (deploy) {
+    allow_only(*deploy, {"replicas", "restart_policy", "mode", "endpoint_mode", "labels",
+                         "placement", "resources", "rollback_config", "update_config"});
+    for (const Cursor& entry : entries_of(*deploy)) {
+      const std::string& key = entry.node().key;
+      if (key != "replicas" && key != "restart_policy") note_no_effect(entry, t, "deploy.");
+    }
+  }
+  if (const auto at = deploy ? find(*deploy, "restart_policy") : std::nullopt) {
+    allow_only(*at, {"condition", "delay", "window"});
+    const std::string condition = text_of(*at, "condition", "any");
+    policy = condition == "any" ? "always" : condition == "none" ? "no" : "on-failure";
+    if (policy == "on-failure" && condition != policy) {
+      at->nearest("condition").error("expected none, on-failure or any");
+    }
+    if (const auto delay = find(*at, "delay")) note_no_effect(*delay, t, "deploy.restart_policy.");
+  }
+  draft.given("restart", service.nearest("restart"));
+  for (const auto& known : detail::kRestartPolicies) {
+    if (known.name == policy) draft.service.restart = known.value;
+  }
+}
+
+void translate_dependencies(const Cursor& service, const Translation& t, ServiceDraft& draft) {
+  std::vector<detail::Dependency>& dependencies = draft.service.depends_on;
+  draft.given("depends_on", service.nearest(find(service, "depends_on") ? "depends_on" : "links"));
+  const auto add = [&](const Cursor& at, const std::string& name) {
+    detail::Dependency dependency = {t.group_name(name)};
+    if (const auto given = find(at, "condition"))
+      detail::kConditionForm.read(*given, dependency.condition);
+    std::erase_if(dependencies,
+                  [&](const auto& other) { return other.service == dependency.service; });
+    if (t.running.contains(name)) dependencies.push_back(std::move(dependency));
+    else if (flag_of(at, "required", true))
+      at.error(in_quotes(name) + " is not a service that runs");
+  };
+  for (const Cursor& at : items_of(service, "links")) {
+    const std::string link = text_of(at);
+    add(at, link.substr(0, link.find(':')));
+  }
+  if (const auto all = find(service, "depends_on"); all && all->node().is_map()) {
+    for (const Cursor& at : entries_of(*all)) {
+      allow_only(at, {"condition", "required", "restart"});
+      add(at, at.node().key);
+    }
+  } else {
+    for (const Cursor& at : items_of(service, "depends_on")) add(at, text_of(at));
+  }
+}
+
+/// `linked` holds the names that the links of other services give to this one.
+void translate_names(const Cursor& service, std::set<std::string> linked, Translation& t,
+                     ServiceDraft& draft) {
+  std::set<std::string> aliases = std::move(linked);
+  aliases.insert({service.node().key, text_of(service, "container_name")});
+  const std::optional<Cursor> networks = find(service, "networks");
+  if (networks)
+    t.project.notes.insert("All services can reach each other, whatever their `networks`.");
+  if (networks && networks->node().is_map()) {
+    for (const Cursor& network : entries_of(*networks)) {
+      allow_only(network, {"aliases", "priority", "gw_priority"});
+      for (const Cursor& alias : items_of(network, "aliases")) aliases.insert(text_of(alias));
+    }
+  }
+  aliases.erase("");
+  aliases.erase(draft.service.name);
+  for (const std::string& alias : aliases) {
+    const std::string wrong = detail::kHostNameForm.complaint(alias);
+    if (!wrong.empty()) service.key_error(wrong);
+  }
+  draft.service.aliases.assign(aliases.begin(), aliases.end());
+  if (!text_of(service, "hostname").empty()) {
+    detail::kHostNameForm.read(service.nearest("hostname"), draft.service.own_host_name);
+  }
+}
+
+/// Of a range, only the first port is listed.
+void list_ports(const Cursor& service, Translation& t) {
+  for (const char* key : {"ports", "expose"}) {
+    for (const Cursor& at : items_of(service, key)) {
+      std::string text = at.node().is_map()
+                             ? text_of(at, "target") + "/" + text_of(at, "protocol", "tcp")
+                             : text_of(at);
+      text.erase(0, text.rfind(':') + 1);
+      const std::optional<int> port = number_in(text.substr(0, text.find_first_of("-/")));
+      if (!port) at.error("expected a port, such as 80 or 8080:80");
+      else if (!text.ends_with("/udp"))
+        t.project.ports.emplace(t.group_name(service.node().key), *port);
+    }
+  }
+  if (find(service, "ports")) {
+    t.project.notes.insert(
+        "No port is published. Tests call a service by its name, on the container's own port.");
+  }
+}
+
+}  // namespace
+
+void translate_compose(const Cursor& root, Translation& t) {
+  const std::optional<Cursor> all = find(root, "services");
+  constexpr std::string_view kSections[] = {"version", "name",    "services", "networks",
+                                            "volumes", "secrets", "configs"};
+  for (const Cursor& entry : entries_of(root)) {
+    const std::string& key = entry.node().key;
+    if (key.starts_with("x-") || std::ranges::count(kSections, key) > 0 || refuse_known(entry))
+      continue;
+    if (all)
+      entry.key_error("unknown key" +
+                      suggestion(key, {std::begin(kSections), std::end(kSections)}));
+  }
+  if (!all && root.errors().none()) root.missing("services", "map from names to services");
+  std::vector<Cursor> services;
+  std::map<std::string, std::set<std::string>> linked;
+  for (const Cursor& service : all ? entries_of(*all) : std::vector<Cursor>{}) {
+    const std::string& name = service.node().key;
+    if (!is_enabled(service, t) || replicas_of(service) == 0) {
+      t.warn(service.node().key_place,
+             fmt::format("{} does not run, because of its profiles or replicas.", name));
+      continue;
+    }
+    services.push_back(service);
+    t.running.insert(name);
+    for (const Cursor& at : items_of(service, "links")) {
+      const std::string link = text_of(at);
+      linked[link.substr(0, link.find(':'))].insert(link.substr(link.find(':') + 1));
+    }
+  }
+  for (const Cursor& service : services) {
+    const int replicas = service.errors().clean(service.path()) ? replicas_of(service) : 1;
+    ServiceDraft& draft = t.add_service(service);
+    draft.service.count = static_cast<std::uint32_t>(replicas);
+    check_keys(service, t);
+    translate_image(service, t, draft);
+    translate_process(service, t, draft);
+    translate_storage(root, service, t, draft);
+    translate_names(service, linked[service.node().key], t, draft);
+    translate_dependencies(service, t, draft);
+    translate_restart(service, t, draft);
+    list_ports(service, t);
+  }
+}
+
+}  // namespace seedbed::compose

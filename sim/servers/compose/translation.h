@@ -1,0 +1,67 @@
+// What the parts of the translation share: the project so far, and ways to read values.
+#pragma once
+
+#include <filesystem>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/forms/cursor.h"
+#include "sim/servers/compose/project.h"
+#include "sim/servers/compose/variables.h"
+
+namespace seedbed::compose {
+
+struct Translation {
+  const Protocol& protocol;
+  std::string file;  // As it was named.
+  Project project = {};
+  std::filesystem::path folder;  // Of the file.
+  Variables dot_env;
+  std::vector<std::string> unset;  // The variables without a value that have no warning yet.
+  std::set<std::string> running;   // The services that no profile or scale leaves out.
+  std::map<std::string, std::string> owners;  // The service that uses each named volume.
+
+  /// The shell's variables precede those of `.env`.
+  std::optional<std::string> variable(const std::string& name) const;
+  /// Resolves a path that is relative to the file, or that begins with a tilde.
+  std::string host_path(const std::string& path) const;
+  /// Returns false if the file does not exist. Other errors are reported in the file itself.
+  bool add_env_file(const std::string& path, bool is_raw, Variables& variables, Errors& errors);
+  /// Returns a valid name for a service's group.
+  std::string group_name(const std::string& service) const;
+  /// Adds the service that this entry of the file defines.
+  detail::ServiceDraft& add_service(const Cursor& entry);
+  /// Adds a note, and a warning at its first place.
+  void warn(Place place, const std::string& message, const std::string& other_file = "");
+  void warn_of_unset(Place place, const std::string& other_file = "");
+};
+
+// --- The parts
+
+void translate_compose(const Cursor& root, Translation& t);
+void translate_procfile(std::string_view text, Translation& t);
+/// Translates the command, the environment and the health check.
+void translate_process(const Cursor& service, Translation& t, detail::ServiceDraft& draft);
+/// Translates volumes, tmpfs, secrets and configs.
+void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
+                       detail::ServiceDraft& draft);
+
+// --- Reading. Each function reports a value of the wrong kind, and then returns a default.
+
+/// A key whose value is null counts as missing.
+std::optional<Cursor> find(const Cursor& map, std::string_view key);
+std::string text_of(const Cursor& at);
+std::string text_of(const Cursor& map, std::string_view key, std::string_view otherwise = "");
+bool flag_of(const Cursor& map, std::string_view key, bool otherwise = false);
+/// Returns the items of a list, or a single string as one item.
+std::vector<Cursor> items_of(const Cursor& map, std::string_view key);
+std::vector<Cursor> entries_of(const Cursor& map);
+/// Refuses all other keys of the map, except for extensions.
+void allow_only(const Cursor& map, std::initializer_list<std::string_view> keys);
+/// Reads a duration such as 1m30s, and rounds it up to milliseconds.
+Duration duration_of(const Cursor& at);
+
+}  // namespace seedbed::compose

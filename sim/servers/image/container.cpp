@@ -1,0 +1,126 @@
+#include "sim/servers/image/container.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <fstream>
+#include <sstream>
+
+#include "sim/external/base/rooted_path.h"
+#include "sim/protocol/protocol.h"
+#include "sim/servers/image/image.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+using Fields = std::vector<std::string>;
+
+std::optional<std::uint32_t> id_in(const std::string& text) {
+  std::uint32_t id = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), id);
+  return error == std::errc() && *end == '\0' ? std::optional(id) : std::nullopt;
+}
+
+/// Returns the line of the image's /etc/passwd or /etc/group for a name or a number. A number needs
+/// no line. The id is the third field.
+Fields account_entry(const std::string& root, const std::string& file, const std::string& name) {
+  constexpr std::size_t kFields = 7;
+  std::ifstream lines(external::find_rooted(root, file).value_or(""));
+  for (std::string line; std::getline(lines, line);) {
+    Fields fields(kFields);
+    std::istringstream parts(line);
+    for (std::string& field : fields) std::getline(parts, field, ':');
+    if (fields[id_in(name) ? 2 : 0] == name && id_in(fields[2])) return fields;
+  }
+  if (name == "root") return account_entry(root, file, "0");
+  if (!id_in(name)) throw external::ImageError(fmt::format("{} has no entry for {}", file, name));
+  return {"", "", name, "0", "", "/", ""};
+}
+
+/// The user is written as USER or USER:GROUP. Returns its home folder.
+std::string choose_account(const std::string& user, external::RootOptions& root) {
+  const std::size_t colon = user.find(':');
+  const Fields entry =
+      account_entry(root.image, "/etc/passwd", user.empty() ? "0" : user.substr(0, colon));
+  const std::string group =
+      colon == user.npos ? entry[3]
+                         : account_entry(root.image, "/etc/group", user.substr(colon + 1))[2];
+  root.account = {id_in(entry[2]).value_or(0), id_in(group).value_or(0), entry[2] == "0"};
+  return entry[5];
+}
+
+CommandLine health_check_of(Fields test) {
+  if (test.size() < 2) return {};
+  if (test[0] == "CMD-SHELL") return keep_command({"/bin/sh", "-c", test[1]});
+  return keep_command({test.begin() + 1, test.end()});
+}
+
+void complete_from_image(detail::ServiceSpec& service, detail::Container& container) {
+  external::Image image = {"/", {}};
+  image.config.workdir = "/data";
+  if (container.image != detail::Container::kHost) {
+    image = external::open_image(container.image, container.may_pull);
+  }
+  const external::ImageConfig& config = image.config;
+  container.root.image = image.root;
+  Fields words = container.entrypoint.value_or(config.entrypoint);
+  const Fields command =
+      container.command.value_or(container.entrypoint ? Fields{} : config.command);
+  words.insert(words.end(), command.begin(), command.end());
+  if (words.empty()) throw external::ImageError("neither it nor its image has a command");
+  service.command = keep_command(std::move(words));
+  if (!service.workdir)
+    service.workdir = keep_command({config.workdir.empty() ? "/" : config.workdir});
+  if (!container.has_own_health_check)
+    service.health_check.test = health_check_of(config.health_check);
+  if (!container.has_own_stop_signal && !config.stop_signal.empty()) {
+    const detail::StopSignal* const signal = detail::find_stop_signal(config.stop_signal);
+    if (signal == nullptr) {
+      throw external::ImageError(
+          fmt::format("its image stops with {}, which is not supported; set `stop_signal`",
+                      config.stop_signal));
+    }
+    service.stop_signal = signal->number;
+  }
+  if (!container.root.is_foreign()) return;
+  const std::string& user = container.user.empty() ? config.user : container.user;
+  container.image_environment = {
+      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+      "HOME=" + choose_account(user, container.root)};
+  std::ranges::copy(config.environment, std::back_inserter(container.image_environment));
+}
+
+void require_health_checks(const detail::Application& application) {
+  for (const detail::ServiceSpec& service : application.services) {
+    for (const auto& [name, condition] : service.depends_on) {
+      if (condition != detail::Dependency::Condition::kHealthy) continue;
+      if (application.find(name)->health_check.test) continue;
+      throw CannotRun(fmt::format(
+          "the service {} waits until {} is healthy, but neither that service nor its image has a "
+          "health check",
+          service.name, name));
+    }
+  }
+}
+
+}  // namespace
+
+std::shared_ptr<const detail::Application> with_images(
+    std::shared_ptr<const detail::Application> application) {
+  const auto has_image = [](const detail::ServiceSpec& s) { return s.container.has_value(); };
+  if (std::ranges::none_of(application->services, has_image)) return application;
+  auto completed = std::make_shared<detail::Application>(*application);
+  for (detail::ServiceSpec& service : completed->services) {
+    try {
+      if (service.container) complete_from_image(service, *service.container);
+    } catch (const external::ImageError& error) {
+      throw CannotRun(fmt::format("the service {}: {}", service.name, error.what()));
+    }
+  }
+  require_health_checks(*completed);
+  return completed;
+}
+
+}  // namespace seedbed::servers

@@ -1,0 +1,21 @@
+// A container image, unpacked in the user's cache folder. All processes share that folder, and each
+// version of an image is unpacked once.
+#pragma once
+
+#include <string>
+
+#include "sim/servers/image/archive.h"
+#include "sim/servers/image/manifest.h"
+
+namespace seedbed::external {
+
+struct Image {
+  std::string root;  // The real folder of its files.
+  ImageConfig config;
+};
+
+/// `name` is the absolute path of an OCI layout or an archive, or a name such as redis:7. This may
+/// start processes, so call it before any program is traced. Throws ImageError.
+const Image& open_image(const std::string& name, bool may_pull);
+
+}  // namespace seedbed::external

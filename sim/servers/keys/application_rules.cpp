@@ -1,0 +1,137 @@
+#include "sim/servers/keys/application_rules.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/protocol/declared_actions.h"
+#include "sim/scenario/forms/reader.h"
+#include "sim/servers/faults/server_faults.h"
+#include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+void resolve_called_servers(const Cursor& root, Draft& draft) {
+  WorkloadConfig& config = *draft.scenario.workload;
+  const Cursor at = root.nearest("workload").nearest("servers");
+  if (config.server_names.empty()) return;
+  const Who who = who_of(draft);
+  Selector selector;
+  SelectorForm{&who}.read(at, selector);
+  if (!root.errors().clean(at.path()) || !who.certain) return;
+  if (selector.kind != Selector::Kind::kNodes || selector.nodes.back().value > who.nodes) {
+    return at.error("expected the names of services, groups or initial servers");
+  }
+  config.servers = selector.nodes;
+}
+
+/// The commands keep their records on their machine, which must therefore stay up.
+void check_faults_of_commands(const Cursor& root, const Scenario& s) {
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    for (const Fault& fault : s.chaos[i].one_of) {
+      const bool hits_them = std::ranges::count(fault.who.nodes, NodeId{s.servers() + 1}) > 0;
+      if (!hits_them || fault.info->cuts) continue;
+      root.nearest("chaos").item(i).error("only network faults can affect the test commands");
+    }
+  }
+}
+
+void check_server_faults(const Cursor& root, const Scenario& s) {
+  if (!root.errors().none()) return;
+  const std::vector<std::string> names = action_names(s.protocol->parameters, s.parameters);
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    const Cursor at = root.nearest("chaos").item(i);
+    for (const Fault& fault : s.chaos[i].one_of) {
+      const std::string& name = fault.*kSubjectOfFault;
+      if (fault.info == &kRunAction && std::ranges::count(names, name) == 0) {
+        const std::vector<std::string_view> known(names.begin(), names.end());
+        at.nearest("action").error(fmt::format("`with.actions` does not declare {}{}",
+                                               in_quotes(name), suggestion(name, known)));
+      }
+      if ((fault.info == &kCorruptFile || fault.info == &kTruncateFile) && !name.starts_with('/')) {
+        at.nearest("file").error("expected an absolute path, such as /data/wal/*.log");
+      }
+    }
+  }
+}
+
+/// Returns a role that the fault selects but that no server can have, or "".
+std::string unknown_role(const Fault& fault, const Scenario& s) {
+  std::vector<const Selector*> selectors = {&fault.who, &fault.link.from, &fault.link.to,
+                                            &fault.on.who};
+  if (auto& link = fault.on.link) selectors.insert(selectors.end(), {&link->from, &link->to});
+  for (const Selector* selector : selectors) {
+    const std::string& role = selector->role;
+    const NetworkServers& servers = *s.protocol->network_servers;
+    if (!role.empty() && !servers.knows_role(s.parameters, role)) return role;
+  }
+  return "";
+}
+
+void choose_for_servers(const Cursor& root, Scenario& s) {
+  if (!root.errors().none()) return;
+  const Duration warmup = s.protocol->network_servers->warmup(s.parameters);
+  if (s.first_node != 1) {
+    root.nearest("first_node").error("expected n1, because server nN has the address 127.0.1.N");
+  }
+  if (warmup >= s.duration) {
+    root.nearest("duration")
+        .error(fmt::format("expected more than the warm-up of {}, which is part of it, got {}",
+                           to_text(warmup), to_text(s.duration)));
+  }
+  if (s.workload) {
+    // Real servers respond in no simulated time, so clients that never pause are very expensive.
+    const YamlNode& keys = root.nearest("workload").node();
+    if (keys.find("think") == nullptr && keys.find("rate") == nullptr) s.workload->think = 100_ms;
+    const auto is_early = [&](const ListedOperation& op) { return op.at < Time{} + warmup; };
+    if (std::ranges::any_of(s.workload->listed, is_early)) {
+      root.nearest("workload")
+          .error(fmt::format("an operation starts during the warm-up of {}", to_text(warmup)));
+    }
+  }
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    const Cursor at = root.nearest("chaos").item(i);
+    if (!s.chaos[i].at && at.node().find("from") == nullptr) s.chaos[i].from = Time{} + warmup;
+    for (const Fault& fault : s.chaos[i].one_of) {
+      if (fault.info == &faults::kBetray) {
+        at.error("real servers cannot be made Byzantine; to silence one, use `one_way`");
+      } else if (fault.info == &faults::kLoseTail) {
+        at.error("real servers have files, not log entries; use `sync_lies` or `bit_rot`");
+      }
+      if (const std::string role = unknown_role(fault, s); !role.empty()) {
+        at.error(
+            fmt::format("no server can be recognised as {0}; name a line of its log in "
+                        "`with: {{ roles: {{ {0}: TEXT }} }}`",
+                        role));
+      }
+    }
+  }
+}
+
+}  // namespace
+
+void settle_application(const Cursor& root, Draft& draft) {
+  Scenario& s = draft.scenario;
+  choose_for_servers(root, s);
+  check_server_faults(root, s);
+  if (s.application && s.spares > 0)
+    root.nearest("spares").key_error("cannot be combined with services");
+  for (const ChaosEntry& entry : s.chaos) {
+    s.watches_points |= std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
+  }
+  if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
+  if (!runs_commands(s.workload) || !root.errors().none()) return;
+  check_faults_of_commands(root, s);
+  s.promise.recovers = false;  // The final commands judge that.
+  // Each invocation starts a process, which costs far more than an adapter's request.
+  const YamlNode& keys = root.nearest("workload").node();
+  if (keys.find("think") == nullptr) s.workload->think = 1_s;
+  if (keys.find("timeout") == nullptr) s.workload->timeout = 120_s;
+  if (root.node().find("settle") == nullptr) s.settle = 5_s;  // Final commands extend it.
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,70 @@
+// The process beside each client that runs the scenario's adapter program. It passes the client's
+// requests to the program one at a time, as lines of Maelstrom's JSON, and translates the
+// responses.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/interfaces/adapter.h"
+#include "sim/programs/translate.h"
+#include "sim/servers/node/host.h"
+
+namespace seedbed::servers {
+
+/// The program may get its next request.
+struct NextRequest {};
+/// The program has not responded to its request in time.
+struct AdapterStuck {};
+
+class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
+                                         Adapted<broadcast::Request>, Adapted<tx::Request>,
+                                         Adapted<values::Request>>,
+                      public Host {
+ public:
+  void deploy(const Deployment& deployment);
+
+  void start(Context& ctx, const Recovered&) { launch_adapter(ctx); }
+  using Host::on;
+  void on(Context& ctx, const Adapted<kv::Request>& m);
+  void on(Context& ctx, const Adapted<broadcast::Request>& m);
+  void on(Context& ctx, const Adapted<tx::Request>& m);
+  void on(Context& ctx, const Adapted<values::Request>& m);
+  void on(Context& ctx, const NextRequest&);
+  void on(Context& ctx, const AdapterStuck&);
+
+ private:
+  struct Request {
+    std::uint64_t sequence = 0;
+    std::int64_t msg_id = 0;
+    std::string line;
+    Duration timeout;
+    Time expires;  // The client gives up at this time.
+    bool is_final = false;
+    NodeId server;
+    bool was_sent = false;
+  };
+
+  void launch_adapter(Context& ctx) {
+    launch(ctx, launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next()));
+  }
+  template <class M>
+  void enqueue(Context& ctx, const Adapted<M>& m, const std::string& body);
+  void on_output(Context& ctx, const std::string& line) override;
+  void on_violation(Context& ctx, const history::Value& body);
+  void on_response(Context& ctx, const history::Value& body);
+  void on_exit(Context& ctx, int status) override;
+  static void record_request(Context& ctx, const Request& request);
+  static void record_service(Context& ctx, const Request& request);
+
+  std::string_view service_;
+  std::deque<Request> waiting_;
+  std::optional<Request> current_;  // The request that the program is working on.
+  TimerId stuck_;
+  bool was_asked_ = false;
+};
+
+}  // namespace seedbed::servers

@@ -1,0 +1,113 @@
+#include "sim/servers/node/cluster.h"
+
+#include <fmt/format.h>
+
+#include "sim/external/net/address.h"
+#include "sim/interfaces/adapter.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+constexpr std::uint32_t kServerSubnet = 0x100;
+constexpr std::uint32_t kClientSubnet = 0x200;
+
+std::uint32_t network_of(const Cluster& cluster) {
+  return (cluster.has_private_addresses ? 10U : 127U) << 24;
+}
+
+std::string aliases_of(const detail::ServiceSpec& service) {
+  std::string text = service.own_host_name.empty() ? "" : " " + service.own_host_name;
+  for (const std::string& alias : service.aliases) text += " " + alias;
+  return text;
+}
+
+void inherit(const Parameters& parameters, detail::ServiceSpec& service) {
+  if (service.container) return;  // Its image has the defaults.
+  if (!service.workdir) service.workdir = parameters.workdir;
+  if (!service.disk) service.disk = parameters.disk;
+  if (service.command) return;  // The keys below belong to `with.command`.
+  service.command = parameters.command;
+  if (!service.install) service.install = parameters.install;
+  if (service.health_check.test) return;
+  service.health_check.test = parameters.ready;
+  service.health_check.timeout = 3'600_s;
+}
+
+}  // namespace
+
+detail::Application application_of(const Parameters& parameters, const Deployment& deployment) {
+  detail::Application application = {
+      .services = {{.first = {1},
+                    .count = deployment.servers,
+                    .health_check = {.first_pause = 500_ms, .follows_every_start = false},
+                    .may_daemonize = true}},
+      .has_host_names = false,
+      .is_awaited = false};
+  if (deployment.application) application = *deployment.application;
+  for (detail::ServiceSpec& service : application.services) inherit(parameters, service);
+  application.services.push_back({.first = {deployment.servers + 1},
+                                  .count = deployment.clients,
+                                  .command = parameters.client,
+                                  .workdir = parameters.workdir,
+                                  .may_daemonize = true});
+  return application;
+}
+
+std::string Cluster::name_of(NodeId node) const {
+  if (!service_of(node).name.empty()) return service_of(node).host_name(node);
+  return node.value <= servers ? fmt::format("n{}", node.value)
+                               : fmt::format("c{}", node.value - servers);
+}
+
+std::uint32_t Cluster::ip_of(NodeId node) const {
+  return network_of(*this) + (node.value <= servers ? kServerSubnet + node.value
+                                                    : kClientSubnet + node.value - servers);
+}
+
+std::optional<Address> Cluster::find(std::uint32_t ip) const {
+  ip -= network_of(*this);
+  if (ip > kServerSubnet && ip <= kServerSubnet + servers) {
+    return Address{NodeId{ip - kServerSubnet}, ServiceId{}};
+  }
+  if (ip > kClientSubnet && ip <= kClientSubnet + clients) {
+    return Address{NodeId{servers + ip - kClientSubnet},
+                   runs_commands ? ServiceId{} : kAdapterService};
+  }
+  return std::nullopt;
+}
+
+std::string Cluster::hosts() const {
+  std::string text = "127.0.0.1 localhost\n";
+  for (NodeId n{1}; n.value <= servers + clients; ++n.value) {
+    text += fmt::format("{} {}", external::ip_text(ip_of(n)), name_of(n));
+    const detail::ServiceSpec& service = service_of(n);
+    if (!service.name.empty() && service.count == 1) {
+      text += fmt::format(" {}-1{}", service.name, aliases_of(service));
+    }
+    text += service.name.empty() ? "\n" : fmt::format(" n{}\n", n.value);
+  }
+  return text;
+}
+
+std::vector<std::string> Cluster::service_hosts() const {
+  std::vector<std::string> lines;
+  for (NodeId n{1}; n.value <= nodes; ++n.value) {
+    const detail::ServiceSpec& service = service_of(n);
+    if (service.name.empty() || service.count == 1) continue;
+    lines.push_back(
+        fmt::format("{} {}{}\n", external::ip_text(ip_of(n)), service.name, aliases_of(service)));
+  }
+  return lines;
+}
+
+std::string Cluster::node_names(NodeId node) const {
+  const detail::ServiceSpec& own = service_of(node);
+  std::string text;
+  for (NodeId n{1}; n.value <= nodes; ++n.value) {
+    if (own.name.empty() || own.contains(n)) text += (text.empty() ? "" : " ") + name_of(n);
+  }
+  return text;
+}
+
+}  // namespace seedbed::servers

@@ -1,0 +1,88 @@
+// The client of the workload `commands`. All test commands run on its machine, so they share files
+// as the processes of one container do. The run tells it when each phase begins. To set up, it runs
+// one `first_` command. Under faults, it starts drivers and `anytime_` commands until their time is
+// over, and lets them end. In the audit, it runs the final commands.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "sim/servers/node/host.h"
+#include "sim/servers/node/job_output.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::servers {
+
+/// A command may be due to start or to be killed.
+struct NextCommand {};
+
+class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase>,
+                            public Host {
+ public:
+  void deploy(const Deployment& deployment);
+
+  void start(Context& ctx, const Recovered&);
+  using Host::on;
+  void on(Context& ctx, const NextCommand&);
+  void on(Context& ctx, const detail::BeginPhase& m);
+
+ private:
+  using Command = detail::TestCommand;
+  using Kind = Command::Kind;
+  using Phase = detail::Phase;
+
+  /// A closed loop that starts one of its commands after each pause.
+  struct Loop {
+    std::vector<const Command*> commands;
+    Time due;  // It is `never` while a command of this loop is queued or runs.
+    std::uint64_t count = 0;
+  };
+  struct Invocation {
+    const Command* command = nullptr;
+    std::optional<std::size_t> loop = {};
+    Time planned_at = Time::never();  // If it is set, it stands for the start in random draws.
+    OperationId operation = 0;
+    Time deadline = {};
+    bool is_killed = false;
+    JobOutput output = {};
+  };
+
+  std::vector<const Command*> commands_of(Kind kind) const;
+  void advance(Context& ctx);
+  void begin_driving(Context& ctx);
+  void enqueue_due_commands(Context& ctx);
+  bool may_start(const Command& command) const;
+  void begin_draining(Context& ctx);
+  void begin_checking(Context& ctx);
+  void invoke(Context& ctx, Invocation invocation);
+  void cancel(Context& ctx, int job);
+  Time next_step_at() const;
+  Duration pause(Context& ctx, std::size_t loop) const;
+
+  void on_job(Context& ctx, const external::JobReport& report) override;
+  void on_end(Context& ctx, const Invocation& invocation, int status);
+  bool has_exited(Context&) const override { return false; }
+  void on_exit(Context&, int) override {}
+
+  std::shared_ptr<const WorkloadConfig> config_;
+  Time stops_at_;
+  const detail::TestTemplate* template_ = nullptr;  // It lies in `config_`.
+  Launch launch_;
+
+  Phase phase_ = Phase::kBoot;
+  std::vector<Loop> loops_;
+  std::deque<Invocation> planned_;           // Those of the scenario's list, by time.
+  std::deque<Invocation> queued_;            // They are due, and start in this order.
+  std::map<int, Invocation> running_;        // By the number of their job.
+  std::map<Time, std::uint64_t> starts_at_;  // How many commands have started at each time.
+  int last_job_ = 0;
+  std::uint64_t drawn_ = 0;  // The starts so far, for `workload.operations`.
+  bool has_killed_ = false;
+  TimerId timer_;
+};
+
+}  // namespace seedbed::servers

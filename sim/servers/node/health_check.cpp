@@ -1,0 +1,78 @@
+// Runs a server's health check after a start, until the check passes.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "sim/servers/node/server.h"
+
+namespace seedbed::servers {
+
+void Server::begin_health_checks(Context& ctx, const Launch& how) {
+  const detail::HealthCheck& check = service_.health_check;
+  const bool is_warming_up = ctx.self().value <= cluster_.nodes && !server_journal(ctx).ready_at &&
+                             ctx.true_now() < Time{} + parameters_.warmup;
+  const bool follows_stop = std::exchange(was_stopped_, false);
+  is_checked_ = check.test && (check.follows_every_start || is_warming_up || follows_stop);
+  if (!is_checked_) return;
+  const Duration pause = std::min(check.first_pause, check.interval);
+  health_check_ = PendingHealthCheck{job_of(how, check.test.words()), pause};
+  if (service_.container) {  // Its words name files of the image, and not of the project.
+    std::vector<std::string>& words = health_check_->job.command;
+    std::ranges::copy_backward(check.test.words(), words.end());
+  }
+  server_journal(ctx).of(ctx.self()).pending_health_check = "No run of the health check has ended.";
+  ctx.cancel(health_timer_);
+  health_timer_ = ctx.after(pause, HealthCheckDue{});
+}
+
+void Server::on(Context& ctx, const HealthCheckDue&) {
+  if (!health_check_) return;
+  PendingHealthCheck& check = *health_check_;
+  check.has_timed_out = std::exchange(check.is_running, true);
+  if (check.has_timed_out) return kill_job(ctx, check.job.number);
+  check.output = {};
+  check.job.number = ++last_job_;
+  check.job.seed = ctx.rng().next();
+  health_timer_ = ctx.after(service_.health_check.timeout, HealthCheckDue{});
+  start_job(ctx, external::JobOptions(check.job));  // The turn may end the pending check.
+}
+
+void Server::on_job(Context& ctx, const external::JobReport& report) {
+  if (actions_.contains(report.number)) return on_action(ctx, report);
+  if (!health_check_ || report.number != health_check_->job.number) return;
+  PendingHealthCheck& check = *health_check_;
+  check.output.add(report);
+  if (!report.status) return;
+  ctx.cancel(health_timer_);
+  if (report.status == 0) {
+    remark(ctx, "the health check has passed");
+    health_check_.reset();
+    return on_ready(ctx);
+  }
+  const std::string how = check.has_timed_out ? "timed out" : programs::exit_text(*report.status);
+  const std::vector<std::string> output = check.output.excerpt();
+  std::string failure = fmt::format("The health check last {}, and printed{}", how,
+                                    output.empty() ? " nothing." : ":");
+  for (const std::string& line : output) failure += "\n    " + line;
+  std::string& latest = server_journal(ctx).of(ctx.self()).pending_health_check;
+  if (std::exchange(latest, failure) != failure) {
+    remark(ctx, "the health check " + how);
+    for (const std::string& line : output) remark(ctx, "health check: " + line);
+  }
+  check.is_running = false;
+  check.pause = std::min(check.pause * 2, service_.health_check.interval);
+  health_timer_ = ctx.after(check.pause, HealthCheckDue{});
+}
+
+void Server::on_ready(Context& ctx) {
+  ServerJournal& journal = server_journal(ctx);
+  ServerRecord& record = journal.of(ctx.self());
+  record.is_ready = record.has_been_ready = true;
+  record.pending_health_check.clear();
+  const auto first_servers = std::span(journal.servers).first(cluster_.nodes);
+  if (std::ranges::all_of(first_servers, &ServerRecord::is_ready)) skip_warmup(ctx);
+}
+
+}  // namespace seedbed::servers

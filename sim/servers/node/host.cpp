@@ -1,0 +1,122 @@
+#include "sim/servers/node/host.h"
+
+#include <fmt/format.h>
+
+#include "sim/workload/workload.h"
+
+namespace seedbed::servers {
+
+void Host::deploy(const Deployment& deployment) {
+  cluster_ = {deployment.nodes, deployment.servers, deployment.clients,
+              parameters_.addresses == Addresses::kPrivate};
+  cluster_.runs_commands = deployment.workload && deployment.workload->kind->runs_commands;
+  cluster_.watches_logs =
+      deployment.watches_logs || deployment.application || cluster_.runs_commands;
+  cluster_.watches_points = deployment.watches_points;
+  cluster_.application =
+      std::make_shared<const detail::Application>(application_of(parameters_, deployment));
+  if (deployment.workload == nullptr || deployment.workload->kind != &kBankWorkload) return;
+  cluster_.accounts = deployment.workload->keys;
+  cluster_.bank = deployment.workload->bank;
+}
+
+// --- The program
+
+void Host::launch(Context& ctx, const Launch& how) {
+  if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
+  programs::Host::launch(ctx, how.machine, how.program);
+}
+
+void Host::remark(Context& ctx, std::string_view text) {
+  ctx.after({}, programs::Said{"seedbed: " + programs::printable(text, kLongestLogLine)});
+}
+
+void Host::skip_warmup(Context& ctx) const {
+  std::optional<Time>& ready_at = server_journal(ctx).ready_at;
+  if (!ready_at && ctx.true_now() < Time{} + parameters_.warmup) ready_at = ctx.true_now();
+}
+
+SkippedTime Host::skipped_time(Context& ctx) const {
+  const std::optional<Time> ready_at = server_journal(ctx).ready_at;
+  if (!ready_at) return {};
+  return {*ready_at, Time{} + parameters_.warmup - *ready_at};
+}
+
+bool Host::has_instant_syncs(Context& ctx) const {
+  return parameters_.instant_warmup_syncs && ctx.true_now() < Time{} + parameters_.warmup;
+}
+
+Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }
+
+void Host::check_setup(Context& ctx, const external::ProgramFailed& failed, bool) const {
+  if (dynamic_cast<const external::NotTraceable*>(&failed) != nullptr) {
+    throw CannotRun(fmt::format("real servers cannot run here: {} (see `seedbed explain servers`)",
+                                failed.what()));
+  }
+  if (ctx.true_now() != Time{}) return;
+  throw CannotRun(
+      fmt::format("the program {}{}{}", failed.what(), own_gaps(ctx), quoted_log(log_excerpt())));
+}
+
+bool Host::has_exited(Context& ctx) const {
+  ProgramNode node(ctx);
+  if (!cluster_.service_of(ctx.self()).may_daemonize) return node->ended().has_value();
+  return !node->alive() || node->ended().value_or(0) != 0;
+}
+
+// --- The network
+
+void Host::send_traffic(Context& ctx) {
+  constexpr Duration kRefusal = 20_us;  // For a segment that does not get far.
+  using enum Connections::Action;
+  for (ip::Packet& packet : ProgramNode(ctx)->take_packets()) {
+    const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
+    if (segment != nullptr && segment->is_retransmission) ctx.count("retransmissions");
+    else on_packet(ctx, packet);
+    const std::optional<Address> peer = cluster_.find(ip::destination_of(packet).address);
+    Connections::Action action = peer ? kForward : kDiscard;
+    if (segment != nullptr && peer) action = connections_.filter(*segment, peer->node, true);
+    if (segment != nullptr && !peer && segment->kind == ip::Segment::Kind::kOpen) {
+      action = kRespondWithReset;
+    }
+    if (action == kForward) {
+      std::visit([&](auto& content) { ctx.send_unsynced(*peer, std::move(content)); }, packet);
+    } else if (action == kRespondWithReset) {
+      ctx.after(kRefusal, ip::response_to(*segment, ip::Segment::Kind::kReset));
+    }
+  }
+}
+
+void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
+  using enum Connections::Action;
+  const std::optional<Address> peer = cluster_.find(segment.from.address);
+  const auto action = peer ? connections_.filter(segment, peer->node, false) : kForward;
+  if (action == kRespondWithReset) {
+    ctx.send_unsynced(*peer, ip::response_to(segment, ip::Segment::Kind::kReset));
+  }
+  if (action != kForward) return;
+  ProgramNode(ctx)->deliver(segment);
+  process_input(ctx);
+}
+
+void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
+  ProgramNode(ctx)->deliver(datagram);
+  process_input(ctx);
+}
+
+/// A busy server finds several requests waiting, so its threads handle them concurrently.
+void Host::process_input(Context& ctx) {
+  const bool is_serving =
+      ctx.self().value <= cluster_.servers && ctx.true_now() >= Time{} + parameters_.warmup;
+  if (!is_serving || parameters_.processing == Duration{}) return run(ctx);
+  if (ctx.now() < next_input_at_) return;
+  next_input_at_ = ctx.now() + parameters_.processing;
+  ctx.after(parameters_.processing, programs::Wake{});
+}
+
+void Host::on(Context& ctx, const detail::ResetConnections& m) {
+  for (const ip::Segment& reset : connections_.reset(m.peers)) ProgramNode(ctx)->deliver(reset);
+  run(ctx);
+}
+
+}  // namespace seedbed::servers

@@ -1,0 +1,82 @@
+// What servers, adapters and test commands have in common: a program's host that is connected to
+// the network, and that receives the assertions of its programs.
+#pragma once
+
+#include "sim/interfaces/packets.h"
+#include "sim/programs/host.h"
+#include "sim/protocol/protocol.h"
+#include "sim/servers/node/cluster.h"
+#include "sim/servers/node/connections.h"
+#include "sim/servers/node/launch.h"
+#include "sim/servers/node/parameters.h"
+#include "sim/servers/node/sdk_reader.h"
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::servers {
+
+class Host : public programs::Host, public detail::Supervisor {
+ public:
+  void configure(const Parameters& parameters) { parameters_ = parameters; }
+  void deploy(const Deployment& deployment);
+
+  using programs::Host::on;
+  void on(Context& ctx, const Envelope&, const ip::Segment& segment);
+  void on(Context& ctx, const Envelope&, const ip::Datagram& datagram);
+  void on(Context& ctx, const detail::ResetConnections& m);
+  void on(Context&, const detail::DropConnections& m) { connections_.drop(m.peers, m.fault); }
+  void on(Context&, const detail::EndOfDrop& m) { connections_.end_drop(m.fault); }
+
+  bool is_connected_to(NodeId peer) const override { return connections_.has(peer); }
+
+ protected:
+  Host() : programs::Host(kLongestLogLine) {}
+  Host(const Host&) = default;
+  Host& operator=(const Host&) = default;
+  ~Host() = default;
+
+  /// Starts the node's program, after killing the one that is running.
+  void launch(Context& ctx, const Launch& how);
+  /// Adds a line of Seedbed's own to the node's log.
+  static void remark(Context& ctx, std::string_view text);
+  /// Lets the programs skip the rest of the warm-up, if there is any.
+  void skip_warmup(Context& ctx) const;
+
+  void record(Context& ctx, const SdkAssertion& assertion) const;
+
+  void check_setup(Context& ctx, const external::ProgramFailed& failed,
+                   bool is_launch) const override;
+
+  /// Called before the first program starts on an empty disk.
+  virtual void on_new_machine(Context&) {}
+  virtual void on_packet(Context&, const ip::Packet&) {}
+
+  static constexpr std::size_t kLongestLogLine = 4'000;
+
+  Parameters parameters_;
+  Cluster cluster_;
+
+ private:
+  Observations& observations(Context& ctx) const override;
+  SkippedTime skipped_time(Context& ctx) const override;
+  bool has_instant_syncs(Context& ctx) const override;
+  bool has_exited(Context& ctx) const override;
+  void process_input(Context& ctx);
+  void send_traffic(Context& ctx) override;
+  void on_sdk_output(Context& ctx, std::string_view bytes) override;
+  void record(Context& ctx, const SdkSetupComplete&) const;
+  static void record(Context& ctx, const SdkStopFaults& request);
+  static void record(Context& ctx, const SdkEvent& event);
+  void record(Context& ctx, const SdkMalformed& output) const;
+
+  Connections connections_;
+  SdkReader sdk_;
+  Time next_input_at_;  // On the local clock. Packets wait for the turn at this time.
+};
+
+/// The base of a process that is a Host and handles `More` besides.
+template <class Derived, class... More>
+using HostProcess = Process<Derived, ip::Segment, ip::Datagram, programs::Wake, WallClockJumped,
+                            ProgramSynced, SyncFailed, programs::Said, detail::ResetConnections,
+                            detail::DropConnections, detail::EndOfDrop, More...>;
+
+}  // namespace seedbed::servers

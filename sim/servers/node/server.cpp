@@ -1,0 +1,165 @@
+#include "sim/servers/node/server.h"
+
+#include <fmt/format.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <csignal>
+#include <span>
+
+#include "sim/external/installation.h"
+#include "sim/servers/node/launch.h"
+
+namespace seedbed::servers {
+
+/// The scenario reader turns a command with shell syntax into `sh -c SCRIPT sh FILE...`.
+static std::string_view shell_remark(CommandLine command) {
+  const std::vector<std::string>& words = command.words();
+  if (words.size() < 4 || words[1] != "-c" || words[3] != "sh") return "";
+  return "; its command has shell syntax and ran in /bin/sh, which a list of words would avoid";
+}
+
+const RoleInfo* find_role(std::string_view name) {
+  for (const RoleInfo& role : kRoles) {
+    if (!name.empty() && (role.name == name || role.also == name)) return &role;
+  }
+  return nullptr;
+}
+
+void Server::configure(const Parameters& parameters) {
+  constexpr std::string_view kOr = " | ";
+  Host::configure(parameters);
+  for (const auto& [name, alternatives] : parameters.roles.entries()) {
+    for (std::string_view rest = alternatives; !rest.empty();) {
+      const std::string_view text = rest.substr(0, rest.find(kOr));
+      if (!text.empty()) announcements_.emplace_back(text, find_role(name)->name);
+      rest.remove_prefix(std::min(text.size() + kOr.size(), rest.size()));
+    }
+  }
+}
+
+void Server::on_new_machine(Context& ctx) {
+  if (!service_.install) return;
+  const Launch how = installation_of(parameters_, cluster_, ctx.self());
+  const std::string subject = "the command `install` on " + cluster_.name_of(ctx.self());
+  std::shared_ptr<const external::Installation> done;
+  try {
+    done = external::install(ProgramNode(ctx).completed(how.machine), how.program);
+  } catch (const external::ProgramFailed& failed) {
+    if (dynamic_cast<const external::NotTraceable*>(&failed)) check_setup(ctx, failed, true);
+    throw CannotRun(fmt::format("{} {}", subject, failed.what()));
+  }
+  programs::observe(server_journal(ctx).observations, ctx.self(), done->nondeterminism,
+                    done->incidents);
+  for (const std::string& line : done->log) {
+    ctx.after({}, programs::Said{"install: " + programs::printable(line, kLongestLogLine)});
+  }
+  if (done->disk != nullptr) return ProgramNode(ctx)->load_disk(done->disk);
+  programs::LogExcerpt log;
+  for (const std::string& line : done->log) log.add({line});
+  throw CannotRun(fmt::format("{} {}{}{}", subject, programs::exit_text(done->status),
+                              own_gaps(ctx), quoted_log(log.lines())));
+}
+
+Observations Server::observations_in(const World& world) const {
+  return server_journal(world).observations;
+}
+
+void Server::on_log(Context& ctx, std::string_view line) {
+  for (const auto& [text, role] : announcements_) {
+    if (line.find(text) == line.npos) continue;
+    role_ = role;
+    announced_at_ = static_cast<std::uint64_t>(ctx.true_now().count() / (1_ms).count());
+    return;
+  }
+}
+
+ServerExit Server::exit_now(Context& ctx, std::string how) const {
+  const ServerRecord& record = server_journal(ctx).of(ctx.self());
+  return {.at = ctx.true_now(),
+          .started_at = record.started_at,
+          .start = record.starts,
+          .how = std::move(how),
+          .log = log_excerpt()};
+}
+
+void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  for (const auto& [signal, is_child] : incidents.fatal_signals) {
+    const std::string how =
+        signal == 0 ? "ended with a report of its sanitizer" : programs::death_by(signal);
+    record.fatal_signals.push_back(
+        exit_now(ctx, (is_child ? "had a child process that " : "") + how));
+    record.fatal_signals.back().is_abort = signal == SIGABRT;
+  }
+}
+
+void Server::on_packet(Context& ctx, const ip::Packet& packet) {
+  const auto peer = cluster_.find(ip::destination_of(packet).address);
+  if (!peer) return;
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  const bool has_data =
+      std::visit([](const auto& content) { return !content.bytes.empty(); }, packet);
+  const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
+  if (peer->node.value > cluster_.servers) {
+    if (has_data) record.last_response = ctx.true_now();
+  } else if (has_data || (segment != nullptr && segment->kind == ip::Segment::Kind::kOpen)) {
+    record.has_called_peers = true;
+  }
+}
+
+/// A server may exit until a peer is up. So one that has called a peer counts only if all servers
+/// fail to start, and any other one only after the warm-up.
+bool Server::cannot_start(Context& ctx) const {
+  constexpr std::uint64_t kEnoughStarts = 3;
+  const Duration start_time = std::max(parameters_.warmup, 1_s);
+  const auto has_never_started = [&](const ServerRecord& record) {
+    const auto is_early = [&](const ServerExit& e) { return e.at - e.started_at <= start_time; };
+    return record.starts >= kEnoughStarts && record.exits.size() == record.starts &&
+           std::ranges::all_of(record.exits, is_early) && !record.last_response &&
+           record.fatal_signals.empty();
+  };
+  const ServerJournal& journal = server_journal(ctx);
+  const ServerRecord& own = journal.of(ctx.self());
+  if (!has_never_started(own) || own.exits.front().at > Time{} + parameters_.warmup) return false;
+  return std::ranges::all_of(std::span(journal.servers).first(cluster_.nodes), has_never_started) ||
+         (!own.has_called_peers && ctx.true_now() >= Time{} + parameters_.warmup);
+}
+
+void Server::on_exit(Context& ctx, int status) {
+  using detail::RestartPolicy;
+  health_check_.reset();
+  kill(ctx);
+  ServerRecord& record = server_journal(ctx).of(ctx.self());
+  if (stop_) {
+    remark(ctx, "the server " + programs::exit_text(status));
+    // Some handlers end by raising the signal again.
+    record.dies_of_stop_signal |= WIFSIGNALED(status) && WTERMSIG(status) == service_.stop_signal &&
+                                  ctx.true_now() == stop_->signalled_at;
+    return finish_stop(ctx);
+  }
+  if (status == 0 && service_.restart != RestartPolicy::kAlways) {
+    remark(ctx, "the job has completed");
+    has_completed_ = record.has_completed = true;
+    return on_ready(ctx);
+  }
+  ctx.count("server_exits");
+  record.exits.push_back(exit_now(ctx, programs::exit_text(status)));
+  // These are the shell's codes for a program that is missing or not executable.
+  const bool is_missing =
+      WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
+  record.has_given_up = service_.restart == RestartPolicy::kNo;
+  const bool is_booting = ctx.true_now() <= Time{} + parameters_.warmup ||
+                          (cluster_.application->is_awaited && !server_journal(ctx).available_at);
+  if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {
+    const ServerExit& last = record.exits.back();
+    throw CannotRun(fmt::format(
+        "the server on {} cannot start: it {}{}{}{}{}", cluster_.name_of(ctx.self()), last.how,
+        record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
+        shell_remark(service_.command), own_gaps(ctx), quoted_log(last.log)));
+  }
+  if (!record.has_given_up) ctx.after(parameters_.restart, Relaunch{});
+}
+
+}  // namespace seedbed::servers

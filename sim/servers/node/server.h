@@ -1,0 +1,129 @@
+// A node that runs a real server. Like a supervisor, it starts the server again when that exits.
+// supervision.cpp starts and stops the server, health_check.cpp runs its health check, and
+// administration.cpp runs actions and damages files.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/servers/node/host.h"
+#include "sim/servers/node/job_output.h"
+
+namespace seedbed::servers {
+
+inline constexpr RoleInfo kRoles[] = {{"leader", "leaders", "primary", "primaries"},
+                                      {"follower", "followers", "replica", "replicas"},
+                                      {"candidate", "candidates"}};
+
+/// Returns the role of this name or its alias, or null.
+const RoleInfo* find_role(std::string_view name);
+
+/// Marks in a trace that the fault `terminate` has killed the server.
+struct Terminated {};
+
+/// The server must be available by now.
+struct WarmupEnded {};
+/// The next attempt of the health check is due, or the present one has taken too long.
+struct HealthCheckDue {};
+/// A server that is stopping must have exited by now.
+struct GracePeriodEnded {};
+
+class Server final
+    : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
+                         GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
+                         detail::LateEndOfWarmup, programs::Reached, detail::StallThread,
+                         detail::EndOfStall, detail::RunAction, detail::DamageFile>,
+      public Host,
+      public ObservedProgram {
+ public:
+  void configure(const Parameters& parameters);
+  void deploy(const Deployment& deployment);
+
+  void start(Context& ctx, const Recovered&);
+  void leave(Context& ctx) override { kill(ctx); }
+  using Host::on;
+  void on(Context& ctx, const Terminate&);
+  void on(Context&, const Terminated&) {}
+  void on(Context& ctx, const Relaunch&);
+  void on(Context& ctx, const WarmupEnded&);
+  void on(Context& ctx, const HealthCheckDue&);
+  void on(Context& ctx, const detail::StopGracefully& m);
+  void on(Context& ctx, const GracePeriodEnded&);
+  void on(Context& ctx, const detail::Upgrade& m);
+  void on(Context& ctx, const detail::LateEndOfWarmup&);
+  void on(Context&, const programs::Reached&) {}
+  void on(Context& ctx, const detail::StallThread&);
+  void on(Context& ctx, const detail::EndOfStall&);
+  void on(Context& ctx, const detail::RunAction& m);
+  void on(Context& ctx, const detail::DamageFile& m);
+
+  std::vector<std::string> find_files(const World& world, NodeId self,
+                                      const std::string& pattern) const override;
+  bool is_available(Time now, Duration margin) const override;
+  std::string_view role() const override { return is_running() ? role_ : kDown; }
+  /// Among several leaders, the one that announced it last counts.
+  std::uint64_t epoch() const override { return announced_at_; }
+  Observations observations_in(const World& world) const override;
+  void describe(auto& d) const { d("running", is_running()); }
+
+ private:
+  void on_new_machine(Context& ctx) override;
+  bool awaits_dependencies(Context& ctx) const;
+  void finish_stop(Context& ctx);
+  void on_ready(Context& ctx);
+  void begin_health_checks(Context& ctx, const Launch& how);
+  void on_job(Context& ctx, const external::JobReport& report) override;
+  void on_action(Context& ctx, const external::JobReport& report);
+  void on_log(Context& ctx, std::string_view line) override;
+  void on_incidents(Context& ctx, const external::Incidents& incidents) override;
+  void on_packet(Context& ctx, const ip::Packet& packet) override;
+  void on_exit(Context& ctx, int status) override;
+  /// Describes an end at the present time.
+  ServerExit exit_now(Context& ctx, std::string how) const;
+  bool cannot_start(Context& ctx) const;
+
+  /// Each is a part of a log line, and the role that it announces.
+  std::vector<std::pair<std::string, std::string_view>> announcements_;
+  std::string_view role_;
+  std::uint64_t announced_at_ = 0;  // In milliseconds of true time.
+
+  detail::ServiceSpec service_;
+  Time must_be_available_at_;
+  std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
+  Time started_at_;
+  bool has_completed_ = false;
+  bool was_stopped_ = false;  // A graceful stop has ended since the latest start.
+  bool is_checked_ = false;   // The latest start has a health check.
+
+  /// It exists from each start of the server until the check passes.
+  struct PendingHealthCheck {
+    external::JobOptions job;
+    Duration pause;  // Before the next attempt.
+    bool is_running = false, has_timed_out = false;
+    JobOutput output = {};
+  };
+  std::optional<PendingHealthCheck> health_check_;
+  TimerId health_timer_;
+  int last_job_ = 0;
+
+  struct PendingAction {
+    std::string name;
+    JobOutput output = {};
+  };
+  std::map<int, PendingAction> actions_;  // By the number of their job, since the latest start.
+
+  /// It exists from the stop signal until the exit.
+  struct PendingStop {
+    Time signalled_at;
+    TimerId grace_period;
+    bool is_followed_by_start = false;
+  };
+  std::optional<PendingStop> stop_;
+};
+
+}  // namespace seedbed::servers

@@ -1,0 +1,103 @@
+// What happened to each real server during a run. The servers and adapters write it, and the checks
+// read it. It is part of the world, so it survives a lost disk, and a copy of a run has its own.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/protocol/observations.h"
+#include "sim/servers/faults/supervisor.h"
+#include "sim/servers/node/test_record.h"
+#include "sim/world/context.h"
+
+namespace seedbed {
+
+/// The end of a server, or of one of its processes, that no fault caused.
+struct ServerExit {
+  Time at;
+  Time started_at;
+  std::uint64_t start = 0;       // The number of the server's start that it followed, from 1.
+  bool is_abort = false;         // The signal was SIGABRT, with which a program stops itself.
+  std::string how;               // "died of SIGSEGV".
+  std::vector<std::string> log;  // An excerpt from the end of the log.
+};
+
+struct ServerRecord {
+  std::uint64_t starts = 0;
+  Time started_at;
+  bool is_ready = false;  // Its health check has passed since the latest start.
+  std::vector<ServerExit> exits;
+  std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
+  std::uint64_t requests = 0;
+  std::uint64_t served = 0;
+  std::optional<Time> first_served, last_served;
+  std::optional<Time> last_response;  // When it last sent any data to a client.
+  bool has_called_peers = false;      // It has tried to reach another node.
+  bool has_been_ready = false;        // Its health check has passed after some start.
+  bool has_completed = false;         // It is a job that has exited with code 0.
+  bool has_given_up = false;          // It has failed, and its policy rules out a restart.
+  std::uint64_t forced_stops = 0;     // How often it was killed at the end of a grace period.
+  bool dies_of_stop_signal = false;   // It has had no handler for that signal.
+  /// Describes its health check from each start until that passes, and is otherwise empty.
+  std::string pending_health_check;
+  std::vector<detail::Upgrade> upgrades;  // The later ones take precedence.
+
+  /// Whether the latest start has ended in an exit.
+  bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
+};
+
+/// Only the owner of the phases changes this.
+struct PhaseState {
+  detail::Phase phase = {}, told = {};  // The second is what the test commands know.
+  std::optional<Time> faults_end;       // It replaces `duration` in a later round.
+  Time wakes_at;
+  bool has_recovered = false;  // The servers are back, or their recovery time has passed.
+};
+
+struct ServerJournal {
+  std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
+  bool forbids_exits = false;
+  bool needs_all_to_serve = true;
+  bool ends_early = false;
+  std::optional<Time> ready_at;                         // When all health checks had passed.
+  std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
+  Observations observations;                            // They include those of the adapters.
+  detail::TestRecord tests;
+  PhaseState phases;
+  std::optional<Time> available_at;        // When the boot was over.
+  std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
+  Time stops_ended_at;                     // When the latest graceful stop was over.
+
+  ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
+  const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }
+};
+
+namespace detail {
+/// Tells a server that the last one has become available after the end of the warm-up.
+struct LateEndOfWarmup {};
+}  // namespace detail
+
+/// Both require a run of real servers.
+inline ServerJournal& server_journal(Context& ctx) {
+  auto& journal = ctx.history().shared<ServerJournal>();
+  journal.servers.resize(ctx.most_servers());
+  return journal;
+}
+inline ServerJournal server_journal(const World& world) {
+  History history = world.history();
+  auto journal = std::move(history.shared<ServerJournal>());
+  journal.servers.resize(world.servers());
+  return journal;
+}
+
+/// Returns "; its log ends with:" and one indented line for each of `log`, or "" if that is empty.
+inline std::string quoted_log(const std::vector<std::string>& log) {
+  std::string text = log.empty() ? "" : "; its log ends with:";
+  for (const std::string& line : log) text += "\n    " + line;
+  return text;
+}
+
+}  // namespace seedbed

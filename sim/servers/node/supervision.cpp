@@ -1,0 +1,172 @@
+// Starts a server once its dependencies allow it, stalls its threads, and stops it.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "sim/servers/image/container.h"
+#include "sim/servers/node/server.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+/// Programs compute in no time, so one that needs no other node is listening after this long.
+constexpr Duration kHeadStart = 100_ms;
+
+bool is_met(detail::Dependency::Condition condition, const ServerRecord& record, Time now) {
+  using enum detail::Dependency::Condition;
+  if (condition == kCompleted) return record.has_completed;
+  if (condition == kHealthy) return record.has_been_ready;
+  return record.starts > 1 || (record.starts == 1 && now - record.started_at >= kHeadStart);
+}
+
+}  // namespace
+
+/// The services of an application may need longer than the warm-up. Faults then wait for them.
+void Server::deploy(const Deployment& deployment) {
+  Host::deploy(deployment);
+  try {
+    cluster_.application = with_images(cluster_.application);
+  } catch (const CannotRun& refused) {
+    image_error_ = refused.what();
+  }
+  must_be_available_at_ = Time{} + parameters_.warmup;
+  if (cluster_.application->is_awaited) {
+    must_be_available_at_ =
+        must_be_available_at_ + (deployment.clients_stop - must_be_available_at_) / 2;
+  }
+}
+
+void Server::start(Context& ctx, const Recovered&) {
+  if (!image_error_.empty()) throw CannotRun(image_error_);
+  service_ = cluster_.service_of(ctx.self());
+  has_completed_ = server_journal(ctx).of(ctx.self()).has_completed;
+  // The machine must exist for the packets that arrive while the server waits for others.
+  if (awaits_dependencies(ctx) || has_completed_) {
+    const Launch how = launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next());
+    if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
+  }
+  const bool is_awaited = cluster_.application->is_awaited ||
+                          (service_.health_check.test && ctx.self().value <= cluster_.nodes);
+  if (is_awaited && ctx.true_now() < must_be_available_at_) {
+    ctx.after(must_be_available_at_ - ctx.true_now(), WarmupEnded{});
+  }
+  on(ctx, Relaunch{});
+}
+
+/// As in Compose, only the first start waits.
+bool Server::awaits_dependencies(Context& ctx) const {
+  const ServerJournal& journal = server_journal(ctx);
+  if (journal.of(ctx.self()).starts > 0) return false;
+  return std::ranges::any_of(service_.depends_on, [&](const detail::Dependency& dependency) {
+    const detail::ServiceSpec& other = *cluster_.application->find(dependency.service);
+    return !std::ranges::all_of(
+        std::span(journal.servers).subspan(other.first.value - 1, other.count),
+        [&](const auto& record) { return is_met(dependency.condition, record, ctx.true_now()); });
+  });
+}
+
+void Server::on(Context& ctx, const Relaunch&) {
+  if (stop_) stop_->is_followed_by_start = true;
+  if (is_running() || has_completed_) return;
+  if (awaits_dependencies(ctx)) return void(ctx.after(kHeadStart / 2, Relaunch{}));
+  role_ = {};
+  actions_.clear();
+  ServerJournal& journal = server_journal(ctx);
+  journal.forbids_exits = parameters_.exits == Exits::kForbid;
+  journal.ends_early = parameters_.ends_early;
+  journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
+  ServerRecord& record = journal.of(ctx.self());
+  ++record.starts;
+  record.started_at = started_at_ = ctx.true_now();
+  record.is_ready = record.has_given_up = false;
+  const Launch how =
+      launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), record.upgrades);
+  begin_health_checks(ctx, how);
+  launch(ctx, how);
+}
+
+bool Server::is_available(Time now, Duration margin) const {
+  if (has_completed_) return true;
+  if (!is_running() || stop_ || health_check_) return false;
+  return is_checked_ || now - started_at_ >= margin;
+}
+
+void Server::on(Context& ctx, const WarmupEnded&) {
+  const ServerJournal& journal = server_journal(ctx);
+  const ServerRecord& record = journal.of(ctx.self());
+  const bool may_be_late = cluster_.application->is_awaited;
+  if (journal.ready_at || (may_be_late && journal.available_at)) return;
+  if (is_available(ctx.true_now(), {}) || awaits_dependencies(ctx)) {
+    if (may_be_late) ctx.after(1_s, WarmupEnded{});  // Another service is to blame.
+    return;
+  }
+  const std::string limit =
+      may_be_late ? fmt::format("{} (if it needs longer, raise `with.warmup` and `duration`)",
+                                to_text(must_be_available_at_))
+                  : "the warm-up of " + to_text(parameters_.warmup);
+  // The check comes last, because a long log would hide it.
+  const bool has_check = !record.pending_health_check.empty();
+  throw CannotRun(
+      fmt::format("the server on {} did not {} within {}{}{}{}{}", cluster_.name_of(ctx.self()),
+                  has_check ? "pass its health check" : "stay up", limit, own_gaps(ctx),
+                  quoted_log(log_excerpt()), has_check ? "\n" : "", record.pending_health_check));
+}
+
+void Server::on(Context& ctx, const detail::LateEndOfWarmup&) {
+  if (parameters_.durable_warmup) ProgramNode(ctx)->make_durable();
+}
+
+// --- Stalls
+
+void Server::on(Context& ctx, const detail::StallThread&) {
+  ProgramNode(ctx)->stall();
+  run(ctx);
+}
+
+void Server::on(Context& ctx, const detail::EndOfStall&) {
+  run(ctx);  // This brings the clocks up to date.
+  ProgramNode(ctx)->end_stall();
+  run(ctx);
+}
+
+// --- Stopping
+
+void Server::on(Context& ctx, const Terminate&) {
+  ctx.after({}, Terminated{});
+  health_check_.reset();
+  if (stop_) ctx.cancel(std::exchange(stop_, std::nullopt)->grace_period);
+  kill(ctx);
+}
+
+void Server::on(Context& ctx, const detail::Upgrade& m) {
+  if (m.command || m.env.number != 0) server_journal(ctx).of(ctx.self()).upgrades.push_back(m);
+}
+
+void Server::on(Context& ctx, const detail::StopGracefully& m) {
+  if (stop_) return;
+  const Duration grace = m.grace > Duration{} ? m.grace : service_.stop_grace_period;
+  stop_ = PendingStop{ctx.true_now(), ctx.after(grace, GracePeriodEnded{})};
+  remark(ctx, fmt::format("sending {}", programs::signal_name(service_.stop_signal)));
+  send_signal(ctx, service_.stop_signal);
+}
+
+void Server::on(Context& ctx, const GracePeriodEnded&) {
+  remark(ctx, "the grace period has ended; sending SIGKILL");
+  ++server_journal(ctx).of(ctx.self()).forced_stops;
+  health_check_.reset();
+  kill(ctx);
+  finish_stop(ctx);
+}
+
+void Server::finish_stop(Context& ctx) {
+  const PendingStop stop = *std::exchange(stop_, std::nullopt);
+  ctx.cancel(stop.grace_period);
+  was_stopped_ = true;
+  server_journal(ctx).stops_ended_at = ctx.true_now();
+  if (stop.is_followed_by_start) ctx.after({}, Relaunch{});
+}
+
+}  // namespace seedbed::servers

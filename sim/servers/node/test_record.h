@@ -1,0 +1,66 @@
+// What the user's own tests have reported during a run of real servers: the assertions of any
+// program, and the outcomes of test commands.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/ids.h"
+#include "sim/base/time.h"
+
+namespace seedbed::detail {
+
+/// sim/servers/checks/phases.h describes them.
+enum class Phase : std::uint8_t { kBoot, kSetUp, kFaults, kRecover, kAudit, kDone };
+
+/// Tells the machine of the test commands to do its part of a phase.
+struct BeginPhase {
+  Phase phase = Phase::kBoot;
+  Time drivers_stop;
+};
+
+struct AssertionRecord {
+  enum class Kind : std::uint8_t { kAlways, kSometimes, kReachable, kUnreachable };
+  Kind kind = Kind::kAlways;
+  bool must_hit = false;  // Some run of a sweep must satisfy it.
+  bool was_hit = false;
+  bool has_held = false;
+  bool has_failed = false;
+};
+
+struct CommandRecord {
+  std::uint64_t started = 0, finished = 0;
+  std::string why_not_run = "the seed did not choose it";
+};
+
+struct ActionRecord {
+  std::uint64_t started = 0;
+  bool has_succeeded = false;
+  std::string last_end;  // "exited with code 1: no such file", or "" if none has ended.
+};
+
+/// A violation that the run has yet to learn of.
+struct TestFailure {
+  std::string check, message, shape;
+  NodeId node;
+};
+
+struct TestRecord {
+  std::map<std::string, AssertionRecord> assertions;  // By the name of their check.
+  std::string malformed;  // Describes the first output of an SDK that could not be read.
+  std::map<NodeId, std::string> incomplete;  // The output of an SDK that lacks its end so far.
+  std::vector<TestFailure> failures;
+  std::map<std::string, ActionRecord> actions;  // Those that a fault has asked for, by name.
+
+  std::map<std::string, CommandRecord> commands;  // Those of the run's template, by name.
+  bool has_finished_a_driver = false;
+  std::string missing_final_check;  // Why the template's final commands did not run, or "".
+  Time last_command_end;
+  Phase finished = Phase::kBoot;  // The latest phase whose commands have all ended.
+  Time quiet_until;               // A program has asked for no faults before this time.
+};
+
+}  // namespace seedbed::detail

@@ -1,0 +1,224 @@
+#include "sim/servers/search/server_story.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/base/text.h"
+#include "sim/interfaces/kv.h"
+#include "sim/programs/program_node.h"
+#include "sim/run/figures.h"
+#include "sim/servers/checks/server_checks.h"
+#include "sim/servers/search/log_excerpts.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+// The weights of the lines. A terminal omits the lightest ones first.
+constexpr int kOfOperation = 100, kOfFault = 90, kOfMention = 80, kOfLastWords = 60, kOfNews = 50;
+
+std::string millisecond_text(Duration d) {
+  return to_text(d < 1_ms ? d : d / 1'000'000 * 1'000'000);
+}
+
+std::string loss_text(const external::CrashLoss& loss) {
+  constexpr std::size_t kLongestPath = 44;
+  const auto& [time, whole_path, before, after, unsynced] = loss;
+  std::string path = whole_path;
+  if (path.size() > kLongestPath) {
+    path = "..." + path.substr(path.size() - kLongestPath + 3);
+  }
+  if (!after) return fmt::format("{} is gone; its name was not durable ({} bytes)", path, *before);
+  if (!before) return fmt::format("{} is back; its removal was not durable", path);
+  if (before != after)
+    return fmt::format("{} goes from {} back to {} bytes", path, *before, *after);
+  return fmt::format("{} had {} bytes that were not synced", path, unsynced);
+}
+
+class ServerTeller {
+ public:
+  ServerTeller(const Run& run, const LogRecorder& logs, const Violation& violation)
+      : run_(run),
+        logs_(logs),
+        violation_(violation),
+        history_(run.world().history().operations()) {}
+
+  Why tell(const std::vector<std::size_t>& faults, bool are_needed) && {
+    constexpr std::size_t kMostOperations = 5;
+    const std::vector<std::uint64_t>& ids = violation_.subjects.operations;
+    for (std::size_t i = 0; i < std::min(ids.size(), kMostOperations); ++i) {
+      if (ids[i] < history_.size()) add_operation(history_[ids[i]]);
+    }
+    for (const std::size_t fault : faults) add_fault(run_.chaos().records()[fault], are_needed);
+    for (NodeId n{1}; n.value <= run_.world().nodes(); ++n.value) {
+      const bool is_named = std::ranges::count(violation_.nodes, n) > 0;
+      if (is_named && ids.empty()) add_last_words(n, violation_.at, 3);
+      if (is_server(n) && !faults.empty()) note_silence(n, run_.chaos().records()[faults[0]].at);
+    }
+    for (const auto& [index, weight] : excerpts_) {
+      const LogRecorder::Line& line = logs_.lines()[index];
+      found_.story.push_back({.event = line.event,
+                              .at = line.at,
+                              .node = line.node,
+                              .what = "log",
+                              .content = gist_of(line.text),
+                              .weight = weight});
+    }
+    std::ranges::stable_sort(found_.story, {},
+                             [](const StoryLine& l) { return std::pair(l.at, l.event); });
+    found_.missing = "the critical event is unknown, because runs of real servers cannot be copied";
+    return std::move(found_);
+  }
+
+ private:
+  bool is_server(NodeId n) const { return n.value <= run_.world().servers(); }
+  std::string name(NodeId n) const { return run_.world().names()(n); }
+  StoryLine& add(Time at, NodeId node, std::string what, int weight) {
+    return found_.story.emplace_back(StoryLine{.event = logs_.event_at(at),
+                                               .at = at,
+                                               .node = node,
+                                               .what = std::move(what),
+                                               .weight = weight});
+  }
+  void add_excerpts(const std::vector<std::size_t>& lines, int weight) {
+    for (const std::size_t i : lines) excerpts_[i] = std::max(excerpts_[i], weight--);
+  }
+
+  void add_operation(const Operation& op) {
+    const bool is_kv = op.asked.empty();
+    const std::string asked =
+        is_kv ? brief_text(op.command) : fmt::format("{} {}", op.function, op.asked);
+    StoryLine& line = add(op.invoked_at, op.client,
+                          op.server ? "calls " + name(op.server) : "calls", kOfOperation);
+    line.content = asked.ends_with(" nil") ? asked.substr(0, asked.size() - 4) : asked;
+    std::string outcome = op.completion == Completion::kOk     ? "succeeds"
+                          : op.completion == Completion::kFail ? "fails"
+                                                               : "has an unknown outcome";
+    if (op.returned_at != Time::never()) outcome += " at " + to_text(op.returned_at);
+    if (op.completion == Completion::kOk && is_kv && op.function == "read") {
+      outcome += op.result == kv::kNil ? " with nil" : fmt::format(" with {}", op.result);
+    } else if (op.completion == Completion::kOk && !is_kv && op.answered != op.asked) {
+      outcome += fmt::format(" with {}", op.answered);
+    }
+    line.notes.push_back(std::move(outcome));
+    const std::string element = is_kv ? std::to_string(op.command.value) : std::string(op.asked);
+    if (element.find_first_not_of("0123456789") != element.npos) return;
+    add_excerpts(logs_.mentions(element, op.invoked_at, 6), kOfMention);
+  }
+
+  void add_fault(const FaultRecord& fault, bool is_needed) {
+    std::string what(fault.name);
+    for (const NodeId n : fault.on) what += fault.on.size() > 1 ? " " + name(n) : "";
+    if (!fault.detail.empty()) what += " " + fault.detail;
+    if (fault.until) what += " for " + millisecond_text(*fault.until - fault.at);
+    StoryLine& line = add(fault.at, fault.on.size() == 1 ? fault.on[0] : kNobody, what, kOfFault);
+    if (is_needed) line.reason = StoryLine::Reason::kNeeded;
+    for (const NodeId n : fault.on) {
+      const std::string point = logs_.point_at(n, fault.at);
+      if (!point.empty()) line.notes.push_back(fmt::format("{} is about to {}", name(n), point));
+      add_losses(n, fault.at, line.notes);
+    }
+    for (const Operation& op : history_) {
+      const bool is_pending = op.invoked_at <= fault.at && op.returned_at > fault.at;
+      if (!is_pending || std::ranges::count(violation_.subjects.operations, op.id) == 0) continue;
+      line.notes.push_back(fmt::format("{}'s {} is in flight", name(op.client), op.function));
+    }
+    constexpr Duration kAftermath = 3_s;
+    const Time until = std::min(fault.until.value_or(fault.at) + kAftermath, run_.world().now());
+    for (NodeId n{1}; is_server(n); ++n.value) {
+      const bool is_hit = std::ranges::count(fault.on, n) > 0;
+      if (is_hit) add_last_words(n, fault.at, 2);
+      add_excerpts(logs_.news(n, fault.at, until, is_hit ? 6 : 3), is_hit ? kOfNews : kOfNews - 3);
+    }
+  }
+
+  /// The largest losses come first.
+  void add_losses(NodeId n, Time at, std::vector<std::string>& notes) const {
+    constexpr std::size_t kMostFiles = 3;
+    const ProgramStore* const store =
+        is_server(n) ? ProgramNode::find_store(run_.world(), n) : nullptr;
+    if (store == nullptr) return;
+    std::vector<external::CrashLoss> losses = store->crash_losses();
+    std::erase_if(losses, [&](const auto& loss) { return loss.time != at.count(); });
+    std::ranges::stable_sort(losses, std::greater{}, &external::CrashLoss::unsynced);
+    for (std::size_t i = 0; i < std::min(losses.size(), kMostFiles); ++i) {
+      notes.push_back(fmt::format("{}: {}", name(n), loss_text(losses[i])));
+    }
+    if (losses.size() > kMostFiles)
+      notes.back() += fmt::format("; {} more files changed", losses.size() - kMostFiles);
+  }
+
+  void add_last_words(NodeId n, Time at, std::size_t most) {
+    constexpr Duration kRecently = 2_s;
+    std::vector<std::size_t> last;
+    for (std::size_t i = logs_.lines().size(); i-- > 0 && last.size() < most;) {
+      const LogRecorder::Line& line = logs_.lines()[i];
+      if (line.node == n && line.at <= at && at - line.at <= kRecently) last.push_back(i);
+    }
+    add_excerpts(last, kOfLastWords);
+  }
+
+  /// A node has fallen silent if it no longer serves, or if its steady log has stopped.
+  void note_silence(NodeId n, Time first_fault) {
+    constexpr std::int64_t kSteadyLines = 5;
+    const Time stop = std::min(run_.scenario().clients_stop(), run_.world().now());
+    const ServerStatus status = server_statuses(run_).at(n.value - 1);
+    const auto is_in_vain = [&](const Operation& op) {
+      return op.server == n && op.invoked_at > status.last_served && op.invoked_at > stop - 1_s;
+    };
+    if (status.last_served && *status.last_served < stop - 1_s &&
+        std::ranges::any_of(history_, is_in_vain)) {
+      found_.summary.push_back(
+          fmt::format("{} served no request after {}.", name(n), to_text(*status.last_served)));
+    }
+    const Time start = clients_start(run_.scenario());
+    std::set<std::int64_t> busy_periods;  // Tenths of a second, so that a burst counts once.
+    std::optional<std::size_t> last;
+    for (std::size_t i = 0; i < logs_.lines().size(); ++i) {
+      const LogRecorder::Line& line = logs_.lines()[i];
+      if (line.node != n) continue;
+      last = i;
+      if (line.at > start && line.at < first_fault)
+        busy_periods.insert(line.at.count() / (100_ms).count());
+    }
+    if (!last || std::ssize(busy_periods) < kSteadyLines) return;
+    const Time at = logs_.lines()[*last].at;
+    if (stop - at < std::max((first_fault - start) * 10 / std::ssize(busy_periods), 2_s)) return;
+    found_.summary.push_back(
+        fmt::format("The log of {} ends at {}; before the fault, it had grown steadily.", name(n),
+                    to_text(at)));
+    add_excerpts({*last}, kOfMention);
+  }
+
+  const Run& run_;
+  const LogRecorder& logs_;
+  const Violation& violation_;
+  std::vector<Operation> history_;
+  std::map<std::size_t, int> excerpts_;  // The weight of each chosen line of the logs.
+  Why found_;
+};
+
+}  // namespace
+
+Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
+                     const std::optional<std::vector<std::size_t>>& needed) {
+  constexpr std::size_t kLastFaults = 3;
+  Run run(scenario);
+  LogRecorder logs;
+  run.observers().add(logs);
+  run.to_end();
+  run.observe(nullptr);
+  std::vector<std::size_t> last;
+  for (std::size_t i = 0; i < run.chaos().records().size(); ++i) {
+    const FaultRecord& fault = run.chaos().records()[i];
+    if (!fault.on.empty() && fault.at <= violation.at) last.push_back(i);
+    if (last.size() > kLastFaults) last.erase(last.begin());
+  }
+  return ServerTeller(run, logs, violation).tell(needed.value_or(last), needed.has_value());
+}
+
+}  // namespace seedbed::detail

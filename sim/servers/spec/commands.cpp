@@ -1,0 +1,76 @@
+#include "sim/servers/spec/commands.h"
+
+#include <fmt/format.h>
+
+#include <cctype>
+
+#include "sim/protocol/word_list.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr std::string_view kCommandFunctions[] = {kRunFunction};
+constexpr std::string_view kCommandExamples[] = {"parallel_driver_order.py"};
+constexpr std::string_view kLastingCommandKeys[] = {"folder", "command"};
+constexpr WorkloadField kCommandFields[] = {
+    {"folder", in<&WorkloadConfig::suite_folder>,
+     "folder of test commands, or of templates with such commands, relative to the project",
+     static_cast<std::int64_t>(WordList::kHostFolder)},
+    {"command", in<&WorkloadConfig::only_command>,
+     "instead of `folder`: one command, such as a test suite, that runs once in /project"}};
+
+std::string command_complaint(const WorkloadConfig& config, std::string_view,
+                              std::string_view value) {
+  if (config.suite == nullptr) return "";
+  const TestCommand* const command = config.suite->find(value);
+  if (command == nullptr) return fmt::format("there is no test command '{}'", value);
+  if (command->runs_under_faults()) return "";
+  return "only drivers and `anytime_` commands can be listed; the others run by themselves";
+}
+
+}  // namespace
+
+const TestCommand* TestSuite::find(std::string_view value) const {
+  for (const TestTemplate& commands : templates) {
+    for (const TestCommand& command : commands) {
+      if (command.name == value || history_value(command) == value) return &command;
+    }
+  }
+  return nullptr;
+}
+
+std::string history_value(const TestCommand& command) {
+  const auto is_plain = [](unsigned char c) {
+    return (c < 0x80 && std::isalnum(c) != 0) || c == '_' || c == '-' || c == '.';
+  };
+  if (std::ranges::all_of(command.name, is_plain)) return command.name;
+  std::string text = "\"";
+  for (const char c : command.name) {
+    if (c == '"' || c == '\\') text += '\\';
+    text += c;
+  }
+  return text + '"';
+}
+
+constinit const Workload kCommandsWorkload = {
+    .name = "commands",
+    .about =
+        "Your own programs, in any language, test real servers. A file's prefix says when it runs: "
+        "first_ before the faults; parallel_driver_, serial_driver_, singleton_driver_ and "
+        "anytime_ under them; eventually_ and finally_ after them. A non-zero exit fails the run.",
+    .service = "commands",
+    .functions = kCommandFunctions,
+    .replies = {},
+    .checks = {},
+    .listable = true,
+    .lasting_keys = kLastingCommandKeys,
+    .examples = kCommandExamples,
+    .complaint = command_complaint,
+    .fields = kCommandFields,
+    .asks_once = true,
+    .runs_commands = true,
+    .settle = settle_commands,
+};
+
+}  // namespace seedbed::detail

@@ -1,0 +1,67 @@
+// The workload `commands`: the user's own programs, which the prefix of their name assigns to a
+// phase of the run. The prefixes and their meanings are those of Antithesis's test templates.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/workload/workload.h"
+
+namespace seedbed::detail {
+
+struct TestCommand {
+  enum class Kind : std::uint8_t {
+    kFirst,
+    kParallelDriver,
+    kSerialDriver,
+    kSingletonDriver,
+    kAnytime,
+    kEventually,
+    kFinally,
+  };
+  std::string name;  // Its path in the suite's folder.
+  Kind kind = Kind::kSingletonDriver;
+  std::vector<std::string> words;
+
+  bool is_driver() const { return kind >= Kind::kParallelDriver && kind <= Kind::kSingletonDriver; }
+  /// Whether it runs while faults are injected. A scenario can list the starts of only these.
+  bool runs_under_faults() const { return is_driver() || kind == Kind::kAnytime; }
+};
+
+/// In the order of TestCommand::Kind. A file's name continues with an underscore.
+inline constexpr std::string_view kCommandPrefixes[] = {
+    "first",   "parallel_driver", "serial_driver", "singleton_driver",
+    "anytime", "eventually",      "finally"};
+
+/// The commands of one folder, sorted by name. A run uses one template.
+using TestTemplate = std::vector<TestCommand>;
+
+struct TestSuite {
+  std::string folder;  // It is empty if the suite is a single command of the scenario.
+  std::vector<TestTemplate> templates;
+
+  /// Returns the command that a history or a scenario calls `value`, or null.
+  const TestCommand* find(std::string_view value) const;
+  bool has(TestCommand::Kind kind) const {
+    return std::ranges::any_of(templates, [&](const TestTemplate& commands) {
+      return std::ranges::count(commands, kind, &TestCommand::kind) > 0;
+    });
+  }
+};
+
+/// In a history, the function of a command that runs under faults. The others have their prefix.
+inline constexpr std::string_view kRunFunction = "run";
+/// Returns the command's name as a value of EDN.
+std::string history_value(const TestCommand& command);
+
+extern const Workload kCommandsWorkload;
+void settle_commands(const Cursor& workload, WorkloadConfig& config);
+
+inline bool runs_commands(const std::optional<WorkloadConfig>& workload) {
+  return workload && workload->kind->runs_commands;
+}
+
+}  // namespace seedbed::detail

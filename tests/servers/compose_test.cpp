@@ -1,0 +1,317 @@
+// Reading Compose files, their env files, and Procfiles.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "sim/base/rng.h"
+#include "sim/scenario/scenario_reader.h"
+#include "sim/scenario/yaml/yaml_line.h"
+#include "sim/servers/compose/project.h"
+#include "sim/servers/compose/variables.h"
+#include "sim/servers/spec/application.h"
+#include "tests/support/images.h"
+#include "tests/support/temporary_folder.h"
+
+namespace seedbed::testing {
+namespace compose_files {
+namespace {
+
+using compose::Variables;
+using ::testing::Contains;
+using ::testing::HasSubstr;
+
+std::optional<std::string> known_variable(const std::string& name) {
+  return compose::value_in({{"A", "1"}, {"EMPTY", ""}}, name);
+}
+
+std::string interpolated(std::string_view text) {
+  std::vector<std::string> unset;
+  try {
+    const std::string result = compose::interpolate(text, known_variable, unset);
+    return unset.empty() ? result : fmt::format("{} lacks {}", result, fmt::join(unset, " "));
+  } catch (const compose::SyntaxError& error) {
+    return error.what();
+  }
+}
+
+TEST(ComposeVariables, AreSubstitutedAsTheSpecificationSays) {
+  EXPECT_EQ(interpolated("$A ${A}b $Ab $$A $1 $ $(x)"), "1 1b  $A $1 $ $(x) lacks Ab");
+  EXPECT_EQ(interpolated("${EMPTY:-x}|${EMPTY-x}|${NO-x}|${A:-x}"), "x||x|1");
+  EXPECT_EQ(interpolated("${EMPTY:+x}|${EMPTY+x}|${NO+x}|${A:+x}"), "|x||x");
+  EXPECT_EQ(interpolated("${NO:-${NO:-$A}}|${A:-${NO:?unused}}|${NO:-{a}b}c"), "1|1|{a}bc");
+  EXPECT_EQ(interpolated("${EMPTY?x}"), "");
+  EXPECT_EQ(interpolated("${EMPTY:?set $A}"), "the variable EMPTY must be set: set 1");
+  for (const char* invalid : {"${A", "${}", "${A/x/y}", "${ A}", "${A:}", "${A:-x"}) {
+    EXPECT_THAT(interpolated(invalid), HasSubstr("invalid interpolation"));
+  }
+}
+
+Variables variables_in(std::string_view text, bool is_raw = false) {
+  Variables variables;
+  std::vector<std::string> unset;
+  compose::read_env_file(text, is_raw, known_variable, variables, unset);
+  return variables;
+}
+
+TEST(ComposeVariables, EnvFilesHaveQuotesCommentsAndEscapes) {
+  const std::pair<const char*, const char*> cases[] = {{"X=a b  # c", "a b"},
+                                                       {"X=a#b", "a#b"},
+                                                       {R"(X='a\\')", R"(a\\)"},
+                                                       {"X= #a", "#a"},
+                                                       {"X=\"a # b\" # c", "a # b"},
+                                                       {"X='$A\\t'", "$A\\t"},
+                                                       {R"(X='it\'s')", "it's"},
+                                                       {R"(X="\"$A\t\$A\\")", "\"1\t$A\\"},
+                                                       {"X=a\\tb", "a\\tb"},
+                                                       {"export X = a\r\n", "a"},
+                                                       {"# c\n\n  X: a:b", "a:b"},
+                                                       {"X=\"a\r\nb\"\r\n", "a\nb"},
+                                                       {"X=\nNO", ""},
+                                                       {"X=a\nX=${X}b=$A", "ab=1"}};
+  for (const auto& [text, value] : cases)
+    EXPECT_EQ(variables_in(text), (Variables{{"X", value}})) << text;
+  EXPECT_EQ(variables_in("A\nX='$A' # c", true), (Variables{{"A", "1"}, {"X", "'$A' # c"}}));
+  for (const char* invalid : {"X='a", "a b=c", "=a", "X='a' b"}) {
+    EXPECT_THROW(variables_in(invalid), compose::SyntaxError) << invalid;
+  }
+}
+
+class ComposeFile : public ::testing::Test {
+ protected:
+  void write(const std::string& name, const std::string& text) const {
+    write_bytes(folder_ / name, text);
+  }
+
+  /// Returns the groups or the errors. The test's folder is shown as "~".
+  std::string translated(const std::string& text, const std::string& name = "compose.yaml") {
+    write(name, text);
+    project_ = compose::read_project(folder_ / name, *find_protocol("servers"));
+    std::string result =
+        project_.has_errors() ? "" : to_line(detail::groups_from(project_.services));
+    for (const ScenarioError& error : project_.take_errors()) result += error.text() + "\n";
+    const std::string path = std::filesystem::path(folder_ / "").parent_path();
+    for (std::size_t at = 0; (at = result.find(path)) != result.npos;)
+      result.replace(at, path.size(), "~");
+    return result;
+  }
+  std::string service(const std::string& keys, const std::string& rest = "") {
+    return translated("services:\n  a: { image: i, " + keys + " }\n  b: { image: i }\n" + rest);
+  }
+
+  TemporaryFolder folder_;
+  compose::Project project_;
+};
+
+TEST_F(ComposeFile, BothSpellingsOfEachKeyAgree) {
+  write("one.env", "X=1");
+  const std::string rest = "volumes: { v: }\nsecrets: { s: { file: one.env } }";
+  const std::tuple<const char*, const char*, const char*> cases[] = {
+      {R"(command: "sh -c 'a \"b\"' c\\ d ''")", R"(command: [sh, -c, 'a "b"', c d, ""])",
+       R"(command: [sh, -c, "a \"b\"", "c d", ""])"},
+      {"environment: { X: True, Y: 1.5 }", "environment: [X=true, Y=1.5]", R"(X: "true", Y: 1.5)"},
+      {"entrypoint: ''", "entrypoint: []", "entrypoint: []"},
+      {"environment: [X=a=b, Y=, UNSET_HERE]", "environment: { X: a=b, Y: '', UNSET_HERE: }",
+       R"(env: { X: "a=b", Y: "" })"},
+      {"env_file: one.env", "env_file: [{ path: one.env }, { path: none, required: false }]",
+       "env: { X: 1 }"},
+      {"depends_on: [b]",
+       "depends_on: { b: { condition: service_started }, c: { required: false } }",
+       "depends_on: { b: service_started }"},
+      {"healthcheck: { test: a || b, timeout: 1m1.5s }",
+       "healthcheck: { test: [CMD-SHELL, a || b], timeout: 61500ms }",
+       R"(test: [CMD, /bin/sh, -c, "a || b"], timeout: 61.5s)"},
+      {"healthcheck: { disable: true }", "healthcheck: { test: [NONE] }", "test: [NONE]"},
+      {"volumes: ['v:/d/', /e]",
+       "volumes: [{ type: volume, source: v, target: /d }, { type: volume, target: /e }]",
+       "disk: [/d, /e]"},
+      {"volumes: ['./one.env:/f:ro,z']", "volumes: [{ type: bind, source: one.env, target: /f }]",
+       "mounts: { /f: ~/one.env }"},
+      {"tmpfs: '/t:size=1m'", "volumes: [{ type: tmpfs, target: /t }]", "tmpfs: [/t]"},
+      {"secrets: [s]", "secrets: [{ source: s, target: s }]",
+       "mounts: { /run/secrets/s: ~/one.env }"},
+      {"scale: 3", "deploy: { replicas: 3 }", "count: 3"},
+      {"restart: always", "deploy: { restart_policy: { condition: any } }", "restart: always"},
+      {"stop_signal: INT", "stop_signal: 2", "stop_signal: SIGINT"},
+      {"container_name: c", "networks: { n: { aliases: [c] } }", "aliases: [c]"}};
+  for (const auto& [first, second, expected] : cases) {
+    EXPECT_THAT(service(first, rest), HasSubstr(expected));
+    EXPECT_EQ(service(first, rest), service(second, rest));
+  }
+}
+
+TEST_F(ComposeFile, TheShellPrecedesDotEnvAndEnvironmentPrecedesEnvFiles) {
+  write(".env", "\xEF\xBB\xBFTAG=7\nPATH=overridden\nPASSED=on");
+  write("a.env", "X=a\nY=a\nZ=$TAG\nREMOVED=a");
+  write("b.env", "Y=b");
+  EXPECT_THAT(service("env_file: [a.env, b.env], environment: [X=own$NO_SUCH, PASSED, REMOVED]"),
+              HasSubstr("env: { X: own, Y: b, Z: 7, PASSED: on }"));
+  EXPECT_THAT(project_.notes, Contains("The variable NO_SUCH is not set, so it is empty."));
+  EXPECT_THAT(service("user: $PATH"), HasSubstr(std::getenv("PATH")));
+}
+
+TEST_F(ComposeFile, NamesProfilesBuildsAndPorts) {
+  EXPECT_EQ(translated(R"(
+name: My Shop
+x-common: &common { build: ., mem_limit: 1g }
+services:
+  replica: { <<: *common, ports: ["127.0.0.1:80:8080", "53/udp", { target: 90 }],
+             links: ["a.b:db"] }
+  a.b: { image: i }
+  debug: { image: i, profiles: [debug], privileged: true })"),
+            "[{ name: service-replica, image: myshop-replica, pull: false, aliases: [replica], "
+            "depends_on: { a-b: service_started }, restart: no }, "
+            "{ name: a-b, image: i, aliases: [a.b, db], restart: no }]");
+  EXPECT_EQ(project_.ports,
+            (decltype(project_.ports){{"service-replica", 8080}, {"service-replica", 90}}));
+  EXPECT_THAT(project_.notes, Contains("`mem_limit` has no effect."));
+}
+
+TEST_F(ComposeFile, WhatCannotBeHonouredIsRefusedByName) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"privileged: true", "privileged: not supported"},
+      {"environment: { V: 1.10 }", "environment.V: Compose would respell"},
+      {"extends: b", "extends: not supported"},
+      {"network_mode: host", "network_mode: not supported"},
+      {"enviroment: []", "enviroment: unknown key; did you mean 'environment'?"},
+      {"networks: { n: { ipv4_address: 10.0.0.1 } }", "networks.n.ipv4_address: not supported"},
+      {"restart: 'on-failure:3'", "restart: expected no, always"},
+      {"command: a && b", "command: no shell runs this command"},
+      {"depends_on: [c]", "depends_on[0]: 'c' is not a service that runs"},
+      {"env_file: none", "env_file: 'none': no such file"},
+      {"volumes: ['w:/d']", "volumes[0]: 'w' is not declared"},
+      {"volumes: ['v:/d'], scale: 2", "volumes[0]: the volume 'v' cannot be shared"},
+      {"volumes: ['/var/run/docker.sock:/s']",
+       "volumes[0]: '/var/run/docker.sock' cannot be mounted"},
+      {"volumes: ['.:/etc/hosts']", "volumes[0]: expected another target"},
+      {"stop_grace_period: 10", "stop_grace_period: expected a duration"},
+      {"user: '${WHO_IS_UNSET:?}'", "user: the variable WHO_IS_UNSET must be set"}};
+  for (const auto& [keys, message] : cases) {
+    EXPECT_THAT(service(keys, "volumes: { v: }"), ::testing::ContainsRegex("^~/compose.yaml:2:"));
+    EXPECT_THAT(service(keys, "volumes: { v: }"), HasSubstr(std::string("services.a.") + message));
+  }
+  EXPECT_THAT(service("volumes: ['v:/d']", "volumes: { v: { external: true } }"),
+              HasSubstr("volumes.v.external: not supported"));
+  for (const std::string value : {"010", "0x1f", "1_000", "1e3", "+5", ".5", "2024-01-01"}) {
+    EXPECT_THAT(service("environment: { V: " + value + " }"), HasSubstr("put it in quotes"));
+  }
+  for (const std::string value : {"0", "-10", "0.5", "1.2.0", "1e", "'010'", "10s", "1-2"}) {
+    EXPECT_THAT(service("environment: { V: " + value + " }"), HasSubstr("env: { V: "));
+  }
+  EXPECT_THAT(translated("include: [other.yaml]"), HasSubstr("include: not supported"));
+  write(".env", "A=1\nB='open\n");
+  EXPECT_THAT(service(""), HasSubstr("~/.env:2:1: the quote is not closed"));
+}
+
+TEST_F(ComposeFile, AProcfileRunsItsReleaseFirst) {
+  EXPECT_THAT(translated("# c\r\nweb:  serve -p $PORT\r\n\r\nrelease: migrate\r\n", "Procfile"),
+              HasSubstr(R"({ name: web, image: host, command: [/bin/sh, -c, "serve -p $PORT"], )"
+                        "env: { PORT: 5000 }, "
+                        "workdir: /app, mounts: { /app: ~ }, depends_on: { release: "
+                        "service_completed_successfully } }"));
+  EXPECT_THAT(translated("web: a\nweb serve", "Procfile"),
+              HasSubstr("Procfile:2:1: expected `name: command`"));
+}
+
+TEST_F(ComposeFile, AScenarioOverridesItsServices) {
+  write("compose.yaml",
+        "services: { db: { image: postgres, user: postgres, environment: [A=1, B=1] }, api: { "
+        "build: ., command: serve } }");
+  const ReadResult read = read_scenario(folder_ / "s.yaml", R"(
+protocol: servers
+compose: compose.yaml
+groups: [{ name: api, image: host, count: 2 }, { name: more, command: sleep 9 },
+         { name: db, like: postgres, env: [B=2] }])",
+                                        {});
+  ASSERT_TRUE(read.scenario) << read.errors[0].text();
+  const auto& services = read.scenario.value().application->services;
+  ASSERT_EQ(services.size(), 3U);
+  EXPECT_FALSE(services[0].container);
+  EXPECT_EQ(services[0].env.entries(), (Variables{{"A", "1"}, {"B", "2"}}));
+  EXPECT_EQ(services[1].container.value().image, "host");
+  EXPECT_EQ(services[1].count, 2U);
+}
+
+TEST_F(ComposeFile, AKeyOfTheScenarioReplacesOnlyItsOwnPart) {
+  write("compose.yaml", R"(
+services:
+  a: { image: i, build: ., volumes: [/v], tmpfs: /t, depends_on: [b], healthcheck: { test: x } }
+  b: { image: i, command: redis-server --save 1, stop_signal: HUP, working_dir: /w, user: u })");
+  const ReadResult read = read_scenario(folder_ / "s.yaml", R"(
+protocol: servers
+compose: compose.yaml
+groups: [{ name: a, image: j, disk: [/d], depends_on: [], healthcheck: [NONE] },
+         { name: b, like: redis }])",
+                                        {});
+  ASSERT_TRUE(read.scenario) << read.errors[0].text();
+  const auto& services = read.scenario.value().application->services;
+  const detail::Container& container = services[0].container.value();
+  ASSERT_EQ(container.root.mounts.size(), 2U);
+  EXPECT_EQ(container.root.mounts[0].target + container.root.mounts[1].target, "/t/d");
+  EXPECT_TRUE(container.may_pull && container.has_own_health_check);
+  EXPECT_TRUE(services[0].depends_on.empty() && !services[0].health_check.test);
+  EXPECT_THAT(to_text(services[1].command.words()), ::testing::EndsWith("redis --save 1"));
+  EXPECT_EQ(services[1].stop_signal, 15);
+  EXPECT_FALSE(services[1].workdir);
+}
+
+TEST_F(ComposeFile, RulesBetweenServicesNameTheLineInTheFile) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"depends_on: [a]", "compose.yaml:4:17: services.a.depends_on: 'a' depends on itself"},
+      {"depends_on: { b: { condition: service_completed_successfully } }", "compose.yaml:4:17: "},
+      {"volumes: [/t/v]\n    tmpfs: /t", "compose.yaml:4:14: services.a.volumes: /t/v lies in"},
+      {"hostname: a b", "compose.yaml:4:15: services.a.hostname: 'a b' is not a host name"}};
+  for (const auto& [keys, message] : cases) {
+    write("compose.yaml",
+          fmt::format("services:\n  a:\n    image: i\n    {}\n  b: {{ image: i, restart: always }}",
+                      keys));
+    const ReadResult read = read_scenario(
+        folder_ / "s.yaml",
+        "{ protocol: servers, compose: compose.yaml, chaos: [{ at: 9s, crash: b }] }", {});
+    ASSERT_EQ(read.errors.size(), 1U) << keys;
+    EXPECT_THAT(read.errors[0].text(), HasSubstr(message));
+  }
+}
+
+TEST_F(ComposeFile, TheScenarioKeepsItsWarningsWithTheirPlaces) {
+  write("compose.yaml", "services:\n  a:\n    image: i\n    user: a$NO_SUCH\n    mem_limit: 1g");
+  write("compose.override.yaml", "");
+  const ReadResult read =
+      read_scenario(folder_ / "s.yaml", "{ protocol: servers, compose: compose.yaml }", {});
+  EXPECT_THAT(
+      read.scenario.value().warnings,
+      ::testing::ElementsAre(HasSubstr("compose.yaml:4:11: The variable NO_SUCH is not set"),
+                             HasSubstr("compose.yaml:5:5: `mem_limit` has no effect"),
+                             HasSubstr("compose.yaml: compose.override.yaml is not applied")));
+}
+
+// A random value of a valid file is replaced. Nothing may throw or crash.
+TEST_F(ComposeFile, DamagedFilesAreReadOrRefused) {
+  const std::string valid =
+      R"(services: { a: { image: i, command: "a 'b'", environment: [X=$A],
+  env_file: [{ path: e, required: false }],
+  volumes: ['v:/d:ro', { type: bind, source: ., target: /e }],
+  depends_on: { b: { condition: service_healthy } }, secrets: [s], links: ['b:c'],
+  ports: ['1:2/tcp'], deploy: { replicas: 1 }, networks: { n: { aliases: [x] } } },
+  b: { build: ., healthcheck: { test: [CMD, x], timeout: 1.5s } } }
+volumes: { v: }
+secrets: { s: { content: x } })";
+  const std::vector<std::string> pieces = {
+      "[]", "{}", "~",        "''",  "[[]]", "${", "$", ":", "9999999999999999999h",
+      ".",  "/",  "{ a: b }", "'\\'"};
+  Rng rng(1);
+  int accepted = 0;
+  for (int i = 0; i < 1'500; ++i) {
+    std::string text = valid;
+    const std::size_t from = text.find_first_of(" [", rng.below(text.size() - 2)) + 1;
+    text.replace(from, text.find_first_of(",]}", from) - from, pieces[rng.below(pieces.size())]);
+    write("compose.yaml", text);
+    const ReadResult read =
+        read_scenario(folder_ / "s.yaml", "{ protocol: servers, compose: compose.yaml }", {});
+    EXPECT_NE(read.scenario.has_value(), !read.errors.empty()) << text;
+    accepted += read.scenario ? 1 : 0;
+  }
+  EXPECT_GT(accepted, 20);
+}
+
+}  // namespace
+}  // namespace compose_files
+}  // namespace seedbed::testing
