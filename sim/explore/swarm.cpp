@@ -47,7 +47,8 @@ bool may_resize(const Scenario& scenario) {
   const auto is_specific = [](const ChaosEntry& entry) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
-  if (const auto sizes = detail::runtime_of(scenario).sizes(scenario); sizes.min == sizes.max) return false;
+  const Range<std::uint32_t> sizes = detail::runtime_of(scenario).sizes(scenario);
+  if (sizes.min == sizes.max) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);

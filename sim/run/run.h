@@ -112,9 +112,7 @@ class Run {
   // --- For a runtime that has phases of its own
 
   void report(Report::Finding finding) { found(std::move(finding)); }
-  /// Faults that are due between these times wait.
-  void hold_faults(Time from, Time until) { chaos_.hold_back(from, until); }
-  void end_faults() { chaos_.end_all(world_); }
+  Injector& chaos() { return chaos_; }
   /// Makes an event happen at this time.
   void wake_at(Time at) { world_.schedule_action(at, kWake); }
 

@@ -51,6 +51,8 @@ class Runtime {
   /// Reads `compose` and `groups`, or returns false to leave them to the engine.
   virtual bool read_groups(const Cursor& /*root*/, Draft&) const { return false; }
   virtual void describe_group(Shape&) const {}
+  /// Completes one of its own workloads, before the clients are counted.
+  virtual void settle_workload(const Cursor& /*keys*/, WorkloadConfig&) const {}
   /// Applies its defaults and its rules between keys.
   virtual void settle(const Cursor& /*root*/, Draft&) const {}
   virtual void add_words(PropertyWords&) const {}

@@ -40,6 +40,9 @@ class ServerRuntime final : public ProgramRuntime {
     return true;
   }
   void describe_group(Shape& group) const override { group.fields = service_keys(); }
+  void settle_workload(const Cursor& keys, WorkloadConfig& config) const override {
+    if (config.kind == &kCommandsWorkload) settle_commands(keys, config);
+  }
   void settle(const Cursor& root, Draft& draft) const override {
     choose_defaults(root, draft.scenario);
     settle_application(root, draft);

@@ -21,7 +21,6 @@
 
 namespace seedbed {
 
-class Cursor;
 struct ClientPlan;
 struct LostWriteSearch;
 struct Operation;
@@ -147,8 +146,6 @@ struct Workload {
   bool (*asks_for_rejection)(const Operation& op) = nullptr;
   /// Its operations are the user's programs, which judge the system themselves. It has no `client`.
   bool runs_commands = false;
-  /// Completes the configuration once the keys under `workload:` have been read.
-  void (*settle)(const Cursor& keys, WorkloadConfig& config) = nullptr;
 };
 
 namespace detail {

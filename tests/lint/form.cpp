@@ -265,9 +265,10 @@ void sizes(const Source& source, Findings& out) {
   if (simulated(source)) FunctionSizes(source, out).walk(source);
 }
 
-/// sim/external and sim/host know of this process and its folders, which outlive runs.
+/// These folders know of this process and its folders, which outlive runs.
 void mutable_globals(const Source& source, Findings& out) {
   if (source.in("sim/external/") || source.in("sim/host/")) return;
+  if (source.in("sim/servers/image/")) return;
   if (simulated(source)) MutableGlobals(source, out).walk(source);
 }
 

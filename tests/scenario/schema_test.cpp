@@ -87,7 +87,9 @@ void compare(const Json& shape, const std::string& path, int& compared) {
     return;
   }
   ++compared;
-  EXPECT_EQ(keys_of((*map)["properties"]), keys_known_at(path, {})) << path;
+  std::vector<Setting> before;
+  if (path.starts_with("groups")) before.push_back({"protocol", "servers"});
+  EXPECT_EQ(keys_of((*map)["properties"]), keys_known_at(path, before)) << path;
   EXPECT_EQ((*map)["additionalProperties"], Json(false)) << path;
   for (const auto& [key, value] : (*map)["properties"].items()) {
     if (path.empty() && (key == "chaos" || key == "with")) continue;

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/base/text.h"
+#include "sim/run/runtime.h"
 #include "sim/scenario/keys/workload_fields.h"
 
 namespace seedbed {
@@ -273,7 +274,7 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
-  if (kind->settle != nullptr) kind->settle(at, out);
+  for (const detail::Runtime* runtime : detail::all_runtimes()) runtime->settle_workload(at, out);
   const std::vector<std::string_view> known = reader.known();
   const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
   if (std::ranges::all_of(at.node().children, is_known)) return;

@@ -63,8 +63,8 @@ class Phases {
     state_.phase = phase;
     if (phase == Phase::kSetUp) end_boot();
     if (phase == Phase::kFaults) state_.has_recovered = false;
-    if (phase == Phase::kRecover && has_commands_) {
-      run_.end_faults();
+    if (phase == Phase::kRecover && (has_commands_ || state_.faults_end)) {
+      run_.chaos().heal(world_);
       world_.calm_down();
     }
     if (phase == Phase::kDone && !has_commands_) run_.end_at(world_.now());
@@ -125,13 +125,13 @@ class Phases {
 
   void hold_faults() {
     if (world_.now() < journal_.tests.quiet_until) {
-      run_.end_faults();
-      return run_.hold_faults({}, journal_.tests.quiet_until);
+      run_.chaos().end_all(world_);
+      return run_.chaos().hold_back({}, journal_.tests.quiet_until);
     }
     const bool awaits_first =
         state_.phase == Phase::kSetUp && scenario_.workload->suite->has(TestCommand::Kind::kFirst);
     const bool holds = state_.phase == Phase::kBoot || awaits_first;
-    run_.hold_faults(clients_start(scenario_), holds ? Time::never() : Time{});
+    run_.chaos().hold_back(clients_start(scenario_), holds ? Time::never() : Time{});
   }
 
   /// A server also becomes available by staying up, which is no event.
@@ -169,6 +169,7 @@ void repeat_phases(Run& run, Duration length) {
   PhaseState& state = run.world().history().shared<ServerJournal>().phases;
   SEEDBED_ASSERT(state.phase >= Phase::kAudit && !run.over(), "a round follows an audit");
   state.faults_end = run.world().now() + length;
+  run.chaos().resume();
   Phases(run).begin(Phase::kFaults);
   advance_phases(run);
 }

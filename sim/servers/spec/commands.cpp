@@ -70,7 +70,6 @@ constinit const Workload kCommandsWorkload = {
     .fields = kCommandFields,
     .asks_once = true,
     .runs_commands = true,
-    .settle = settle_commands,
 };
 
 }  // namespace seedbed::detail

@@ -10,6 +10,10 @@
 
 #include "sim/workload/workload.h"
 
+namespace seedbed {
+class Cursor;
+}
+
 namespace seedbed::detail {
 
 struct TestCommand {
@@ -58,6 +62,7 @@ inline constexpr std::string_view kRunFunction = "run";
 std::string history_value(const TestCommand& command);
 
 extern const Workload kCommandsWorkload;
+/// Completes the configuration once the keys under `workload:` have been read.
 void settle_commands(const Cursor& workload, WorkloadConfig& config);
 
 inline bool runs_commands(const std::optional<WorkloadConfig>& workload) {
