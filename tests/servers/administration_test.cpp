@@ -106,13 +106,18 @@ TEST_F(Administration, APilotKnowsThePointsOfAssertions) {
   EXPECT_THAT(run(), Ends(0, "terminate"));
 }
 
-TEST_F(Administration, AHuntRunsActionsAndSkipsWhatIsNotInstalled) {
+TEST_F(Administration, AHuntRunsActionsAndSkipsOnlyWhatTheUserDidNotName) {
   service("none", "", "compact: sh compact.sh");
   write("other.yaml",
         "protocol: servers\nwith: { command: db, client: db, needs: { /no/db: get db } }\n"
         "workload: { kind: set }");
-  const Outcome hunt = call("hunt", folder_ / "other.yaml" + " --seeds 1..3");
-  EXPECT_THAT(hunt, Ends(1, "other: skipped: /no/db is not installed; install it with: get db"));
+  EXPECT_THAT(call("hunt", folder_ / "other.yaml" + " --seeds 1..1"),
+              Ends(2, "/no/db is not installed; install it with: get db"));
+  write("scenarios/servers/db/other.yaml", slurp(folder_ / "other.yaml"));
+  EXPECT_THAT(shell("cd " + folder_ / "" + " && " + binary() + " hunt --seeds 1..1").err,
+              HasSubstr("other: skipped: /no/db is not installed; install it with: get db"));
+  const Outcome hunt = call("hunt", "--seeds 1..3");
+  EXPECT_EQ(hunt.code, 1);
   EXPECT_THAT(hunt.out, AllOf(HasSubstr("events"), HasSubstr("--swarm --seed")));
   EXPECT_THAT(call("hunt", "etdc"),
               Ends(2, "unknown system 'etdc'; expected a scenario file, or one of: consul"));

@@ -77,7 +77,8 @@ std::string hunt_screen(const SweepReport& report) {
 int hunt(const HuntOptions& options) {
   SweepOptions sweep = options.sweep;
   sweep.files = files_to_hunt(options.systems);
-  sweep.swarm = sweep.skips_unavailable = true;
+  sweep.swarm = true;
+  sweep.skips_unavailable = options.systems.empty();  // What the user names must run.
   if (sweep.budget.empty() && sweep.seeds.empty()) sweep.budget = "10min";
   return sweep_and_report(sweep, options.results, hunt_screen);
 }
