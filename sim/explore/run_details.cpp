@@ -9,8 +9,16 @@
 #include "sim/protocol/gap_names.h"
 #include "sim/run/liveness.h"
 #include "sim/run/run.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
+
+/// A record separates facts by newlines, and the texts of a fact by tabs.
+static std::string one_line(std::string text) {
+  std::ranges::replace_if(
+      text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  return text;
+}
 
 ServerTally& ServerTally::operator+=(const ServerTally& other) {
   runs += other.runs;
@@ -44,7 +52,7 @@ RunDetails details_of(const Result& result) {
   return details;
 }
 
-void add_chaos_entries(RunDetails& details, const Run& run, const Result& result) {
+void add_chaos_entries(RunDetails& details, const Run& run, const Result& result, bool is_swarm) {
   const ChaosPlan& plan = run.scenario().chaos;
   std::set<std::uint64_t> idle;
   for (std::size_t i = 0; i < plan.size(); ++i) {
@@ -54,11 +62,44 @@ void add_chaos_entries(RunDetails& details, const Run& run, const Result& result
   }
   // Of several entries with the same text, all must take effect.
   for (const std::uint64_t entry : idle) details.applied_entries.erase(entry);
-  const auto is_excusable = [](const CheckResult& check) {
-    return check.verdict == Verdict::kPass || check.name == "progress";
+  // Idle entries explain nothing but an unknown `progress`.
+  std::set<std::string> excusable = {idle.empty() ? "" : "progress"};
+  const auto is_unknown = [&](const std::string& name) {
+    const auto check = std::ranges::find(result.checks, name, &CheckResult::name);
+    return check != result.checks.end() && check->verdict == Verdict::kUnknown;
+  };
+  if (!is_unknown("progress")) idle.clear();
+  for (const auto& duty : detail::runtime_of(run.scenario()).duties(run, is_swarm)) {
+    details.duties.emplace(one_line(duty.what), one_line(duty.why_unmet));
+    if (duty.why_unmet.empty()) {
+      details.applied_entries.insert(hash_text(duty.what));
+    } else if (is_unknown(duty.check)) {
+      idle.insert(hash_text(duty.what));
+      excusable.insert(duty.check);
+    }
+  }
+  const auto is_excusable = [&](const CheckResult& check) {
+    return check.verdict == Verdict::kPass || excusable.contains(check.name);
   };
   if (result.verdict == Verdict::kUnknown && std::ranges::all_of(result.checks, is_excusable)) {
     details.idle_entries = std::move(idle);
+  }
+}
+
+void add_later_failures(RunDetails& details, const Scenario& scenario, const Result& result) {
+  constexpr std::size_t kLongestMessage = 2'000;
+  if (!result.first_violation || scenario.expects_violation_of(result.first_violation->check) ||
+      result.as_expected) {
+    return;
+  }
+  for (const CheckResult& check : result.checks) {
+    if (check.violations.empty() || check.name == result.first_violation->check ||
+        scenario.expects_violation_of(check.name)) {
+      continue;
+    }
+    const Violation& violation = check.violations.front();
+    details.later_failures.push_back({violation.fingerprint(), one_line(check.name),
+                                      violation.message.substr(0, kLongestMessage)});
   }
 }
 
@@ -75,6 +116,11 @@ std::string record_of(const RunDetails& details) {
   }
   for (const auto& [goal, is_met] : details.goals) {
     record += fmt::format("{} {}\n", is_met ? "met" : "unmet", goal);
+  }
+  for (const auto& [what, why] : details.duties) record += fmt::format("duty {}\t{}\n", what, why);
+  for (LaterFailure later : details.later_failures) {
+    std::ranges::replace(later.message, '\n', '\v');
+    record += fmt::format("later {} {}\t{}\n", later.fingerprint, later.check, later.message);
   }
   for (const GapKindInfo& kind : kGapKinds) {
     for (std::string& name : gap_names(details.gaps, kind.kind)) {
@@ -106,6 +152,14 @@ RunDetails parse_details(std::string_view record) {
     }
     if (std::string goal; (key == "met" || key == "unmet") && std::getline(in.ignore(), goal)) {
       details.goals[goal] = key == "met";
+    }
+    if (std::string what; key == "duty" && std::getline(in.ignore(), what, '\t')) {
+      std::getline(in, details.duties[what]);
+    }
+    if (key == "later" && in >> entry) {
+      LaterFailure& later = details.later_failures.emplace_back(LaterFailure{entry, "", ""});
+      std::getline(std::getline(in.ignore(), later.check, '\t'), later.message);
+      std::ranges::replace(later.message, '\v', '\n');
     }
     if (key != "server") continue;
     ServerTally& s = details.servers.emplace_back();

@@ -16,6 +16,8 @@
 
 namespace seedbed {
 
+struct Scenario;
+
 /// The counts of one real server, over one run or many.
 struct ServerTally {
   std::string name;
@@ -28,25 +30,38 @@ struct ServerTally {
   bool operator==(const ServerTally&) const = default;
 };
 
+/// A failed check other than the one that a run's row names.
+struct LaterFailure {
+  std::uint64_t fingerprint = 0;
+  std::string check, message;
+
+  bool operator==(const LaterFailure&) const = default;
+};
+
 struct RunDetails {
   bool has_other_violations = false;  // Its violations are not exactly the expected ones.
   bool is_message_storm = false;
   bool lacks_a_draw = false;  // The scenario rejected a setting that the swarm drew.
-  /// The scenario's `chaos` entries that took effect, each as the hash of its text.
+  /// The scenario's `chaos` entries that took effect and the duties that were met, as hashes.
   std::set<std::uint64_t> applied_entries;
-  /// The entries that did not, if the run is undecided for that reason alone; otherwise none.
+  /// The others, if the run is undecided for that reason alone; otherwise none.
   std::set<std::uint64_t> idle_entries;
   std::vector<ServerTally> servers;
   std::vector<external::Gap> gaps;
-  std::map<std::string, bool> goals;  // As in Result.
+  std::map<std::string, bool> goals;          // As in Result.
+  std::map<std::string, std::string> duties;  // `what` and `why_unmet` of each DeclaredDuty.
+  std::vector<LaterFailure> later_failures;
 
   bool operator==(const RunDetails&) const = default;
 };
 
-/// Leaves out the entries of `chaos`, of which a result knows too little.
+/// Leaves out what a result knows too little about.
 RunDetails details_of(const Result& result);
-/// Adds them, so that a sweep can pass a run whose idle entries other seeds applied.
-void add_chaos_entries(RunDetails& details, const Run& run, const Result& result);
+/// Adds that, so that a sweep can pass a run whose idle faults and unmet duties other seeds cover.
+void add_chaos_entries(RunDetails& details, const Run& run, const Result& result,
+                       bool is_swarm = false);
+/// Adds the failed checks that the scenario does not expect, other than the first.
+void add_later_failures(RunDetails& details, const Scenario& scenario, const Result& result);
 
 /// The record is empty for default details. Unknown lines are ignored.
 std::string record_of(const RunDetails& details);

@@ -14,6 +14,7 @@
 
 #include "sim/run/result.h"
 #include "sim/run/scenario.h"
+#include "sim/verdict/application.h"
 
 namespace seedbed {
 
@@ -86,6 +87,10 @@ class Runtime {
   virtual void add_checks(const Run&, const std::vector<Operation>&,
                           std::vector<CheckOutcome>&) const {}
   virtual void add_results(const Run&, Result&) const {}
+  /// What some run of a sweep must show, and whether this one has.
+  virtual std::vector<verdict::DeclaredDuty> duties(const Run&, bool /*is_swarm*/) const {
+    return {};
+  }
 
   // --- Search
 

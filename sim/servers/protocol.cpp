@@ -158,7 +158,11 @@ std::string idle(const World& world) {
   if (std::ranges::count_if(server_journal(world).servers, has_exits) >= world.initial_servers()) {
     return "every server has exited";
   }
-  return world.messages().delivered == 0 ? "the servers exchanged no packets" : "";
+  // A program without a network shows by its assertions that it works.
+  const auto has_held = [](const auto& entry) { return entry.second.has_held; };
+  if (std::ranges::any_of(server_journal(world).tests.assertions, has_held)) return "";
+  return world.messages().delivered == 0 ? "the servers exchanged no packets, and made no assertion"
+                                         : "";
 }
 
 /// Once the faults have ended, only the spares and the removed nodes are down.

@@ -7,6 +7,7 @@
 #include "sim/run/evidence.h"
 #include "sim/run/figures.h"
 #include "sim/scenario/keys/formula_text.h"
+#include "sim/servers/checks/duties.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/checks/server_checks.h"
@@ -80,7 +81,8 @@ class ServerRuntime final : public ProgramRuntime {
     return server_journal(run.world()).stops_ended_at;
   }
   void complete_promise(const Run& run, verdict::Promise& promise) const override {
-    if (runs_commands(run.scenario().workload)) promise = {};
+    if (runs_commands(run.scenario().workload))
+      promise = {.longest_silence = promise.longest_silence};
     // A failover that loses a write looks like a conflict, so that is no excuse.
     promise.writes.forbids_losses |= promise.writes.may_lose.empty();
     if (run.scenario().promise.serving) return;
@@ -102,6 +104,9 @@ class ServerRuntime final : public ProgramRuntime {
     if (!run.scenario().application || !at || *at < clients_start(run.scenario()) + 100_ms) return;
     result.notes.push_back(fmt::format(
         "faults waited until {} for the services to start; raise `with.warmup`", to_text(*at)));
+  }
+  std::vector<verdict::DeclaredDuty> duties(const Run& run, bool is_swarm) const override {
+    return declared_duties(run, is_swarm);
   }
 
   // --- Search

@@ -11,6 +11,7 @@
 
 #include "sim/base/node_names.h"
 #include "sim/metrics/outcome.h"
+#include "sim/verdict/application.h"
 #include "sim/verdict/durability.h"
 #include "sim/verdict/extension.h"
 #include "sim/verdict/traffic.h"
@@ -74,6 +75,7 @@ struct Evidence {
   std::span<const detail::ServerTraffic> traffic = {};
   std::vector<Program> programs = {};  // Only `serving` needs these.
   WriteEvidence writes = {};
+  ApplicationEvidence application = {};
   Faults faults = {};
   Conditions conditions = {};
   detail::Extension extension = {};

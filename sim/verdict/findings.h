@@ -88,4 +88,23 @@ Found idle_server(const Case& c);
 Found no_final_read(const Case& c);
 Found no_server_called(const Case& c);
 
+// application.cpp
+Found exited_service(const Case& c);
+Found service_not_restarted(const Case& c);
+Found all_services_lost(const Case& c);
+Found unhealthy_service(const Case& c);
+Found service_not_yet_healthy(const Case& c);
+Found excused_service(const Case& c);
+Found no_driver_finished(const Case& c);
+Found unfinished_commands(const Case& c);
+Found commands_before_faults(const Case& c);
+Found no_service_reached(const Case& c);
+Found service_known_to_fail(const Case& c);
+Found silent_service(const Case& c);
+Found service_not_reached_again(const Case& c);
+Found nothing_audited(const Case& c);
+Found planned_action_unmet(const Case& c);
+Found swarm_action_unmet(const Case& c);
+Found upgrade_unmet(const Case& c);
+
 }  // namespace seedbed::verdict

@@ -102,6 +102,52 @@ std::vector<Rule> rules_of_durability_and_serving() {
   };
 }
 
+std::vector<Rule> rules_of_applications() {
+  return {
+      {kRunning, "exited service", kFail, exited_service,
+       "A real server has exited without a restart or after the last fault, or keeps exiting. A "
+       "fault has "
+       "neither removed it nor damaged its data."},
+      {kRunning, "not restarted", kUnknown, service_not_restarted,
+       "The run ended before a server was started again."},
+      {kRunning, "all lost", kNotChecked, all_services_lost,
+       "Each server was removed, or refuses to work with damaged data."},
+      {kHealthy, "unhealthy service", kFail, unhealthy_service,
+       "A service fails its health check after the recovery time, and no fault excuses it."},
+      {kHealthy, "not healthy yet", kUnknown, service_not_yet_healthy,
+       "The run ended within the recovery time of such a service."},
+      {kHealthy, "excused service", kNotChecked, excused_service,
+       "A fault persists, or the service has peers while more servers are lost than "
+       "`promise.survives` covers, or every service with a health check is lost."},
+      {kCommands, "no driver finished", kUnknown, no_driver_finished,
+       "No driver has ended by itself."},
+      {kCommands, "unfinished", kUnknown, unfinished_commands,
+       "The run ended before its last command, or ran none of its final commands."},
+      {kCommands, "before the faults", kUnknown, commands_before_faults,
+       "All commands had ended before the scenario's first fault."},
+      {kCommands, "nothing reached", kUnknown, no_service_reached,
+       "No service accepted a connection of a command, or sent data to one. `progress: off` turns "
+       "this rule off, except in a swarm."},
+      {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
+       "`running` or `healthy` already reports a service."},
+      {kRecoveryOfCommands, "silent service", kUnknown, silent_service,
+       fmt::format("After the last fault, a service has left the requests of its last 2 "
+                   "connections unanswered, or of {} if it has a health check.",
+                   kFew)},
+      {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
+       "With `serving: all`, commands have reached a server only before the last fault."},
+      {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,
+       "After the last fault, no health check or final command ran, and no command reached a "
+       "service."},
+      {kActions, "planned action", kUnknown, planned_action_unmet,
+       "An action of `chaos` never exited with code 0."},
+      {kActions, "action of a swarm", kNotChecked, swarm_action_unmet,
+       "An action of a swarm never did, which the swarm's other faults may explain."},
+      {kUpgrades, "partial upgrade", kUnknown, upgrade_unmet,
+       "A rolling restart with `command` or `env` has not reached all of its servers."},
+  };
+}
+
 /// Says what qualifies a pass of `recovery`.
 std::string note_on_recovery(const Case& c) {
   const detail::Extension& extension = c.evidence.extension;
@@ -138,8 +184,8 @@ std::string_view name_of(Effect effect) {
 std::span<const Rule> rules() {
   static const std::vector<Rule> kRules = [] {
     std::vector<Rule> all;
-    for (const auto part :
-         {rules_of_progress, rules_of_recovery, rules_of_durability_and_serving}) {
+    for (const auto part : {rules_of_progress, rules_of_recovery, rules_of_durability_and_serving,
+                            rules_of_applications}) {
       for (Rule& rule : part()) all.push_back(std::move(rule));
     }
     return all;

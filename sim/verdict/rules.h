@@ -16,6 +16,13 @@ inline constexpr std::string_view kProgress = "progress";
 inline constexpr std::string_view kRecovery = "recovery";
 inline constexpr std::string_view kServing = "serving";
 inline constexpr std::string_view kDurability = "durability";
+inline constexpr std::string_view kRunning = "running";
+inline constexpr std::string_view kHealthy = "healthy";
+inline constexpr std::string_view kCommands = "commands";
+inline constexpr std::string_view kActions = "actions";
+inline constexpr std::string_view kUpgrades = "upgrades";
+/// Test commands record no requests, so their `recovery` has rules of its own.
+inline constexpr std::string_view kRecoveryOfCommands = "recovery, with test commands";
 
 /// What follows if a rule matches.
 enum class Effect : std::uint8_t { kFail, kUnknown, kNotChecked };

@@ -32,8 +32,8 @@ TEST(SweepFiles, JunitIsWellFormedAndTheMarkdownIsThere) {
   boost::property_tree::read_xml(folder / "junit.xml", xml);
   const auto& suite = xml.get_child("testsuites.testsuite");
   EXPECT_EQ(suite.get<std::string>("<xmlattr>.name"), "reckless");
-  EXPECT_EQ(suite.get<int>("<xmlattr>.failures"), 3);
-  EXPECT_EQ(suite.count("testcase"), 3U);
+  EXPECT_EQ(suite.get<int>("<xmlattr>.failures"), 4);
+  EXPECT_EQ(suite.count("testcase"), 4U);
   const auto& failure = suite.get_child("testcase.failure");
   EXPECT_THAT(failure.data(), HasSubstr("--seed "));
   EXPECT_THAT(failure.data(), ::testing::StartsWith(failure.get<std::string>("<xmlattr>.message")))
@@ -109,7 +109,7 @@ TEST(SweepFiles, AStepsPageIsAddedToAndStaysBelowWhatGitHubTakes) {
   EXPECT_EQ(shell("sh '" + (folder / "sweep.sh") + "'").code, 1);
   const std::string text = slurp(step);
   EXPECT_THAT(text, ::testing::StartsWith("no line break\n## Sweep: fail\n"));
-  EXPECT_THAT(text, HasSubstr("# 3 more\n```")) << "the commands do not fit";
+  EXPECT_THAT(text, HasSubstr("# 4 more\n```")) << "the commands do not fit";
   EXPECT_LT(text.size(), 1U << 20);
 }
 

@@ -27,6 +27,8 @@ class ApplicationTest : public ::testing::Test {
   void command(const std::string& name, const std::string& script) const {
     write("tests/" + name, "#!/bin/sh\n" + script + "\n");
   }
+  /// The keys of a scenario whose test commands call no service, which would otherwise be unknown.
+  static constexpr const char* kCallsNothing = "about: No service is called.\nprogress: off\n";
   void scenario(const std::string& text) const { write("app.yaml", "protocol: servers\n" + text); }
 
   /// Returns the exit code, and all output as words with single spaces.

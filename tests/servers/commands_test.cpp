@@ -16,7 +16,8 @@ class TestCommands : public ApplicationTest {
   TestCommands() { with(""); }
   void with(const std::string& rest, const std::string& server = "sleep 999") const {
     scenario("groups: [{ name: db, command: " + server + " }]\nduration: 8s\n" +
-             "workload: { kind: commands, folder: tests, clients: 3, think: 200ms }\n" + rest);
+             "workload: { kind: commands, folder: tests, clients: 3, think: 200ms }\n" +
+             kCallsNothing + rest);
   }
   /// Returns a shell command that reports an assertion as an SDK does, truncating its file.
   static std::string report(const std::string& type, const std::string& message,
@@ -90,13 +91,16 @@ TEST_F(TestCommands, EventuallyKillsTheDriversAndFinallyWaitsForThem) {
   std::filesystem::remove(folder_ / "tests/eventually_e");
   command("finally_f", "[ -e late ]");
   EXPECT_THAT(run(), Ends(0, "PASS"));
+  EXPECT_THAT(run("--set workload.timeout=20s"), Ends(1, "did not end within"));
+  with("chaos: [{ at: 5s, pause: db, for: 1s }]");
   EXPECT_THAT(run("--set workload.timeout=20s"), Ends(3, "finally_f did not run"));
 }
 
 TEST_F(TestCommands, ARunWithoutEvidenceDoesNotPass) {
   command("singleton_driver_s", "sleep 999");
   command("eventually_e", "true");
-  EXPECT_THAT(run(), Ends(3, "no driver finished"));
+  EXPECT_THAT(run(), Ends(1, "did not end within `workload.timeout`"));
+  EXPECT_THAT(run("--set 'chaos=[{at: 5s, pause: db, for: 1s}]'"), Ends(3, "no driver finished"));
   command("singleton_driver_s", "true");
   command("eventually_e", "sleep 999");
   EXPECT_THAT(run(), Ends(1, "did not end within `workload.timeout`"));
@@ -152,7 +156,7 @@ TEST_F(TestCommands, ShrinkKeepsOnlyTheInvocationsThatMatter) {
 TEST_F(TestCommands, APytestSuiteIsADriver) {
   if (shell("/usr/bin/python3 -c 'import pytest'").code != 0) GTEST_SKIP() << "no pytest";
   write("suite/test_shop.py", "import os\ndef test_total(): assert os.environ['TOTAL'] == '3'\n");
-  scenario(R"(
+  scenario(std::string(kCallsNothing) + R"(
 groups: [{ name: db, command: sleep 99 }]
 with: { env: { TOTAL: 3 } }
 duration: 3s
@@ -222,7 +226,7 @@ TEST_F(TestCommands, ProgramsCanEndTheWarmUpAndStopTheFaults) {
 exec sleep 999)");
   command("singleton_driver_s", R"(date +%s; sleep 1; "$ANTITHESIS_STOP_FAULTS" 3; sleep 5
 echo '{"refund": {"order": 1}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl)");
-  scenario(R"(
+  scenario(std::string(kCallsNothing) + R"(
 with: { warmup: 100s }
 groups: [{ name: db, command: sh db.sh /.seedbed/antithesis/sdk.jsonl }]
 duration: 110s

@@ -40,7 +40,7 @@ while True:
   void faults(const std::string& groups, const std::string& chaos) const {
     scenario("groups:\n" + groups +
              "\nduration: 10s\nworkload: { kind: commands, folder: tests }\n" + "chaos: [" + chaos +
-             "]");
+             "]\n" + kCallsNothing);
   }
   static std::string api(const std::string& drain) {
     return "  - { name: api, count: 2, command: sh server.sh old, healthcheck: test -f up, "
@@ -104,7 +104,7 @@ TEST_F(EverydayFaults, AResetReachesBothEndsAndNoOtherConnection) {
   EXPECT_NEAR(time_of("idle", "connected", true), 3, 0.1);
   EXPECT_EQ(time_of("busy", "Error"), -1);
   faults(kConnected, "{ at: 3s, reset: { from: busy, to: idle } }");
-  EXPECT_THAT(run(), Ends(3, "nothing matched"));
+  EXPECT_THAT(run("--set progress=on"), Ends(3, "nothing matched"));
 }
 
 TEST_F(EverydayFaults, OnlyAnEndThatSendsLearnsOfADroppedConnection) {

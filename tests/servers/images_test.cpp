@@ -46,7 +46,7 @@ class AppImages : public ApplicationTest {
   void service(const std::string& keys, const std::string& rest = "") const {
     write("compose.yaml", "services:\n  app: { " + keys + " }\nvolumes: { state: }\n");
     scenario("compose: compose.yaml\nduration: 6s\nworkload: { kind: commands, folder: tests }\n" +
-             rest);
+             std::string(kCallsNothing) + rest);
   }
   /// Runs a script in the image, and returns its output without the times.
   std::string output_of(const std::string& script, const std::string& keys = "",

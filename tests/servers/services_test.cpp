@@ -14,7 +14,8 @@ class AppServices : public ApplicationTest {
  protected:
   void services(const std::string& groups, const std::string& rest = "duration: 4s") const {
     command("singleton_driver_wait", "sleep 1");
-    scenario("groups:\n" + groups + "\nworkload: { kind: commands, folder: tests }\n" + rest);
+    scenario("groups:\n" + groups + "\nworkload: { kind: commands, folder: tests }\n" +
+             kCallsNothing + rest);
   }
 };
 

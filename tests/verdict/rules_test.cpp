@@ -24,6 +24,10 @@ struct Written {
   Written() {
     evidence.servers.resize(3);
     evidence.programs.resize(3);
+    for (const std::uint32_t n : {1U, 2U}) {
+      evidence.application.services.push_back(
+          {.node = {n}, .has_peers = true, .last_reached = Time{} + 30_s});
+    }
     add(30, 1_s, "read", Reply::kOk);
     add(30, 30_s, "read", Reply::kOk);
   }
@@ -44,6 +48,12 @@ struct Written {
       op.timed_out = reply == Reply::kNone;
       operations.push_back(op);
     }
+  }
+  Service& service(std::size_t n = 0) { return evidence.application.services[n]; }
+  TestCommands& commands() { return evidence.application.commands; }
+  void fail_health_check() {
+    service().has_health_check = true;
+    service().unhealthy = "is unhealthy";
   }
   void drop_late_operations() { operations.resize(30); }
 
@@ -233,6 +243,85 @@ constexpr Example kExamples[] = {
      [](Written& w, int n) {
        w.drop_late_operations();
        w.add(n, 21_s, "read", Reply::kOk);
+     }},
+
+    {kRunning, "exited service", 20, 19,
+     [](Written& w, int n) {
+       w.service().exit = {Time{} + 1_s * n, false, "exited"};
+     }},
+    {kRunning, "not restarted", 0, 1,
+     [](Written& w, int n) {
+       w.service().is_running = false;
+       w.service().has_completed = n > 0;
+     }},
+    {kRunning, "all lost", 1, 0,
+     [](Written& w, int n) {
+       w.service(1).is_removed = w.service().is_damaged = true;
+       if (n > 0) w.service().exit = {Time{} + 30_s, true, "exited"};
+     }},
+    {kHealthy, "unhealthy service", 0, 1,
+     [](Written& w, int n) {
+       w.fail_health_check();
+       w.service(1).is_damaged = true;
+       if (n > 0) w.service(1).exit = {Time{} + 30_s, true, "exited"};
+     },
+     "excused service"},
+    {kHealthy, "not healthy yet", 24, 25,
+     [](Written& w, int n) {
+       w.fail_health_check();
+       w.evidence.now = Time{} + 1_s * n;
+     },
+     "unhealthy service"},
+    {kHealthy, "excused service", 0, 1,
+     [](Written& w, int n) {
+       w.fail_health_check();
+       w.service(1).is_removed = true;
+       w.evidence.application.survives_its_losses = n > 0;
+     },
+     "unhealthy service"},
+    {kCommands, "no driver finished", 0, 1,
+     [](Written& w, int n) { w.commands().has_finished_a_driver = n > 0; }},
+    {kCommands, "unfinished", 0, 1, [](Written& w, int n) { w.commands().are_over = n > 0; }},
+    {kCommands, "before the faults", 9, 10,
+     [](Written& w, int n) {
+       w.commands().first_planned_fault = Time{} + 10_s;
+       w.commands().last_end = Time{} + 1_s * n;
+     }},
+    {kCommands, "nothing reached", 1, 0,
+     [](Written& w, int n) {
+       w.service(0).last_reached.reset();
+       if (n > 0) w.service(1).last_reached.reset();
+     }},
+    {kRecoveryOfCommands, "failed service", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.fail_health_check();
+     }},
+    {kRecoveryOfCommands, "silent service", 20, 19,
+     [](Written& w, int n) {
+       w.service().unanswered = {Time{} + 1_s * n, Time{} + 40_s};
+     }},
+    {kRecoveryOfCommands, "not reached again", 19, 20,
+     [](Written& w, int n) {
+       w.promise.serving = PromisedServers::kAll;
+       w.service().last_reached = Time{} + 1_s * n;
+     }},
+    {kRecoveryOfCommands, "nothing audited", 0, 1,
+     [](Written& w, int n) {
+       w.service(0).last_reached = w.service(1).last_reached = Time{} + 19_s;
+       w.commands().has_passed_final_check = n > 0;
+     }},
+    {kActions, "planned action", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.application.actions = {{"backup", "it failed", n > 0 ? "actions" : ""}};
+     },
+     "action of a swarm"},
+    {kActions, "action of a swarm", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.application.actions = {{"backup", n > 0 ? "it failed" : ""}};
+     }},
+    {kUpgrades, "partial upgrade", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.application.upgrades = {{"v2", n > 0 ? "it ended early" : "", "upgrades"}};
      }},
 };
 

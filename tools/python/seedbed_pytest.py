@@ -72,8 +72,9 @@ class Seedbed:
             return self.describe(scenario["first_undecided"], "is undecided in")
         if scenario["expect_violates"]:
             return f"no seed violated {scenario['expect_violates']!r}"
-        return "\n".join(f"no run satisfied the assertion {name!r}"
-                         for name in scenario["unsatisfied_assertions"])
+        unsatisfied = [f"no run satisfied the assertion {name!r}"
+                       for name in scenario["unsatisfied_assertions"]]
+        return "\n".join(unsatisfied + scenario["unmet_duties"])
 
     def describe(self, run: dict[str, Any], verb: str) -> str:
         """Replays the run to get its logs."""

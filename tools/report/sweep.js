@@ -31,6 +31,9 @@ function summary() {
         element("p", { class: "message" }, `No run of ${scenario.name} satisfied the assertion “${name}”.`),
       ),
     ),
+    result.scenarios.flatMap((scenario) =>
+      scenario.unmet_duties.map((line) => element("p", { class: "message" }, `Undecided: ${line}.`)),
+    ),
     result.stragglers.map((straggler) => [
       element("p", { class: "message" }, `Not finished: ${straggler.message}.`),
       command(straggler.command, "Replay:"),

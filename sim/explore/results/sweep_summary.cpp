@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace seedbed {
 
@@ -38,8 +39,8 @@ bool SweepSummary::is_expected(const RunRow& row) const {
   return row.ending == Ending::kFail && !wanted.empty() && row.check == wanted;
 }
 
-/// A run that is undecided only because some faults affected no node passes as soon as other runs
-/// have applied these faults.
+/// A run that is undecided only because of idle faults or unmet duties passes as soon as other runs
+/// have applied or met them.
 void SweepSummary::add_details(const RunRow& row) {
   Details& all = details_[row.job.scenario];
   const std::vector<ServerTally>& servers = row.details.servers;
@@ -49,6 +50,11 @@ void SweepSummary::add_details(const RunRow& row) {
   }
   all.gaps.insert(row.details.gaps.begin(), row.details.gaps.end());
   for (const auto& [goal, is_met] : row.details.goals) all.goals[goal] |= is_met;
+  for (const auto& [what, why] : row.details.duties) {
+    // The empty reason of a duty that is met precedes all others, whatever the order of the rows.
+    std::string& known = all.duties.emplace(what, why).first->second;
+    known = std::min(known, why);
+  }
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;
@@ -86,12 +92,33 @@ void SweepSummary::add(const RunRow& row) {
   ++tally.fail;
   tally.expected += is_expected(row);
   tally.partly += is_expected(row) && row.details.has_other_violations;
+  add_to_group(row, false);
+  if (row.details.later_failures.empty()) return;
+  RunRow later = row;
+  later.ending = Ending::kFail;
+  for (LaterFailure& failure : std::exchange(later.details.later_failures, {})) {
+    later.fingerprint = failure.fingerprint;
+    later.check = std::move(failure.check);
+    later.message = std::move(failure.message);
+    add_to_group(later, true);
+  }
+}
 
+/// A group prefers the runs in which its check failed first, because `shrink` follows that check.
+void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
   FailureGroup& group = groups_[row.fingerprint.value_or(0)];
-  if (++group.count == 1 || cost_of(row) < cost_of(group.cheapest)) group.cheapest = row;
+  if (++group.count == 1 ||
+      std::pair(is_later, cost_of(row)) < std::pair(group.is_later, cost_of(group.cheapest))) {
+    group.cheapest = row;
+  }
+  group.is_later &= is_later;
   group.unexpected += !is_expected(row);
   FailureGroup::Part& part = group.parts[row.job.scenario];
-  if (++part.count == 1 || row.job < part.first.job) part.first = row;
+  if (++part.count == 1 ||
+      std::pair(is_later, row.job) < std::pair(part.is_later, part.first.job)) {
+    part.first = row;
+  }
+  part.is_later &= is_later;
 }
 
 std::vector<external::Gap> SweepSummary::gaps(std::uint32_t scenario) const {
@@ -124,7 +151,8 @@ std::vector<const FailureGroup*> SweepSummary::groups() const {
   std::vector<const FailureGroup*> groups;
   for (const auto& [fingerprint, group] : groups_) groups.push_back(&group);
   std::stable_sort(groups.begin(), groups.end(), [](const auto* a, const auto* b) {
-    return std::tuple(a->unexpected == 0, b->count) < std::tuple(b->unexpected == 0, a->count);
+    return std::tuple(a->unexpected == 0, a->is_later, b->count) <
+           std::tuple(b->unexpected == 0, b->is_later, a->count);
   });
   return groups;
 }

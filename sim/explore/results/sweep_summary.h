@@ -50,11 +50,13 @@ struct FailureGroup {
   struct Part {
     std::uint64_t count = 0;
     RunRow first;  // the lowest seed
+    bool is_later = true;  // In each of its runs, another check failed first.
   };
   std::map<std::uint32_t, Part> parts;  // by scenario
   RunRow cheapest;                      // the fewest events, where any was counted
   std::uint64_t count = 0;
   std::uint64_t unexpected = 0;
+  bool is_later = true;  // As in Part.
 
   const RunRow& first() const { return parts.begin()->second.first; }
 };
@@ -96,6 +98,10 @@ class SweepSummary {
   const std::map<std::string, bool>& goals(std::uint32_t scenario) const {
     return details_[scenario].goals;
   }
+  /// The duties of the scenario. Each has a reason why no run has met it, or "".
+  const std::map<std::string, std::string>& duties(std::uint32_t scenario) const {
+    return details_[scenario].duties;
+  }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -118,10 +124,12 @@ class SweepSummary {
     std::set<external::Gap> gaps;
     std::set<std::uint64_t> applied_entries;
     std::map<std::string, bool> goals;
+    std::map<std::string, std::string> duties;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;
   };
   void add_details(const RunRow& row);
+  void add_to_group(const RunRow& row, bool is_later);
 
   std::vector<SweptScenario> scenarios_;
   std::vector<Tally> tallies_;

@@ -131,7 +131,8 @@ class Loaded {
         row.ending == Ending::kFail) {
       row.message += kPartlyAsExpected;
     }
-    add_chaos_entries(row.details, run, result);
+    add_chaos_entries(row.details, run, result, swarm_);
+    add_later_failures(row.details, *scenario, result);
     row.settings = join_lines(draw.settings);
     row.details.lacks_a_draw = !draw.rejected.empty();
     if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);
@@ -175,8 +176,11 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
   SweepSummary summary(store.header().scenarios);
   std::vector<Job> lacking;
   const Completed completed = complete(store, workers, options, listener, [&](const RunRow& row) {
-    if (row.check == kCannotRun)
-      throw CannotRun(fmt::format("seed {}: {}", row.job.seed, row.message));
+    if (row.check == kCannotRun) {
+      const std::vector<SweptScenario>& all = summary.scenarios();
+      const std::string which = all.size() > 1 ? " of " + all[row.job.scenario].name : "";
+      throw CannotRun(fmt::format("seed {}{}: {}", row.job.seed, which, row.message));
+    }
     summary.add(row);
     if (row.details.lacks_a_draw) lacking.push_back(row.job);
   });

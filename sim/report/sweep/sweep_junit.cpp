@@ -127,6 +127,10 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
     inside = outcome("failure", "expect", "no seed violated it", "");
   }
   if (suite.tests == 0 || !inside.empty()) add_case(suite, swept.name, name, inside);
+  for (const std::string& line : unmet_duty_lines(report, scenario)) {
+    ++suite.skipped;
+    add_case(suite, swept.name, line, outcome("skipped", "", "undecided", ""));
+  }
   add_unfinished(report, scenario, suite);
   return suite;
 }

@@ -129,8 +129,11 @@ std::string page(const SweepReport& report, std::size_t most) {
   for (const std::string& line : unmet_goal_lines(report)) {
     unmet.push_back(fmt::format("| {} |\n", markdown_cell(line)));
   }
+  for (const std::string& line : unmet_duty_lines(report)) {
+    unmet.push_back(fmt::format("| {} |\n", markdown_cell(line)));
+  }
   if (!unmet.empty())
-    text += "\n| failure of the sweep |\n|---|\n" + first_lines(unmet, part, "| ");
+    text += "\n| missing from the sweep |\n|---|\n" + first_lines(unmet, part, "| ");
   std::vector<std::string> groups;
   std::vector<std::string> commands;
   for (const FailureGroup* group : summary.groups()) {

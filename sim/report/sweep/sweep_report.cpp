@@ -152,6 +152,25 @@ std::vector<std::string> unmet_goal_lines(const SweepReport& report) {
   return lines;
 }
 
+std::vector<std::string> unmet_duty_lines(const SweepReport& report,
+                                          std::optional<std::uint32_t> scenario) {
+  const SweepSummary& summary = *report.summary;
+  std::vector<std::string> lines;
+  for (std::uint32_t i = 0; i < summary.scenarios().size() && report.header->shard.count <= 1;
+       ++i) {
+    if (i != scenario.value_or(i) || summary.verdict(i) == Verdict::kFail ||
+        !summary.scenarios()[i].expect_violates.empty()) {
+      continue;
+    }
+    for (const auto& [what, why] : summary.duties(i)) {
+      if (why.empty()) continue;
+      lines.push_back(fmt::format("no run{} has {} ({})",
+                                  of_scenario(report, RunRow{.job = {0, i}}), what, why));
+    }
+  }
+  return lines;
+}
+
 Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scenario) {
   const SweepSummary& summary = *report.summary;
   if (!(scenario ? unmet_goals(report, *scenario) : unmet_goal_lines(report)).empty()) {
@@ -159,8 +178,9 @@ Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scena
   }
   const bool cut_short =
       report.interrupted && report.bounded && summary.total().runs < report.total;
+  const bool is_open = cut_short || !unmet_duty_lines(report, scenario).empty();
   return worse(scenario ? summary.verdict(*scenario) : summary.verdict(),
-               cut_short ? Verdict::kUnknown : Verdict::kPass);
+               is_open ? Verdict::kUnknown : Verdict::kPass);
 }
 
 std::optional<std::uint64_t> requested_seeds(const SweepReport& report) {
@@ -273,6 +293,7 @@ std::string sweep_json(const SweepReport& report) {
          {"servers", server_tallies_json(report.summary->servers(i))},
          {"gaps", gap_list_json(report.summary->gaps(i))},
          {"unsatisfied_assertions", unmet_goals(report, i)},
+         {"unmet_duties", unmet_duty_lines(report, i)},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
   json["checks"] = checks_json(report.summary->checks());

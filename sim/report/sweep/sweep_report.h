@@ -73,6 +73,10 @@ std::string markdown_to_add(const std::string& path, const SweepReport& report);
 std::vector<std::string> unmet_goals(const SweepReport& report, std::uint32_t scenario);
 /// "no run satisfied the assertion 'X'", for each of those of all scenarios.
 std::vector<std::string> unmet_goal_lines(const SweepReport& report);
+/// "no run has completed finally_x (REASON)", for each duty that keeps the scenario from passing,
+/// or one of all scenarios. As above, a part of a sweep has none.
+std::vector<std::string> unmet_duty_lines(const SweepReport& report,
+                                          std::optional<std::uint32_t> scenario = {});
 
 int exit_code_of(const SweepReport& report);
 

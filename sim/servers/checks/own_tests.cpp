@@ -4,10 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/base/text.h"
-#include "sim/run/liveness.h"
+#include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/server_checks.h"
-#include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 
@@ -48,85 +46,48 @@ std::string why_assertions_are_in_doubt(const Run& run, const TestRecord& tests)
 }
 
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
-  if (record.finished > 0) return own_test_result(run, name, kCommandKind);
-  std::string why = record.started > 0 ? "it was killed before it finished" : record.why_not_run;
-  if (run.stopped_early()) why = "the run stopped before its end";
-  return NotChecked{name, kCommandKind, std::move(why)};
+  CheckResult check = own_test_result(run, name, kCommandKind);
+  if (record.finished > 0 || check.verdict == Verdict::kFail) return check;
+  return NotChecked{name, kCommandKind,
+                    run.stopped_early() ? std::string(kStoppedEarly) : record.why_unfinished()};
 }
 
-CheckOutcome outcome_of_commands(const Run& run, const ServerJournal& journal) {
-  const std::string name(kCommandsCheck.name);
-  const TestRecord& tests = journal.tests;
-  if (run.stopped_early()) return NotChecked{name, "run", "the run stopped before its end"};
-  const auto undecided = [&](std::string why) {
-    return CheckResult{name, "run", Verdict::kUnknown, std::move(why), {}};
-  };
-  if (!tests.has_finished_a_driver) {
-    return undecided(
-        fmt::format("no driver finished; each has `workload.timeout` ({}), and must start within "
-                    "`duration`",
-                    to_text(run.scenario().workload->timeout)));
+CheckOutcome recovery_of_commands(const Run& run, const ApplicationCase& application) {
+  CheckOutcome outcome = NotChecked{"", "run", "`promise.recovery` is `none`"};
+  if (run.scenario().workload->suite->must_recover) {
+    outcome = application.outcome_of(verdict::kRecoveryOfCommands);
   }
-  if (journal.phases.phase != Phase::kDone)
-    return undecided("the run ended before its last command");
-  if (!tests.missing_final_check.empty()) return undecided(tests.missing_final_check);
-  CheckResult check{name, "run", Verdict::kPass, "", {}};
-  const auto has_responded = [](const ServerRecord& r) { return r.last_response.has_value(); };
-  if (std::ranges::none_of(journal.servers, has_responded)) {
-    check.note = "no server sent any data to a command";
-  }
-  const std::vector<FaultRecord>& faults = run.chaos().records();
-  const auto first = std::ranges::find_if(faults, [](const auto& f) { return !f.on.empty(); });
-  if (first == faults.end() || first->at <= tests.last_command_end) return check;
-  check.note = fmt::format("the last command ended at {}, before the first fault",
-                           to_text(tests.last_command_end));
-  const ChaosPlan& plan = run.scenario().chaos;
-  const bool is_planned = first->entry < plan.size() && !plan[first->entry].is_generated;
-  return is_planned ? undecided(check.note) : check;
-}
-
-bool is_planned_action(const Scenario& scenario, const std::string& name) {
-  return std::ranges::any_of(scenario.chaos, [&](const ChaosEntry& entry) {
-    return !entry.is_generated && std::ranges::any_of(entry.one_of, [&](const Fault& fault) {
-      return fault.info == &kRunAction && fault.*kSubjectOfFault == name;
-    });
-  });
-}
-
-CheckOutcome outcome_of_actions(const Run& run, const TestRecord& tests) {
-  const std::string check(kActionsCheck.name);
-  CheckOutcome outcome = CheckResult{check, "run", Verdict::kPass, "", {}};
-  for (const auto& [name, record] : tests.actions) {
-    if (record.has_succeeded) continue;
-    std::string why =
-        fmt::format("the action {} never {}", name,
-                    record.last_end.empty() ? "ended" : "succeeded; it last " + record.last_end);
-    if (is_planned_action(run.scenario(), name) && run.scenario().progress &&
-        !run.stopped_early()) {
-      return CheckResult{check, "run", Verdict::kUnknown, std::move(why), {}};
-    }
-    outcome = NotChecked{check, "run", std::move(why)};
-  }
+  std::visit([](auto& o) { o.name = verdict::kRecovery; }, outcome);
   return outcome;
 }
 
-/// The check `commands` judges that workload, which leaves only the faults to `progress`.
-void leave_the_workload_to_commands(const Run& run, std::vector<CheckOutcome>& outcomes) {
-  std::erase_if(outcomes, [](const CheckOutcome& outcome) {
-    return std::visit(
-        [](const auto& o) {
-          return o.kind == "run" && list_contains("durability, recovery", o.name);
-        },
-        outcome);
-  });
-  if (!run.scenario().progress || run.stopped_early() || !why_faults_were_idle(run).empty()) return;
+/// The engine's checks of a workload assume a history of requests, which test commands lack.
+void adapt_to_commands(const Run& run, const ApplicationCase& application,
+                       std::vector<CheckOutcome>& outcomes) {
+  const auto is_check = [](const CheckOutcome& outcome, std::string_view name) {
+    return std::visit([&](const auto& o) { return o.kind == "run" && o.name == name; }, outcome);
+  };
+  const Scenario& scenario = run.scenario();
+  std::erase_if(outcomes, [&](const auto& o) { return is_check(o, verdict::kDurability); });
+  if (scenario.promise.keeps_writes || scenario.names(verdict::kDurability)) {
+    outcomes.emplace_back(CheckResult{
+        std::string(verdict::kDurability),
+        "run",
+        Verdict::kUnknown,
+        "test commands record no writes; look for lost ones in an `eventually_` command",
+        {}});
+  }
   for (CheckOutcome& outcome : outcomes) {
-    if (std::visit([](const auto& o) { return o.name != "progress"; }, outcome)) continue;
-    outcome = CheckResult{"progress", "run", Verdict::kPass, "", {}};
+    if (is_check(outcome, verdict::kRecovery)) outcome = recovery_of_commands(run, application);
+    const auto* const result = std::get_if<CheckResult>(&outcome);
+    const bool is_open = result != nullptr && result->verdict != Verdict::kPass;
+    if (is_check(outcome, verdict::kProgress) && scenario.progress && !is_open) {
+      outcome = CheckResult{std::string(verdict::kProgress), "run", Verdict::kPass, "", {}};
+    }
   }
 }
 
-std::vector<CheckOutcome> own_test_outcomes(const Run& run) {
+std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCase& application) {
   std::vector<CheckOutcome> outcomes;
   const ServerJournal journal = server_journal(run.world());
   for (const auto& [name, record] : journal.tests.assertions) {
@@ -141,20 +102,23 @@ std::vector<CheckOutcome> own_test_outcomes(const Run& run) {
                                       "cannot read the output of an SDK: " + why,
                                       {}});
   }
-  if (!journal.tests.actions.empty()) outcomes.push_back(outcome_of_actions(run, journal.tests));
+  if (!journal.tests.actions.empty()) outcomes.push_back(application.outcome_of(verdict::kActions));
+  if (!application.evidence().application.upgrades.empty())
+    outcomes.push_back(application.outcome_of(verdict::kUpgrades));
   if (!runs_commands(run.scenario().workload)) return outcomes;
   for (const auto& [name, record] : journal.tests.commands) {
     outcomes.push_back(command_outcome(run, name, record));
   }
-  outcomes.push_back(outcome_of_commands(run, journal));
+  outcomes.push_back(application.outcome_of(verdict::kCommands));
   return outcomes;
 }
 
 }  // namespace
 
 void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
-  if (runs_commands(run.scenario().workload)) leave_the_workload_to_commands(run, outcomes);
-  const std::vector<CheckOutcome> own = own_test_outcomes(run);
+  const ApplicationCase application(run);
+  if (runs_commands(run.scenario().workload)) adapt_to_commands(run, application, outcomes);
+  const std::vector<CheckOutcome> own = own_test_outcomes(run, application);
   const auto assertions = std::ranges::find_if(outcomes, [](const CheckOutcome& outcome) {
     return std::visit([](const auto& o) { return o.name == "assert"; }, outcome);
   });

@@ -49,11 +49,13 @@ class Phases {
 
   void advance() {
     for (TestFailure& failure : std::exchange(journal_.tests.failures, {})) {
+      if (failure.hangs_since && may_faults_delay(*failure.hangs_since)) continue;
       run_.report(
           {failure.check, std::move(failure.message), std::move(failure.shape), {failure.node}});
     }
     if (run_.over()) return;
     while (is_over()) begin(static_cast<Phase>(static_cast<int>(state_.phase) + 1));
+    check_health_again();
     tell_commands();
     hold_faults();
     wake_while_waiting();
@@ -62,7 +64,7 @@ class Phases {
   void begin(Phase phase) {
     state_.phase = phase;
     if (phase == Phase::kSetUp) end_boot();
-    if (phase == Phase::kFaults) state_.has_recovered = false;
+    if (phase == Phase::kFaults) state_.health_checked_at.reset();
     if (phase == Phase::kRecover && (has_commands_ || state_.faults_end)) {
       run_.chaos().heal(world_);
       world_.calm_down();
@@ -87,9 +89,7 @@ class Phases {
                 now >= scenario_.clients_stop() || are_servers_available(world_, kShortestUptime));
       case Phase::kSetUp: return have_commands_finished();
       case Phase::kFaults: return now >= faults_end();
-      case Phase::kRecover:
-        state_.has_recovered = state_.has_recovered || have_servers_recovered();
-        return state_.has_recovered && have_commands_finished();
+      case Phase::kRecover: return have_servers_recovered();
       case Phase::kAudit:
         return has_commands_ ? have_commands_finished()
                              : journal_.ends_early && is_verdict_known(run_);
@@ -98,12 +98,35 @@ class Phases {
     return false;
   }
 
-  /// A machine whose crash has just ended boots in a later event, so some time must pass anyway.
+  /// Whether a fault was active since then, or the services may still be recovering from one.
+  bool may_faults_delay(Time since) const {
+    const NetworkConfig& network = scenario_.world.network;
+    const bool is_lossy = network.loss || network.corrupt || !network.links.empty();
+    if (is_lossy && since < faults_end()) return true;
+    const Duration recovery = recovery_time(run_).value_or(Duration{});
+    return std::ranges::any_of(run_.chaos().records(), [&](const FaultRecord& fault) {
+      const Time end = std::max(fault.until.value_or(fault.at), journal_.stops_ended_at);
+      const bool may_last = !fault.until && (fault.info->end || fault.info->harm != Harm::kNone);
+      return !fault.on.empty() && (may_last || end >= since || world_.now() < end + recovery);
+    });
+  }
+
+  /// The drivers may still break a service, and a machine whose crash has just ended boots in a
+  /// later event.
+  void check_health_again() {
+    if (state_.phase != Phase::kRecover || state_.health_checked_at) return;
+    if (world_.now() < faults_end() + kTimeToStart || !have_commands_finished()) return;
+    state_.health_checked_at = world_.now();
+    for (NodeId n{1}; scenario_.application && n.value <= world_.servers(); ++n.value) {
+      if (world_.is_up(n) && !world_.is_paused(n)) world_.tell(n, CheckHealthAgain{});
+    }
+  }
+
   bool have_servers_recovered() const {
-    const Time now = world_.now(), healed = std::max(faults_end(), journal_.stops_ended_at);
-    if (now < faults_end() + kTimeToStart) return false;
+    if (!state_.health_checked_at) return false;
+    const Time since = std::max(*state_.health_checked_at, journal_.stops_ended_at);
     return are_servers_available(world_, kTimeToStart) ||
-           now >= healed + recovery_time(run_).value_or(Duration{});
+           world_.now() >= since + recovery_time(run_).value_or(Duration{});
   }
 
   void end_boot() {
@@ -140,7 +163,7 @@ class Phases {
     if ((!scenario_.application && !has_commands_) || world_.now() < state_.wakes_at) return;
     Time earliest = faults_end();
     if (state_.phase == Phase::kBoot) earliest = clients_start(scenario_);
-    else if (state_.phase == Phase::kRecover && !state_.has_recovered)
+    else if (state_.phase == Phase::kRecover && have_commands_finished())
       earliest = earliest + kTimeToStart;
     else if (state_.phase != Phase::kFaults) return;
     state_.wakes_at = std::max(earliest, world_.now() + kInterval);

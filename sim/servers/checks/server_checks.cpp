@@ -10,8 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/run/evidence.h"
 #include "sim/run/implied.h"
-#include "sim/run/persistent_faults.h"
-#include "sim/run/recovery.h"
+#include "sim/servers/checks/application_case.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/programs/containment.h"
 #include "sim/servers/spec/application.h"
@@ -21,29 +20,13 @@ namespace seedbed {
 
 namespace {
 
-/// Whether a fault has done this harm to the node, at `until` or earlier.
-bool has_suffered(const Run& run, NodeId node, Harm harm, Time until = Time::never()) {
-  return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
-    return fault.info->harm == harm && fault.at <= until && std::ranges::count(fault.on, node) > 0;
-  });
-}
-
 /// Evaluates the checks of real servers on a run that is over.
 class ServerChecks {
  public:
   explicit ServerChecks(const Run& run)
-      : run_(run), journal_(server_journal(run.world())), statuses_(server_statuses(run)) {
-    for (const FaultRecord& fault : run.chaos().records()) {
-      if (fault.on.empty()) continue;
-      const Time end = std::min(fault.until.value_or(fault.at), Time{} + run.scenario().duration);
-      faults_end_ = std::max(faults_end_, end);
-    }
-    faults_end_ = std::max(faults_end_, journal_.stops_ended_at);
-  }
+      : run_(run), journal_(server_journal(run.world())), statuses_(server_statuses(run)) {}
 
   CheckResult no_crash() const;
-  CheckOutcome running() const;
-  CheckOutcome healthy() const;
   CheckOutcome serving(const std::vector<Operation>& operations) const;
   static CheckResult passed(const ServerCheck& check) {
     return {std::string(check.name), "run", Verdict::kPass, "", {}};
@@ -65,28 +48,19 @@ class ServerChecks {
   }
   std::string name(NodeId node) const { return run_.world().names()(node); }
   std::string gaps(NodeId node) const { return gaps_remark(journal_.observations.gaps_of(node)); }
-  /// A correct server may refuse to work with damaged data.
-  bool has_damaged_data(NodeId node, Time until = Time::never()) const {
-    return has_suffered(run_, node, Harm::kDamaged, until) ||
-           has_suffered(run_, node, Harm::kForgets, until);
-  }
   bool has_bad_disk(NodeId node, Time at) const;
-  bool keeps_exiting(const ServerRecord& record) const;
 
   const Run& run_;
   ServerJournal journal_;
   std::vector<ServerStatus> statuses_;
-  Time faults_end_;
 };
-
-constexpr std::string_view kEndedEarly = "the run stopped before its end";
 
 // --- no_crash
 
 /// A sync that began during a fault may fail after its end.
 bool ServerChecks::has_bad_disk(NodeId node, Time at) const {
   constexpr Duration kLastSync = 1_s;
-  return has_damaged_data(node, at) ||
+  return detail::has_damaged_data(run_, node, at) ||
          std::ranges::any_of(run_.chaos().records(), [&](const FaultRecord& fault) {
            return (fault.info == &faults::kDiskError || fault.info == &faults::kDiskFull) &&
                   std::ranges::count(fault.on, node) > 0 && fault.at <= at &&
@@ -114,83 +88,11 @@ CheckResult ServerChecks::no_crash() const {
   return check;
 }
 
-// --- running
-
-/// Whether the server is up only because it was just started again: its two previous starts ended
-/// in exits without serving, and it has not yet outlived them.
-bool ServerChecks::keeps_exiting(const ServerRecord& record) const {
-  if (record.exits.size() < 2) return false;
-  const ServerExit& last = record.exits.back();
-  const ServerExit& earlier = record.exits[record.exits.size() - 2];
-  if (earlier.start + 2 != record.starts || last.started_at < faults_end_) return false;
-  if (record.last_served && *record.last_served >= earlier.started_at) return false;
-  const Duration lifetime = std::max(last.at - last.started_at, earlier.at - earlier.started_at);
-  return run_.world().now() - record.started_at <= lifetime * 2;
-}
-
-CheckOutcome ServerChecks::running() const {
-  if (run_.stopped_early() || run_.measured())
-    return skipped(kRunningCheck, std::string(kEndedEarly));
-  CheckResult check = passed(kRunningCheck);
-  bool has_examined = false;
-  for (const ServerStatus& server : statuses_) {
-    const ServerRecord& record = journal_.of(server.node);
-    const bool has_failed = record.has_exited() || keeps_exiting(record);
-    if (server.is_removed || (has_failed && has_damaged_data(server.node))) continue;
-    has_examined = true;
-    if (server.has_completed) continue;
-    if (has_failed && (record.exits.back().at >= faults_end_ || record.has_given_up)) {
-      const ServerExit& last = record.exits.back();
-      fail(
-          check, last.at, {server.node}, "a server is not running at the end",
-          fmt::format("the server on {} {}: it {} ({} of its {} starts ended in an exit){}{}",
-                      name(server.node),
-                      record.has_exited() ? "is not running at the end" : "keeps exiting", last.how,
-                      record.exits.size(), record.starts, gaps(server.node), quoted_log(last.log)));
-    } else if (!server.is_running) {
-      doubt(check, fmt::format("the run ended before {} was started again; lengthen `settle`",
-                               name(server.node)));
-    }
-  }
-  if (has_examined) return check;
-  return skipped(kRunningCheck, "faults removed every server, or damaged its data");
-}
-
-// --- healthy
-
-CheckOutcome ServerChecks::healthy() const {
-  const ServerCheck& about = detail::kHealthyCheck;
-  if (run_.stopped_early() || run_.measured()) return skipped(about, std::string(kEndedEarly));
-  const auto is_harmed = [&](const ServerStatus& s) {
-    return s.is_removed || has_damaged_data(s.node);
-  };
-  if (std::ranges::any_of(statuses_, is_harmed) ||
-      std::ranges::any_of(run_.chaos().records(), detail::still_persists)) {
-    return skipped(about, "a fault has removed a server or damaged its data, or persists");
-  }
-  CheckResult check = passed(about);
-  const Duration bound = recovery_time(run_).value_or(Duration{});
-  for (const ServerStatus& server : statuses_) {
-    const std::string& pending = journal_.of(server.node).pending_health_check;
-    if (!server.is_running || pending.empty()) continue;
-    const std::string message =
-        fmt::format("the server on {} has not passed its health check since its start at {}",
-                    name(server.node), to_text(journal_.of(server.node).started_at));
-    if (run_.world().now() - faults_end_ < bound) {
-      doubt(check, message + "; lengthen `settle`");
-    } else {
-      fail(check, run_.world().now(), {server.node}, "a server is not healthy at the end",
-           fmt::format("{}{}\n{}", message, gaps(server.node), pending));
-    }
-  }
-  return check;
-}
-
 // --- serving
 
 CheckOutcome ServerChecks::serving(const std::vector<Operation>& operations) const {
   if (run_.stopped_early() || run_.measured())
-    return skipped(kServingCheck, std::string(kEndedEarly));
+    return skipped(kServingCheck, std::string(detail::kStoppedEarly));
   CheckResult check = passed(kServingCheck);
   if (!run_.scenario().workload) {
     const std::string why = run_.scenario().protocol->network_servers->idle(run_.world());
@@ -244,7 +146,7 @@ std::vector<ServerStatus> server_statuses(const Run& run) {
     server.must_serve =
         !workload || (!detail::runs_commands(workload) && workload->servers.empty());
     server.is_removed =
-        run.world().is_spare(server.node) || has_suffered(run, server.node, Harm::kGone);
+        run.world().is_spare(server.node) || detail::has_suffered(run, server.node, Harm::kGone);
   }
   return all;
 }
@@ -253,6 +155,7 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
                          std::vector<CheckOutcome>& outcomes) {
   const Scenario& scenario = run.scenario();
   const ServerChecks checks(run);
+  const detail::ApplicationCase application(run);
   doubt_empty_histories(run, outcomes);
   // A dead server explains a lack of progress, so it is reported first.
   const auto progress = std::ranges::find_if(outcomes, [](const CheckOutcome& outcome) {
@@ -263,7 +166,7 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
     return (other.name == "progress" || other.name == "recovery") &&
            scenario.expects_violation_of(other.name);
   };
-  const CheckOutcome running = checks.running();
+  const CheckOutcome running = application.outcome_of(verdict::kRunning);
   const auto* const result = std::get_if<CheckResult>(&running);
   const bool is_down = result != nullptr && result->verdict == Verdict::kFail;
   const CheckOutcome no_crash = checks.no_crash();
@@ -273,7 +176,7 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
        unless_implied(scenario, running, outcomes, is_expected_outage)});
   const auto has_check = [](const auto& service) { return bool(service.health_check.test); };
   if (scenario.application && std::ranges::any_of(scenario.application->services, has_check)) {
-    outcomes.push_back(checks.healthy());
+    outcomes.push_back(application.outcome_of(verdict::kHealthy));
   }
   if (!detail::runs_commands(scenario.workload)) {
     outcomes.push_back(unless_implied(

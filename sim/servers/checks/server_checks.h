@@ -29,13 +29,18 @@ inline constexpr ServerCheck kServingCheck = {
 namespace detail {
 inline constexpr ServerCheck kHealthyCheck = {
     "healthy",
-    "After the last fault, every service that has a `healthcheck` passes it within "
-    "`with.recovery`, unless a fault has removed a server or damaged its data."};
+    "After the last fault, every service that has a `healthcheck` passes it again within "
+    "`with.recovery`, unless it may depend on a server that a fault has removed or damaged."};
 inline constexpr ServerCheck kCommandsCheck = {
     "commands",
-    "The test commands have shown something: a driver has finished, a command has ended after the "
-    "first fault, and a final check has run if there is one. Otherwise the verdict is unknown. "
-    "Each command is also a check of its own, which a non-zero exit fails."};
+    "The test commands have shown something: one has reached a service, a driver has finished, a "
+    "command has ended after the first fault, and a final check has run if there is one. "
+    "Otherwise the verdict is unknown. Each command is also a check of its own, which a non-zero "
+    "exit fails."};
+inline constexpr ServerCheck kUpgradesCheck = {
+    "upgrades",
+    "Each rolling restart with `command` or `env` reaches all of its servers within `duration`. "
+    "Otherwise the verdict is unknown."};
 inline constexpr ServerCheck kAssertionsCheck = {
     "assertions",
     "All that real programs write to the file of Antithesis's SDKs can be read. Otherwise the "
@@ -48,9 +53,9 @@ inline constexpr ServerCheck kActionsCheck = {
     "not evaluated."};
 }  // namespace detail
 inline constexpr ServerCheck kServerChecks[] = {
-    kNoCrashCheck,        kRunningCheck,         kServingCheck,          kDurabilityCheck,
-    kContainmentCheck,    detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck,
-    detail::kActionsCheck};
+    kNoCrashCheck,         kRunningCheck,         kServingCheck,          kDurabilityCheck,
+    kContainmentCheck,     detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck,
+    detail::kActionsCheck, detail::kUpgradesCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

@@ -1,8 +1,10 @@
 #include "sim/servers/keys/application_rules.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "sim/protocol/declared_actions.h"
@@ -57,6 +59,16 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
       }
     }
   }
+}
+
+std::string ignored_files_text(const Cursor& root, std::vector<std::string> files) {
+  constexpr std::size_t kMostNames = 8;
+  if (files.size() > kMostNames + 1) {
+    files[kMostNames] = fmt::format("and {} more", files.size() - kMostNames);
+    files.resize(kMostNames + 1);
+  }
+  return fmt::format("{}: these files do not run as test commands: {}",
+                     root.nearest("workload").nearest("folder").path(), fmt::join(files, ", "));
 }
 
 /// Returns a role that the fault selects but that no server can have, or "".
@@ -126,7 +138,11 @@ void settle_application(const Cursor& root, Draft& draft) {
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);
-  s.promise.recovers = false;  // The final commands judge that.
+  // The engine's final audit needs a history of requests.
+  TestSuite suite = *s.workload->suite;
+  suite.must_recover = std::exchange(s.promise.recovers, false);
+  if (!suite.ignored.empty()) s.warnings.push_back(ignored_files_text(root, suite.ignored));
+  s.workload->suite = std::make_shared<const TestSuite>(std::move(suite));
   // Each invocation starts a process, which costs far more than an adapter's request.
   const YamlNode& keys = root.nearest("workload").node();
   if (keys.find("think") == nullptr) s.workload->think = 1_s;

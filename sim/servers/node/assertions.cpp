@@ -63,9 +63,11 @@ void Host::record(Context& ctx, const SdkSetupComplete&) const {
 }
 
 void Host::record(Context& ctx, const SdkStopFaults& request) {
-  Time& until = server_journal(ctx).tests.quiet_until;
-  until = std::max(until, ctx.true_now() + request.length);
-  remark(ctx, fmt::format("no faults until {}", to_text(until)));
+  detail::TestRecord& tests = server_journal(ctx).tests;
+  const Time from = std::max(tests.quiet_until, ctx.true_now());
+  tests.quiet_until = std::max(from, ctx.true_now() + request.length);
+  tests.quiet_time += tests.quiet_until - from;
+  remark(ctx, fmt::format("no faults until {}", to_text(tests.quiet_until)));
 }
 
 void Host::record(Context& ctx, const SdkEvent& event) {

@@ -235,7 +235,6 @@ void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
   ctx.after({}, NextCommand{});
 }
 
-/// Under faults a command may wait for ever. Without them, that is a failure.
 void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int status) {
   const Command& command = *invocation.command;
   const Time now = ctx.true_now();
@@ -246,10 +245,14 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
                                 : status == 0        ? Completion::kOk
                                                      : Completion::kFail;
   ctx.history().complete(now, invocation.operation, completion, history_value(command));
-  if (invocation.is_killed && command.runs_under_faults()) return;
-  ++tests.commands[command.name].finished;
-  const bool has_drivers = std::ranges::any_of(*template_, &Command::is_driver);
-  tests.has_finished_a_driver |= has_drivers ? command.is_driver() : command.runs_under_faults();
+  const bool may_hang = invocation.is_killed && command.runs_under_faults();
+  if (may_hang && now < invocation.deadline) return;  // An `eventually_` command has killed it.
+  if (!may_hang) {
+    ++tests.commands[command.name].finished;
+    const bool has_drivers = std::ranges::any_of(*template_, &Command::is_driver);
+    tests.has_finished_a_driver |= has_drivers ? command.is_driver() : command.runs_under_faults();
+  }
+  tests.has_passed_final_check |= completion == Completion::kOk && phase_ == Phase::kAudit;
   if (completion == Completion::kOk) return;
   const std::string how =
       invocation.is_killed
@@ -260,6 +263,7 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   tests.failures.push_back(
       {command.name, fmt::format("the command {}{}{}", how, own_gaps(ctx), quoted_log(output)),
        invocation.is_killed ? "it does not end" : how + signature_of(output), ctx.self()});
+  if (may_hang) tests.failures.back().hangs_since = invocation.deadline - config_->timeout;
 }
 
 }  // namespace seedbed::servers

@@ -1,4 +1,4 @@
-// Runs a server's health check after a start, until the check passes.
+// Runs a server's health check after a start and in the audit, until the check passes.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,7 +15,17 @@ void Server::begin_health_checks(Context& ctx, const Launch& how) {
                              ctx.true_now() < Time{} + parameters_.warmup;
   const bool follows_stop = std::exchange(was_stopped_, false);
   is_checked_ = check.test && (check.follows_every_start || is_warming_up || follows_stop);
-  if (!is_checked_) return;
+  if (is_checked_) check_health(ctx, how);
+}
+
+void Server::on(Context& ctx, const detail::CheckHealthAgain&) {
+  if (!service_.health_check.test || !is_running() || stop_ || health_check_) return;
+  const auto& upgrades = server_journal(ctx).of(ctx.self()).upgrades;
+  check_health(ctx, launch_of(parameters_, cluster_, ctx.self(), 0, upgrades));
+}
+
+void Server::check_health(Context& ctx, const Launch& how) {
+  const detail::HealthCheck& check = service_.health_check;
   const Duration pause = std::min(check.first_pause, check.interval);
   health_check_ = PendingHealthCheck{job_of(how, check.test.words()), pause};
   if (service_.container) {  // Its words name files of the image, and not of the project.
@@ -47,7 +57,8 @@ void Server::on_job(Context& ctx, const external::JobReport& report) {
   if (!report.status) return;
   ctx.cancel(health_timer_);
   if (report.status == 0) {
-    remark(ctx, "the health check has passed");
+    const bool is_audit = server_journal(ctx).of(ctx.self()).is_ready;
+    remark(ctx, is_audit ? "the health check still passes" : "the health check has passed");
     health_check_.reset();
     return on_ready(ctx);
   }

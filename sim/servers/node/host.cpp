@@ -95,6 +95,8 @@ void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
     ctx.send_unsynced(*peer, ip::response_to(segment, ip::Segment::Kind::kReset));
   }
   if (action != kForward) return;
+  if (peer && peer->node.value > cluster_.servers && !segment.bytes.empty())
+    on_request(ctx, segment);
   ProgramNode(ctx)->deliver(segment);
   process_input(ctx);
 }

@@ -49,6 +49,8 @@ class Host : public programs::Host, public detail::Supervisor {
   /// Called before the first program starts on an empty disk.
   virtual void on_new_machine(Context&) {}
   virtual void on_packet(Context&, const ip::Packet&) {}
+  /// Called before a client's data reaches the program.
+  virtual void on_request(Context&, const ip::Segment&) {}
 
   static constexpr std::size_t kLongestLogLine = 4'000;
 

@@ -99,7 +99,7 @@ bool is_built_in_check(std::string_view name) {
   constexpr std::string_view kOfEveryRun =
       "pass, fail, unknown, crash, timeout, memory, simulation, assert, progress, recovery, "
       "availability, slo, no_crash, running, serving, durability, containment, healthy, commands, "
-      "assertions";
+      "assertions, actions, upgrades";
   return list_contains(kOfEveryRun, name) ||
          std::ranges::any_of(all_workloads(), [&](const Workload* workload) {
            return std::ranges::count(workload->checks, name, &WorkloadCheck::name) > 0;

@@ -102,11 +102,24 @@ void Server::on_packet(Context& ctx, const ip::Packet& packet) {
   const bool has_data =
       std::visit([](const auto& content) { return !content.bytes.empty(); }, packet);
   const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
-  if (peer->node.value > cluster_.servers) {
-    if (has_data) record.last_response = ctx.true_now();
-  } else if (has_data || (segment != nullptr && segment->kind == ip::Segment::Kind::kOpen)) {
-    record.has_called_peers = true;
+  const auto is = [&](ip::Segment::Kind kind) { return segment && segment->kind == kind; };
+  record.has_accepted |= is(ip::Segment::Kind::kAccept);
+  if (peer->node.value <= cluster_.servers) {
+    record.has_called_peers |= has_data || is(ip::Segment::Kind::kOpen);
+    return;
   }
+  if (has_data) record.last_response = ctx.true_now();
+  if (is(ip::Segment::Kind::kAccept)) record.last_accept = ctx.true_now();
+  ServerJournal& journal = server_journal(ctx);
+  journal.tests.has_driver_reached_a_service |=
+      journal.phases.told == detail::Phase::kFaults && (has_data || is(ip::Segment::Kind::kAccept));
+  // A server that only collects data responds by closing the connection.
+  if (has_data || is(ip::Segment::Kind::kClose)) record.unanswered.clear();
+}
+
+void Server::on_request(Context& ctx, const ip::Segment& segment) {
+  if (!cluster_.runs_commands || segment.is_retransmission) return;
+  server_journal(ctx).of(ctx.self()).unanswered.emplace(segment.connection, ctx.true_now());
 }
 
 /// A server may exit until a peer is up. So one that has called a peer counts only if all servers
@@ -127,6 +140,18 @@ bool Server::cannot_start(Context& ctx) const {
          (!own.has_called_peers && ctx.true_now() >= Time{} + parameters_.warmup);
 }
 
+/// A service that has been healthy or has served must not end, unless another one waits for that.
+bool Server::is_job(const ServerRecord& record) const {
+  if (service_.restart == detail::RestartPolicy::kAlways) return false;
+  const auto awaits_end = [&](const detail::Dependency& d) {
+    return d.service == service_.name && d.condition == detail::Dependency::Condition::kCompleted;
+  };
+  for (const detail::ServiceSpec& other : cluster_.application->services) {
+    if (std::ranges::any_of(other.depends_on, awaits_end)) return true;
+  }
+  return !record.has_been_ready && !record.has_accepted && !record.last_response;
+}
+
 void Server::on_exit(Context& ctx, int status) {
   using detail::RestartPolicy;
   health_check_.reset();
@@ -139,7 +164,7 @@ void Server::on_exit(Context& ctx, int status) {
                                   ctx.true_now() == stop_->signalled_at;
     return finish_stop(ctx);
   }
-  if (status == 0 && service_.restart != RestartPolicy::kAlways) {
+  if (status == 0 && is_job(record)) {
     remark(ctx, "the job has completed");
     has_completed_ = record.has_completed = true;
     return on_ready(ctx);
@@ -149,7 +174,8 @@ void Server::on_exit(Context& ctx, int status) {
   // These are the shell's codes for a program that is missing or not executable.
   const bool is_missing =
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
-  record.has_given_up = service_.restart == RestartPolicy::kNo;
+  record.has_given_up = service_.restart == RestartPolicy::kNo ||
+                        (service_.restart == RestartPolicy::kOnFailure && status == 0);
   const bool is_booting = ctx.true_now() <= Time{} + parameters_.warmup ||
                           (cluster_.application->is_awaited && !server_journal(ctx).available_at);
   if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {

@@ -36,8 +36,9 @@ struct GracePeriodEnded {};
 class Server final
     : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
-                         detail::LateEndOfWarmup, programs::Reached, detail::StallThread,
-                         detail::EndOfStall, detail::RunAction, detail::DamageFile>,
+                         detail::LateEndOfWarmup, detail::CheckHealthAgain, programs::Reached,
+                         detail::StallThread, detail::EndOfStall, detail::RunAction,
+                         detail::DamageFile>,
       public Host,
       public ObservedProgram {
  public:
@@ -56,6 +57,7 @@ class Server final
   void on(Context& ctx, const GracePeriodEnded&);
   void on(Context& ctx, const detail::Upgrade& m);
   void on(Context& ctx, const detail::LateEndOfWarmup&);
+  void on(Context& ctx, const detail::CheckHealthAgain&);
   void on(Context&, const programs::Reached&) {}
   void on(Context& ctx, const detail::StallThread&);
   void on(Context& ctx, const detail::EndOfStall&);
@@ -77,12 +79,15 @@ class Server final
   void finish_stop(Context& ctx);
   void on_ready(Context& ctx);
   void begin_health_checks(Context& ctx, const Launch& how);
+  void check_health(Context& ctx, const Launch& how);
   void on_job(Context& ctx, const external::JobReport& report) override;
   void on_action(Context& ctx, const external::JobReport& report);
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;
+  void on_request(Context& ctx, const ip::Segment& segment) override;
   void on_exit(Context& ctx, int status) override;
+  bool is_job(const ServerRecord& record) const;
   /// Describes an end at the present time.
   ServerExit exit_now(Context& ctx, std::string how) const;
   bool cannot_start(Context& ctx) const;
@@ -100,7 +105,7 @@ class Server final
   bool was_stopped_ = false;  // A graceful stop has ended since the latest start.
   bool is_checked_ = false;   // The latest start has a health check.
 
-  /// It exists from each start of the server until the check passes.
+  /// It exists from each start of the server, and from the audit, until the check passes.
   struct PendingHealthCheck {
     external::JobOptions job;
     Duration pause;  // Before the next attempt.

@@ -35,13 +35,17 @@ struct ServerRecord {
   std::uint64_t served = 0;
   std::optional<Time> first_served, last_served;
   std::optional<Time> last_response;  // When it last sent any data to a client.
-  bool has_called_peers = false;      // It has tried to reach another node.
-  bool has_been_ready = false;        // Its health check has passed after some start.
-  bool has_completed = false;         // It is a job that has exited with code 0.
-  bool has_given_up = false;          // It has failed, and its policy rules out a restart.
-  std::uint64_t forced_stops = 0;     // How often it was killed at the end of a grace period.
-  bool dies_of_stop_signal = false;   // It has had no handler for that signal.
-  /// Describes its health check from each start until that passes, and is otherwise empty.
+  std::optional<Time> last_accept;    // When it last accepted a client's connection.
+  /// By connection, when a test command first sent data to which it has not responded.
+  std::map<std::uint64_t, Time> unanswered;
+  bool has_accepted = false;         // It has accepted a connection from another node.
+  bool has_called_peers = false;     // It has tried to reach another node.
+  bool has_been_ready = false;       // Its health check has passed after some start.
+  bool has_completed = false;        // It is a job that has exited with code 0.
+  bool has_given_up = false;         // It has failed, and its policy rules out a restart.
+  std::uint64_t forced_stops = 0;    // How often it was killed at the end of a grace period.
+  bool dies_of_stop_signal = false;  // It has had no handler for that signal.
+  /// Describes its health check from each start or audit until that passes, and is otherwise empty.
   std::string pending_health_check;
   std::vector<detail::Upgrade> upgrades;  // The later ones take precedence.
 
@@ -54,7 +58,7 @@ struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
   std::optional<Time> faults_end;       // It replaces `duration` in a later round.
   Time wakes_at;
-  bool has_recovered = false;  // The servers are back, or their recovery time has passed.
+  std::optional<Time> health_checked_at;  // When this round began to run the health checks again.
 };
 
 struct ServerJournal {
@@ -78,6 +82,8 @@ struct ServerJournal {
 namespace detail {
 /// Tells a server that the last one has become available after the end of the warm-up.
 struct LateEndOfWarmup {};
+/// Tells a server to run its health check until it passes once more.
+struct CheckHealthAgain {};
 }  // namespace detail
 
 /// Both require a run of real servers.

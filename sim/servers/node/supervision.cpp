@@ -82,6 +82,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   ++record.starts;
   record.started_at = started_at_ = ctx.true_now();
   record.is_ready = record.has_given_up = false;
+  record.unanswered.clear();
   const Launch how =
       launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), record.upgrades);
   begin_health_checks(ctx, how);

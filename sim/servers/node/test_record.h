@@ -34,6 +34,12 @@ struct AssertionRecord {
 struct CommandRecord {
   std::uint64_t started = 0, finished = 0;
   std::string why_not_run = "the seed did not choose it";
+
+  /// Returns "" if it has finished.
+  std::string why_unfinished() const {
+    if (finished > 0) return "";
+    return started > 0 ? "it was killed before it finished" : why_not_run;
+  }
 };
 
 struct ActionRecord {
@@ -46,6 +52,8 @@ struct ActionRecord {
 struct TestFailure {
   std::string check, message, shape;
   NodeId node;
+  /// The start of a command that did not end in time. A fault since then excuses it.
+  std::optional<Time> hangs_since = {};
 };
 
 struct TestRecord {
@@ -57,10 +65,13 @@ struct TestRecord {
 
   std::map<std::string, CommandRecord> commands;  // Those of the run's template, by name.
   bool has_finished_a_driver = false;
+  bool has_driver_reached_a_service = false;
+  bool has_passed_final_check = false;
   std::string missing_final_check;  // Why the template's final commands did not run, or "".
   Time last_command_end;
   Phase finished = Phase::kBoot;  // The latest phase whose commands have all ended.
   Time quiet_until;               // A program has asked for no faults before this time.
+  Duration quiet_time;            // The length of all such periods.
 };
 
 }  // namespace seedbed::detail

@@ -46,6 +46,8 @@ using TestTemplate = std::vector<TestCommand>;
 struct TestSuite {
   std::string folder;  // It is empty if the suite is a single command of the scenario.
   std::vector<TestTemplate> templates;
+  std::vector<std::string> ignored = {};  // The files that are neither commands nor helpers.
+  bool must_recover = true;  // The scenario does not say `promise: { recovery: none }`.
 
   /// Returns the command that a history or a scenario calls `value`, or null.
   const TestCommand* find(std::string_view value) const;

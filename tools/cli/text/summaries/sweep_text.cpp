@@ -165,6 +165,7 @@ std::string totals_text(const SweepReport& report) {
   if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
   std::string unmet;
   for (const std::string& line : unmet_goal_lines(report)) unmet += line + '\n';
+  for (const std::string& line : unmet_duty_lines(report)) unmet += line + '\n';
   text += wrapped(shown(unmet), screen_width(stdout));
   const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"

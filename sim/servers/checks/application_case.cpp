@@ -1,0 +1,187 @@
+#include "sim/servers/checks/application_case.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/run/recovery.h"
+#include "sim/servers/checks/server_checks.h"
+#include "sim/servers/faults/server_faults.h"
+#include "sim/servers/spec/application.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+Time end_of_last_fault(const Run& run, const ServerJournal& journal) {
+  const Time healed = journal.phases.faults_end.value_or(Time{} + run.scenario().duration);
+  Time end = journal.stops_ended_at;
+  for (const FaultRecord& fault : run.chaos().records()) {
+    if (!fault.on.empty()) end = std::max(end, std::min(fault.until.value_or(fault.at), healed));
+  }
+  return end;
+}
+
+/// Whether the server is up only because it was just started again: its two previous starts ended
+/// in exits without serving, and it has not yet outlived them.
+bool keeps_exiting(const ServerRecord& record, const verdict::Evidence& evidence) {
+  if (record.exits.size() < 2) return false;
+  const ServerExit& last = record.exits.back();
+  const ServerExit& earlier = record.exits[record.exits.size() - 2];
+  if (earlier.start + 2 != record.starts || last.started_at < evidence.faults.end) return false;
+  if (record.last_served && *record.last_served >= earlier.started_at) return false;
+  const Duration lifetime = std::max(last.at - last.started_at, earlier.at - earlier.started_at);
+  return evidence.now - record.started_at <= lifetime * 2;
+}
+
+verdict::Service service_of(const Run& run, const ServerJournal& journal,
+                            const ServerStatus& server, const verdict::Evidence& evidence) {
+  const ServerRecord& record = journal.of(server.node);
+  const std::string gaps = gaps_remark(journal.observations.gaps_of(server.node));
+  const auto& application = run.scenario().application;
+  const ServiceSpec* const spec = application ? application->of(server.node) : nullptr;
+  verdict::Service service{.node = server.node,
+                           .is_running = server.is_running,
+                           .has_completed = server.has_completed,
+                           .is_removed = server.is_removed,
+                           .is_damaged = has_damaged_data(run, server.node),
+                           .has_peers = record.has_called_peers,
+                           .has_health_check = spec != nullptr && bool(spec->health_check.test),
+                           .last_reached = std::max(record.last_response, record.last_accept)};
+  for (const auto& [connection, at] : record.unanswered) service.unanswered.push_back(at);
+  if (record.has_exited() || keeps_exiting(record, evidence)) {
+    const ServerExit& last = record.exits.back();
+    service.exit = {
+        last.at, record.has_given_up,
+        fmt::format("{}: it {} ({} of its {} starts ended in an exit){}{}",
+                    record.has_exited() ? "is not running at the end" : "keeps exiting", last.how,
+                    record.exits.size(), record.starts, gaps, quoted_log(last.log))};
+  }
+  if (service.has_health_check && !record.pending_health_check.empty()) {
+    const std::string state =
+        record.is_ready
+            ? "no longer passes its health check"
+            : "has not passed its health check since its start at " + to_text(record.started_at);
+    service.unhealthy = fmt::format("{}{}\n{}", state, gaps, record.pending_health_check);
+  }
+  return service;
+}
+
+verdict::TestCommands test_commands_of(const Run& run, const ServerJournal& journal) {
+  const ChaosPlan& plan = run.scenario().chaos;
+  const TestRecord& tests = journal.tests;
+  // A swarm turns `progress` off by itself, which does not excuse the tests.
+  verdict::TestCommands commands{
+      .has_finished_a_driver = tests.has_finished_a_driver,
+      .are_over = journal.phases.phase == Phase::kDone,
+      .has_passed_final_check = tests.has_passed_final_check,
+      .must_reach_a_service =
+          run.scenario().progress || std::ranges::any_of(plan, &ChaosEntry::is_generated),
+      .missing_final_check = tests.missing_final_check,
+      .last_end = tests.last_command_end};
+  const std::vector<FaultRecord>& faults = run.chaos().records();
+  const auto first = std::ranges::find_if(faults, [](const auto& f) { return !f.on.empty(); });
+  if (first != faults.end() && first->entry < plan.size() && !plan[first->entry].is_generated) {
+    commands.first_planned_fault = first->at;
+  }
+  return commands;
+}
+
+bool is_planned_action(const Scenario& scenario, const std::string& name) {
+  return std::ranges::any_of(scenario.chaos, [&](const ChaosEntry& entry) {
+    return !entry.is_generated && std::ranges::any_of(entry.one_of, [&](const Fault& fault) {
+      return fault.info == &kRunAction && fault.*kSubjectOfFault == name;
+    });
+  });
+}
+
+std::vector<verdict::DeclaredDuty> action_duties(const Scenario& scenario,
+                                                 const TestRecord& tests) {
+  std::vector<verdict::DeclaredDuty> duties;
+  for (const auto& [name, record] : tests.actions) {
+    verdict::DeclaredDuty& duty = duties.emplace_back();
+    duty.what = "completed the action " + name;
+    if (record.has_succeeded) continue;
+    duty.why_unmet =
+        fmt::format("the action {} never {}", name,
+                    record.last_end.empty() ? "ended" : "succeeded; it last " + record.last_end);
+    if (scenario.progress && is_planned_action(scenario, name)) duty.check = verdict::kActions;
+  }
+  return duties;
+}
+
+/// A rolling restart ends with `duration`, even if it has not reached all of its servers.
+std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJournal& journal) {
+  const ChaosPlan& plan = run.scenario().chaos;
+  std::vector<verdict::DeclaredDuty> duties;
+  for (const FaultRecord& record : run.chaos().records()) {
+    const Fault& fault = *record.exact;
+    const bool is_upgrade =
+        record.info == &faults::kRollingRestart && (fault.command || fault.env.number != 0);
+    if (!is_upgrade || record.entry >= plan.size() || plan[record.entry].is_generated) continue;
+    const auto is_this = [&](const Upgrade& u) {
+      return u.command.number == fault.command.number && u.env.number == fault.env.number;
+    };
+    std::vector<std::string> missed;
+    for (const NodeId n : record.on) {
+      const ServerRecord& server = journal.of(n);
+      if (server.has_completed || std::ranges::any_of(server.upgrades, is_this)) continue;
+      missed.push_back(run.world().names()(n));
+    }
+    verdict::DeclaredDuty& duty = duties.emplace_back();
+    duty.what = "completed the upgrade " + plan[record.entry].text;
+    if (missed.empty()) continue;
+    duty.why_unmet = fmt::format("the upgrade at {} did not reach {} within `duration`",
+                                 to_text(record.at), fmt::join(missed, ", "));
+    duty.check = verdict::kUpgrades;
+  }
+  return duties;
+}
+
+}  // namespace
+
+bool has_suffered(const Run& run, NodeId node, Harm harm, Time until) {
+  return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
+    return fault.info->harm == harm && fault.at <= until && std::ranges::count(fault.on, node) > 0;
+  });
+}
+
+bool has_damaged_data(const Run& run, NodeId node, Time until) {
+  return has_suffered(run, node, Harm::kDamaged, until) ||
+         has_suffered(run, node, Harm::kForgets, until);
+}
+
+ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence_of(run, {})) {
+  const Scenario& scenario = run.scenario();
+  const ServerJournal journal = server_journal(run.world());
+  promise_.recovery_time = recovery_time(run).value_or(Duration{});
+  promise_.serving = scenario.promise.serving.value_or(PromisedServers::kAsBefore);
+  if (scenario.workload) promise_.timeout = scenario.workload->timeout;
+  evidence_.extension = {};
+  evidence_.faults.end = end_of_last_fault(run, journal);
+
+  verdict::ApplicationEvidence& application = evidence_.application;
+  std::uint32_t harmed = 0;
+  for (const ServerStatus& server : server_statuses(run)) {
+    application.services.push_back(service_of(run, journal, server, evidence_));
+    harmed += server.is_removed || application.services.back().is_damaged;
+  }
+  application.survives_its_losses = harmed <= scenario.promise.survives.value_or(0);
+  application.commands = test_commands_of(run, journal);
+  application.actions = action_duties(scenario, journal.tests);
+  application.upgrades = upgrade_duties(run, journal);
+}
+
+CheckOutcome ApplicationCase::outcome_of(std::string_view check) const {
+  if (run_.stopped_early() || run_.measured())
+    return NotChecked{std::string(check), "run", std::string(kStoppedEarly)};
+  return outcome_of_rules(check, {promise_, evidence_});
+}
+
+const verdict::Rule* ApplicationCase::rule_of(std::string_view check) const {
+  return verdict::decide(check, {promise_, evidence_}).rule;
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,34 @@
+// Describes a run of real servers that is over in the terms of sim/verdict.
+#pragma once
+
+#include <string_view>
+
+#include "sim/run/evidence.h"
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::detail {
+
+class ApplicationCase {
+ public:
+  explicit ApplicationCase(const Run& run);
+
+  /// The check is not evaluated if the run has stopped early.
+  CheckOutcome outcome_of(std::string_view check) const;
+  /// Returns the rule that decides the check, or null if it passes.
+  const verdict::Rule* rule_of(std::string_view check) const;
+  const verdict::Evidence& evidence() const { return evidence_; }
+
+ private:
+  const Run& run_;
+  verdict::Promise promise_;
+  verdict::Evidence evidence_;
+};
+
+/// Whether a fault has done this harm to the node, at `until` or earlier.
+bool has_suffered(const Run& run, NodeId node, Harm harm, Time until = Time::never());
+bool has_damaged_data(const Run& run, NodeId node, Time until = Time::never());
+
+/// What is said about a check that needs the end of the run.
+inline constexpr std::string_view kStoppedEarly = "the run stopped before its end";
+
+}  // namespace seedbed::detail

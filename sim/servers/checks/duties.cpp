@@ -1,0 +1,99 @@
+#include "sim/servers/checks/duties.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/protocol/declared_actions.h"
+#include "sim/run/figures.h"
+#include "sim/servers/checks/application_case.h"
+#include "sim/servers/faults/server_faults.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+using DeclaredDuties = std::vector<verdict::DeclaredDuty>;
+
+/// Without a swarm, an action runs only if `chaos` names it.
+void add_undrawn_actions(const Scenario& scenario, const TestRecord& tests,
+                         DeclaredDuties& duties) {
+  const auto omits_actions = [](const SwarmItem& item) {
+    return std::ranges::count(item.without, kRunAction.name) > 0 ||
+           std::ranges::count(item.without, "faults") > 0;
+  };
+  if (std::ranges::any_of(scenario.swarm, omits_actions)) return;
+  for (const std::string& name : action_names(scenario.protocol->parameters, scenario.parameters)) {
+    if (!tests.actions.contains(name))
+      duties.push_back({"completed the action " + name, "the swarm did not choose it"});
+  }
+}
+
+void add_each_command(const TestSuite& suite, const TestRecord& tests, DeclaredDuties& duties) {
+  for (const TestTemplate& commands : suite.templates) {
+    for (const TestCommand& command : commands) {
+      const auto found = tests.commands.find(command.name);
+      const CommandRecord record = found == tests.commands.end() ? CommandRecord{} : found->second;
+      duties.push_back({"completed " + command.name, record.why_unfinished(), command.name});
+    }
+  }
+}
+
+/// A test that suspends the faults for most of the time has hardly met any.
+verdict::DeclaredDuty duty_to_meet_faults(const Run& run, const TestRecord& tests) {
+  const Duration phase = Time{} + run.scenario().duration - clients_start(run.scenario());
+  const Duration beyond = std::max(tests.quiet_until - (Time{} + run.scenario().duration), 0_s);
+  const bool is_quiet = (tests.quiet_time - beyond) * 4 > phase * 3;
+  return {"tested under faults",
+          is_quiet ? "$ANTITHESIS_STOP_FAULTS suspended them for most of the run" : ""};
+}
+
+/// Returns a duty that is met unless this rule decides the check.
+verdict::DeclaredDuty duty_of_rule(const ApplicationCase& c, std::string_view check,
+                                   verdict::Found (*find)(const verdict::Case&), std::string what) {
+  const verdict::Rule* const rule = c.rule_of(check);
+  if (rule == nullptr || rule->find != find) return {std::move(what)};
+  const CheckOutcome outcome = c.outcome_of(check);
+  if (const auto* skipped = std::get_if<NotChecked>(&outcome))
+    return {std::move(what), skipped->reason};
+  return {std::move(what), std::get<CheckResult>(outcome).note, std::string(check)};
+}
+
+}  // namespace
+
+DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
+  if (run.stopped_early() || run.measured()) return {};
+  const Scenario& scenario = run.scenario();
+  const ApplicationCase c(run);
+  const verdict::ApplicationEvidence& application = c.evidence().application;
+  const TestRecord tests = server_journal(run.world()).tests;
+  DeclaredDuties duties = application.actions;
+  duties.insert(duties.end(), application.upgrades.begin(), application.upgrades.end());
+  if (is_swarm) add_undrawn_actions(scenario, tests, duties);
+  // With `survives`, the scenario has said which losses excuse its services.
+  if (std::ranges::any_of(application.services, &verdict::Service::has_health_check) &&
+      !scenario.promise.survives) {
+    duties.push_back(duty_of_rule(c, verdict::kHealthy, verdict::excused_service,
+                                  "ended with healthy services"));
+  }
+  if (!runs_commands(scenario.workload)) return duties;
+
+  // A list of invocations replaces the choice of the seed.
+  const TestSuite& suite = *scenario.workload->suite;
+  if (scenario.workload->listed.empty()) add_each_command(suite, tests, duties);
+  if (scenario.has_faults()) duties.push_back(duty_to_meet_faults(run, tests));
+  if (suite.must_recover && c.evidence().faults.first) {
+    duties.push_back(duty_of_rule(c, verdict::kRecoveryOfCommands, verdict::nothing_audited,
+                                  "shown a recovery"));
+  }
+  if (is_swarm || application.commands.must_reach_a_service) {
+    verdict::DeclaredDuty& duty = duties.emplace_back(duty_of_rule(
+        c, verdict::kCommands, verdict::no_service_reached, "reached a service with a driver"));
+    if (!tests.has_driver_reached_a_service)
+      duty.why_unmet = "none accepted a connection or sent data while the drivers ran";
+  }
+  return duties;
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,14 @@
+// All that a scenario of real servers declares, and that some run of a sweep must show.
+#pragma once
+
+#include <vector>
+
+#include "sim/run/run.h"
+#include "sim/verdict/application.h"
+
+namespace seedbed::detail {
+
+/// `is_swarm` says that the sweep draws faults and actions of its own.
+std::vector<verdict::DeclaredDuty> declared_duties(const Run& run, bool is_swarm);
+
+}  // namespace seedbed::detail
