@@ -1,6 +1,7 @@
 // One seed is one run, whatever the shell, the user and the folders of the host.
 #include <unistd.h>
 
+#include "sim/base/sanitizers.h"
 #include "tests/programs/project_fixture.h"
 
 namespace seedbed::testing {
@@ -111,6 +112,7 @@ TEST_F(CallersShell, WhatCannotBeHiddenIsNamed) {
 }
 
 TEST_F(CallersShell, ALimitedAddressSpaceIsRefusedByName) {
+  if (detail::has_address_sanitizer()) GTEST_SKIP() << "the sanitizer takes all addresses";
   EXPECT_THAT(run_in("ulimit -v 8000000;", ""), HasSubstr("(ulimit -Hv)"));
 }
 
