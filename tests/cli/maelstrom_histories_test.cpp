@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "sim/base/sanitizers.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/temporary_folder.h"
 
@@ -202,6 +203,7 @@ TEST(IndependentKeys, AreRecognizedOrSuggestedForEveryModel) {
 }
 
 TEST(LargeHistories, ThatExhaustTheMemoryAreUndecided) {
+  if (detail::has_address_sanitizer()) GTEST_SKIP() << "the sanitizer takes all addresses";
   const TemporaryFolder folder;
   const std::string writes = "yes '0 :invoke :write 1\n0 :ok :write 1'";
   const std::string check = "(ulimit -v 150000; '" + binary() + "' check --model register ";
