@@ -101,8 +101,11 @@ Found service_not_yet_healthy(const Case& c) {
 Found excused_service(const Case& c) {
   const auto is_checked = [](const Service& s) { return s.has_health_check && !is_lost(s); };
   const auto has_failed = [&](const Service& s) { return is_checked(s) && is_unhealthy(s); };
-  if (find_service(c, is_checked) != nullptr && find_service(c, has_failed) == nullptr)
+  // A server that a persistent fault has paused cannot run its health check again.
+  if (c.evidence.faults.persistent.empty() && find_service(c, is_checked) != nullptr &&
+      find_service(c, has_failed) == nullptr) {
     return std::nullopt;
+  }
   return Finding{"a fault has removed a server or damaged its data, or persists"};
 }
 

@@ -340,6 +340,14 @@ TEST(Rules, EachMatchesItsExampleButNotEvidenceThatFallsJustShort) {
   }
 }
 
+TEST(Rules, HealthIsNotCheckedWhileAFaultPersists) {
+  Written w;
+  w.service().has_health_check = true;
+  EXPECT_EQ(w.rule(kHealthy), "pass");
+  w.evidence.faults.persistent = "`pause` of n1";
+  EXPECT_EQ(w.rule(kHealthy), "excused service");
+}
+
 TEST(Rules, EachHasAnExample) {
   std::set<std::pair<std::string_view, std::string_view>> tested;
   for (const Example& example : kExamples) tested.emplace(example.check, example.rule);
