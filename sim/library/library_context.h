@@ -42,9 +42,20 @@ class LibraryContext {
   void send(NodeId to, M message) {
     if (Context* ctx = note<M>("send", to, message)) ctx->send(to, std::move(message));
   }
+  /// Unlike `send`, this does not wait until the earlier writes are durable.
+  template <Described M>
+  void send_unsynced(NodeId to, M message) {
+    if (Context* ctx = note<M>("send_unsynced", to, message))
+      ctx->send_unsynced(to, std::move(message));
+  }
   template <Described M>
   void reply(const Envelope& to, M message) {
     if (Context* ctx = note<M>("reply", to.from, message)) ctx->reply(to, std::move(message));
+  }
+  template <Described M>
+  void reply_unsynced(const Envelope& to, M message) {
+    if (Context* ctx = note<M>("reply_unsynced", to.from, message))
+      ctx->send_unsynced(to.from, std::move(message));
   }
   template <Described M>
   void broadcast(M message) {

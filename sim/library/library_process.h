@@ -26,6 +26,7 @@
 
 #include "sim/library/library_context.h"
 #include "sim/protocol/protocol.h"
+#include "sim/world/process_memory.h"
 
 namespace seedbed {
 
@@ -100,7 +101,7 @@ class LibraryProcess : public Process<LibraryProcess<Derived, Messages...>, Mess
   ProcessBase* clone_to(void* memory) const override {
     LibraryProcess* const copy = recipe_->construct(recipe_, memory);
     if (const Input* different = copy->replay(inputs_)) {
-      copy->~LibraryProcess();
+      copy->destroy();
       refuse(different);
     }
     copy->inputs_ = inputs_;
@@ -112,8 +113,11 @@ class LibraryProcess : public Process<LibraryProcess<Derived, Messages...>, Mess
   /// only if this server has seen nothing of the other servers or of its earlier incarnations.
   void check_replay() const override {
     const auto first_difference = [this] {
-      const std::unique_ptr<LibraryProcess> copy(recipe_->construct(recipe_, nullptr));
-      return copy->replay(inputs_);
+      ProcessMemory memory;
+      LibraryProcess* const copy = recipe_->construct(recipe_, memory.allocate(size()));
+      const Input* const different = copy->replay(inputs_);
+      copy->destroy();
+      return different;
     };
     if (recipe_->globals->have_changed()) {
       if (!recipe_->globals->holds_initially([&] { return first_difference() == nullptr; })) {
@@ -122,6 +126,10 @@ class LibraryProcess : public Process<LibraryProcess<Derived, Messages...>, Mess
     } else if (const Input* different = first_difference()) {
       refuse(different);
     }
+  }
+
+  void destroy() override {
+    if (!was_interrupted_) this->~LibraryProcess();
   }
 
   void identify(StateHasher& h) const override { identity(h); }
@@ -212,6 +220,7 @@ class LibraryProcess : public Process<LibraryProcess<Derived, Messages...>, Mess
       input.kind->deliver(static_cast<Derived&>(*this), {input.from}, input.message.get());
     } catch (...) {
       context_.template note<LibraryContext::NoType>("throw");
+      was_interrupted_ = true;
       return std::current_exception();
     }
     context_.template note<LibraryContext::NoType>(this->role(), this->epoch());
@@ -247,6 +256,7 @@ class LibraryProcess : public Process<LibraryProcess<Derived, Messages...>, Mess
   std::shared_ptr<const Recipe> recipe_;
   SharedLog<Input> inputs_;
   LibraryContext context_;
+  bool was_interrupted_ = false;  // An exception has left the library in the middle of a call.
 };
 
 }  // namespace seedbed

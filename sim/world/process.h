@@ -79,6 +79,8 @@ class ProcessBase {
   }
   /// Of a process that is copied by replaying its inputs: throws if a replay behaves differently.
   virtual void check_replay() const {}
+  /// Calls the destructor, unless a library was interrupted in a state that it cannot clean up.
+  virtual void destroy() { this->~ProcessBase(); }
 
  protected:
   ProcessBase() = default;

@@ -47,7 +47,7 @@ class Services {
   }
   ~Services() {
     for (const Service& service : all_) {
-      if (service.process != nullptr) service.process->~ProcessBase();
+      if (service.process != nullptr) service.process->destroy();
     }
   }
 
@@ -63,7 +63,7 @@ class Services {
     ProcessBase* const process = std::exchange(service.process, nullptr);
     if (process == nullptr) return;
     const std::size_t size = process->size();
-    process->~ProcessBase();
+    process->destroy();
     memory_.release(process, size);
   }
 

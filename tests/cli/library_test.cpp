@@ -50,11 +50,19 @@ TEST(Library, FailureIsShrunkAndExplained) {
   EXPECT_THAT(why.out, HasSubstr("crash"));
 }
 
+// The library has then changed a global variable, and cannot be closed.
 TEST(Library, FailedCAssertionIsAViolation) {
   const Outcome o = with_library("run", "", JOURNAL_OVERFLOWS);
   EXPECT_EQ(o.code, 1) << o.err;
   EXPECT_THAT(o.out, HasSubstr("FAIL  assert"));
   EXPECT_THAT(o.out, HasSubstr("journal_append"));
+}
+
+TEST(Library, AnAcknowledgementCanOvertakeItsWrite) {
+  const std::string options = "--seeds 1..20 --set 'check=[linearizable]' --set disk.sync=20ms";
+  EXPECT_EQ(with_library("sweep", options).code, 0);
+  const Outcome early = with_library("sweep", options + " --mutant responds-early");
+  EXPECT_EQ(early.code, 1) << early.out << early.err;
 }
 
 TEST(Library, IsExploredInEveryOrder) {

@@ -12,7 +12,7 @@ struct journal_records {
 };
 
 struct journal {
-  int flaw;
+  int flaw, is_appending;
   struct journal_records own, *records;
 };
 
@@ -28,14 +28,17 @@ struct journal* journal_open(int flaw) {
 }
 
 void journal_close(struct journal* j) {
+  assert(!j->is_appending);
   free(j->own.items);
   free(j);
 }
 
 void journal_append(struct journal* j, const char* bytes, size_t size) {
   struct journal_records* all = j->records;
+  j->is_appending = 1;
+  if (j->flaw == JOURNAL_COUNTS_APPENDS || j->flaw == JOURNAL_OVERFLOWS) ++appends_in_total;
   assert(j->flaw != JOURNAL_OVERFLOWS || all->count < 2);
-  if (j->flaw == JOURNAL_COUNTS_APPENDS) ++appends_in_total;
+  j->is_appending = 0;
   all->items = (struct journal_record*)realloc(all->items, ++all->count * sizeof *all->items);
   all->items[all->count - 1].size = size;
   memcpy(all->items[all->count - 1].bytes, bytes, size);

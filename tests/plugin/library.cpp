@@ -41,9 +41,9 @@ class Server : public LibraryProcess<Server, kv::Request, Bytes<>, Idle> {
     if (shares_ || ctx.self() == kFirst) return on(ctx, Bytes<>{to_bytes(m)});
     ctx.send(kFirst, Bytes<>{to_bytes(m)});
   }
-  void on(LibraryContext& ctx, const Bytes<>& m) {
+  void on(LibraryContext&, const Bytes<>& m) {
     if (!shares_) write(m);
-    if (const std::optional<kv::Reply> reply = append(m)) ctx.send(reply->id.client, *reply);
+    if (const std::optional<kv::Reply> reply = append(m)) respond(*reply);
   }
   void on(LibraryContext& ctx, const Idle&) { ctx.save(Token{journal_token(journal_.get())}); }
 
@@ -52,6 +52,7 @@ class Server : public LibraryProcess<Server, kv::Request, Bytes<>, Idle> {
 
  protected:
   virtual void write(const Bytes<>& record) { context().append(record); }
+  virtual void respond(const kv::Reply& m) { context().send(m.id.client, m); }
   virtual bool leads() const { return context().self() == kFirst; }
 
  private:
@@ -78,6 +79,9 @@ class Server : public LibraryProcess<Server, kv::Request, Bytes<>, Idle> {
 struct KeepsNothing : Mutant<KeepsNothing, Server> {
   void write(const Bytes<>&) override {}
 };
+struct RespondsEarly : Mutant<RespondsEarly, Server> {
+  void respond(const kv::Reply& m) override { context().send_unsynced(m.id.client, m); }
+};
 struct AllLead : Mutant<AllLead, Server> {
   bool leads() const override { return true; }
 };
@@ -91,4 +95,6 @@ SEEDBED_PLUGIN(define_protocol<Server>({.name = "library", .workload = "kv", .ro
                    .invariant<OneLeaderPerTerm<Server>>()
                    .invariant<OneValuePerIndex<Server>>()
                    .mutant<KeepsNothing>("keeps-nothing", "saves no record", "one_value_per_index")
+                   .mutant<RespondsEarly>("responds-early", "responds before its write is durable",
+                                          "linearizable")
                    .mutant<AllLead>("all-lead", "every server leads", "one_leader_per_term"));
