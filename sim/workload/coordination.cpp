@@ -63,17 +63,37 @@ constexpr std::string_view kTotalQueue = "Kingsbury, Jepsen: checker.clj, total-
 constexpr WorkloadCheck kQueueChecks[] = {
     {"at-least-once",
      "Every acknowledged message is dequeued, and no message that was never enqueued. Each dequeue "
-     "with an unknown outcome accounts for one missing message. Checked at the end of the run.",
+     "with an unknown outcome accounts for one missing message that it can have taken. Checked at "
+     "the end of the run.",
      kTotalQueue, "at-least-once"},
+    {"total-queue",
+     "As `at-least-once`, but a dequeue with an unknown outcome accounts for nothing, as in "
+     "Jepsen. "
+     "It suits a queue that delivers unacknowledged messages again. Checked only if listed.",
+     kTotalQueue, "total-queue", true},
     {"exactly-once",
      "As `at-least-once`, and no message is dequeued twice. Checked only if listed.", kTotalQueue,
      "exactly-once", true},
     {"fifo",
-     "As `exactly-once`, and messages are dequeued in the order of their enqueues. Checked only if "
-     "listed.",
+     "As `exactly-once`, and messages are dequeued in the order of their enqueues. Only an "
+     "empty queue returns none. Checked only if listed.",
      kTotalQueue, "fifo", true}};
 
 // --- lock
+
+struct LockSettings {
+  Duration lease;
+  constexpr void parameters(auto& p) {
+    p("lease", lease,
+      "time after its request for which a grant lasts unless it is released; 0s if that is unknown",
+      Duration{}, 1'000'000_s, kNotDrawn);
+  }
+};
+
+std::string level_of_exclusion(const WorkloadConfig& config, Time) {
+  const Duration lease = bind_parameters<LockSettings>(settings_of(config)).lease;
+  return lease > Duration{} ? fmt::format("lease:{}ns", lease.count()) : "mutual-exclusion";
+}
 
 std::string token_in(const Positions& positions) {
   const auto token = positions.find(kCursor);
@@ -99,7 +119,8 @@ constexpr ValuesDialect kLockDialect = {
       const auto granted = Words(value).number();
       if (granted) token[kCursor] = *granted;
       return granted ? value : "";
-    }};
+    },
+    .rejection = ":not-held"};
 constexpr std::string_view kLockFunctions[] = {"acquire", "release"};
 constexpr std::string_view kLockExamples[] = {"nil", "nil"};
 constexpr std::string_view kKleppmann = "Kleppmann 2016, How to do distributed locking";
@@ -110,11 +131,13 @@ constexpr WorkloadCheck kLockChecks[] = {
      .source = kKleppmann,
      .level = "fencing"},
     {.name = "mutual-exclusion",
-     .about = "The lock is not granted while another client holds it. A lease may expire, so a "
-              "client counts as a holder only if its release confirms that. Checked at the end of "
-              "the run.",
+     .about = "The lock is not granted while another client holds it. A client holds it until "
+              "it begins to release it, but at most for the workload's `lease`. Without `lease`, "
+              "only a release confirms a holder, and the early loss of a lock is unknown. Checked "
+              "at the end of the run.",
      .source = kKleppmann,
      .level = "mutual-exclusion",
+     .level_of = level_of_exclusion,
      .examines = "release"}};
 
 // --- watch
@@ -122,11 +145,14 @@ constexpr WorkloadCheck kLockChecks[] = {
 struct WatchSettings {
   Probability watches = Probability::percent(40);
   Probability deletes = Probability::percent(25);
+  bool compacts = false;
   constexpr void parameters(auto& p) {
     p("watches", watches, "fraction of operations that take events, not counting the final ones",
       Probability{}, Probability::percent(100), " | | 10%");
     p("deletes", deletes, "fraction of the other operations that delete the key; the rest are puts",
       Probability{}, Probability::percent(100), kNotDrawn);
+    p("compacts", compacts, "whether a server may discard the history of changes when it restarts",
+      kNotDrawn);
   }
 };
 
@@ -134,8 +160,9 @@ struct WatchSettings {
 std::string record_of_watch(const std::string& value, std::int64_t& cursor) {
   Words words(value);
   if (const auto oldest = words.number()) {
-    cursor = std::max(cursor, std::max<std::int64_t>(*oldest, 1) - 1);
-    return fmt::format("{{:compacted {}}}", *oldest);
+    const std::int64_t after =
+        std::exchange(cursor, std::max(cursor, std::max<std::int64_t>(*oldest, 1) - 1));
+    return fmt::format("{{:compacted {}, :after {}}}", *oldest, after);
   }
   std::string text = fmt::format("{{:after {}, :events {}}}", cursor, value);
   for (words.eat("["); words.eat("["); words.eat("]")) {
@@ -171,10 +198,15 @@ constexpr std::string_view kWatchExamples[] = {"7", "nil", "nil"};
 constexpr WorkloadCheck kWatchChecks[] = {
     {"events",
      "A watch delivers every change after its revision, once and in order, unless a compaction has "
-     "removed it. No revision stands for two changes. Checked at the end of the run.",
+     "removed it. No revision stands for two changes, each change has a request of its own, and a "
+     "deletion finds the key that was put. Checked at the end of the run.",
      "etcd, API guarantees: watch APIs", ""}};
 
 }  // namespace
+
+bool may_compact_at_restart(const WorkloadConfig& config) {
+  return bind_parameters<WatchSettings>(settings_of(config)).compacts;
+}
 
 constinit const Workload kQueueWorkload = {
     .name = "queue",
@@ -211,6 +243,7 @@ constinit const Workload kLockWorkload = {
     .judged_as = [](const WorkloadConfig&) -> std::string_view { return "leased-lock"; },
     .asks_once = true,
     .may_be_rejected = "release",
+    .parameters = kParametersOf<LockSettings>,
 };
 
 constinit const Workload kWatchWorkload = {

@@ -9,4 +9,7 @@ extern const Workload kLockWorkload;
 extern const Workload kQueueWorkload;
 extern const Workload kWatchWorkload;
 
+/// Requires the workload `watch`.
+bool may_compact_at_restart(const WorkloadConfig& config);
+
 }  // namespace seedbed::detail

@@ -124,7 +124,7 @@ void ValuesClient::on(Context& ctx, const values::Reply& m) {
   std::string told = dialect_->answer == nullptr ? (m.value.empty() ? open->value : m.value)
                                                  : dialect_->answer(*open, m.value, positions_);
   if (told.empty() && dialect_->answer != nullptr) {
-    return complete(ctx, m.id.sequence, Completion::kFail);
+    return complete(ctx, m.id.sequence, Completion::kFail, std::string(dialect_->rejection));
   }
   if (m.value != dialect_->final_response) drain_on(ctx, 100_us);
   const bool polled = open->function == dialect_->last.function;

@@ -55,6 +55,8 @@ struct ValuesDialect {
   std::string_view final_response = {};
   /// `last` removes one item of a backlog, so the clients also repeat it as soon as the load ends.
   bool has_backlog = false;
+  /// What the history records for a rejection by `answer`, to tell it from a refusal.
+  std::string_view rejection = {};
 };
 
 using ValuesAttempt = ValuesDialect::Asked;

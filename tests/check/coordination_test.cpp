@@ -59,6 +59,63 @@ TEST(WorkQueue, AMessageIsLostOnlyIfNothingElseExplainsIt) {
   });
 }
 
+TEST(WorkQueue, AnUnknownDequeueExplainsOnlyAMessageThatItCanHaveTaken) {
+  const std::string_view begins = "invoke: 2 dequeue - nil", times_out = "info: 2 dequeue - nil";
+  const Ops taken = {"0 enqueue - 7", "0 enqueue - 8", begins,
+                     times_out,       "1 dequeue - 8", "1 dequeue - nil"};
+  const Ops overtaken = {"0 enqueue - 7", "0 enqueue - 8", "1 dequeue - 8",
+                         begins,          times_out,       "1 dequeue - nil"};
+  const Ops later = {begins,          times_out,       "0 enqueue - 7",
+                     "1 dequeue - 7", "0 enqueue - 8", "1 dequeue - nil"};
+  expect_outcomes({
+      {"work-queue", taken, "pass"},
+      {"work-queue", taken, "pass", "fifo"},
+      {"work-queue", taken, "lost", "total-queue"},
+      {"work-queue", overtaken, "unknown"},
+      {"work-queue", overtaken, "lost", "fifo"},
+      {"work-queue", later, "unknown"},
+  });
+  const Ops two = {"0 enqueue - 7", begins,          times_out,        "0 enqueue - 8",
+                   "1 dequeue - 8", "0 enqueue - 9", "1 dequeue - nil"};
+  EXPECT_THAT(testing_domain::judge("work-queue", two).message,
+              ::testing::HasSubstr("the first is message 9"));
+}
+
+TEST(WorkQueue, OnlyAnEmptyFifoQueueReturnsNothing) {
+  const Ops waiting = {"0 enqueue - 7", "1 dequeue - nil", "1 dequeue - 7"};
+  expect_outcomes({
+      {"work-queue", waiting, "pass"},
+      {"work-queue", waiting, "not-empty", "fifo"},
+      {"work-queue",
+       {"0 enqueue - 7", "invoke: 2 dequeue - nil", "1 dequeue - nil", "ok: 2 dequeue - 7"},
+       "pass",
+       "fifo"},
+  });
+}
+
+TEST(FencedLock, ALockLastsUntilItsReleaseOrTheEndOfItsLease) {
+  const std::string_view releases = "invoke: 0 release - nil",
+                         not_held = "fail: 0 release - :not-held";
+  const Ops stolen = {"0 acquire - 1", "1 acquire - 2", releases, not_held};
+  const Ops lost = {"0 acquire - 1", releases, not_held, "1 acquire - 2"};
+  Ops after_timeout = {"invoke: 2 release - nil", "info: 2 release - nil"};
+  after_timeout.insert(after_timeout.end(), lost.begin(), lost.end());
+  expect_outcomes({
+      {"leased-lock", stolen, "two-holders", "lease:4s"},
+      {"leased-lock", stolen, "pass", "lease:3s"},
+      {"leased-lock", stolen, "unknown", "mutual-exclusion"},
+      {"leased-lock", lost, "lost-lock", "lease:4s"},
+      {"leased-lock", lost, "pass", "lease:3s"},
+      {"leased-lock", lost, "unknown", "mutual-exclusion"},
+      {"leased-lock", after_timeout, "pass", "lease:4s"},
+      // The server refused the release.
+      {"leased-lock",
+       {"0 acquire - 1", releases, "fail: 0 release - nil", "1 acquire - 2"},
+       "pass",
+       "lease:4s"},
+  });
+}
+
 TEST(FencedLock, TokensGrowAndOnlyAReleaseProvesThatTheLockWasHeld) {
   const std::string exclusion = "mutual-exclusion";
   const Ops overlap = {"0 acquire - 1", "1 acquire - 2", "0 release - 1"};
@@ -77,7 +134,7 @@ TEST(FencedLock, TokensGrowAndOnlyAReleaseProvesThatTheLockWasHeld) {
       {"leased-lock",
        {"invoke: 1 acquire - nil", "0 acquire - 2", "ok: 1 acquire - 1", "0 release - 2"},
        "pass",
-       exclusion},
+       "lease:2s"},
       {"leased-lock",
        {"invoke: 1 acquire - nil", "0 acquire - 2", "ok: 1 acquire - 1", "0 release - 2",
         "1 release - 1"},
@@ -87,6 +144,8 @@ TEST(FencedLock, TokensGrowAndOnlyAReleaseProvesThatTheLockWasHeld) {
 }
 
 TEST(WatchCheck, EventsAreTheNextChangesInOrder) {
+  const std::string_view deletes = "invoke: 2 delete - nil", times_out = "info: 2 delete - nil";
+  const std::string_view sees_all = "1 watch - {:after 0, :events [[2 7] [3 nil]]}";
   const auto after_three = [](const Ops& more, std::string_view outcome) {
     Ops all = {"0 put - [2 7]", "0 delete - [3 nil]", "0 delete - nil", "0 put - [6 8]"};
     all.insert(all.end(), more.begin(), more.end());
@@ -103,6 +162,21 @@ TEST(WatchCheck, EventsAreTheNextChangesInOrder) {
       after_three({"1 watch - {:after 6, :events [[7 9]]}"}, "unexpected"),
       after_three({"invoke: 0 put - 9", "info: 0 put - 9", "1 watch - {:after 6, :events [[7 9]]}"},
                   "pass"),
+      after_three({"1 watch - {:after 6, :events [[7 nil]]}"}, "unexpected"),
+      after_three({deletes, times_out, "1 watch - {:after 6, :events [[7 nil]]}"}, "pass"),
+      after_three({deletes, times_out, "1 watch - {:after 6, :events [[7 nil] [8 nil]]}"},
+                  "unexpected"),
+      after_three({"1 watch - {:after 6, :events [[7 nil]]}", deletes, times_out}, "unexpected"),
+      after_three({sees_all, "0 delete - nil"}, "ignored-delete"),
+      after_three({sees_all, deletes, times_out, "0 delete - nil"}, "pass"),
+      after_three({sees_all, deletes, "0 delete - nil", "ok: 2 delete - [7 nil]"}, "pass"),
+      after_three({sees_all, "0 delete - nil", "0 delete - [7 nil]"}, "ignored-delete"),
+      after_three({sees_all, "0 put - [5 9]"}, "stale-revision"),
+      after_three({sees_all, "1 watch - {:compacted 7, :after 6}"}, "false-compaction"),
+      after_three({sees_all, "1 watch - {:compacted 7, :after 5}"}, "pass"),
+      after_three({sees_all, "1 watch - {:compacted 7}", "0 put - [7 1]", "0 put - [8 2]",
+                   "0 put - [9 3]", "0 put - [10 4]", "0 put - [11 5]"},
+                  "unknown"),
   });
 }
 

@@ -11,6 +11,8 @@ CheckReport check_work_queue(const history::Recorded& recorded, const CheckOptio
 void find_reordered_messages(const history::Recorded& recorded, Findings& findings);
 /// Tokens grow from grant to grant. Level "mutual-exclusion": no two are held at once.
 CheckReport check_fenced_lock(const history::Recorded& recorded, const CheckOptions& options);
+/// Whether this is a level such as "lease:2s", which is "mutual-exclusion" with a known lease.
+bool is_lease_level(std::string_view level);
 /// Watches deliver every change after their revision, once and in order.
 CheckReport check_watch(const history::Recorded& recorded, const CheckOptions& options);
 

@@ -16,7 +16,8 @@ constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settle
 constexpr std::string_view kSetLevels[] = {"elements", "linearizable", "jepsen"};
 constexpr std::string_view kSetFullLevels[] = {"elements", "linearizable", "jepsen", "settled"};
 constexpr std::string_view kQueueLevels[] = {"delivery", "linearizable", "jepsen"};
-constexpr std::string_view kWorkQueueLevels[] = {"at-least-once", "exactly-once", "fifo"};
+constexpr std::string_view kWorkQueueLevels[] = {"at-least-once", "exactly-once", "fifo",
+                                                 "total-queue"};
 constexpr std::string_view kFencedLockLevels[] = {"fencing", "mutual-exclusion"};
 constexpr std::string_view kKafkaLevels[] = {"log", "jepsen"};
 constexpr std::string_view kBankLevels[] = {"non-negative", "any-balance"};
@@ -84,22 +85,28 @@ constexpr HistoryCheck kChecks[] = {
     {"work-queue",
      "A queue with :enqueue v and :dequeue v, which consumers drain at the end until :dequeue "
      "returns nil. Level `at-least-once`: no message is lost or unexpected. Each dequeue with an "
-     "unknown outcome accounts for one missing message. Level `exactly-once`: no message is "
-     "duplicated either. Level `fifo`: nor is one reordered.",
+     "unknown outcome accounts for one missing message that it can have taken. Level "
+     "`total-queue`: it accounts for none. Level `exactly-once`: no message is duplicated. Level "
+     "`fifo`: nor is one reordered, and only an empty queue returns nil (not-empty).",
      kJepsenSource, kWorkQueueLevels, kJepsen, judge<domain::check_work_queue>},
     {"leased-lock",
      "One lock, where :acquire and :release return its fencing token. A release succeeds only if "
      "the lock was still held. No token is granted twice (anomaly: duplicate-token). Level "
      "`fencing`: a later grant has a greater token (stale-token). Level `mutual-exclusion`: no "
-     "token is granted between another one's grant and its successful release (two-holders).",
+     "token is granted between another one's grant and its successful release (two-holders). "
+     "The history is undecided if a lock is soon lost: it is granted again, or its release fails "
+     "with the value :not-held. Level `lease:2s`: within 2s of the request, that is an anomaly "
+     "(two-holders, lost-lock).",
      "Kleppmann 2016, How to do distributed locking", kFencedLockLevels, kJepsen,
-     judge<domain::check_fenced_lock>},
+     judge<domain::check_fenced_lock>, domain::is_lease_level},
     {"watch",
      "Changes of one key: :put v returns [revision v], and :delete returns [revision nil], or nil "
      "if there was no key. :watch returns {:after revision, :events [[revision v] ...]}, or "
-     "{:compacted revision}. The events are the next changes, in order. Anomalies: nonmonotonic, "
-     "skipped, divergent (two changes with one revision), duplicated, unexpected, and undelivered "
-     "(a watch after the recorded settling period is behind, but returns no event).",
+     "{:compacted revision, :after revision}. The events are the next changes, in order. "
+     "Anomalies: nonmonotonic, skipped, divergent (two changes with one revision), duplicated, "
+     "unexpected (a change without its own request), ignored-delete, stale-revision, "
+     "false-compaction (it removes nothing that was asked for), and undelivered (a watch after the "
+     "recorded settling period is behind, but returns no event).",
      "etcd, API guarantees: watch APIs",
      {},
      kJepsen,

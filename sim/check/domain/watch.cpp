@@ -33,6 +33,9 @@ class WatchChecker {
       for (const WatchedChange& event : events_of(i)) learn(event), ++events_;
     }
     for (std::uint32_t i = 0; i < count; ++i) check_delivery(i);
+    check_revisions();
+    check_deletions();
+    check_compactions();
     if (events_ == 0) findings_.undecided("no watch delivered an event");
     return std::move(findings_).report();
   }
@@ -73,11 +76,13 @@ class WatchChecker {
       detail::refuse_function(op, "watch", ":put, :delete and :watch");
     }
     if (op.is("watch") || op.failed()) return;
+    if (op.is("delete") && !op.ok()) unknown_deletes_.push_back(op.invoked);
     if (!op.ok() && op.value.is_integer()) revisions_.try_emplace(op.value.integer());
     if (!op.ok() || op.value.is_nil()) return;
     const WatchedChange change = change_in(op.value, i);
     if (change.value) revisions_.try_emplace(*change.value);
     learn(change);
+    acknowledged_.push_back(change);
   }
 
   void learn(const WatchedChange& change) {
@@ -138,8 +143,113 @@ class WatchChecker {
                   {next->second.operation, i});
   }
 
+  const RecordedOp& operation_of(const WatchedChange& change) const {
+    return recorded_.operations[change.operation];
+  }
+
+  /// Calls `visit` for each operation, with the latest change that was acknowledged before it
+  /// began.
+  void with_latest_change(auto visit) const {
+    std::vector<WatchedChange> by_return = acknowledged_;
+    std::ranges::sort(by_return, {},
+                      [&](const WatchedChange& c) { return operation_of(c).returned; });
+    const WatchedChange* latest = nullptr;
+    auto next = by_return.begin();
+    for (std::uint32_t i = 0; i < recorded_.operations.size(); ++i) {
+      for (; next != by_return.end() &&
+             operation_of(*next).returned < recorded_.operations[i].invoked;
+           ++next) {
+        if (latest == nullptr || next->revision > latest->revision) latest = &*next;
+      }
+      if (latest != nullptr && recorded_.operations[i].ok()) visit(i, *latest);
+    }
+  }
+
+  /// Writes take effect in the order of real time.
+  void check_revisions() {
+    with_latest_change([&](std::uint32_t i, const WatchedChange& latest) {
+      const RecordedOp& op = recorded_.operations[i];
+      if (op.is("watch") || op.value.is_nil()) return;
+      const WatchedChange change = change_in(op.value, i);
+      if (change.revision > latest.revision) return;
+      if (change.revision == latest.revision && change.value != latest.value) return;  // Divergent.
+      findings_.add("stale-revision",
+                    fmt::format("{} got revision {} after revision {} was acknowledged",
+                                change.text(), change.revision, latest.revision),
+                    {latest.operation, i});
+    });
+  }
+
+  /// As in etcd's robustness tests, each event must stem from a request of its own.
+  void check_deletions() {
+    std::size_t used = 0;
+    for (const auto& [revision, change] : changes_) {
+      if (change.value || !operation_of(change).is("watch")) continue;
+      if (used < unknown_deletes_.size() &&
+          unknown_deletes_[used] < operation_of(change).returned) {
+        ++used;
+        continue;
+      }
+      findings_.add(
+          "unexpected",
+          fmt::format("a watch delivered a deletion at {}, which no request explains", revision),
+          {change.operation});
+    }
+    with_latest_change([&](std::uint32_t i, const WatchedChange& latest) {
+      const RecordedOp& op = recorded_.operations[i];
+      if (!op.is("delete") || !op.value.is_nil() || !latest.value || may_be_deleted(latest, op))
+        return;
+      findings_.add(
+          "ignored-delete",
+          fmt::format("a deletion found no key after {} at {}", latest.text(), latest.revision),
+          {latest.operation, i});
+    });
+  }
+
+  /// Whether some deletion can lie between the put and the end of the operation.
+  bool may_be_deleted(const WatchedChange& put, const RecordedOp& op) const {
+    for (auto next = changes_.upper_bound(put.revision); next != changes_.end(); ++next) {
+      const RecordedOp& cause = operation_of(next->second);
+      if (!cause.is("watch") && cause.invoked > op.returned) break;
+      if (!next->second.value) return true;
+    }
+    return !unknown_deletes_.empty() && unknown_deletes_.front() < op.returned;
+  }
+
+  /// A compaction must not serve as an answer to everything.
+  void check_compactions() {
+    constexpr std::ptrdiff_t kEnoughChanges = 5;
+    std::int64_t delivered = 0;
+    std::optional<std::int64_t> first_unseen;  // The oldest compaction that no event has followed.
+    for (std::uint32_t i = 0; i < recorded_.operations.size(); ++i) {
+      for (const WatchedChange& event : events_of(i))
+        delivered = std::max(delivered, event.revision);
+      if (first_unseen && delivered >= *first_unseen) first_unseen.reset();
+      const RecordedOp& op = recorded_.operations[i];
+      const history::Value* const oldest =
+          op.is("watch") && op.ok() ? op.value.get("compacted") : nullptr;
+      if (oldest == nullptr || !oldest->is_integer()) continue;
+      if (!first_unseen && oldest->integer() > delivered) first_unseen = oldest->integer();
+      const history::Value* const after = op.value.get("after");
+      if (after == nullptr || !after->is_integer()) continue;
+      if (std::max<std::int64_t>(oldest->integer(), 1) - 1 > after->integer()) continue;
+      findings_.add(
+          "false-compaction",
+          fmt::format("a watch after revision {} was refused, although revision {} is kept",
+                      after->integer(), oldest->integer()),
+          {i});
+    }
+    if (!first_unseen ||
+        std::distance(changes_.lower_bound(*first_unseen), changes_.end()) < kEnoughChanges)
+      return;
+    findings_.undecided(
+        fmt::format("no watch delivered a change after the compaction at {}", *first_unseen));
+  }
+
   const history::Recorded& recorded_;
   Findings findings_;
+  std::vector<WatchedChange> acknowledged_;
+  std::vector<std::uint64_t> unknown_deletes_;     // Where each began.
   std::map<std::int64_t, WatchedChange> changes_;  // By revision.
   /// By the value of each put that did not fail.
   std::map<std::int64_t, std::optional<WatchedChange>> revisions_;

@@ -12,7 +12,7 @@ duration: 12s
 settle: 4s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
-workload: { kind: lock, clients: 3 }
+workload: { kind: lock, clients: 3, lease: 2s }
 chaos:
   - { at: 3s..4s, isolate: leader, for: 3s }
   - { at: 8s..10s, crash: all, for: 500ms }
