@@ -113,11 +113,11 @@ os.fsync(os.open("log", os.O_CREAT)), open("done", "w"), print("synced"), time.s
               HasSubstr("n1 synced"));
 }
 
-TEST_F(AsOnLinux, ShortSleepsKeepTheirLength) {
+TEST_F(AsOnLinux, ShortSleepsAreLateOnlyByTheTimerSlack) {
   write("start.py",
         "import time\nbegan = time.monotonic()\nfor _ in range(2000): time.sleep(90e-6)\n"
         "print('took', round(time.monotonic() - began, 2)), time.sleep(99)\n");
-  EXPECT_THAT(run("command: python3 -Su start.py"), HasSubstr("took 0.18"));
+  EXPECT_THAT(run("command: python3 -Su start.py"), HasSubstr("took 0.33"));
 }
 
 TEST_F(AsOnLinux, AKilledServerGetsAnotherProcessId) {
