@@ -74,6 +74,11 @@ Duration surplus_of_peaks(const Scenario& scenario) {
   return surplus;
 }
 
+/// The client library of a real server has timeouts of its own.
+bool was_abandoned(const Operation& op) {
+  return op.completion == Completion::kInfo && op.returned_at != Time::never();
+}
+
 /// Whether requests time out even without faults, at the load of clients that retry as often as
 /// they may. If so, an overload sustains itself through no fault of the protocol.
 bool lacks_capacity(const Run& run) {
@@ -94,18 +99,37 @@ bool lacks_capacity(const Run& run) {
   }
   Run loaded(std::make_shared<const Scenario>(twin));
   loaded.to(twin.clients_stop());
+  const bool is_real = twin.protocol->traits().costly_runs;
   const auto is_slow = [&](const Operation& op) {
     const Time ended = std::min(op.returned_at, loaded.world().now());
-    return op.invoked_at >= Time{} + twin.duration && ended - op.invoked_at > workload.timeout / 2;
+    return op.invoked_at >= Time{} + twin.duration &&
+           (ended - op.invoked_at > workload.timeout / 2 || (is_real && was_abandoned(op)));
   };
   const History& history = loaded.world().history();
-  return history.count(Completion::kOk) > 0 && std::ranges::any_of(history.operations(), is_slow);
+  // The requests to a real server may delay each other so much that not even the first succeeds.
+  const bool may_work = history.count(Completion::kOk) > 0 || is_real;
+  return may_work && std::ranges::any_of(history.operations(), is_slow);
+}
+
+/// A second run of real programs is made only if requests may have been slow before any fault.
+bool may_be_slow_without_faults(const verdict::Case& c) {
+  const Time first_fault = c.evidence.faults.first.value_or(c.evidence.now);
+  std::size_t quick = 0;
+  for (const Operation& op : c.evidence.operations) {
+    if (op.returned_at >= first_fault) continue;
+    if (was_abandoned(op) || op.returned_at - op.invoked_at > c.promise.timeout / 2) return true;
+    ++quick;
+  }
+  return quick < verdict::kEnough;
 }
 
 }  // namespace
 
 verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) {
-  if (run.scenario().protocol->traits().costly_runs) return {};
+  if (run.scenario().protocol->traits().costly_runs) {
+    if (!may_be_slow_without_faults(c) || !lacks_capacity(run)) return {};
+    return {"requests time out even without faults", true};
+  }
   const std::string sign = evidence_of_overload(run, c.due);
   const bool has_shrunk = !c.promise.retry_after && c.evidence.faults.lost_a_node &&
                           std::ranges::count(c.late, Completion::kOk, &Operation::completion) > 0;
