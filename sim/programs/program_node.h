@@ -50,10 +50,13 @@ struct ProgramTimer {
 
 /// A stretch of true time during which the programs' clocks stand still.
 struct SkippedTime {
-  Duration until(Time now) const { return now <= from ? Duration{} : std::min(now - from, length); }
+  Duration until(Time now) const {
+    return (now <= from ? Duration{} : std::min(now - from, length)) - gained;
+  }
 
   Time from;
   Duration length;
+  Duration gained = {};  // Before that, the clocks have been moved ahead by this much.
 };
 
 /// `start`, `run` and `resume` throw external::ProgramFailed if the program cannot start or exceeds
@@ -82,7 +85,8 @@ class ProgramNode {
   /// Arranges for `on(ctx, Tag{})` at the program's next wake-up. Call it after every turn.
   template <class Tag>
   void schedule(ProgramTimer& timer, Tag tag) {
-    const std::int64_t due = external::later(node().wakes(), skipped_.length.count());
+    std::int64_t due = external::later(node().wakes(), skipped_.length.count());
+    if (due != external::kNever) due -= skipped_.gained.count();
     const std::int64_t now = ctx_.now().count();
     if (due == std::exchange(timer.due, due) && due > now) return;
     if (due == external::kNever) ctx_.cancel(timer.id);

@@ -122,7 +122,9 @@ std::optional<Duration> recovery_time(const Run& run) {
 
 bool has_lost(const Run& run, const FaultRecord& fault, NodeId node) {
   const Harm harm = fault.info->harm;
-  return harm == Harm::kDamaged ? !run.world().is_up(node) : harm != Harm::kNone;
+  if (harm != Harm::kDamaged) return harm != Harm::kNone;
+  return !run.world().is_up(node) ||
+         detail::runtime_of(run.scenario()).has_stopped_since(run, node, fault.at);
 }
 
 bool has_unstated_loss(const Run& run) {

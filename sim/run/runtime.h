@@ -81,6 +81,8 @@ class Runtime {
   }
   /// When the last effect of its own faults was over.
   virtual Time end_of_faults(const Run&) const { return {}; }
+  /// Whether the node's program has exited since then, and has not served again.
+  virtual bool has_stopped_since(const Run&, NodeId, Time) const { return false; }
   virtual void complete_promise(const Run&, verdict::Promise&) const {}
   virtual void complete_evidence(const Run&, verdict::Evidence&) const {}
   /// Adds to the outcomes of the engine's checks, and may revise them.

@@ -131,8 +131,18 @@ std::vector<std::string> notes(const World& world) {
   std::vector<std::string> all =
       programs::notes_on(journal.observations, kProtocol.name, "programs can reach only the nodes");
   if (journal.setup_completed_at > journal.available_at && journal.available_at) {
-    all.push_back(fmt::format("the setup completed at {}, after the warm-up; raise `with.warmup`",
-                              to_text(*journal.setup_completed_at)));
+    all.push_back(
+        fmt::format("the tests began before the setup completed at {}; set `with.setup_timeout`",
+                    to_text(*journal.setup_completed_at)));
+  }
+  if (journal.boot.gained > Duration{}) {
+    all.push_back(fmt::format(
+        "the services waited for {} to start, which `duration` and the times of the logs omit",
+        to_text(1_ms * (journal.boot.gained.count() / (1_ms).count() + 1))));
+  }
+  for (const std::string& name : journal.tests.disturbed) {
+    all.push_back(
+        fmt::format("{} failed after another final command, but passes on its own", name));
   }
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ServerRecord& record = journal.of(n);

@@ -8,6 +8,7 @@
 #include "sim/run/figures.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/servers/checks/duties.h"
+#include "sim/servers/checks/lost_history.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/checks/server_checks.h"
@@ -80,6 +81,12 @@ class ServerRuntime final : public ProgramRuntime {
   Time end_of_faults(const Run& run) const override {
     return server_journal(run.world()).stops_ended_at;
   }
+  bool has_stopped_since(const Run& run, NodeId node, Time since) const override {
+    if (node.value > run.world().servers()) return false;
+    const ServerRecord record = server_journal(run.world()).of(node);
+    if (record.exits.empty() || record.exits.back().at < since) return false;
+    return record.has_exited() || record.last_response < record.exits.back().at;
+  }
   void complete_promise(const Run& run, verdict::Promise& promise) const override {
     if (runs_commands(run.scenario().workload))
       promise = {.longest_silence = promise.longest_silence};
@@ -96,6 +103,7 @@ class ServerRuntime final : public ProgramRuntime {
                   std::vector<CheckOutcome>& outcomes) const override {
     add_own_test_outcomes(run, outcomes);
     add_server_outcomes(run, operations, outcomes);
+    doubt_lost_history(run, operations, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {
     result.servers = server_statuses(run);

@@ -241,6 +241,9 @@ class World {
   void calm_down();
   /// From now on the configuration is `relieved` (relief.h).
   void lift_capacity_limits();
+  /// If the servers wait only for their timers, moves those forward so that the first is due at
+  /// once, but by at most `most`. Returns by how much. No clock changes.
+  Duration hasten_timers(Duration most);
   /// A slow sync, an uplink's backlog or a stalled stream can outlast the fault that caused it. The
   /// last of them so far ends at this time.
   Time backlog_until() const { return backlog_until_; }

@@ -15,12 +15,12 @@ namespace seedbed::testing {
 namespace compose_files {
 namespace {
 
-using compose::Variables;
+using Variables = compose::Variables::Entries;
 using ::testing::Contains;
 using ::testing::HasSubstr;
 
 std::optional<std::string> known_variable(const std::string& name) {
-  return compose::value_in({{"A", "1"}, {"EMPTY", ""}}, name);
+  return compose::Variables(Variables{{"A", "1"}, {"EMPTY", ""}}).value_of(name);
 }
 
 std::string interpolated(std::string_view text) {
@@ -46,10 +46,10 @@ TEST(ComposeVariables, AreSubstitutedAsTheSpecificationSays) {
 }
 
 Variables variables_in(std::string_view text, bool is_raw = false) {
-  Variables variables;
+  compose::Variables variables;
   std::vector<std::string> unset;
   compose::read_env_file(text, is_raw, known_variable, variables, unset);
-  return variables;
+  return variables.entries();
 }
 
 TEST(ComposeVariables, EnvFilesHaveQuotesCommentsAndEscapes) {
@@ -202,11 +202,12 @@ TEST_F(ComposeFile, WhatCannotBeHonouredIsRefusedByName) {
 }
 
 TEST_F(ComposeFile, AProcfileRunsItsReleaseFirst) {
-  EXPECT_THAT(translated("# c\r\nweb:  serve -p $PORT\r\n\r\nrelease: migrate\r\n", "Procfile"),
-              HasSubstr(R"({ name: web, image: host, command: [/bin/sh, -c, "serve -p $PORT"], )"
-                        "env: { PORT: 5000 }, "
-                        "workdir: /app, mounts: { /app: ~ }, depends_on: { release: "
-                        "service_completed_successfully } }"));
+  EXPECT_THAT(
+      translated("# c\r\nweb:  serve -p $PORT\r\n\r\nrelease: migrate\r\n", "Procfile"),
+      HasSubstr(R"({ name: web, image: host, command: [/bin/sh, -c, "exec serve -p $PORT"], )"
+                "env: { PORT: 5000 }, "
+                "workdir: /app, mounts: { /app: ~ }, depends_on: { release: "
+                "service_completed_successfully } }"));
   EXPECT_THAT(translated("web: a\nweb serve", "Procfile"),
               HasSubstr("Procfile:2:1: expected `name: command`"));
 }

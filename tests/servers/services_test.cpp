@@ -46,7 +46,7 @@ TEST_F(AppServices, EachConditionOfADependencyIsAwaited) {
   services(R"(
   - name: db
     command: sleep 0.6; touch up; exec sleep 99
-    healthcheck: { test: [CMD, test, -f, up], interval: 10s, retries: 5 }
+    healthcheck: { test: [CMD, test, -f, up], timeout: 1s }
   - { name: eager, command: echo began; exec sleep 99, depends_on: [db] }
   - name: migrate
     command: echo began; sleep 0.3
@@ -63,12 +63,13 @@ TEST_F(AppServices, EachConditionOfADependencyIsAwaited) {
 
 TEST_F(AppServices, FaultsAndCommandsWaitForASlowService) {
   services("  - { name: db, command: sleep 4; touch up; exec sleep 99, healthcheck: test -f up }",
-           "duration: 20s\nchaos: [{ at: 3s, crash: db, for: 100ms }]");
-  EXPECT_THAT(run(), Ends(0, "faults waited until 4."));
-  EXPECT_GT(time_of("c1", "starting"), 4);
+           "duration: 8s\nchaos: [{ at: 3s, crash: db, for: 100ms }]");
+  EXPECT_THAT(run(), Ends(0, "the services waited for 2."));
+  EXPECT_GE(time_of("c1", "starting"), time_of("db", "has passed"));
+  EXPECT_LT(time_of("c1", "starting"), 2.1);
   // The file was never synced, so only the end of the warm-up has made it durable.
-  EXPECT_LT(time_of("db", "has passed", true), 5);
-  EXPECT_GT(time_of("db", "has passed", true), time_of("db", "has passed"));
+  EXPECT_GT(time_of("db", "has passed", true), 3);
+  EXPECT_LT(time_of("db", "has passed", true), 4);
 }
 
 TEST_F(AppServices, OneThatCannotStartIsNamedWithItsReason) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <initializer_list>
 #include <span>
+#include <utility>
 
 namespace seedbed {
 
@@ -173,7 +174,54 @@ bool is_syntax(std::span<const ShellToken> tokens, std::size_t i) {
          (token.has_wildcard && !is_own_pattern);
 }
 
+/// Such a command makes the shell necessary afterwards, or may define a function.
+bool changes_shell(std::string_view word) {
+  return is_shell_keyword(word) || word.ends_with("()") ||
+         is_any_of(word, {".", "alias", "case", "eval", "for", "source", "trap"});
+}
+
+bool is_built_in(std::string_view word) {
+  return is_any_of(word, {":",      "[",     "cd",    "command", "echo",    "exit", "export",
+                          "false",  "hash",  "kill",  "printf",  "pwd",     "read", "readonly",
+                          "return", "set",   "shift", "test",    "times",   "true", "type",
+                          "ulimit", "umask", "unset", "wait",    "getopts", "jobs"});
+}
+
+/// Returns where the program of the last command stands, if the shell has nothing else left to do.
+std::size_t last_program_in(std::span<const ShellToken> tokens) {
+  constexpr std::size_t kNone = std::string::npos;
+  std::size_t found = kNone, substitution_end = kNone;
+  bool is_program = true, is_target = false, is_piped = false;
+  int depth = 0;
+  for (const ShellToken& token : tokens) {
+    const std::string& text = token.text;
+    if (token.is_operator && (text == "&" || text == "`")) return kNone;
+    if (token.is_operator && (text == "(" || text == ")")) {
+      depth += text == "(" ? 1 : -1;
+      substitution_end = token.to;
+      if (is_program) found = kNone;
+    } else if (depth > 0 || (token.is_operator && text.starts_with('#'))) {
+      continue;
+    } else if (token.is_operator) {
+      is_target = text.find_first_of("<>") != text.npos;
+      is_program |= !is_target;
+      if (!is_target && text != "\n") is_piped = text == "|";
+    } else if (token.from != substitution_end && !std::exchange(is_target, false) && is_program) {
+      const bool is_cut = std::ranges::count(text, '{') != std::ranges::count(text, '}');
+      if (changes_shell(text) || is_cut || text.starts_with('\\')) return kNone;
+      is_program = is_assignment(text);
+      found = is_program || is_piped || is_built_in(text) ? kNone : token.from;
+    }
+  }
+  return found;
+}
+
 }  // namespace
+
+std::string with_final_exec(std::string_view text) {
+  const std::size_t at = last_program_in(ShellScanner(text).scan());
+  return at == text.npos ? std::string(text) : std::string(text).insert(at, "exec ");
+}
 
 bool has_shell_syntax(std::string_view text) {
   const std::vector<ShellToken> tokens = ShellScanner(text).scan();
@@ -190,8 +238,10 @@ bool has_shell_syntax(std::string_view text) {
 }
 
 std::vector<std::string> shell_command(
-    std::string_view text,
+    std::string_view written,
     const std::function<bool(const std::string& path, bool is_program)>& is_file) {
+  const std::string whole = with_final_exec(written);
+  const std::string_view text = whole;
   std::vector<std::string> words = {"/bin/sh", "-c", "", "sh"};
   std::string assignments, script;
   std::size_t copied = 0;

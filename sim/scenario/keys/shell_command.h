@@ -1,8 +1,8 @@
 // Commands that a scenario writes with shell syntax, as in a Dockerfile.
 //
 //   rm -f pid && sh start.sh
-//     becomes  /bin/sh -c 'seedbed_file_1=${1}; set --; rm -f pid && sh "$seedbed_file_1"' sh
-//     start.sh
+//     becomes  /bin/sh -c 'seedbed_file_1=${1}; set --; rm -f pid && exec sh "$seedbed_file_1"'
+//     sh start.sh
 //
 // The scenario's files are arguments, so they are found and moved as those of any other command.
 #pragma once
@@ -18,12 +18,15 @@ namespace seedbed {
 /// Whether the text means something else to a shell than a list of words.
 bool has_shell_syntax(std::string_view text);
 
+/// Lets the last command of a simple script replace the shell, so that it receives the signals.
+std::string with_final_exec(std::string_view text);
+
 /// The index of the first file in the result of `shell_command`.
 inline constexpr std::size_t kFirstShellFile = 4;
 /// Returns a command that runs the text in a shell. `is_file` tells whether a relative path names
 /// one of the scenario's files, which must be executable if it stands where a program does.
 std::vector<std::string> shell_command(
-    std::string_view text,
+    std::string_view written,
     const std::function<bool(const std::string& path, bool is_program)>& is_file);
 
 }  // namespace seedbed

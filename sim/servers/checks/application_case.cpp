@@ -175,6 +175,10 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
 }
 
 CheckOutcome ApplicationCase::outcome_of(std::string_view check) const {
+  // The run itself reports a service that does not start.
+  const auto found = std::ranges::find(run_.violations(), check, &Violation::check);
+  if (found != run_.violations().end())
+    return CheckResult{std::string(check), "run", Verdict::kFail, "", {*found}};
   if (run_.stopped_early() || run_.measured())
     return NotChecked{std::string(check), "run", std::string(kStoppedEarly)};
   return outcome_of_rules(check, {promise_, evidence_});

@@ -40,6 +40,12 @@ CheckOutcome assertion_outcome(const Run& run, const std::string& name,
 /// What cannot be read may be a failed assertion.
 std::string why_assertions_are_in_doubt(const Run& run, const TestRecord& tests) {
   if (!tests.malformed.empty()) return tests.malformed;
+  if (!tests.unwritten.empty()) {
+    return fmt::format(
+        "on {}, a program has opened the file but written nothing, so its assertions may be in a "
+        "buffer; flush each line, and begin with one",
+        run.world().names()(tests.unwritten.begin()->first));
+  }
   if (tests.incomplete.empty()) return "";
   const auto& [node, text] = *tests.incomplete.begin();
   return fmt::format("on {}, the object has no end: {}", run.world().names()(node), text);

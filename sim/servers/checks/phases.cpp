@@ -1,24 +1,20 @@
 #include "sim/servers/checks/phases.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "sim/run/figures.h"
 #include "sim/run/recovery.h"
+#include "sim/servers/checks/boot.h"
+#include "sim/servers/checks/control_runs.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
 namespace {
-
-/// A server that a fault has taken down does not count, because it may never return.
-bool are_servers_available(const World& world, Duration margin) {
-  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
-    if (world.is_up(n) && !is_available(world, n, margin)) return false;
-  }
-  return true;
-}
 
 /// Whether the final reads are over, and every server is there. A client's clock may make its reads
 /// late, and it may pause between two of them.
@@ -49,16 +45,18 @@ class Phases {
 
   void advance() {
     for (TestFailure& failure : std::exchange(journal_.tests.failures, {})) {
-      if (failure.hangs_since && may_faults_delay(*failure.hangs_since)) continue;
+      if (is_excused(failure)) continue;
       run_.report(
           {failure.check, std::move(failure.message), std::move(failure.shape), {failure.node}});
     }
+    if (scenario_.application) judge_boot(run_, journal_);
     if (run_.over()) return;
     while (is_over()) begin(static_cast<Phase>(static_cast<int>(state_.phase) + 1));
     check_health_again();
     tell_commands();
     hold_faults();
     wake_while_waiting();
+    if (scenario_.application && state_.phase == Phase::kBoot) hasten_boot(run_, journal_);
   }
 
   void begin(Phase phase) {
@@ -69,12 +67,11 @@ class Phases {
       run_.chaos().heal(world_);
       world_.calm_down();
     }
+    if (phase == Phase::kAudit) state_.digest_at_audit = world_.digest();
     if (phase == Phase::kDone && !has_commands_) run_.end_at(world_.now());
   }
 
  private:
-  static constexpr Duration kShortestUptime = 100_ms;  // A server in a restart loop exits sooner.
-
   Time faults_end() const { return state_.faults_end.value_or(Time{} + scenario_.duration); }
   bool have_commands_finished() const {
     return !has_commands_ || journal_.tests.finished == state_.phase;
@@ -85,8 +82,8 @@ class Phases {
     switch (state_.phase) {
       case Phase::kBoot:
         return now >= clients_start(scenario_) &&
-               (!scenario_.application || journal_.setup_completed_at ||
-                now >= scenario_.clients_stop() || are_servers_available(world_, kShortestUptime));
+               (!scenario_.application || now >= scenario_.clients_stop() ||
+                has_booted(world_, journal_));
       case Phase::kSetUp: return have_commands_finished();
       case Phase::kFaults: return now >= faults_end();
       case Phase::kRecover: return have_servers_recovered();
@@ -96,6 +93,32 @@ class Phases {
       case Phase::kDone: break;
     }
     return false;
+  }
+
+  /// Under Antithesis, no test precedes the setup, and each final command has a timeline of its
+  /// own.
+  bool is_excused(const TestFailure& failure) {
+    if (failure.hangs_since) return may_faults_delay(*failure.hangs_since);
+    if (state_.is_control) return false;
+    if (state_.phase == Phase::kSetUp && failure.node.value > world_.servers())
+      require_setup(failure);
+    TestRecord& tests = journal_.tests;
+    const std::string& command = failure.later_final_command;
+    if (command.empty()) return false;
+    if (!tests.disturbed.contains(command) && !passes_on_its_own(run_, command)) return false;
+    tests.disturbed.insert(command);
+    if (tests.assertions.contains(failure.check))
+      tests.assertions[failure.check].has_failed = false;
+    return true;
+  }
+
+  void require_setup(const TestFailure& failure) const {
+    const std::optional<Time> at = journal_.setup_completed_at ? std::nullopt : later_setup(run_);
+    if (!at) return;
+    throw CannotRun(fmt::format(
+        "{} failed at {}, but the services report `setup_complete` only at {}; to wait for that, "
+        "set `with: {{ setup_timeout: 60s }}`",
+        failure.check, to_text(world_.now()), to_text(*at)));
   }
 
   /// Whether a fault was active since then, or the services may still be recovering from one.
@@ -126,7 +149,16 @@ class Phases {
     if (!state_.health_checked_at) return false;
     const Time since = std::max(*state_.health_checked_at, journal_.stops_ended_at);
     return are_servers_available(world_, kTimeToStart) ||
-           world_.now() >= since + recovery_time(run_).value_or(Duration{});
+           world_.now() >= since + recovery_time(run_).value_or(Duration{}) + start_period();
+  }
+
+  /// A service may take this much longer than others to become healthy.
+  Duration start_period() const {
+    Duration longest;
+    for (NodeId n{1}; n.value <= journal_.servers.size(); ++n.value) {
+      if (!journal_.of(n).is_ready) longest = std::max(longest, journal_.of(n).start_period);
+    }
+    return longest;
   }
 
   void end_boot() {

@@ -175,7 +175,8 @@ void add_server_outcomes(const Run& run, const std::vector<Operation>& operation
       {is_down ? unless_implied(scenario, no_crash, outcomes, is_expected_outage) : no_crash,
        unless_implied(scenario, running, outcomes, is_expected_outage)});
   const auto has_check = [](const auto& service) { return bool(service.health_check.test); };
-  if (scenario.application && std::ranges::any_of(scenario.application->services, has_check)) {
+  if (std::ranges::count(run.violations(), verdict::kHealthy, &Violation::check) > 0 ||
+      (scenario.application && std::ranges::any_of(scenario.application->services, has_check))) {
     outcomes.push_back(application.outcome_of(verdict::kHealthy));
   }
   if (!detail::runs_commands(scenario.workload)) {

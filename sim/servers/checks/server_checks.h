@@ -30,7 +30,8 @@ namespace detail {
 inline constexpr ServerCheck kHealthyCheck = {
     "healthy",
     "After the last fault, every service that has a `healthcheck` passes it again within "
-    "`with.recovery`, unless it may depend on a server that a fault has removed or damaged."};
+    "`with.recovery`, unless it may depend on a server that a fault has removed or damaged. It "
+    "also fails if the services do not start, although they do with another seed."};
 inline constexpr ServerCheck kCommandsCheck = {
     "commands",
     "The test commands have shown something: one has reached a service, a driver has finished, a "

@@ -96,8 +96,8 @@ Variables environment_of(const Cursor& service, Translation& t) {
       service.nearest("environment").error("expected a name without '=', got " + in_quotes(name));
     }
     if (!value) value = t.variable(name);
-    if (value) define(variables, name, *value);
-    else std::erase_if(variables, [&](const auto& entry) { return entry.first == name; });
+    if (value) variables.define(name, *value);
+    else variables.remove(name);
   };
   const std::optional<Cursor> at = find(service, "environment");
   if (at && at->node().is_list()) {
@@ -121,20 +121,31 @@ void translate_health_check(const Cursor& at, Translation& t, detail::ServiceDra
   std::vector<std::string> test = texts_of(at, "test");
   if (flag_of(at, "disable")) test = {"NONE"};
   else if (at.nearest("test").node().is_scalar()) test.insert(test.begin(), "CMD-SHELL");
-  if (test.empty()) return;  // The image's own check applies.
+  detail::HealthCheck& check = draft.service.health_check;
+  const auto time_of = [&](std::string_view key) {
+    const std::optional<Cursor> given = find(at, key);
+    return given ? duration_of(*given) : Duration{};
+  };
+  check.timeout = time_of("timeout");
+  if (check.timeout == Duration{}) check.timeout = 30_s;
+  check.schedule = {time_of("interval"), time_of("start_period"), time_of("start_interval")};
+  if (const auto retries = find(at, "retries")) {
+    const std::optional<int> count = number_in(text_of(*retries));
+    if (!count) retries->error("expected a number of attempts");
+    check.schedule.retries = static_cast<std::uint32_t>(count.value_or(0));
+  }
+  check.keeps_image_test = test.empty();
+  draft.given("healthcheck", at);
+  if (check.keeps_image_test) return;
+  if (check.schedule.retries == 0) check.schedule.retries = detail::HealthSchedule::kUsualRetries;
   const bool is_valid = test[0] == "NONE" || (test[0] == "CMD" && test.size() > 1) ||
                         (test[0] == "CMD-SHELL" && test.size() > 1);
   if (!is_valid) at.nearest("test").error("expected NONE, or CMD or CMD-SHELL and a command");
   if (!is_valid || test[0] == "NONE") test.resize(1);
   // Docker passes further words to the shell as its arguments.
   if (test[0] == "CMD-SHELL") test.insert(test.begin() + 1, {"/bin/sh", "-c"});
-  detail::HealthCheck& check = draft.service.health_check;
   if (test.size() > 1) check.test = keep_command({test.begin() + 1, test.end()});
-  const std::optional<Cursor> given = find(at, "timeout");
-  check.timeout = given ? duration_of(*given) : Duration{};
-  if (check.timeout == Duration{}) check.timeout = 30_s;
-  draft.given("healthcheck", at);
-  t.project.notes.insert("A health check runs at least twice a second, and only until it passes.");
+  t.project.notes.insert("A health check runs after each start and at the end, until it passes.");
 }
 
 }  // namespace
@@ -147,7 +158,7 @@ void translate_process(const Cursor& service, Translation& t, detail::ServiceDra
     *words = at->node().is_scalar() ? words_in(*at, at->node().text) : texts_of(service, key);
     draft.given(key, *at);
   }
-  draft.service.env = text_map_of(environment_of(service, t));
+  draft.service.env = environment_of(service, t).text_map();
   draft.container.user = text_of(service, "user");
   if (const std::string folder = text_of(service, "working_dir"); !folder.empty()) {
     if (!folder.starts_with('/')) service.nearest("working_dir").error("expected an absolute path");

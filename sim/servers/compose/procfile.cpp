@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "sim/scenario/keys/shell_command.h"
 #include "sim/servers/compose/translation.h"
 
 namespace seedbed::compose {
@@ -12,7 +13,7 @@ void translate_procfile(std::string_view text, Translation& t) {
   constexpr int kPort = 5000;  // Every service has its own machine, so they need not differ.
   auto& [errors, context, commands] = *t.project.document;
   commands.kind = YamlNode::Kind::kMap;
-  std::istringstream lines{std::string(text)};
+  std::istringstream lines{with_line_feeds(text)};
   int number = 0;
   for (std::string line; std::getline(lines, line);) {
     ++number;
@@ -32,14 +33,14 @@ void translate_procfile(std::string_view text, Translation& t) {
     }
   }
   Variables environment = t.dot_env;
-  if (!value_in(environment, "PORT")) define(environment, "PORT", std::to_string(kPort));
+  if (!environment.value_of("PORT")) environment.define("PORT", std::to_string(kPort));
   for (const Cursor& entry : entries_of(Cursor(commands, context))) {
     const std::string& name = entry.node().key;
     detail::ServiceDraft& draft = t.add_service(entry);
     draft.container = {.image = std::string(detail::Container::kHost),
-                       .command = {{"/bin/sh", "-c", entry.node().text}},
+                       .command = {{"/bin/sh", "-c", with_final_exec(entry.node().text)}},
                        .root = {.mounts = {{.target = "/app", .source = canonical(t.folder)}}}};
-    draft.service.env = text_map_of(environment);
+    draft.service.env = environment.text_map();
     draft.service.workdir = keep_command({"/app"});
     // As on Heroku, the release command must succeed before the other processes start.
     if (name == "release") {
@@ -48,7 +49,7 @@ void translate_procfile(std::string_view text, Translation& t) {
     } else if (commands.find("release") != nullptr) {
       draft.service.depends_on = {{"release", detail::Dependency::Condition::kCompleted}};
     }
-    if (name == "web" && !value_in(t.dot_env, "PORT")) t.project.ports.emplace(name, kPort);
+    if (name == "web" && !t.dot_env.value_of("PORT")) t.project.ports.emplace(name, kPort);
   }
 }
 

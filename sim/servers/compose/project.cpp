@@ -39,7 +39,7 @@ void define_project_name(const YamlNode& root, Translation& t) {
     const bool is_separator = !name.empty() && (c == '-' || c == '_');
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || is_separator) name += c;
   }
-  if (!t.variable("COMPOSE_PROJECT_NAME")) define(t.dot_env, "COMPOSE_PROJECT_NAME", name);
+  if (!t.variable("COMPOSE_PROJECT_NAME")) t.dot_env.define("COMPOSE_PROJECT_NAME", name);
 }
 
 void translate_file(const std::filesystem::path& file, Errors& errors, Translation& t) {

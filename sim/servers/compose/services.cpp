@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "sim/servers/compose/translation.h"
 #include "sim/servers/spec/container_forms.h"
@@ -86,13 +85,6 @@ void check_keys(const Cursor& service, Translation& t) {
     service.nearest("network_mode")
         .error("not supported: each instance has its own machine on one network");
   }
-}
-
-std::optional<int> number_in(std::string_view text) {
-  int number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_whole = error == std::errc() && end == text.data() + text.size();
-  return is_whole && number >= 0 ? std::optional(number) : std::nullopt;
 }
 
 int replicas_of(const Cursor& service) {

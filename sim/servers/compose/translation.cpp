@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/keys/groups_form.h"
@@ -12,7 +13,7 @@ namespace seedbed::compose {
 
 std::optional<std::string> Translation::variable(const std::string& name) const {
   const std::optional<std::string> value = shell_variable(name);
-  return value ? value : value_in(dot_env, name);
+  return value ? value : dot_env.value_of(name);
 }
 
 std::string Translation::host_path(const std::string& path) const {
@@ -120,6 +121,13 @@ void allow_only(const Cursor& map, std::initializer_list<std::string_view> keys)
     if (key.starts_with("x-") || std::ranges::count(keys, key) > 0) continue;
     entry.key_error("not supported; Seedbed reads only these keys here: " + listed(keys));
   }
+}
+
+std::optional<int> number_in(std::string_view text) {
+  int number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const bool is_whole = error == std::errc() && end == text.data() + text.size();
+  return is_whole && number >= 0 ? std::optional(number) : std::nullopt;
 }
 
 Duration duration_of(const Cursor& at) {

@@ -61,6 +61,8 @@ std::vector<Cursor> items_of(const Cursor& map, std::string_view key);
 std::vector<Cursor> entries_of(const Cursor& map);
 /// Refuses all other keys of the map, except for extensions.
 void allow_only(const Cursor& map, std::initializer_list<std::string_view> keys);
+/// Returns nothing unless the text is an integer that is not negative.
+std::optional<int> number_in(std::string_view text);
 /// Reads a duration such as 1m30s, and rounds it up to milliseconds.
 Duration duration_of(const Cursor& at);
 

@@ -155,35 +155,54 @@ void take_definition(std::string_view& rest, bool is_raw, const Lookup& lookup,
     throw SyntaxError("expected NAME=VALUE, got " + in_quotes(without_blanks(line)));
   }
   if (separator == line.npos) {
-    if (const std::optional<std::string> value = lookup(name)) define(variables, name, *value);
+    if (const std::optional<std::string> value = lookup(name)) variables.define(name, *value);
   } else if (is_raw) {
     const std::string_view value = line.substr(separator + 1);
-    define(variables, name, std::string(value.substr(0, value.find('\r'))));
+    variables.define(name, std::string(value.substr(0, value.find('\r'))));
   } else {
     rest = start.substr(separator + 1);
-    define(variables, name, take_value(rest, lookup, unset));
+    variables.define(name, take_value(rest, lookup, unset));
   }
 }
 
 }  // namespace
 
-void define(Variables& variables, const std::string& name, std::string value) {
+Variables::Variables(const Entries& entries) {
+  for (const auto& [name, value] : entries) values_[name] = {defined_++, value};
+}
+
+void Variables::define(const std::string& name, std::string value) {
   constexpr std::size_t kMostVariables = 10'000;
-  const auto found = std::ranges::find(variables, name, &Variables::value_type::first);
-  if (found != variables.end()) found->second = std::move(value);
-  else variables.emplace_back(name, std::move(value));
-  if (variables.size() > kMostVariables) throw SyntaxError("there are more than 10,000 variables");
+  values_.try_emplace(name, Value{defined_++, ""}).first->second.text = std::move(value);
+  if (values_.size() > kMostVariables) throw SyntaxError("there are more than 10,000 variables");
 }
 
-std::optional<std::string> value_in(const Variables& variables, const std::string& name) {
-  const auto found = std::ranges::find(variables, name, &Variables::value_type::first);
-  return found == variables.end() ? std::nullopt : std::optional(found->second);
+void Variables::remove(const std::string& name) { values_.erase(name); }
+
+std::optional<std::string> Variables::value_of(const std::string& name) const {
+  const auto found = values_.find(name);
+  return found == values_.end() ? std::nullopt : std::optional(found->second.text);
 }
 
-TextMap text_map_of(const Variables& variables) {
+Variables::Entries Variables::entries() const {
+  Entries all;
+  for (const auto& [name, value] : values_) all.emplace_back(name, value.text);
+  std::ranges::sort(all, {}, [this](const auto& entry) { return values_.at(entry.first).rank; });
+  return all;
+}
+
+TextMap Variables::text_map() const {
   std::vector<std::string> words;
-  for (const auto& [name, value] : variables) words.insert(words.end(), {name, value});
+  for (const auto& [name, value] : entries()) words.insert(words.end(), {name, value});
   return {words.empty() ? 0 : keep_command(std::move(words)).number};
+}
+
+std::string with_line_feeds(std::string_view text) {
+  std::string lines(text);
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i] == '\r' && lines[i + 1] != '\n') lines[i] = '\n';
+  }
+  return lines;
 }
 
 std::optional<std::string> shell_variable(const std::string& name) {
@@ -203,10 +222,11 @@ void read_env_file(std::string_view text, bool is_raw, const Lookup& lookup, Var
                    std::vector<std::string>& unset) {
   const Lookup with_earlier = [&](const std::string& name) {
     const std::optional<std::string> value = lookup(name);
-    return value ? value : value_in(variables, name);
+    return value ? value : variables.value_of(name);
   };
-  for (std::string_view rest = text; !rest.empty();) {
-    const std::string_view before = text.substr(0, text.size() - rest.size());
+  const std::string lines = with_line_feeds(text);
+  for (std::string_view rest = lines; !rest.empty();) {
+    const std::string_view before(lines.data(), lines.size() - rest.size());
     try {
       take_definition(rest, is_raw, with_earlier, variables, unset);
     } catch (SyntaxError& error) {

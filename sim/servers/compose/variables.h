@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -16,11 +17,31 @@ namespace seedbed::compose {
 /// Returns nothing for a variable that is not set.
 using Lookup = std::function<std::optional<std::string>(const std::string& name)>;
 
-/// In the order of their first definitions.
-using Variables = std::vector<std::pair<std::string, std::string>>;
-void define(Variables& variables, const std::string& name, std::string value);
-std::optional<std::string> value_in(const Variables& variables, const std::string& name);
-TextMap text_map_of(const Variables& variables);
+/// It keeps the order of their first definitions.
+class Variables {
+ public:
+  using Entries = std::vector<std::pair<std::string, std::string>>;
+  Variables() = default;
+  explicit Variables(const Entries& entries);
+
+  /// Throws SyntaxError if there are too many.
+  void define(const std::string& name, std::string value);
+  void remove(const std::string& name);
+  std::optional<std::string> value_of(const std::string& name) const;
+  Entries entries() const;
+  TextMap text_map() const;
+
+ private:
+  struct Value {
+    std::size_t rank = 0;
+    std::string text;
+  };
+  std::map<std::string, Value> values_;
+  std::size_t defined_ = 0;
+};
+
+/// Replaces each carriage return that no line feed follows, as in files of old Macs.
+std::string with_line_feeds(std::string_view text);
 /// Looks in the environment of this process.
 std::optional<std::string> shell_variable(const std::string& name);
 

@@ -57,6 +57,25 @@ CommandLine health_check_of(Fields test) {
   return keep_command({test.begin() + 1, test.end()});
 }
 
+/// As in Docker, each key that the service lacks is taken from its image.
+void complete_health_check(detail::HealthCheck& check, const detail::Container& container,
+                           const external::ImageConfig& config) {
+  const auto inherit = [](auto& own, auto other) {
+    if (own == decltype(other){}) own = other;
+  };
+  if (!container.has_own_health_check) {
+    check.test = health_check_of(config.health_check);
+    if (!check.keeps_image_test) check.timeout = config.health_timeout;
+    inherit(check.timeout, 30_s);
+  }
+  detail::HealthSchedule& schedule = check.schedule;
+  inherit(schedule.interval, config.health_schedule.interval);
+  inherit(schedule.interval, detail::HealthSchedule::kUsualInterval);
+  inherit(schedule.start_period, config.health_schedule.start_period);
+  inherit(schedule.start_interval, config.health_schedule.start_interval);
+  inherit(schedule.retries, config.health_schedule.retries);
+}
+
 void complete_from_image(detail::ServiceSpec& service, detail::Container& container) {
   external::Image image = {"/", {}};
   image.config.workdir = "/data";
@@ -73,8 +92,7 @@ void complete_from_image(detail::ServiceSpec& service, detail::Container& contai
   service.command = keep_command(std::move(words));
   if (!service.workdir)
     service.workdir = keep_command({config.workdir.empty() ? "/" : config.workdir});
-  if (!container.has_own_health_check)
-    service.health_check.test = health_check_of(config.health_check);
+  complete_health_check(service.health_check, container, config);
   if (!container.has_own_stop_signal && !config.stop_signal.empty()) {
     const detail::StopSignal* const signal = detail::find_stop_signal(config.stop_signal);
     if (signal == nullptr) {

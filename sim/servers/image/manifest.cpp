@@ -109,13 +109,19 @@ ImageConfig read_image_config(const std::string& file) {
                                    field<std::string>(document, "architecture")));
     }
     Json& config = document["config"];
+    const auto time_of = [&](const char* key) {
+      return std::clamp(Duration(field<std::int64_t>(config["Healthcheck"], key)), 0_s, 86'400_s);
+    };
     return ImageConfig{field<Words>(config, "Entrypoint"),
                        field<Words>(config, "Cmd"),
                        field<Words>(config, "Env"),
                        field<Words>(config["Healthcheck"], "Test"),
                        field<std::string>(config, "User"),
                        field<std::string>(config, "WorkingDir"),
-                       field<std::string>(config, "StopSignal")};
+                       field<std::string>(config, "StopSignal"),
+                       {time_of("Interval"), time_of("StartPeriod"), time_of("StartInterval"),
+                        field<std::uint32_t>(config["Healthcheck"], "Retries")},
+                       time_of("Timeout")};
   });
 }
 

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/servers/spec/application.h"
+
 namespace seedbed::external {
 
 /// The real paths of an image's parts, which all lie in its folder.
@@ -20,6 +22,8 @@ struct ImageConfig {
   std::vector<std::string> environment;   // Each is NAME=VALUE.
   std::vector<std::string> health_check;  // It begins with CMD, CMD-SHELL or NONE.
   std::string user, workdir, stop_signal;
+  detail::HealthSchedule health_schedule = {};
+  Duration health_timeout = {};
 };
 ImageConfig read_image_config(const std::string& file);
 

@@ -132,6 +132,10 @@ void settle_application(const Cursor& root, Draft& draft) {
   check_server_faults(root, s);
   if (s.application && s.spares > 0)
     root.nearest("spares").key_error("cannot be combined with services");
+  if (!s.application && root.nearest("with").node().find("setup_timeout") != nullptr)
+    root.nearest("with")
+        .nearest("setup_timeout")
+        .key_error("requires services, in `groups` or `compose`");
   for (const ChaosEntry& entry : s.chaos) {
     s.watches_points |= std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
   }

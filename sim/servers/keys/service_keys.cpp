@@ -124,13 +124,12 @@ void read_service(const Cursor& entry, ServiceDraft& draft) {
     std::erase_if(draft.container.root.mounts,
                   [&](const auto& m) { return m.kind == key.second && has(key.first); });
   }
-  compose::Variables variables = draft.service.env.entries();
+  compose::Variables variables(draft.service.env.entries());
   Reader reader(entry);
   service_fields(reader, draft);
   reader.finish();
-  for (const auto& [name, value] : draft.service.env.entries())
-    compose::define(variables, name, value);
-  draft.service.env = compose::text_map_of(variables);
+  for (const auto& [name, value] : draft.service.env.entries()) variables.define(name, value);
+  draft.service.env = variables.text_map();
   for (const YamlNode& key : entry.node().children) draft.given(key.key, entry.child(key));
 }
 

@@ -18,6 +18,25 @@ void Host::on_sdk_output(Context& ctx, std::string_view bytes) {
   else incomplete[ctx.self()] = programs::printable(sdk_.incomplete(), 200);
 }
 
+void Host::record_installation(Context& ctx, const std::string& sdk_output) const {
+  SdkReader reader;
+  for (const SdkRecord& read : reader.read(sdk_output)) {
+    if (const auto* assertion = std::get_if<SdkAssertion>(&read)) record(ctx, *assertion);
+    if (const auto* malformed = std::get_if<SdkMalformed>(&read)) record(ctx, *malformed);
+  }
+  if (reader.incomplete().empty()) return;
+  record(ctx,
+         SdkMalformed{"the object has no end: " + programs::printable(reader.incomplete(), 200)});
+}
+
+/// What a program held in a buffer when it was killed is lost, whatever its successor does.
+void Host::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  if (!incidents.has_unwritten_report) return;
+  auto& unwritten = server_journal(ctx).tests.unwritten;
+  if (*incidents.has_unwritten_report) unwritten.emplace(ctx.self(), launched_at_);
+  else unwritten.erase({ctx.self(), launched_at_});
+}
+
 void Host::record(Context& ctx, const SdkAssertion& assertion) const {
   constexpr std::size_t kMostAssertions = 2'000, kLongestDetails = 1'000;
   detail::TestRecord& tests = server_journal(ctx).tests;
@@ -51,6 +70,8 @@ void Host::record(Context& ctx, const SdkAssertion& assertion) const {
   if (assertion.details.size() > kLongestDetails) message += "...";
   remark(ctx, fmt::format("{}: {}", name, message));
   tests.failures.push_back({name, std::move(message), "the assertion fails", ctx.self()});
+  if (ctx.self().value > cluster_.servers)
+    tests.failures.back().later_final_command = tests.later_final_command;
 }
 
 /// Test commands start only after the setup, so theirs would come too late.

@@ -173,6 +173,9 @@ void CommandRunner::begin_checking(Context& ctx) {
       tests.missing_final_check = fmt::format("{} did not run, because {}", command->name, why);
     }
   }
+  if (tests.only_final_command.empty()) return;
+  std::erase_if(queued_,
+                [&](const Invocation& i) { return i.command->name != tests.only_final_command; });
 }
 
 Time CommandRunner::next_step_at() const {
@@ -199,7 +202,7 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   // An invocation keeps its random bytes when a scenario lists it, and when others are removed.
   Time identity = command.runs_under_faults() ? now : Time{};
   if (invocation.planned_at != Time::never()) identity = invocation.planned_at;
-  const std::uint64_t twins = starts_at_[identity]++;
+  const std::uint64_t twins = phase_ == Phase::kAudit ? 0 : starts_at_[identity]++;
   job.seed = ctx.draw(command.name, hash_of(static_cast<std::uint64_t>(identity.count()), twins));
   if (config_->suite->folder.empty() && !parameters_.workdir) job.directory = "/project";
   const std::string_view function =
@@ -208,7 +211,10 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
           : detail::kCommandPrefixes[static_cast<std::size_t>(command.kind)];
   invocation.operation = ctx.history().invoke(now, ctx.self(), function, history_value(command));
   invocation.deadline = now + config_->timeout;
-  ++server_journal(ctx).tests.commands[command.name].started;
+  detail::TestRecord& tests = server_journal(ctx).tests;
+  ++tests.commands[command.name].started;
+  const bool is_later = std::exchange(has_begun_audit_, phase_ == Phase::kAudit);
+  tests.later_final_command = is_later && phase_ == Phase::kAudit ? command.name : "";
   remark(ctx, fmt::format("starting {} #{}", command.name, job.number));
   running_.emplace(job.number, std::move(invocation));
   start_job(ctx, job);
@@ -228,6 +234,10 @@ void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
     if (is_sdk_banner(line)) continue;
     ctx.after({}, programs::Said{label + ": " + programs::printable(line, kLongestLogLine)});
   }
+  if (invocation.output.is_endless() && invocation.deadline > ctx.true_now()) {
+    invocation.deadline = ctx.true_now();
+    ctx.after({}, NextCommand{});
+  }
   if (!report.status) return;
   const std::string how = invocation.is_killed ? "was killed" : programs::exit_text(*report.status);
   remark(ctx, label + " " + how);
@@ -245,7 +255,8 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
                                 : status == 0        ? Completion::kOk
                                                      : Completion::kFail;
   ctx.history().complete(now, invocation.operation, completion, history_value(command));
-  const bool may_hang = invocation.is_killed && command.runs_under_faults();
+  const bool may_hang =
+      invocation.is_killed && command.runs_under_faults() && !invocation.output.is_endless();
   if (may_hang && now < invocation.deadline) return;  // An `eventually_` command has killed it.
   if (!may_hang) {
     ++tests.commands[command.name].finished;
@@ -254,15 +265,22 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   }
   tests.has_passed_final_check |= completion == Completion::kOk && phase_ == Phase::kAudit;
   if (completion == Completion::kOk) return;
-  const std::string how =
-      invocation.is_killed
-          ? fmt::format("did not end within `workload.timeout` ({})", to_text(config_->timeout))
-          : programs::exit_text(status);
+  std::string how = programs::exit_text(status);
+  if (invocation.is_killed) {
+    how =
+        invocation.output.is_endless()
+            ? fmt::format("printed more than {} MiB", JobOutput::kMostBytes >> 20)
+            : fmt::format("did not end within `workload.timeout` ({})", to_text(config_->timeout));
+  }
   std::vector<std::string> output = invocation.output.excerpt();
   std::erase_if(output, is_sdk_banner);
   tests.failures.push_back(
-      {command.name, fmt::format("the command {}{}{}", how, own_gaps(ctx), quoted_log(output)),
-       invocation.is_killed ? "it does not end" : how + signature_of(output), ctx.self()});
+      {command.name,
+       fmt::format("the command {}{}{}", how, own_gaps(ctx), quoted_log(output)),
+       invocation.is_killed ? "it does not end" : how + signature_of(output),
+       ctx.self(),
+       {},
+       tests.later_final_command});
   if (may_hang) tests.failures.back().hangs_since = invocation.deadline - config_->timeout;
 }
 

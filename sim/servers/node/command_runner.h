@@ -82,6 +82,7 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
   int last_job_ = 0;
   std::uint64_t drawn_ = 0;  // The starts so far, for `workload.operations`.
   bool has_killed_ = false;
+  bool has_begun_audit_ = false;  // The latest command to start was a final one.
   TimerId timer_;
 };
 

@@ -26,15 +26,50 @@ void Server::on(Context& ctx, const detail::CheckHealthAgain&) {
 
 void Server::check_health(Context& ctx, const Launch& how) {
   const detail::HealthCheck& check = service_.health_check;
-  const Duration pause = std::min(check.first_pause, check.interval);
-  health_check_ = PendingHealthCheck{job_of(how, check.test.words()), pause};
+  ServerJournal& journal = server_journal(ctx);
+  ServerRecord& record = journal.of(ctx.self());
+  health_check_ = PendingHealthCheck{
+      .job = job_of(how, check.test.words()),
+      .follows_schedule = check.schedule.is_set() && !record.has_been_ready && is_booting(ctx),
+      .began_at = journal.boot.clock(ctx.true_now())};
   if (service_.container) {  // Its words name files of the image, and not of the project.
     std::vector<std::string>& words = health_check_->job.command;
     std::ranges::copy_backward(check.test.words(), words.end());
   }
-  server_journal(ctx).of(ctx.self()).pending_health_check = "No run of the health check has ended.";
+  record.pending_health_check = "No run of the health check has ended.";
+  await_next_check(ctx);
+}
+
+void Server::await_next_check(Context& ctx) {
+  const detail::HealthCheck& spec = service_.health_check;
+  PendingHealthCheck& check = *health_check_;
+  const Duration uptime = server_journal(ctx).boot.clock(ctx.true_now()) - check.began_at;
+  const Duration longest =
+      std::min(spec.longest_pause, spec.schedule.pause_after(spec.schedule.start_period));
+  check.pause = check.follows_schedule
+                    ? spec.schedule.pause_after(uptime)
+                    : std::min(std::max(check.pause * 2, spec.first_pause), longest);
   ctx.cancel(health_timer_);
-  health_timer_ = ctx.after(pause, HealthCheckDue{});
+  health_timer_ = ctx.after(check.pause, HealthCheckDue{});
+}
+
+/// Compose gives up on the services that wait for an unhealthy one. Docker goes on checking it.
+void Server::count_failed_check(Context& ctx) {
+  const detail::HealthSchedule& schedule = service_.health_check.schedule;
+  PendingHealthCheck& check = *health_check_;
+  if (!check.follows_schedule || check.attempted_at - check.began_at < schedule.start_period)
+    return;
+  const detail::ServiceSpec* const waiting =
+      cluster_.application->awaiting(service_.name, detail::Dependency::Condition::kHealthy);
+  if (++check.failures != schedule.retries || waiting == nullptr) return;
+  fail_boot(
+      ctx, {.shape = "a service is unhealthy at its start",
+            .message = fmt::format(
+                "the server on {} failed its health check as often as `retries: {}` allows, so {} "
+                "cannot start{}{}\n{}",
+                cluster_.name_of(ctx.self()), schedule.retries, waiting->name, own_gaps(ctx),
+                quoted_log(log_excerpt()), server_journal(ctx).of(ctx.self()).pending_health_check),
+            .is_final = true});
 }
 
 void Server::on(Context& ctx, const HealthCheckDue&) {
@@ -43,6 +78,7 @@ void Server::on(Context& ctx, const HealthCheckDue&) {
   check.has_timed_out = std::exchange(check.is_running, true);
   if (check.has_timed_out) return kill_job(ctx, check.job.number);
   check.output = {};
+  check.attempted_at = server_journal(ctx).boot.clock(ctx.true_now());
   check.job.number = ++last_job_;
   check.job.seed = ctx.rng().next();
   health_timer_ = ctx.after(service_.health_check.timeout, HealthCheckDue{});
@@ -73,8 +109,8 @@ void Server::on_job(Context& ctx, const external::JobReport& report) {
     for (const std::string& line : output) remark(ctx, "health check: " + line);
   }
   check.is_running = false;
-  check.pause = std::min(check.pause * 2, service_.health_check.interval);
-  health_timer_ = ctx.after(check.pause, HealthCheckDue{});
+  count_failed_check(ctx);
+  await_next_check(ctx);
 }
 
 void Server::on_ready(Context& ctx) {
@@ -83,6 +119,7 @@ void Server::on_ready(Context& ctx) {
   record.is_ready = record.has_been_ready = true;
   record.pending_health_check.clear();
   const auto first_servers = std::span(journal.servers).first(cluster_.nodes);
+  if (parameters_.setup_timeout > Duration{}) return;
   if (std::ranges::all_of(first_servers, &ServerRecord::is_ready)) skip_warmup(ctx);
 }
 

@@ -24,6 +24,7 @@ void Host::deploy(const Deployment& deployment) {
 
 void Host::launch(Context& ctx, const Launch& how) {
   if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
+  launched_at_ = ctx.true_now();
   programs::Host::launch(ctx, how.machine, how.program);
 }
 
@@ -37,13 +38,18 @@ void Host::skip_warmup(Context& ctx) const {
 }
 
 SkippedTime Host::skipped_time(Context& ctx) const {
-  const std::optional<Time> ready_at = server_journal(ctx).ready_at;
-  if (!ready_at) return {};
-  return {*ready_at, Time{} + parameters_.warmup - *ready_at};
+  const ServerJournal& journal = server_journal(ctx);
+  if (!journal.ready_at) return {{}, {}, journal.boot.gained};
+  return {*journal.ready_at, Time{} + parameters_.warmup - *journal.ready_at, journal.boot.gained};
+}
+
+bool Host::is_booting(Context& ctx) const {
+  return ctx.true_now() < Time{} + parameters_.warmup ||
+         (cluster_.application->is_awaited && !server_journal(ctx).available_at);
 }
 
 bool Host::has_instant_syncs(Context& ctx) const {
-  return parameters_.instant_warmup_syncs && ctx.true_now() < Time{} + parameters_.warmup;
+  return parameters_.instant_warmup_syncs && is_booting(ctx);
 }
 
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }
@@ -108,8 +114,7 @@ void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
 
 /// A busy server finds several requests waiting, so its threads handle them concurrently.
 void Host::process_input(Context& ctx) {
-  const bool is_serving =
-      ctx.self().value <= cluster_.servers && ctx.true_now() >= Time{} + parameters_.warmup;
+  const bool is_serving = ctx.self().value <= cluster_.servers && !is_booting(ctx);
   if (!is_serving || parameters_.processing == Duration{}) return run(ctx);
   if (ctx.now() < next_input_at_) return;
   next_input_at_ = ctx.now() + parameters_.processing;

@@ -40,8 +40,13 @@ class Host : public programs::Host, public detail::Supervisor {
   static void remark(Context& ctx, std::string_view text);
   /// Lets the programs skip the rest of the warm-up, if there is any.
   void skip_warmup(Context& ctx) const;
+  /// The boot of an application may outlast the warm-up.
+  bool is_booting(Context& ctx) const;
 
   void record(Context& ctx, const SdkAssertion& assertion) const;
+  /// Records only the assertions, because an installation is not part of the run's time.
+  void record_installation(Context& ctx, const std::string& sdk_output) const;
+  void on_incidents(Context& ctx, const external::Incidents& incidents) override;
 
   void check_setup(Context& ctx, const external::ProgramFailed& failed,
                    bool is_launch) const override;
@@ -72,6 +77,7 @@ class Host : public programs::Host, public detail::Supervisor {
 
   Connections connections_;
   SdkReader sdk_;
+  Time launched_at_;
   Time next_input_at_;  // On the local clock. Packets wait for the turn at this time.
 };
 

@@ -12,24 +12,38 @@ namespace seedbed::servers {
 
 class JobOutput {
  public:
-  /// Returns the lines that the report completes. The end of the job completes the last one.
+  static constexpr std::size_t kMostLines = 100'000, kMostBytes = 256 << 20;
+
+  /// Returns the lines that the report completes, up to kMostLines in all. The end of the job
+  /// completes the last one.
   std::vector<std::string> add(const external::JobReport& report) {
     constexpr std::size_t kLongestLine = 1 << 16;
-    std::vector<std::string> lines;
+    std::vector<std::string> lines, beyond;
+    const auto end_line = [&] {
+      if (partial_.empty()) return;
+      if (++lines_ == kMostLines) lines.emplace_back("(the log omits its further output)");
+      if (beyond.size() == kMostLines)
+        beyond.erase(beyond.begin(), beyond.end() - programs::LogExcerpt::kLastLines);
+      (lines_ < kMostLines ? lines : beyond).push_back(std::exchange(partial_, {}));
+    };
+    bytes_ += report.output.size();
     for (const char c : report.output) {
-      if (c != '\n' && partial_.size() < kLongestLine) partial_ += c;
-      if (c == '\n' && !partial_.empty()) lines.push_back(std::exchange(partial_, {}));
+      if (c == '\n') end_line();
+      else if (partial_.size() < kLongestLine) partial_ += c;
     }
-    if (report.status && !partial_.empty()) lines.push_back(std::exchange(partial_, {}));
+    if (report.status) end_line();
     excerpt_.add(lines);
+    if (!beyond.empty()) excerpt_.add(beyond);
     return lines;
   }
+  bool is_endless() const { return bytes_ > kMostBytes; }
 
   /// The lines that best explain a failure.
   std::vector<std::string> excerpt() const { return excerpt_.lines(); }
 
  private:
   std::string partial_;
+  std::size_t lines_ = 0, bytes_ = 0;
   programs::LogExcerpt excerpt_;
 };
 

@@ -54,6 +54,13 @@ void use_image_environment(Variables& variables, const detail::Container& contai
   }
 }
 
+/// These replace the user's, which are meant for local runs and would hide the assertions.
+void set_sdk_variables(Variables& variables) {
+  set_variable(variables, "ANTITHESIS_OUTPUT_DIR", external::kSdkFolder);
+  set_variable(variables, "ANTITHESIS_SDK_LOCAL_OUTPUT", external::kSdkFile);
+  set_variable(variables, "ANTITHESIS_STOP_FAULTS", external::kStopFaultsScript);
+}
+
 Variables environment_of(const Parameters& parameters, const Cluster& cluster, NodeId node) {
   const detail::ServiceSpec& service = cluster.service_of(node);
   Variables variables = external::node_environment();
@@ -64,9 +71,6 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
   set_variable(variables, "NODE", cluster.name_of(node));
   set_variable(variables, "NODES", cluster.node_names(node));
   set_variable(variables, "ADDRESS", external::ip_text(cluster.ip_of(node)));
-  set_variable(variables, "ANTITHESIS_OUTPUT_DIR", external::kSdkFolder);
-  set_variable(variables, "ANTITHESIS_SDK_LOCAL_OUTPUT", external::kSdkFile);
-  set_variable(variables, "ANTITHESIS_STOP_FAULTS", external::kStopFaultsScript);
   if (cluster.watches_logs) set_variable(variables, "PYTHONUNBUFFERED", "1");
   if (cluster.application->has_host_names) {
     set_variable(variables, "HOSTNAME", cluster.name_of(node));
@@ -86,6 +90,7 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
   }
   set_variables(variables, parameters.env);
   set_variables(variables, service.env);
+  set_sdk_variables(variables);
   return variables;
 }
 
@@ -218,6 +223,7 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
                               command.words(), seed);
   for (const detail::Upgrade& upgrade : upgrades) {
     set_variables(launch.program.environment, upgrade.env);
+    set_sdk_variables(launch.program.environment);
   }
   return launch;
 }
@@ -235,6 +241,21 @@ external::JobOptions job_of(const Launch& launch, std::vector<std::string> words
   if (root.is_foreign() && !external::find_rooted(root.image, "/bin/sh")) job.command.clear();
   std::ranges::copy(words_on(launch.machine, std::move(words)), std::back_inserter(job.command));
   return job;
+}
+
+std::string relative_project_path(const Launch& launch) {
+  if (launch.machine.project.empty()) return "";
+  for (std::string word : launch.program.command) {
+    std::ranges::replace_if(
+        word, [](char c) { return std::string_view(":=,*'\"").find(c) != std::string::npos; }, ' ');
+    std::istringstream parts(word);
+    for (std::string part; parts >> part;) {
+      if (part.starts_with('-')) part.erase(0, 2);
+      if (part.empty() || part.starts_with('/')) continue;
+      if (access((launch.machine.project + "/" + part).c_str(), F_OK) == 0) return part;
+    }
+  }
+  return "";
 }
 
 Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node) {

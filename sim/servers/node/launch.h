@@ -30,4 +30,8 @@ external::JobOptions job_of(const Launch& launch, std::vector<std::string> words
 /// The same for the command `install` on a server. It does not depend on the clients.
 Launch installation_of(const Parameters& parameters, Cluster cluster, NodeId node);
 
+/// Returns a relative path within the command's words, as in `-Ilib` or `classes:lib/*`, that
+/// exists in the project, or "".
+std::string relative_project_path(const Launch& launch);
+
 }  // namespace seedbed::servers

@@ -54,6 +54,7 @@ struct Parameters {
   TextMap actions;
   Duration processing;
   bool ends_early = false;
+  Duration setup_timeout;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -107,6 +108,10 @@ struct Parameters {
       "whether the run ends as soon as its verdict is known: `calm` is extended only until clients "
       "are served again, and `settle` ends after the final reads; swarms set it",
       "true");
+    p("setup_timeout", setup_timeout,
+      "if set, an application's faults and tests wait until a service reports Antithesis's "
+      "`setup_complete`, which must happen within this time; the wait is not part of `duration`",
+      Duration{}, 3'600_s, kNotDrawn);
   }
 
   constexpr void setup_parameters(auto& p) {

@@ -29,7 +29,9 @@ std::optional<bool> truth_in(const history::Value& map, std::string_view key) {
   const history::Value* const value = map.get(key);
   if (value == nullptr) return std::nullopt;
   if (value->is_boolean() || value->is_integer()) return value->integer() != 0;
-  if (value->is_text()) return !value->text().empty();
+  // A script that quotes its values means the opposite.
+  if (value->is_text())
+    return !value->text().empty() && !list_contains("false, False, FALSE", value->text());
   if (value->kind() == history::Value::Kind::kNumber) {
     return value->text().find_first_of("123456789") != std::string_view::npos;
   }
@@ -60,6 +62,8 @@ SdkAssertion assertion_in(const history::Value& map) {
     assertion.kind = type == "always" ? AssertionKind::kAlways : AssertionKind::kSometimes;
     const std::optional<bool> condition = truth_in(map, "condition");
     if (!condition && assertion.is_hit) throw history::BadHistory(0, "missing `condition`");
+    if (list_contains("0, no, No, null, None", text_in(map, "condition")))
+      throw history::BadHistory(0, "expected true or false as `condition`");
     assertion.condition = condition.value_or(false);
   } else {
     throw history::BadHistory(0, "expected `assert_type` always, sometimes or reachability");

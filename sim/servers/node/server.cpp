@@ -54,6 +54,7 @@ void Server::on_new_machine(Context& ctx) {
   for (const std::string& line : done->log) {
     ctx.after({}, programs::Said{"install: " + programs::printable(line, kLongestLogLine)});
   }
+  record_installation(ctx, done->sdk_output);
   if (done->disk != nullptr) return ProgramNode(ctx)->load_disk(done->disk);
   programs::LogExcerpt log;
   for (const std::string& line : done->log) log.add({line});
@@ -84,6 +85,7 @@ ServerExit Server::exit_now(Context& ctx, std::string how) const {
 }
 
 void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  Host::on_incidents(ctx, incidents);
   if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
@@ -140,15 +142,19 @@ bool Server::cannot_start(Context& ctx) const {
          (!own.has_called_peers && ctx.true_now() >= Time{} + parameters_.warmup);
 }
 
+std::string Server::workdir_remark(Context& ctx) const {
+  if (service_.workdir || service_.container || server_journal(ctx).of(ctx.self()).exits.empty())
+    return "";
+  const std::string path = relative_project_path(launch_of(parameters_, cluster_, ctx.self(), 0));
+  if (path.empty()) return "";
+  return fmt::format("; it runs in /data, so it may need `workdir: /project` to find {}", path);
+}
+
 /// A service that has been healthy or has served must not end, unless another one waits for that.
 bool Server::is_job(const ServerRecord& record) const {
   if (service_.restart == detail::RestartPolicy::kAlways) return false;
-  const auto awaits_end = [&](const detail::Dependency& d) {
-    return d.service == service_.name && d.condition == detail::Dependency::Condition::kCompleted;
-  };
-  for (const detail::ServiceSpec& other : cluster_.application->services) {
-    if (std::ranges::any_of(other.depends_on, awaits_end)) return true;
-  }
+  if (cluster_.application->awaiting(service_.name, detail::Dependency::Condition::kCompleted))
+    return true;
   return !record.has_been_ready && !record.has_accepted && !record.last_response;
 }
 
@@ -176,14 +182,17 @@ void Server::on_exit(Context& ctx, int status) {
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
   record.has_given_up = service_.restart == RestartPolicy::kNo ||
                         (service_.restart == RestartPolicy::kOnFailure && status == 0);
-  const bool is_booting = ctx.true_now() <= Time{} + parameters_.warmup ||
-                          (cluster_.application->is_awaited && !server_journal(ctx).available_at);
-  if (((is_missing || record.has_given_up) && is_booting) || cannot_start(ctx)) {
+  const bool is_early = ctx.true_now() == Time{} + parameters_.warmup || is_booting(ctx);
+  if (((is_missing || record.has_given_up) && is_early) || cannot_start(ctx)) {
     const ServerExit& last = record.exits.back();
-    throw CannotRun(fmt::format(
-        "the server on {} cannot start: it {}{}{}{}{}", cluster_.name_of(ctx.self()), last.how,
+    std::string message = fmt::format(
+        "the server on {} cannot start: it {}{}{}{}{}{}", cluster_.name_of(ctx.self()), last.how,
         record.starts == 1 ? "" : fmt::format(" at each of {} attempts", record.starts),
-        shell_remark(service_.command), own_gaps(ctx), quoted_log(last.log)));
+        shell_remark(service_.command), workdir_remark(ctx), own_gaps(ctx), quoted_log(last.log));
+    if (is_missing) throw CannotRun(message);
+    fail_boot(ctx, {.shape = "a service does not start",
+                    .message = std::move(message),
+                    .is_final = record.has_given_up});
   }
   if (!record.has_given_up) ctx.after(parameters_.restart, Relaunch{});
 }

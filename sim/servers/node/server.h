@@ -80,6 +80,10 @@ class Server final
   void on_ready(Context& ctx);
   void begin_health_checks(Context& ctx, const Launch& how);
   void check_health(Context& ctx, const Launch& how);
+  void await_next_check(Context& ctx);
+  void count_failed_check(Context& ctx);
+  void fail_boot(Context& ctx, BootState::Failure failure) const;
+  std::string workdir_remark(Context& ctx) const;
   void on_job(Context& ctx, const external::JobReport& report) override;
   void on_action(Context& ctx, const external::JobReport& report);
   void on_log(Context& ctx, std::string_view line) override;
@@ -108,7 +112,10 @@ class Server final
   /// It exists from each start of the server, and from the audit, until the check passes.
   struct PendingHealthCheck {
     external::JobOptions job;
-    Duration pause;  // Before the next attempt.
+    Duration pause = {};            // Before the latest attempt.
+    bool follows_schedule = false;  // Then the next three apply, on the boot's clock.
+    Time began_at = {}, attempted_at = {};
+    std::uint32_t failures = 0;
     bool is_running = false, has_timed_out = false;
     JobOutput output = {};
   };

@@ -28,6 +28,8 @@ struct ServerExit {
 struct ServerRecord {
   std::uint64_t starts = 0;
   Time started_at;
+  Time boot_deadline;     // On the boot's clock. It is set at the first start.
+  Duration start_period;  // That of its health check.
   bool is_ready = false;  // Its health check has passed since the latest start.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
@@ -53,12 +55,31 @@ struct ServerRecord {
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
 };
 
+/// sim/servers/checks/boot.h describes how the boot of an application ends.
+struct BootState {
+  struct Failure {
+    NodeId node;
+    std::string shape, message;
+    bool is_final = false;  // Waiting cannot help.
+  };
+  std::optional<Failure> failure;  // The run has yet to learn of it.
+  std::optional<Time> fails_at;    // It is set once the services have started with another seed.
+  Duration setup_timeout;          // It is zero unless the boot waits for `setup_complete`.
+  bool has_long_waits = false;     // A health check has a schedule, or there is a `setup_timeout`.
+  Duration gained;                 // How far the programs' clocks have been moved ahead.
+
+  /// Converts a true time to the boot's clock, which includes the time that was gained.
+  Time clock(Time now) const { return now + gained; }
+};
+
 /// Only the owner of the phases changes this.
 struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
   std::optional<Time> faults_end;       // It replaces `duration` in a later round.
   Time wakes_at;
   std::optional<Time> health_checked_at;  // When this round began to run the health checks again.
+  std::uint64_t digest_at_audit = 0;
+  bool is_control = false;  // The run is one of sim/servers/checks/control_runs.h.
 };
 
 struct ServerJournal {
@@ -71,6 +92,7 @@ struct ServerJournal {
   Observations observations;                            // They include those of the adapters.
   detail::TestRecord tests;
   PhaseState phases;
+  BootState boot;
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.

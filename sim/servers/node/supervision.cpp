@@ -50,8 +50,13 @@ void Server::start(Context& ctx, const Recovered&) {
   }
   const bool is_awaited = cluster_.application->is_awaited ||
                           (service_.health_check.test && ctx.self().value <= cluster_.nodes);
-  if (is_awaited && ctx.true_now() < must_be_available_at_) {
-    ctx.after(must_be_available_at_ - ctx.true_now(), WarmupEnded{});
+  BootState& boot = server_journal(ctx).boot;
+  boot.setup_timeout = parameters_.setup_timeout;
+  boot.has_long_waits |= boot.setup_timeout > Duration{} ||
+                         (service_.health_check.test && service_.health_check.schedule.is_set());
+  const Duration left = must_be_available_at_ - boot.clock(ctx.true_now());
+  if (is_awaited && (left > Duration{} || is_booting(ctx))) {
+    ctx.after(std::max(left, Duration{}), WarmupEnded{});
   }
   on(ctx, Relaunch{});
 }
@@ -79,7 +84,14 @@ void Server::on(Context& ctx, const Relaunch&) {
   journal.ends_early = parameters_.ends_early;
   journal.needs_all_to_serve = parameters_.serving == Serving::kAll;
   ServerRecord& record = journal.of(ctx.self());
-  ++record.starts;
+  if (++record.starts == 1) {
+    record.start_period = service_.health_check.schedule.start_period;
+    const Duration allowance =
+        service_.health_check.test ? service_.health_check.schedule.allowance() : Duration{};
+    record.boot_deadline =
+        journal.boot.clock(ctx.true_now()) +
+        std::max(must_be_available_at_ - Time{} + allowance, parameters_.setup_timeout);
+  }
   record.started_at = started_at_ = ctx.true_now();
   record.is_ready = record.has_given_up = false;
   record.unanswered.clear();
@@ -100,20 +112,29 @@ void Server::on(Context& ctx, const WarmupEnded&) {
   const ServerRecord& record = journal.of(ctx.self());
   const bool may_be_late = cluster_.application->is_awaited;
   if (journal.ready_at || (may_be_late && journal.available_at)) return;
-  if (is_available(ctx.true_now(), {}) || awaits_dependencies(ctx)) {
-    if (may_be_late) ctx.after(1_s, WarmupEnded{});  // Another service is to blame.
-    return;
-  }
+  if (may_be_late) ctx.after(1_s, WarmupEnded{});
+  if (is_available(ctx.true_now(), {}) || record.starts == 0) return;
+  const Time now = journal.boot.clock(ctx.true_now());
+  if (may_be_late && now + kHeadStart < record.boot_deadline) return;  // Clocks drift.
   const std::string limit =
       may_be_late ? fmt::format("{} (if it needs longer, raise `with.warmup` and `duration`)",
-                                to_text(must_be_available_at_))
+                                to_text(record.boot_deadline))
                   : "the warm-up of " + to_text(parameters_.warmup);
   // The check comes last, because a long log would hide it.
   const bool has_check = !record.pending_health_check.empty();
-  throw CannotRun(
-      fmt::format("the server on {} did not {} within {}{}{}{}{}", cluster_.name_of(ctx.self()),
-                  has_check ? "pass its health check" : "stay up", limit, own_gaps(ctx),
-                  quoted_log(log_excerpt()), has_check ? "\n" : "", record.pending_health_check));
+  fail_boot(ctx, {.shape = "a service does not start",
+                  .message = fmt::format(
+                      "the server on {} did not {} within {}{}{}{}{}{}",
+                      cluster_.name_of(ctx.self()), has_check ? "pass its health check" : "stay up",
+                      limit, workdir_remark(ctx), own_gaps(ctx), quoted_log(log_excerpt()),
+                      has_check ? "\n" : "", record.pending_health_check)});
+}
+
+/// The run decides whether an application has a bug, or cannot start with any seed.
+void Server::fail_boot(Context& ctx, BootState::Failure failure) const {
+  if (!cluster_.application->is_awaited) throw CannotRun(failure.message);
+  failure.node = ctx.self();
+  server_journal(ctx).boot.failure = std::move(failure);
 }
 
 void Server::on(Context& ctx, const detail::LateEndOfWarmup&) {

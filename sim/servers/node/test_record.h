@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,12 +55,16 @@ struct TestFailure {
   NodeId node;
   /// The start of a command that did not end in time. A fault since then excuses it.
   std::optional<Time> hangs_since = {};
+  /// The final command that was running, unless it was the first of its audit.
+  std::string later_final_command = {};
 };
 
 struct TestRecord {
   std::map<std::string, AssertionRecord> assertions;  // By the name of their check.
   std::string malformed;  // Describes the first output of an SDK that could not be read.
   std::map<NodeId, std::string> incomplete;  // The output of an SDK that lacks its end so far.
+  /// The programs, by their node and start, that have opened an SDK's file and written nothing.
+  std::set<std::pair<NodeId, Time>> unwritten;
   std::vector<TestFailure> failures;
   std::map<std::string, ActionRecord> actions;  // Those that a fault has asked for, by name.
 
@@ -68,6 +73,9 @@ struct TestRecord {
   bool has_driver_reached_a_service = false;
   bool has_passed_final_check = false;
   std::string missing_final_check;  // Why the template's final commands did not run, or "".
+  std::string later_final_command;  // See TestFailure.
+  std::string only_final_command;   // If it is set, the audit omits the others.
+  std::set<std::string> disturbed;  // The final commands that have failed only after another one.
   Time last_command_end;
   Phase finished = Phase::kBoot;  // The latest phase whose commands have all ended.
   Time quiet_until;               // A program has asked for no faults before this time.

@@ -25,12 +25,39 @@ struct Dependency {
 
 enum class RestartPolicy : std::uint8_t { kAlways, kOnFailure, kNo };
 
+/// When Docker runs a health check. Zero stands for a key that is not given.
+struct HealthSchedule {
+  static constexpr Duration kUsualInterval = 30_s, kUsualStartInterval = 5_s;
+  static constexpr std::uint32_t kUsualRetries = 3;
+
+  Duration interval = {}, start_period = {}, start_interval = {};
+  std::uint32_t retries = 0;
+
+  bool operator==(const HealthSchedule&) const = default;
+  bool is_set() const { return *this != HealthSchedule{}; }
+  /// Returns the time until the next check, for a service that has run for this long.
+  Duration pause_after(Duration uptime) const {
+    if (uptime >= start_period) return interval > 0_s ? interval : kUsualInterval;
+    return std::min(start_interval > 0_s ? start_interval : kUsualStartInterval,
+                    start_period - uptime);
+  }
+  /// How long Docker gives a service to become healthy.
+  Duration allowance() const {
+    constexpr std::uint32_t kMostRetries = 1'000;
+    if (!is_set()) return {};
+    return start_period +
+           pause_after(start_period) * std::clamp(retries, kUsualRetries, kMostRetries);
+  }
+};
+
 /// It runs after each start of its server, until it passes.
 struct HealthCheck {
   CommandLine test;
-  Duration interval = 500_ms;  // The longest pause between two attempts.
+  bool keeps_image_test = false;  // Only the other keys are given.
+  HealthSchedule schedule = {};   // It applies to the boot. Otherwise the pauses below do.
   Duration timeout = 10_s;
   Duration first_pause = 50_ms;  // It is short, so that a chain of dependencies starts quickly.
+  Duration longest_pause = 500_ms;
   /// Otherwise it runs only if the warm-up or a rolling restart may wait for it.
   bool follows_every_start = true;
 };
@@ -105,6 +132,15 @@ struct Application {
   const ServiceSpec* find(std::string_view name) const {
     const auto at = std::ranges::find(services, name, &ServiceSpec::name);
     return at == services.end() ? nullptr : &*at;
+  }
+  /// Returns a service that waits until the named one meets the condition, or null.
+  const ServiceSpec* awaiting(std::string_view name, Dependency::Condition condition) const {
+    for (const ServiceSpec& service : services) {
+      for (const Dependency& dependency : service.depends_on) {
+        if (dependency.service == name && dependency.condition == condition) return &service;
+      }
+    }
+    return nullptr;
   }
 };
 

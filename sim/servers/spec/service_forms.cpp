@@ -49,19 +49,23 @@ struct HealthCheckDraft {
 };
 template <class F>
 void fields(F& f, HealthCheckDraft& draft) {
-  constexpr std::string_view kIgnored =
-      "accepted for Compose's sake; the check repeats until it passes or the run gives up";
-  Duration period;
-  std::uint32_t retries = 0;
+  HealthSchedule& schedule = draft.check.schedule;
   f("test", draft.check.test, "command of the check", HealthTestForm{draft.is_in_image});
-  f("interval", draft.check.interval, "longest pause between attempts (default and limit: 500ms)",
+  f("interval", schedule.interval,
+    "time before each attempt during the boot (default: 30s with `image`, `retries` or a `start_` "
+    "key, and otherwise at most 500ms)",
     DurationForm{1_ms});
   f("timeout", draft.check.timeout, "time after which an attempt is killed (default: 10s)",
     DurationForm{1_ms});
   f("disable", draft.is_disabled, "whether the service has no health check");
-  f("retries", retries, kIgnored, IntegerForm{0, 1'000'000});
-  f("start_period", period, kIgnored);
-  f("start_interval", period, kIgnored);
+  f("retries", schedule.retries,
+    "number of failed attempts after which the services that wait for this one do not start "
+    "(default: no limit)",
+    IntegerForm{0, 1'000'000});
+  f("start_period", schedule.start_period,
+    "time after the start in which failed attempts do not count");
+  f("start_interval", schedule.start_interval,
+    "time before each attempt within `start_period` (default: 5s)");
 }
 
 }  // namespace
@@ -92,8 +96,8 @@ void HealthCheckForm::read(const Cursor& at, HealthCheck& out) const {
   draft.is_in_image = is_in_image;
   MapForm<HealthCheckDraft>{}.read(at, draft);
   if (draft.is_disabled) return;
-  if (at.node().find("test") == nullptr) at.missing("test", "command of the check");
-  draft.check.interval = std::min(draft.check.interval, out.interval);
+  draft.check.keeps_image_test = at.node().find("test") == nullptr;
+  if (draft.check.keeps_image_test && !is_in_image) at.missing("test", "command of the check");
   out = draft.check;
 }
 Shape HealthCheckForm::shape() const {

@@ -62,7 +62,8 @@ void complete_container(ServiceDraft& draft) {
       draft.at("disk").error(fmt::format("{} lies in the tmpfs {}", inner.target, outer.target));
     }
   }
-  container.has_own_health_check = draft.has("healthcheck");
+  container.has_own_health_check =
+      draft.has("healthcheck") && !draft.service.health_check.keeps_image_test;
   container.has_own_stop_signal = draft.has("stop_signal");
   draft.service.container = container;
 }

@@ -32,8 +32,15 @@ YamlNode health_check_node(const HealthCheck& check) {
   std::vector<std::string> test = check.test.words();
   test.insert(test.begin(), test.empty() ? "NONE" : "CMD");
   YamlNode map;
-  put(map, "test", node_of(test));
-  put(map, "timeout", node_of(to_text(check.timeout)));
+  if (!check.keeps_image_test) put(map, "test", node_of(test));
+  const HealthSchedule& schedule = check.schedule;
+  for (const auto& [key, time] : {std::pair{"timeout", check.timeout},
+                                  {"interval", schedule.interval},
+                                  {"start_period", schedule.start_period},
+                                  {"start_interval", schedule.start_interval}}) {
+    if (time > Duration{}) put(map, key, node_of(to_text(time)));
+  }
+  if (schedule.retries > 0) put(map, "retries", node_of(std::to_string(schedule.retries), false));
   return map;
 }
 

@@ -1,0 +1,66 @@
+#include "sim/servers/checks/control_runs.h"
+
+#include <algorithm>
+#include <exception>
+#include <memory>
+
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+ServerJournal& journal_in(World& world) { return world.history().shared<ServerJournal>(); }
+
+bool starts(const std::shared_ptr<const Scenario>& scenario) {
+  Run control(scenario);
+  journal_in(control.world()).phases.is_control = true;
+  try {
+    while (control.step()) {
+      if (journal_in(control.world()).available_at) return true;
+    }
+  } catch (const CannotRun&) {
+    return false;
+  }
+  return false;
+}
+
+}  // namespace
+
+bool starts_with_other_seeds(const Scenario& scenario) {
+  constexpr std::uint64_t kLastSeed = 5;
+  for (std::uint64_t seed = 1; seed <= kLastSeed; ++seed) {
+    if (seed == scenario.world.seed) continue;
+    const auto other = std::make_shared<Scenario>(scenario);
+    other->world.seed = seed;
+    other->chaos.clear();
+    other->triggers.clear();
+    if (starts(other)) return true;
+  }
+  return false;
+}
+
+std::optional<Time> later_setup(const Run& run) {
+  World ahead = run.world();
+  const std::optional<Time>& completed_at = journal_in(ahead).setup_completed_at;
+  try {
+    while (!completed_at && ahead.now() < run.scenario().clients_stop() && ahead.step()) continue;
+  } catch (const std::exception&) {
+    return std::nullopt;  // The failure that has been found comes first.
+  }
+  return completed_at;
+}
+
+bool passes_on_its_own(const Run& run, const std::string& command) {
+  Run control(std::make_shared<const Scenario>(run.scenario()));
+  ServerJournal& journal = journal_in(control.world());
+  journal.phases.is_control = true;
+  journal.tests.only_final_command = command;
+  while (journal.phases.phase != Phase::kDone && control.step()) continue;
+  // A run that does not replay exactly shows nothing about the other.
+  return journal.phases.digest_at_audit == server_journal(run.world()).phases.digest_at_audit &&
+         journal.tests.has_passed_final_check &&
+         control.violations().size() <= run.violations().size();
+}
+
+}  // namespace seedbed::detail

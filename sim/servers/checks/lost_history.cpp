@@ -1,0 +1,66 @@
+#include "sim/servers/checks/lost_history.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/servers/node/server_journal.h"
+#include "sim/workload/coordination.h"
+#include "sim/workload/words.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Returns a fault that separates the acknowledged changes before a compaction from the others.
+const FaultRecord* fault_at_compaction(const Run& run, const std::vector<Operation>& operations) {
+  std::map<std::int64_t, const Operation*> changes;  // By revision.
+  std::set<std::int64_t> compactions;
+  for (const Operation& op : operations) {
+    Words words(op.answered);
+    if (op.completion != Completion::kOk) continue;
+    if (words.eat("{:compacted")) compactions.insert(words.number().value_or(0));
+    else if (words.eat("[")) changes[words.number().value_or(0)] = &op;
+  }
+  for (const std::int64_t oldest : compactions) {
+    const auto kept = changes.lower_bound(oldest);
+    if (kept == changes.begin()) continue;
+    const Time from = std::prev(kept)->second->invoked_at;
+    const Time until = kept == changes.end() ? Time::never() : kept->second->returned_at;
+    for (const FaultRecord& fault : run.chaos().records()) {
+      const auto has_restarted = [&](NodeId n) {
+        return n.value <= run.world().servers() && server_journal(run.world()).of(n).starts > 1;
+      };
+      if (fault.until.value_or(fault.at) >= from && fault.at <= until &&
+          std::ranges::any_of(fault.on, has_restarted))
+        return &fault;
+    }
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+void doubt_lost_history(const Run& run, const std::vector<Operation>& operations,
+                        std::vector<CheckOutcome>& outcomes) {
+  const std::optional<WorkloadConfig>& workload = run.scenario().workload;
+  if (!workload || workload->kind != &kWatchWorkload || may_compact_at_restart(*workload)) return;
+  if (!server_journal(run.world()).tests.actions.empty()) return;  // One of them may compact.
+  const FaultRecord* const fault = fault_at_compaction(run, operations);
+  for (CheckOutcome& outcome : outcomes) {
+    auto* const check = std::get_if<CheckResult>(&outcome);
+    if (fault == nullptr || check == nullptr || check->kind != "history" ||
+        check->verdict != Verdict::kPass)
+      continue;
+    check->verdict = Verdict::kUnknown;
+    check->note = fmt::format(
+        "the changes before the `{}` at {} are gone, and no action has compacted them; if a "
+        "restart "
+        "may do so, set `workload.compacts`",
+        fault->info->name, to_text(fault->at));
+  }
+}
+
+}  // namespace seedbed::detail
