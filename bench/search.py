@@ -1,0 +1,166 @@
+"""Measures how soon a swarm finds known bugs in real programs, from a random first seed.
+
+`tools/bench --search` runs it, and README.md explains it.
+"""
+import argparse
+import contextlib
+import json
+import random
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from dataclasses import dataclass
+from pathlib import Path
+
+import psutil  # type: ignore[import]
+from search_cases import CASES, Case
+
+ROOT = Path(__file__).resolve().parent.parent
+FINDINGS = ROOT / "tests/findings"
+
+
+def call(*command: object, folder: Path = ROOT) -> str:
+    done = subprocess.run([str(word) for word in command], cwd=folder, capture_output=True, text=True)
+    if done.returncode != 0:
+        raise RuntimeError(f"{' '.join(map(str, command))} failed:\n{done.stdout}{done.stderr}")
+    return done.stdout
+
+
+def unpack_debian(suite: str, package: str, prefix: Path, lists: Path) -> None:
+    """Takes a package of another Debian release from this machine's mirror, without installing it."""
+    mirrors = call("apt-get", "indextargets", "--format", "$(REPO_URI)").split()
+    mirror = next(uri for uri in mirrors if uri.endswith("/debian/"))
+    (lists / "partial").mkdir(parents=True, exist_ok=True)
+    sources = lists.with_suffix(".list")
+    sources.write_text(f"deb {mirror} {suite} main\n")
+    apt = ["apt-get", "-o", f"Dir::Etc::SourceList={sources}", "-o", "Dir::Etc::SourceParts=-",
+           "-o", f"Dir::State::Lists={lists}", "-o", f"Dir::Cache={lists}"]
+    call(*apt, "update")
+    call(*apt, "download", package, folder=lists.parent)
+    for file in lists.parent.glob(f"{package}_*.deb"):
+        call("dpkg", "-x", file, prefix)
+        file.unlink()
+
+
+def installed(source: str, package: str, packages: Path) -> str:
+    prefix = packages / f"{source}-{package.replace('=', '-')}"
+    if not prefix.exists():
+        print(f"installing {package} from {source}", file=sys.stderr)
+        if source == "conda":
+            call("micromamba", "create", "-y", "-p", prefix, "-c", "conda-forge", package)
+        else:
+            unpack_debian(source, package, prefix, packages / source)
+    return str(prefix)
+
+
+def scenario_of(case: Case, packages: Path) -> Path:
+    """A folder with dependencies from npm is copied, so that they stay out of the sources."""
+    scenario = FINDINGS / case.scenario
+    if not (scenario.parent / "package.json").exists():
+        return scenario
+    copy = packages / scenario.parent.name
+    shutil.copytree(scenario.parent, copy, dirs_exist_ok=True)
+    if not (copy / "node_modules").exists():
+        print(f"installing the dependencies of {case.name}", file=sys.stderr)
+        call("npm", "install", folder=copy)
+        call("npm", "rebuild", folder=copy)
+    return copy / scenario.name
+
+
+@dataclass
+class Search:
+    verdict: str
+    runs: int
+    cpu: float
+    failures: dict[str, int]  # The first seed at which each check has failed.
+
+
+def cpu_of_tree(root: psutil.Process) -> float:
+    total = 0.0
+    for process in [root, *root.children(recursive=True)]:
+        with contextlib.suppress(psutil.Error):
+            total += sum(process.cpu_times()[:4])
+    return total
+
+
+def search(program: str, scenario: Path, settings: list[str], first: int, budget: int) -> Search:
+    """Interrupts the sweep once it has used its CPU time, however busy the machine is."""
+    command = [program, "sweep", str(scenario), "--swarm", "--seeds", f"{first}..{first + 99_999}",
+               "--until-failure", "--jobs", "1", "--json", *(w for s in settings for w in ("--set", s))]
+    with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as err:
+        sweep, cpu = psutil.Popen(command, stdout=out, stderr=err), 0.0
+        while cpu < budget and sweep.poll() is None:
+            with contextlib.suppress(psutil.Error):
+                cpu = max(cpu, cpu_of_tree(sweep))
+            time.sleep(0.2)
+        if sweep.poll() is None:
+            sweep.send_signal(signal.SIGINT)
+        sweep.wait()
+        if out.tell() == 0:
+            if cpu >= budget:  # It was interrupted before its first seed.
+                return Search("unknown", 0, cpu, {})
+            err.seek(0)
+            raise RuntimeError(err.read())
+        out.seek(0)
+        result = json.load(out)
+    is_open = result["unknown"] > 0 or result["runs"] == 0 or result["scenarios"][0]["unmet_duties"]
+    failures = {group["check"]: group["seed"] for group in result["failures"]}
+    return Search("fail" if failures else "unknown" if is_open else "pass", result["runs"], cpu, failures)
+
+
+def measure(case: Case, options: argparse.Namespace) -> bool:
+    settings = case.control if options.controls else case.bug
+    assert settings is not None
+
+    def folder_of(package: re.Match[str]) -> str:
+        return installed(package[1], package[2], options.packages)
+
+    settings = [re.sub(r"{(\w+) (\S+)}", folder_of, setting) for setting in settings]
+    budget = options.budget or case.budget
+    found = search(options.program, scenario_of(case, options.packages), settings, options.first, budget)
+    if options.controls:
+        is_right = found.verdict == "pass"
+        outcome = found.verdict
+    else:
+        is_right = found.cpu < budget and any(check in case.checks.split() for check in found.failures)
+        outcome = "found" if is_right else "missed"
+    failures = ", ".join(f"{check} at seed {seed}" for check, seed in found.failures.items())
+    print(f"{case.name:<25} {outcome:<8} {found.runs:>5} {found.cpu:>6.1f}  {failures}", flush=True)
+    return is_right
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="tools/bench --search", description=__doc__)
+    parser.add_argument("program", help=argparse.SUPPRESS)
+    parser.add_argument("--only", default="", metavar="REGEX", help="the cases whose names match")
+    parser.add_argument("--first", type=int, default=random.randrange(1, 1_000_000), metavar="SEED",
+                        help="the first seed (default: a random one)")
+    parser.add_argument("--budget", type=int, metavar="SECONDS", help="CPU time for each case")
+    parser.add_argument("--controls", action="store_true", help="search the systems without the bugs")
+    parser.add_argument("--packages", type=Path, default=ROOT / "build/findings", metavar="FOLDER",
+                        help="where other releases are installed (default: build/findings)")
+    options = parser.parse_args()
+    options.packages = options.packages.resolve()
+    options.packages.mkdir(parents=True, exist_ok=True)
+    cases = [case for case in CASES if re.search(options.only, case.name)
+             and (case.control is not None or not options.controls)]
+    if not cases:
+        parser.error(f"no case matches; expected one of {', '.join(case.name for case in CASES)}")
+    print(f"first seed {options.first}\n{'case':<25} {'result':<8} {'seeds':>5} {'CPU s':>6}  failures")
+    right, errors = 0, 0
+    for case in cases:
+        try:
+            right += measure(case, options)
+        except RuntimeError as error:
+            errors += 1
+            print(f"{case.name:<25} cannot run: {error}", flush=True)
+    print(f"{right} of {len(cases)} {'passed' if options.controls else 'found'}")
+    return 2 if errors else 1 if options.controls and right < len(cases) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

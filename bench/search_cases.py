@@ -1,0 +1,58 @@
+"""The bugs that `tools/bench --search` looks for. Their scenarios are in tests/findings, and list no fault.
+
+A setting may name a package in braces, which stands for the folder in which it is installed.
+"""
+from dataclasses import dataclass
+
+ETCD_3_4_16 = "with.env.ETCD={conda etcd=3.4.16}/bin/etcd"
+ETCD_3_5_16 = "with.env.ETCD={trixie etcd-server}/usr/bin/etcd"
+ETCD_LATEST = "with.env.ETCD={unstable etcd-server}/usr/bin/etcd"
+NATS = "with.env.NATS={trixie nats-server}/usr/sbin/nats-server"
+MYSQL = "with.env.MYSQLD={conda mysql-server=8.0.33}/bin/mysqld"
+NO_ACTIONS = "with.actions={}"
+
+
+@dataclass
+class Case:
+    """`bug` and `control` are the settings of the affected system, and of one without the bug."""
+    name: str
+    scenario: str
+    checks: str  # A failure of any other check is not this bug.
+    bug: list[str]
+    control: list[str] | None
+    budget: int = 100  # In CPU seconds.
+
+
+LOSS = "linearizable durability elements"
+DAMAGE = "durability elements running recovery no_crash"
+PUBLISHED = [
+    Case("etcd-14370", "etcd/kv.yaml", LOSS, ["nodes=1", ETCD_3_4_16], ["nodes=1"]),
+    Case("etcd-15271", "etcd/watch.yaml", "events", [NO_ACTIONS], [NO_ACTIONS, ETCD_3_5_16]),
+    Case("etcd-18089", "etcd/watch.yaml", "events", ["with.env.ETCD_SNAPSHOT_COUNT=100000"],
+         ["with.env.ETCD_SNAPSHOT_COUNT=100000", ETCD_LATEST]),
+    Case("etcd-20418", "etcd/kv.yaml", "linearizable", [ETCD_3_5_16], [ETCD_LATEST]),
+    Case("etcd-lock", "etcd/lock.yaml", LOSS, [], ["with.env.FENCE=1"]),
+    Case("redis-13793", "redis/waitaof.yaml", LOSS,
+         ["with.env.SERVER={conda redis-server=7.4.0}/bin/redis-server"],
+         ["with.env.SERVER={conda redis-server=7.4.7}/bin/redis-server"]),
+    Case("nats-lazy-sync", "nats/set.yaml", LOSS, [NATS], [NATS, "with.env.SYNC=always"]),
+    Case("postgres-repeatable-read", "postgres/transactions.yaml", "serializable",
+         ["with.env.LEVEL=repeatable read"], []),
+    Case("postgres-12.3", "postgres/transactions.yaml", "serializable",
+         ["with.env.PGBIN={conda postgresql=12.3}/bin"], []),
+    Case("mysql-repeatable-read", "mysql/mysql.yaml", "snapshot-isolation", [MYSQL],
+         [MYSQL, "with.env.LEVEL=SERIALIZABLE"]),
+    Case("mariadb-repeatable-read", "mysql/mariadb.yaml", "snapshot-isolation", [],
+         ["with.env.OPTIONS=--innodb-snapshot-isolation=ON"]),
+    Case("galera-stale-read", "mysql/galera.yaml", "linearizable", [], ["with.env.SYNC_WAIT=7"]),
+]
+OUR_OWN = [
+    Case("first-use", "first-use/scenario.yaml", DAMAGE, [], ["with.env.ATOMIC=1"], 60),
+    Case("lease", "lease/scenario.yaml", "eventually_unique.sh", [], ["with.env.FENCE=1"], 60),
+    Case("ladybug", "stores/scenario.yaml", DAMAGE, [], None, 60),
+    Case("turso", "stores/scenario.yaml", DAMAGE, ["with.env.STORE=turso"],
+         ["with.env.STORE=turso", "with.env.MODE=PASSIVE"], 60),
+    Case("dbos-lost-commit", "dbos/scenario.yaml", "eventually_charged_once.mjs", [], None),
+    Case("dbos-two-replicas", "dbos/scenario.yaml", "healthy", ["groups[2].count=2"], None),
+]
+CASES = PUBLISHED + OUR_OWN
