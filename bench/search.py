@@ -87,7 +87,7 @@ def cpu_of_tree(root: psutil.Process) -> float:
     return total
 
 
-def search(program: str, scenario: Path, settings: list[str], first: int, budget: int) -> Search:
+def search(program: str, scenario: Path, settings: list[str], first: int, budget: float) -> Search:
     """Interrupts the sweep once it has used its CPU time, however busy the machine is."""
     command = [program, "sweep", str(scenario), "--swarm", "--seeds", f"{first}..{first + 99_999}",
                "--until-failure", "--jobs", "1", "--json", *(w for s in settings for w in ("--set", s))]
@@ -121,12 +121,20 @@ def measure(case: Case, options: argparse.Namespace) -> bool:
 
     settings = [re.sub(r"{(\w+) (\S+)}", folder_of, setting) for setting in settings]
     budget = options.budget or case.budget
-    found = search(options.program, scenario_of(case, options.packages), settings, options.first, budget)
+    scenario, checks = scenario_of(case, options.packages), set(case.checks.split())
+    found = search(options.program, scenario, settings, options.first, budget)
+    # The system may have other weaknesses, so the search goes on after them.
+    while not options.controls and found.failures and not checks & found.failures.keys():
+        more = search(options.program, scenario, settings, options.first + found.runs, budget - found.cpu)
+        found = Search(more.verdict, found.runs + more.runs, found.cpu + more.cpu,
+                       more.failures | found.failures)
+        if not more.failures:
+            break
     if options.controls:
         is_right = found.verdict == "pass"
         outcome = found.verdict
     else:
-        is_right = found.cpu < budget and any(check in case.checks.split() for check in found.failures)
+        is_right = found.cpu < budget and bool(checks & found.failures.keys())
         outcome = "found" if is_right else "missed"
     failures = ", ".join(f"{check} at seed {seed}" for check, seed in found.failures.items())
     print(f"{case.name:<25} {outcome:<8} {found.runs:>5} {found.cpu:>6.1f}  {failures}", flush=True)

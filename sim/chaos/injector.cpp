@@ -53,6 +53,7 @@ void Injector::schedule(World& world, std::size_t index, Time due) {
 void Injector::schedule_next(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
   waits_[index] = {.since = world.now()};
+  if (entry.episode != 0) return;
   if (!entry.after.empty() && !entry.repeats_after() && !entry.at) {
     waits_[index].is_armed = firings_[index] == 0;
     return;
@@ -66,12 +67,20 @@ void Injector::schedule_next(World& world, std::size_t index) {
   schedule(world, index, draw_due(entry, waits_[index].since, rng));
 }
 
+void Injector::begin_step(World& world, std::size_t entry, std::vector<NodeId> subjects) {
+  step_ = entry;
+  waits_[entry] = {.since = world.now(), .subjects = std::move(subjects)};
+  Rng rng = stream_of(seed_, (*plan_)[entry], 0);
+  schedule(world, entry, world.now() + (draw_due((*plan_)[entry], {}, rng) - Time{}));
+}
+
 void Injector::reschedule(World& world) {
   constexpr int kTries = 1000;  // of a wait that is nearly over, few draws are long enough
   rescheduled_ = true;
   for (std::size_t i = 0; i < waits_.size(); ++i) {
     const Wait& wait = waits_[i];
     if (wait.due == Time::never() || wait.due <= world.now()) continue;
+    if ((*plan_)[i].episode != 0) continue;
     if ((*plan_)[i].alternates && firings_[i] == 0) continue;  // Its first time is not random.
     Rng rng = stream_of(hash_of(seed_, hash_text("wait")), (*plan_)[i], firings_[i]);
     Time due = world.now();
@@ -160,6 +169,7 @@ std::optional<std::size_t> Injector::begin_fault(World& world, const Fault& faul
 void Injector::fire(World& world, std::size_t index) {
   const ChaosEntry& entry = (*plan_)[index];
   Wait& wait = waits_[index];
+  if (entry.episode != 0 && index != step_) return;
   if (rescheduled_ && !wait.is_triggered && wait.due != world.now()) return;
   if (held_back_.first <= world.now() && world.now() < held_back_.second) {
     constexpr Duration kPollInterval = 10_ms;  // The end of the hold may not be known yet.

@@ -41,6 +41,11 @@ class Injector {
   void end_fault(World& world, std::size_t record);
   /// The condition `after:` of an entry holds at these servers. It fires if it waits for that.
   void trigger(World& world, std::size_t entry, std::vector<NodeId> subjects = {});
+  /// Lets this step of an episode fire, counting its `at` from now, in place of any earlier step.
+  /// `it` selects these servers unless the step has a condition.
+  void begin_step(World& world, std::size_t entry, std::vector<NodeId> subjects);
+  void cancel_step() { step_ = kUnplanned; }
+  bool has_fired(std::size_t entry) const { return firings_[entry] > 0; }
   /// The condition `ends_after:` of an entry holds.
   void end_early(World& world, std::size_t entry);
   /// Entries that become due between these two times wait until the second. A later call replaces
@@ -97,6 +102,7 @@ class Injector {
   std::vector<FaultRecord> records_;
   std::vector<UnderWay> under_way_;
   std::size_t left_out_ = ~std::size_t{0};
+  std::size_t step_ = kUnplanned;  // Of all entries of episodes, only this one may fire.
   std::pair<Time, Time> held_back_;
   bool healed_ = false;
   bool rescheduled_ = false;  // actions cannot be cancelled: some come when nothing is due

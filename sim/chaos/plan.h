@@ -163,6 +163,9 @@ struct ChaosEntry {
   bool is_generated = false;  // A swarm drew it, so it may well affect no node.
   /// After each wait, `after` must hold this many times. The entry fires at the last of them.
   Range<std::int64_t> occurrence = {1, 1};
+  /// If it is not 0, the entry is a step of that episode, and `at` counts from the previous step.
+  std::uint32_t episode = 0;
+  Duration wait = 5_s;  // How long such a step waits for `after`.
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

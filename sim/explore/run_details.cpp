@@ -118,6 +118,11 @@ std::string record_of(const RunDetails& details) {
     record += fmt::format("{} {}\n", is_met ? "met" : "unmet", goal);
   }
   for (const auto& [what, why] : details.duties) record += fmt::format("duty {}\t{}\n", what, why);
+  for (const auto& [trigger, faults] : details.experiments) {
+    record += "experiments " + trigger;
+    for (const auto& [fault, is_done] : faults) record += fmt::format("\t{:d}{}", is_done, fault);
+    record += '\n';
+  }
   for (LaterFailure later : details.later_failures) {
     std::ranges::replace(later.message, '\n', '\v');
     record += fmt::format("later {} {}\t{}\n", later.fingerprint, later.check, later.message);
@@ -155,6 +160,10 @@ RunDetails parse_details(std::string_view record) {
     }
     if (std::string what; key == "duty" && std::getline(in.ignore(), what, '\t')) {
       std::getline(in, details.duties[what]);
+    }
+    if (std::string trigger; key == "experiments" && std::getline(in.ignore(), trigger, '\t')) {
+      for (std::string cell; std::getline(in, cell, '\t') && !cell.empty();)
+        details.experiments[trigger][cell.substr(1)] = cell[0] == '1';
     }
     if (key == "later" && in >> entry) {
       LaterFailure& later = details.later_failures.emplace_back(LaterFailure{entry, "", ""});

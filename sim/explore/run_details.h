@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/explore/experiment_tally.h"
 #include "sim/run/result.h"
 
 namespace seedbed {
@@ -51,6 +52,7 @@ struct RunDetails {
   std::map<std::string, bool> goals;          // As in Result.
   std::map<std::string, std::string> duties;  // `what` and `why_unmet` of each DeclaredDuty.
   std::vector<LaterFailure> later_failures;
+  ExperimentTally experiments;
 
   bool operator==(const RunDetails&) const = default;
 };

@@ -97,6 +97,7 @@ class SwarmBuilder {
                SwarmObjection objection, const detail::Pilot* pilot)
       : scenario_(scenario),
         pilot_(pilot),
+        seed_(seed),
         draws_(seed),
         objection_(std::move(objection)),
         nodes_(scenario.nodes),
@@ -403,9 +404,27 @@ class SwarmBuilder {
     add(settings);
   }
 
-  std::vector<std::string> chaos_entries() const {
+  /// Returns nothing unless the runtime has a table of experiments, and this seed takes from it.
+  std::optional<std::vector<std::string>> add_experiments() {
+    SwarmExperiments drawn;
+    if (!runtime().draw_experiments(scenario_, pilot_, seed_, without_, drawn)) return std::nullopt;
+    if (drawn.duration > duration_) drawn.settings.emplace_back("duration", to_text(drawn.duration));
+    for (const auto& [path, value] : drawn.settings) {
+      if (is_drawn(path)) add({{path, value}});
+    }
+    for (std::string& entry : drawn.entries) {
+      if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
+    }
+    return std::move(drawn.entries);
+  }
+
+  std::vector<std::string> chaos_entries() {
     std::vector<std::string> entries = item_faults_;
     if (std::ranges::count(without_, "faults") > 0) return entries;
+    if (const auto experiments = add_experiments()) {
+      entries.insert(entries.end(), experiments->begin(), experiments->end());
+      return entries;
+    }
     for (const ChaosEntry& entry : scenario_.chaos) {
       if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
@@ -445,6 +464,7 @@ class SwarmBuilder {
 
   const Scenario& scenario_;
   const detail::Pilot* pilot_;
+  std::uint64_t seed_;
   SwarmDraws draws_;
   SwarmObjection objection_;
   std::uint32_t nodes_;               // after the settings kept so far

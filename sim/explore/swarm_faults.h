@@ -32,6 +32,13 @@ struct SwarmShape {
   const detail::Pilot* pilot = nullptr;
 };
 
+/// What a seed takes from a table of experiments, in place of a random schedule.
+struct SwarmExperiments {
+  std::vector<std::string> entries = {};
+  Duration duration;  // That which they need.
+  std::vector<std::pair<std::string, std::string>> settings = {};
+};
+
 /// Samples the faults, except those named in `without`. All entry ids begin with "swarm-".
 std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,
                                      std::span<const std::string> without, const SwarmDraws& draws);

@@ -15,6 +15,8 @@ class Listener {
   /// A remark for the user, without a final newline.
   virtual void note(std::string_view /*text*/) {}
 
+  /// The preparation of a command has reached this stage.
+  virtual void prepare(std::string_view /*stage*/) {}
   /// A sweep of `total` runs starts, of which `done` are already stored.
   virtual void begin(std::optional<std::uint64_t> /*total*/, std::uint64_t /*done*/,
                      std::optional<std::chrono::nanoseconds> /*budget*/) {}

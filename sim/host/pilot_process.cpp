@@ -1,20 +1,54 @@
 #include "sim/host/pilot_process.h"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
 #include <stdexcept>
 
+#include "sim/base/hash.h"
+#include "sim/external/machine/host_paths.h"
 #include "sim/host/limits.h"
 #include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
-PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string id_of(std::string_view bytes) { return fmt::format("{:010x}", hash_text(bytes) >> 24); }
+
+/// Returns nothing if the file is missing or incomplete.
+std::optional<std::string> stored_pilot(const std::string& id) {
+  std::stringstream bytes;
+  bytes << std::ifstream(fs::path(external::cache_folder()) / "pilots" / id).rdbuf();
+  return id_of(bytes.view()) == id ? std::optional(bytes.str()) : std::nullopt;
+}
+
+/// A cache that cannot be written is no error.
+void store_pilot(const std::string& bytes) {
+  const fs::path folder = external::cache_folder() + "/pilots";
+  std::error_code ignored;
+  fs::create_directories(folder, ignored);
+  for (const fs::directory_entry& old : fs::directory_iterator(folder, ignored)) {
+    if (fs::file_time_type::clock::now() - old.last_write_time(ignored) > std::chrono::days(90))
+      fs::remove(old, ignored);
+  }
+  std::ofstream(folder / id_of(bytes)) << bytes;
+}
+
+PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
+                          const ScenarioOptions& options, Listener& listener) {
   constexpr int kCannotStart = 2;
-  const detail::Runtime& runtime = detail::runtime_of(scenario);
-  const std::shared_ptr<const Scenario> piloted = runtime.pilot_scenario(scenario);
-  if (piloted == nullptr) return {};
+  const detail::Runtime& runtime = detail::runtime_of(*piloted);
+  const auto on_stage = [&](std::string_view stage) {
+    listener.prepare(fmt::format("the pilot run is recording {}", stage));
+  };
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::tmpfile(), std::fclose);
   if (file == nullptr) throw std::runtime_error("cannot create a temporary file");
   const auto respond = [&](std::string_view bytes, int code) {
@@ -23,7 +57,7 @@ PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) 
   Workplace place;
   const Outcome outcome = run_apart(limits_of(options, 1), place, [&] {
     try {
-      return respond(runtime.run_pilot(place.begin(piloted)), 0);
+      return respond(runtime.run_pilot(place.begin(piloted), on_stage), 0);
     } catch (const CannotRun& refused) {
       return respond(refused.what(), kCannotStart);
     } catch (const std::exception&) {
@@ -35,7 +69,29 @@ PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options) 
   for (int c = 0; (c = std::fgetc(file.get())) != EOF;) bytes += static_cast<char>(c);
   if (outcome.exit_code == kCannotStart) return {.why_no_start = std::move(bytes)};
   if (outcome.exit_code != 0) return {.has_broken_down = true};
-  return {runtime.read_pilot(bytes)};
+  store_pilot(bytes);
+  return {.pilot = runtime.read_pilot(bytes), .id = id_of(bytes)};
+}
+
+}  // namespace
+
+PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options,
+                      Listener& listener) {
+  const detail::Runtime& runtime = detail::runtime_of(scenario);
+  const std::shared_ptr<const Scenario> piloted = runtime.pilot_scenario(scenario);
+  if (piloted == nullptr) return {};
+  if (const auto bytes = options.pilot.empty() ? std::nullopt : stored_pilot(options.pilot))
+    return {.pilot = runtime.read_pilot(*bytes), .id = options.pilot};
+  PilotOutcome outcome = record_pilot(piloted, options, listener);
+  if (outcome.has_broken_down) {
+    listener.note(fmt::format("note: the pilot run of {} broke down", options.file));
+    listener.note("note: with a higher --timeout or --memory, seeds may choose other faults");
+  } else if (outcome.pilot && !options.pilot.empty() && outcome.id != options.pilot) {
+    listener.note(fmt::format("note: the pilot run {} is not stored here, and a new one differs",
+                              options.pilot));
+    listener.note("note: the programs may have changed, and the seed may choose other faults");
+  }
+  return outcome;
 }
 
 }  // namespace seedbed::host

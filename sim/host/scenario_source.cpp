@@ -27,6 +27,7 @@ std::vector<std::string> ScenarioOptions::arguments() const {
   for (const std::string& plugin : plugins) words.insert(words.end(), {"--plugin", plugin});
   if (swarm) words.push_back("--swarm");
   if (like) words.insert(words.end(), {"--like", std::to_string(*like)});
+  if (!pilot.empty()) words.insert(words.end(), {"--pilot", pilot});
   if (after) words.insert(words.end(), {"--after", std::to_string(*after)});
   if (!timeout.empty()) words.insert(words.end(), {"--timeout", timeout});
   if (!memory.empty()) words.insert(words.end(), {"--memory", memory});
@@ -94,12 +95,8 @@ const PilotOutcome& ScenarioSource::pilot(const Scenario& scenario, Listener* li
   if (pilot_) return *pilot_;
   const auto pins_faults = [](const std::string& text) { return text.starts_with("chaos"); };
   if (std::ranges::any_of(options_.settings, pins_faults)) return pilot_.emplace();
-  pilot_ = pilot_of(scenario, options_);
-  if (pilot_->has_broken_down && listener != nullptr) {
-    listener->note(fmt::format("note: the pilot run of {} broke down", options_.file));
-    listener->note("note: with a higher --timeout or --memory, seeds may choose other faults");
-  }
-  return *pilot_;
+  Listener silent;
+  return pilot_.emplace(pilot_of(scenario, options_, listener != nullptr ? *listener : silent));
 }
 
 ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed) const {
@@ -214,6 +211,7 @@ std::string verify_command(const ScenarioOptions& options, std::uint64_t seed) {
 
 std::string like_command(ScenarioOptions options, std::uint64_t seed) {
   options.like = seed;
+  options.pilot.clear();  // A sweep records its own.
   return command_for(shell_quoted(program_called()) + " sweep", options, {});
 }
 

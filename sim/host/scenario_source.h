@@ -33,6 +33,7 @@ struct ScenarioOptions {
   std::string memory = {};             // a size; "": a share of what the machine has
   /// With `swarm`: the seed that draws the settings, instead of the run's own.
   std::optional<std::uint64_t> like = {};
+  std::string pilot = {};  // With `swarm`: the id of a stored pilot run (pilot_process.h).
 
   /// The same options again, as arguments for another process.
   std::vector<std::string> arguments() const;
@@ -52,6 +53,7 @@ struct PilotOutcome {
   std::shared_ptr<const detail::Pilot> pilot = {};
   std::string why_no_start = {};  // The runs of a swarm report this, too.
   bool has_broken_down = false;   // It has exceeded a limit, for example.
+  std::string id = {};            // A hash of the pilot.
 };
 
 /// A scenario's file, read once however many of its seeds run, and each with settings of its own.

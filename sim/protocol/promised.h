@@ -36,6 +36,9 @@ struct ProtocolPromise {
                                             const FaultInfo& kind) = nullptr;
 };
 
+/// What a swarm of real servers may do to them.
+enum class PromisedFaults : std::uint8_t { kAll, kMinority, kDeployments };
+
 /// The key `promise` of a scenario. Each value that is set replaces the protocol's.
 struct ScenarioPromise {
   bool recovers = true;  // If false, `recovery` is not checked.
@@ -44,6 +47,8 @@ struct ScenarioPromise {
   std::optional<PromisedServers> serving = {};
   bool keeps_writes = false;  // The scenario says `lost_writes: forbid`.
   std::optional<std::vector<const FaultInfo*>> serves_through = {};
+  PromisedFaults faults = PromisedFaults::kAll;
+  std::string repair = {};  // The action that is needed after most servers have failed.
 };
 
 }  // namespace seedbed

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/explore/experiment_tally.h"
 #include "sim/run/result.h"
 #include "sim/run/scenario.h"
 #include "sim/verdict/application.h"
@@ -23,6 +24,7 @@ class SwarmDraws;
 struct Draft;
 struct PropertyWords;
 struct Shape;
+struct SwarmExperiments;
 struct SwarmShape;
 struct Why;
 namespace verdict {
@@ -115,10 +117,21 @@ class Runtime {
     without.emplace_back(faults::kTerminate.name);  // Without connections, it is a mild crash.
     return usual(without);
   }
+  /// Fills in this seed's part of a systematic search, or returns false to draw a random schedule.
+  virtual bool draw_experiments(const Scenario&, const Pilot*, std::uint64_t /*seed*/,
+                                const Words& /*without*/, SwarmExperiments&) const {
+    return false;
+  }
+  /// The run is one that a swarm has drawn from the scenario.
+  virtual ExperimentTally tally_experiments(const Scenario&, const Pilot*, const Run&) const {
+    return {};
+  }
   /// Returns the scenario of a run that measures the system before a swarm, or null. Its result is
   /// bytes, because it comes from another process.
   virtual std::shared_ptr<const Scenario> pilot_scenario(const Scenario&) const { return nullptr; }
-  virtual std::string run_pilot(Run&) const { return ""; }
+  virtual std::string run_pilot(Run&, const std::function<void(std::string_view)>&) const {
+    return "";
+  }
   virtual std::shared_ptr<const Pilot> read_pilot(const std::string&) const { return nullptr; }
 
   // --- Explanation

@@ -19,8 +19,7 @@
 #include "sim/servers/programs/program_runtime.h"
 #include "sim/servers/search/server_story.h"
 #include "sim/servers/search/swarm_actions.h"
-#include "sim/servers/search/swarm_points.h"
-#include "sim/servers/search/swarm_services.h"
+#include "sim/servers/search/swarm_experiments.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/workload/plan.h"
@@ -131,6 +130,8 @@ class ServerRuntime final : public ProgramRuntime {
       if (list_contains("calm, network.loss, network.corrupt", path)) return "";
       if (path == "workload.clients") return " | | 2 | 3";
     }
+    // With fewer clients than servers, some servers would get hardly any request.
+    if (path == "workload.clients" && s.nodes > 1) return " | | | 3 | 10";
     // The run extends this phase until the servers have recovered.
     if (path == "calm" && s.workload && !s.workload->operations && s.promise.recovers) return "1s";
     return ProgramRuntime::swarm_values(s, path, usual);
@@ -139,33 +140,33 @@ class ServerRuntime final : public ProgramRuntime {
                     const SwarmDraws& draws,
                     const std::function<Words(const Words&)>& usual) const override {
     const Words actions = draw_action_names(s, without, draws);
-    const bool is_quiet = shape.profile == SwarmProfile::kQuiet;
     // An application's own checks expect all of its services back, unless it promises more.
     if (is_application(s) && s.promise.survives.value_or(0) == 0)
       without.insert(without.end(), {"kill", "leave"});
-    Words entries;
-    if (shape.pilot != nullptr) {
+    if (shape.pilot != nullptr)
       std::ranges::copy(faults_without_effect(s, *shape.pilot), std::back_inserter(without));
-      if (!is_quiet && draws.happens("piloted", is_application(s) ? 30 : 65)) {
-        entries = draw_piloted_faults(s, shape.duration, *shape.pilot, without, actions, draws);
-      }
-    }
-    if (entries.empty()) {
-      // Most other seeds of an application have only the faults of everyday operation.
-      const bool has_only_these =
-          !is_quiet && is_application(s) && draws.happens("only everyday", 70);
-      const int count = has_only_these ? 3 : draws.happens("some everyday", 30) ? 1 : 0;
-      if (!is_quiet) entries = draw_everyday_faults(s, shape.duration, count, without, draws);
-      if (!has_only_these) std::ranges::copy(usual(without), std::back_inserter(entries));
-    }
+    Words entries = usual(without);
     for (const std::string& name : actions)
       entries.push_back(draw_action_entry(s, shape.duration, name, draws));
     return entries;
   }
+  bool draw_experiments(const Scenario& s, const Pilot* pilot, std::uint64_t seed,
+                        const Words& without, SwarmExperiments& out) const override {
+    auto drawn = detail::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without);
+    if (drawn) out = std::move(*drawn);
+    return drawn.has_value();
+  }
+  ExperimentTally tally_experiments(const Scenario& s, const Pilot* pilot,
+                                    const Run& run) const override {
+    return pilot != nullptr ? detail::tally_experiments(s, *pilot, run) : ExperimentTally{};
+  }
   std::shared_ptr<const Scenario> pilot_scenario(const Scenario& s) const override {
     return detail::pilot_scenario(s);
   }
-  std::string run_pilot(Run& run) const override { return encode_pilot(detail::run_pilot(run)); }
+  std::string run_pilot(Run& run,
+                        const std::function<void(std::string_view)>& on_stage) const override {
+    return encode_pilot(detail::run_pilot(run, on_stage));
+  }
   std::shared_ptr<const Pilot> read_pilot(const std::string& bytes) const override {
     return std::make_shared<const Pilot>(decode_pilot(bytes));
   }

@@ -61,7 +61,7 @@ class KvClient
   void identity(auto& h) const {
     ClientDriver::identity(h);
     h(server_, session_, session_used_, session_timeout_, wants_session_, write_server_, siblings_,
-      last_seen_);
+      last_seen_, unread_);
   }
 
  private:
@@ -77,6 +77,7 @@ class KvClient
   bool is_believed(Open& open, NodeId server, const kv::Reply& m) const;
   bool stays() const { return plan_->config.asks == Asks::kNear; }
   void give_up(Context& ctx, std::uint64_t sequence);
+  void plan_rereads();
   void session_expired(Context& ctx, std::uint64_t sequence);
   void redirected(Context& ctx, Open& open, NodeId server, const kv::Reply& m);
   void complete(Context& ctx, std::uint64_t sequence, Completion completion, kv::Value result);
@@ -89,6 +90,7 @@ class KvClient
   NodeId write_server_;  // The last response's hint, such as the head of a chain; or none.
   FlatMap<kv::Key, versioned::Copy> siblings_;  // Empty unless the store exposes versions.
   FlatMap<kv::Key, kv::Value> last_seen_;  // what a cas expects
+  kv::Key unread_ = 0;  // The keys below this are read before any other operation.
 };
 
 }  // namespace seedbed

@@ -145,21 +145,17 @@ TEST_F(EverydayFaults, ASwarmDrawsThemAllAndRemovesNoService) {
   faults(kConnected, "");
   const std::shared_ptr<Scenario> base = open_scenario(folder_ / "app.yaml", {});
   std::set<const FaultInfo*> drawn;
-  bool follows_logs = false;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     const auto swarmed = open_scenario(folder_ / "app.yaml", swarm_settings(*base, seed));
-    for (const ChaosEntry& entry : swarmed->chaos) {
-      drawn.insert(entry.one_of[0].info);
-      follows_logs |= entry.after.starts_with("logs");
-    }
+    for (const ChaosEntry& entry : swarmed->chaos) drawn.insert(entry.one_of[0].info);
   }
   for (const FaultInfo* fault : all_faults()) {
-    if (fault == &faults::kStall) continue;        // It follows from a pilot run.
-    if (fault->fields[0].swarm.empty()) continue;  // The scenario must name an action or a file.
+    if (fault == &faults::kStall) continue;          // It follows from a pilot run.
+    if (fault->name == "rolling_restart") continue;  // It needs a service with several instances.
+    if (fault->fields[0].swarm.empty()) continue;    // The scenario must name an action or a file.
     EXPECT_TRUE(!fault->needs_servers || drawn.contains(fault)) << fault->name;
     EXPECT_TRUE(fault->harm == Harm::kNone || !drawn.contains(fault)) << fault->name;
   }
-  EXPECT_TRUE(follows_logs);
 }
 
 }  // namespace

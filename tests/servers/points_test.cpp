@@ -105,6 +105,7 @@ TEST_F(Points, APilotNamesThemAndMeasuresTheBoot) {
   for (const char* name : {"log adding *", "truncate /data/*", "write /data/*", "sync /data/*",
                            "rename /data/set", "sync /data", "reply 7000"}) {
     EXPECT_THAT(pilot.points, Contains(AllOf(Field(&Point::name, name),
+                                             Field(&Point::context, detail::Pilot::Context::kLoad),
                                              Field(&Point::count, ::testing::Gt(5U)))));
   }
   EXPECT_GT(pilot.boot, 700_ms);

@@ -95,6 +95,20 @@ function checks() {
   return [section("Checks", table(headings, rows))];
 }
 
+/** Shows which faults a swarm of real servers has tried at which triggers. */
+function experiments() {
+  return result.scenarios.flatMap(({ name, experiments }) => {
+    const triggers = Object.entries(experiments);
+    if (triggers.length === 0) return [];
+    const faults = [...new Set(triggers.flatMap(([, done]) => Object.keys(done)))].sort();
+    const mark = (done, fault) => (!Object.hasOwn(done, fault) ? "" : done[fault] ? "✓" : "·");
+    const rows = triggers.map(([trigger, done]) => [trigger, ...faults.map((fault) => mark(done, fault))]);
+    const legend = element("p", { class: "dim" }, "✓ was tried, and · was not. An empty cell is no experiment.");
+    const title = result.scenarios.length > 1 ? `Experiments of ${name}` : "Experiments";
+    return [section(title, legend, table(["trigger", ...faults], rows))];
+  });
+}
+
 /** The parts of Linux that real programs used in any run, and that are not simulated. */
 function notSimulated() {
   const rows = gapRows(result.gaps);
@@ -169,5 +183,6 @@ function readMessage(run, group) {
   return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.cheapest.message;
 }
 
-const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...notSimulated(), ...gaps()];
+const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...experiments()];
+sections.push(...notSimulated(), ...gaps());
 document.querySelector("#page").replaceChildren(...sections);

@@ -20,6 +20,7 @@ settle: 15s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
 workload: { kind: kv, clients: 3, keys: 1, think: 200ms, mix: { read: 60%, write: 40% } }
+promise: { faults: minority }  # A cluster that has lost its majority needs an operator.
 chaos:
   - { at: 60s, disk_slow: n2, by: 300ms, for: 4s }
   - { at: 65s..66s, isolate: n3, for: 6s }

@@ -13,5 +13,7 @@ duration: 25s
 settle: 30s
 network: { latency: 1ms..5ms }
 workload: { kind: set, clients: 3, think: 300ms, reads: 1% }
+# It syncs lazily, so a power failure of several servers loses writes.
+promise: { faults: minority }
 chaos:
   - { at: 10s..14s, crash: leader, for: 10s }

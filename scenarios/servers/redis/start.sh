@@ -19,5 +19,5 @@ END
   sync && touch configured && sync
 fi
 grep -q ^replicaof redis.conf || echo "starting as the primary"
-redis-server /data/redis.conf &
+{ redis-server /data/redis.conf; kill $$; } &  # Redis exits after a disk error. The node must then restart.
 exec redis-sentinel /data/sentinel.conf

@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/temporal/client_messages.h"
+#include "sim/check/temporal/point_pattern.h"
 
 namespace seedbed::temporal {
 
@@ -88,7 +89,7 @@ void Watch::happened(const Happening& happening) {
     if (atom.happens == Happens::kLogs) {
       if (!is_wanted_line(atom.word, happening, is_up_.size())) continue;
     } else if (atom.happens == Happens::kReaches) {
-      if (happening.name.find(atom.word) == happening.name.npos) continue;
+      if (!matches_point(atom.word, happening.name)) continue;
     } else if (atom.word != happening.name && atom.word != kAnyOperation) {
       continue;
     }

@@ -55,6 +55,9 @@ void SweepSummary::add_details(const RunRow& row) {
     std::string& known = all.duties.emplace(what, why).first->second;
     known = std::min(known, why);
   }
+  for (const auto& [trigger, faults] : row.details.experiments) {
+    for (const auto& [fault, is_done] : faults) all.experiments[trigger][fault] |= is_done;
+  }
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;

@@ -35,6 +35,7 @@ struct SweptScenario {
   std::uint64_t hash = 0;       // of its text and of what changes it
   /// No value where they were not recorded, as in the databases of earlier versions.
   std::optional<std::vector<NamedFile>> files = {};
+  std::string pilot = {};  // The id of its pilot run, if any. Databases do not store it.
   bool operator==(const SweptScenario&) const = default;
 };
 
@@ -102,6 +103,9 @@ class SweepSummary {
   const std::map<std::string, std::string>& duties(std::uint32_t scenario) const {
     return details_[scenario].duties;
   }
+  const ExperimentTally& experiments(std::uint32_t scenario) const {
+    return details_[scenario].experiments;
+  }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -125,6 +129,7 @@ class SweepSummary {
     std::set<std::uint64_t> applied_entries;
     std::map<std::string, bool> goals;
     std::map<std::string, std::string> duties;
+    ExperimentTally experiments;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;
   };

@@ -46,6 +46,7 @@ class ProgramShrinker {
   }
 
   Reproduction run(std::size_t runs_with_other_seeds, bool can_list) {
+    one_episode();
     no_final_phase();
     shorter_run();
     lower_rate();
@@ -96,6 +97,36 @@ class ProgramShrinker {
     now_.root = candidates[tries[*found].first];
     now_.seed = scenario_->world.seed;
     return tries[*found].first;
+  }
+
+  /// Tries the last two episodes before the violation, each alone.
+  void one_episode() {
+    constexpr std::size_t kMostCandidates = 2;
+    const ChaosPlan& plan = scenario_->chaos;
+    if (std::ranges::none_of(plan, &ChaosEntry::episode)) return;
+    Run run(scenario_);
+    run.to_end();
+    const std::optional<Violation> violation = judge(run).first_violation;
+    std::vector<std::uint32_t> episodes;  // The latest comes first.
+    for (const FaultRecord& record : run.chaos().records()) {
+      if (!violation || record.at > violation->at || record.entry >= plan.size()) continue;
+      const std::uint32_t episode = plan[record.entry].episode;
+      if (episode != 0 && std::ranges::count(episodes, episode) == 0)
+        episodes.insert(episodes.begin(), episode);
+    }
+    episodes.resize(std::min(episodes.size(), kMostCandidates));
+    std::vector<YamlNode> candidates;
+    for (const std::uint32_t episode : episodes) {
+      std::vector<YamlNode> faults;
+      for (std::size_t i = 0; i < plan.size(); ++i) {
+        if (plan[i].episode != episode) continue;
+        faults.push_back(now_.root.find("chaos")->children[i]);
+        // A later episode has found some data to lose.
+        if (faults.size() == 1 && episode > 1) faults[0] = with(faults[0], "at", "1s");
+      }
+      candidates.push_back(with_faults(now_.root, std::move(faults)));
+    }
+    adopt(candidates);
   }
 
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.

@@ -14,6 +14,7 @@
 #include "sim/host/named_files.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -88,6 +89,7 @@ class Loaded {
           {unique ? s.name : o.file, o.file, settings, o.mutant, s.expect_violates,
            hash_of(hash_text(sources_[i].text()), hash_text(settings), hash_text(s.mutant))});
       all.back().files = files_named_by(s);
+      if (swarm_) all.back().pilot = sources_[i].pilot(s).id;
     }
     return all;
   }
@@ -132,6 +134,11 @@ class Loaded {
       row.message += kPartlyAsExpected;
     }
     add_chaos_entries(row.details, run, result, swarm_);
+    if (swarm_) {
+      const Scenario& written = *scenarios_[job.scenario];
+      row.details.experiments = detail::runtime_of(written).tally_experiments(
+          written, sources_[job.scenario].pilot(written).pilot.get(), run);
+    }
     add_later_failures(row.details, *scenario, result);
     row.settings = join_lines(draw.settings);
     row.details.lacks_a_draw = !draw.rejected.empty();

@@ -103,6 +103,7 @@ ScenarioOptions options_of(const SweepReport& report, const RunRow& row) {
   options.settings = lines_of(scenario.settings);
   options.swarm = report.header->swarm;
   options.like = report.header->like;
+  options.pilot = scenario.pilot;
   options.mutant = scenario.mutant;
   options.plugins = report.plugins;
   return options;
@@ -167,6 +168,23 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
       lines.push_back(fmt::format("no run{} has {} ({})",
                                   of_scenario(report, RunRow{.job = {0, i}}), what, why));
     }
+  }
+  return lines;
+}
+
+std::vector<std::string> experiment_lines(const SweepReport& report) {
+  std::vector<std::string> lines;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    const ExperimentTally& tally = report.summary->experiments(i);
+    std::size_t total = 0, tried = 0, untouched = 0;
+    for (const auto& [trigger, faults] : tally) {
+      const std::size_t before = tried;
+      for (const auto& [fault, is_done] : faults) ++total, tried += is_done;
+      untouched += tried == before;
+    }
+    if (total == 0) continue;
+    lines.push_back(fmt::format("tried {} of {} experiments{}; {} of {} triggers were never struck", tried, total,
+                                of_scenario(report, RunRow{.job = {0, i}}), untouched, tally.size()));
   }
   return lines;
 }
@@ -293,6 +311,7 @@ std::string sweep_json(const SweepReport& report) {
          {"servers", server_tallies_json(report.summary->servers(i))},
          {"gaps", gap_list_json(report.summary->gaps(i))},
          {"unsatisfied_assertions", unmet_goals(report, i)},
+         {"experiments", report.summary->experiments(i)},
          {"unmet_duties", unmet_duty_lines(report, i)},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }

@@ -77,6 +77,8 @@ std::vector<std::string> unmet_goal_lines(const SweepReport& report);
 /// or one of all scenarios. As above, a part of a sweep has none.
 std::vector<std::string> unmet_duty_lines(const SweepReport& report,
                                           std::optional<std::uint32_t> scenario = {});
+/// Says how much of its table of experiments each swarm of real servers has covered.
+std::vector<std::string> experiment_lines(const SweepReport& report);
 
 int exit_code_of(const SweepReport& report);
 

@@ -54,6 +54,8 @@ struct Timing {
   std::string ends_after;
   std::optional<Duration> from;
   std::optional<Duration> until;
+  std::uint32_t episode = 0;
+  std::optional<Duration> wait;
   std::string id;
   std::optional<Kept> keep;
   bool is_optional = false;
@@ -80,6 +82,14 @@ void fields(F& f, Timing& timing) {
   f("ends_after", timing.ends_after, "condition that ends the fault early", TextForm{true});
   f("from", timing.from, "with `every` or `gap`: start of the period in which the fault repeats");
   f("until", timing.until, "with `every` or `gap`: end of that period (exclusive)");
+  f("episode", timing.episode,
+    "with real servers: number of the episode of which this is the next step. An episode begins "
+    "once the service has recovered from the previous one. `at` counts from the previous step, and "
+    "without `after`, `it` selects that step's servers",
+    IntegerForm{1, 1'000'000});
+  f("wait", timing.wait,
+    "with `episode` and `after`: time after which the episode ends if the condition has not held "
+    "(default: 5s)");
   f("id", timing.id, "name of the entry; its random choices depend only on this name", NameForm{});
   f("keep", timing.keep, "quorum of servers that the fault must leave running",
     ChoiceForm<Kept>{kKept});
@@ -124,6 +134,14 @@ void check_gap(const Cursor& at, const ChaosEntry& entry) {
     at.nearest("gap").key_error("requires `for`, because it counts from the end of the fault");
   } else if (entry.from >= entry.until) {
     at.nearest("until").error("must be later than `from`");
+  }
+}
+
+void check_episode(const Cursor& at, const Protocol* protocol) {
+  if (protocol != nullptr && protocol->network_servers == nullptr)
+    at.nearest("episode").key_error("requires `protocol: servers`");
+  for (const std::string_view key : {"every", "gap", "from", "until", "persists"}) {
+    if (at.node().find(key) != nullptr) at.nearest(key).key_error("cannot be combined with `episode`");
   }
 }
 
@@ -183,7 +201,7 @@ struct EntryForm {
       if (common_keys.find(key) || !entry.node().find(key)) reader(key, rest...);
     };
     fields(read_common, timing);
-    who->has_subject = at.node().find("after") != nullptr;
+    who->has_subject = at.node().find("after") != nullptr || timing.episode != 0;
     if (at.node().find("one_of") != nullptr) {
       one_of(reader, out);
       reader.finish("one_of", keys_of_entries());
@@ -213,6 +231,14 @@ struct EntryForm {
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
     out.text = to_line(entry.node());
+    if (timing.wait && (timing.episode == 0 || timing.after.empty()))
+      at.nearest("wait").key_error("requires `episode` and `after`");
+    if (timing.episode != 0) {
+      out.episode = timing.episode;
+      out.at = out.at.value_or(Time{});
+      out.wait = timing.wait.value_or(out.wait);
+      return check_episode(at, who->protocol);
+    }
     if (at.node().find("gap") == nullptr) return check_timing(at, timing);
     out.alternates = true;
     out.every = timing.gap.value_or(Range<Duration>{});
@@ -228,7 +254,7 @@ struct EntryForm {
     one_of(writer, scratch);
     Shape s = fault_shape(writer.take());
     s.exactly_one.back().emplace_back("one_of");
-    s.at_least_one.push_back({"at", "every", "gap", "after"});  // A flap has two of them.
+    s.at_least_one.push_back({"at", "every", "gap", "after", "episode"});  // A flap has two of them.
     s.cases.push_back({"at", "", {}, {"after", "gap", "from", "until"}});
     return s;
   }

@@ -15,7 +15,8 @@ namespace {
 
 // The keys of an entry that say when; a fault has none of these names.
 constexpr std::string_view kTiming[] = {"at",    "after", "every",  "gap",       "from",
-                                        "until", "id",    "one_of", "ends_after", "occurrence"};
+                                        "until", "id",    "one_of", "ends_after", "occurrence",
+                                        "episode", "wait"};
 
 constexpr Choice<bool> kEverything[] = {{"all", true, "every active fault"}};
 

@@ -48,6 +48,12 @@ struct FaultKindForm {
   Shape shape() const { return TextForm{true}.shape(); }
 };
 
+constexpr Choice<PromisedFaults> kPromisedFaults[] = {
+    {"all", PromisedFaults::kAll, "any, including a power failure of all servers"},
+    {"minority", PromisedFaults::kMinority, "one server fails at a time"},
+    {"deployments", PromisedFaults::kDeployments,
+     "only graceful restarts, of one instance at a time, in services that have several"}};
+
 }  // namespace
 
 template <class F>
@@ -66,6 +72,14 @@ void fields(F& f, ScenarioPromise& promise) {
     "which servers must serve at the end (default: a server may halt or be passive, unless that "
     "leaves a client without service)",
     ChoiceForm<PromisedServers>{kPromisedServers});
+  f("faults", promise.faults,
+    "with real servers: the faults that a swarm may choose (default: all)",
+    ChoiceForm<PromisedFaults>{kPromisedFaults});
+  f("repair", promise.repair,
+    "with real servers: the action of `with.actions` that a swarm runs on each server after most "
+    "of "
+    "them have failed at once",
+    TextForm{true});
 }
 
 static constexpr MapForm<ScenarioPromise> kPromiseMap = {

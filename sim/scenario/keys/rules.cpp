@@ -286,6 +286,15 @@ void check_times(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_promise_to_swarms(const Cursor& root, const Scenario& s) {
+  if (s.protocol == nullptr || s.protocol->network_servers != nullptr) return;
+  for (const std::string_view key : {"faults", "repair"}) {
+    const Cursor promise = root.nearest("promise");
+    if (root.node().find("promise") != nullptr && promise.node().find(key) != nullptr)
+      promise.nearest(key).key_error("requires `protocol: servers`");
+  }
+}
+
 void check_steadiness(const Cursor& root, const Scenario& s) {
   if (!s.steady || !root.errors().clean("progress")) return;
   const Cursor at = root.nearest("progress");
@@ -386,6 +395,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_times(root, draft.scenario);
   read_triggers(root, draft.scenario);
   check_steadiness(root, draft.scenario);
+  check_promise_to_swarms(root, draft.scenario);
   check_objectives(root, draft.scenario);
   check_expectation(root, draft.scenario);
   if (root.errors().none()) check_extent(root, draft.scenario);

@@ -25,7 +25,7 @@ void add_undrawn_actions(const Scenario& scenario, const TestRecord& tests,
   };
   if (std::ranges::any_of(scenario.swarm, omits_actions)) return;
   for (const std::string& name : action_names(scenario.protocol->parameters, scenario.parameters)) {
-    if (!tests.actions.contains(name))
+    if (!tests.actions.contains(name) && name != scenario.promise.repair)
       duties.push_back({"completed the action " + name, "the swarm did not choose it"});
   }
 }

@@ -9,6 +9,7 @@
 #include "sim/run/recovery.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"
+#include "sim/servers/checks/episodes.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 
@@ -56,6 +57,7 @@ class Phases {
     tell_commands();
     hold_faults();
     wake_while_waiting();
+    if (state_.phase == Phase::kFaults) advance_episodes(run_, journal_);
     if (scenario_.application && state_.phase == Phase::kBoot) hasten_boot(run_, journal_);
   }
 

@@ -24,11 +24,10 @@ namespace fs = std::filesystem;
 
 /// Only its owner may enter it, since an image can hold secrets and world-writable folders.
 std::string image_cache() {
-  std::string cache = callers_variable("XDG_CACHE_HOME");
-  if (!cache.starts_with('/')) cache = callers_variable("HOME") + "/.cache";
-  fs::create_directories(cache + "/seedbed/images");
-  fs::permissions(cache + "/seedbed/images", fs::perms::owner_all);
-  return fs::canonical(cache + "/seedbed/images");
+  const std::string folder = cache_folder() + "/images";
+  fs::create_directories(folder);
+  fs::permissions(folder, fs::perms::owner_all);
+  return fs::canonical(folder);
 }
 
 /// The digests in an image are its own claims, so the key is the identity of the file instead.

@@ -45,6 +45,10 @@ void check_faults_of_commands(const Cursor& root, const Scenario& s) {
 void check_server_faults(const Cursor& root, const Scenario& s) {
   if (!root.errors().none()) return;
   const std::vector<std::string> names = action_names(s.protocol->parameters, s.parameters);
+  if (!s.promise.repair.empty() && std::ranges::count(names, s.promise.repair) == 0) {
+    root.nearest("promise").nearest("repair").error("`with.actions` does not declare " +
+                                                    in_quotes(s.promise.repair));
+  }
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
     const Cursor at = root.nearest("chaos").item(i);
     for (const Fault& fault : s.chaos[i].one_of) {

@@ -88,6 +88,7 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   Host::on_incidents(ctx, incidents);
   if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
+  record.longest_timeout = std::max(record.longest_timeout, Duration(incidents.longest_timeout));
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
     const std::string how =
         signal == 0 ? "ended with a report of its sanitizer" : programs::death_by(signal);

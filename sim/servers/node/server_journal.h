@@ -33,6 +33,7 @@ struct ServerRecord {
   bool is_ready = false;  // Its health check has passed since the latest start.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
+  Duration longest_timeout;               // See external::Incidents.
   std::uint64_t requests = 0;
   std::uint64_t served = 0;
   std::optional<Time> first_served, last_served;
@@ -72,6 +73,18 @@ struct BootState {
   Time clock(Time now) const { return now + gained; }
 };
 
+/// sim/servers/checks/episodes.h describes it.
+struct EpisodeState {
+  enum class Stage : std::uint8_t { kNotBegun, kStriking, kEnding, kWaiting, kOver };
+  Stage stage = Stage::kNotBegun;
+  std::uint32_t number = 0;
+  std::size_t step = 0;          // The entry of the plan that may fire.
+  std::size_t first_record = 0;  // Of the episode's faults.
+  Time since, wakes_at;          // The first is when the step or the recovery began.
+  std::size_t completions = 0;   // How many of the history's it has looked at.
+  std::uint32_t successes = 0;   // During the recovery.
+};
+
 /// Only the owner of the phases changes this.
 struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
@@ -93,6 +106,7 @@ struct ServerJournal {
   detail::TestRecord tests;
   PhaseState phases;
   BootState boot;
+  EpisodeState episodes;
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <sstream>
+#include <utility>
 
 #include "sim/interfaces/packets.h"
 #include "sim/programs/log.h"
@@ -12,47 +14,55 @@
 #include "sim/run/figures.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/search/swarm_services.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
 namespace {
 
-constexpr Duration kSteadyTime = 3_s, kActionTime = 1_s, kLongestWait = 12_s;
-constexpr std::size_t kMostPoints = 400;
+constexpr Duration kLoadTime = 4_s, kActionTime = 1_s, kLongestWait = 12_s;
 
 class PointCounter final : public Observer {
  public:
+  using Context = Pilot::Context;
   explicit PointCounter(Pilot& pilot) : pilot_(pilot) {}
 
-  void on_event(std::uint64_t, Time, const Event& event, const PayloadHeader* payload,
+  void on_event(std::uint64_t, Time at, const Event& event, const PayloadHeader* payload,
                 std::uint64_t) override {
     if (payload == nullptr) return;
     pilot_.has_datagrams |= payload->type == &kPayloadType<ip::Datagram>;
-    if (!has_begun_ || payload->type != &kPayloadType<programs::Reached>) return;
+    if (payload->type != &kPayloadType<programs::Reached> || (only_ && event.node != only_)) return;
     const std::string& name = static_cast<const programs::Reached*>(payload->object())->point;
-    if (points_.size() == kMostPoints && !points_.contains(name)) return;
+    if (context_ == Context::kAction && under_load_.contains(name)) return;
+    // The many lines of a log must not crowd out the other points.
+    const std::size_t most = name.starts_with("log ") ? 60 : 300;
+    if (points_.size() >= most && !points_.contains(name)) return;
     Pilot::Point& point =
-        points_.try_emplace(name, Pilot::Point{name, 0, has_crashed_, false, action_})
-            .first->second;
-    const bool is_news =
-        ++point.count == 1 && (name.starts_with("log ") || name.starts_with("assert "));
-    point.follows_news |= std::exchange(has_news_[event.node], is_news) && !is_news;
+        points_.try_emplace(name, Pilot::Point{context_, action_, name, event.node}).first->second;
+    ++point.count;
+    point.longest_gap = std::max(point.longest_gap, at - since_ - point.last);
+    point.last = at - since_;
   }
-  void begin() { has_begun_ = true; }
-  void note_action(std::string name) { action_ = std::move(name); }
-  void note_crash() { has_crashed_ = true, action_.clear(); }
-  void finish() {
-    for (auto& [name, point] : points_) pilot_.points.push_back(std::move(point));
+
+  /// Ends the present context. With `only`, the next one ignores the other nodes.
+  void begin(Context context, Time now, std::string action = "", NodeId only = {}) {
+    for (auto& [name, point] : std::exchange(points_, {})) {
+      if (context_ == Context::kLoad && point.last < pilot_.load / 3)
+        point.context = Context::kFirstUse;
+      if (point.context == Context::kLoad) under_load_.insert(name);
+      pilot_.points.push_back(std::move(point));
+    }
+    context_ = context, since_ = now, action_ = std::move(action), only_ = only;
   }
 
  private:
   Pilot& pilot_;
-  bool has_begun_ = false, has_crashed_ = false;
+  Context context_ = Context::kBoot;
+  Time since_;
   std::string action_;
+  NodeId only_;
   std::map<std::string, Pilot::Point> points_;
-  std::map<NodeId, bool> has_news_;
+  std::set<std::string> under_load_;
 };
 
 /// Returns how long it takes until the condition holds, or zero if it does not within the limit.
@@ -65,11 +75,14 @@ Duration time_until(Run& run, const auto& holds) {
   return {};
 }
 
-/// A first boot may outlast the warm-up, and no fault can reach its points.
+/// A first boot may outlast the warm-up, and no fault begins before the set-up is over.
+void await_faults(Run& run) {
+  const ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  while (journal.phases.phase < Phase::kFaults && run.step()) continue;
+}
+
+/// A cluster may need longer than the warm-up to elect its first leader.
 void await_service(Run& run) {
-  constexpr Duration kStep = 100_ms;
-  Time at = clients_start(run.scenario());
-  while (run.to(at) && !server_journal(run.world()).available_at) at = at + kStep;
   if (runs_commands(run.scenario().workload)) return;
   time_until(run, [&] { return run.world().history().count(Completion::kOk) > 0; });
 }
@@ -95,7 +108,8 @@ bool try_action(Run& run, const std::string& name) {
 }
 
 /// Services need not replace each other, so there is no failover to measure.
-void measure_restart_of_services(Run& run, Pilot& pilot) {
+void measure_restart_of_services(Run& run, Pilot& pilot, PointCounter& counter) {
+  counter.begin(Pilot::Context::kRecovery, run.world().now());
   Fault crash;
   crash.info = &faults::kCrash;
   const std::optional<std::size_t> record = run.begin_fault(crash);
@@ -107,12 +121,13 @@ void measure_restart_of_services(Run& run, Pilot& pilot) {
   });
 }
 
-void measure_outage(Run& run, Pilot& pilot) {
-  if (is_application(run.scenario())) return measure_restart_of_services(run, pilot);
+void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
+  if (is_application(run.scenario())) return measure_restart_of_services(run, pilot, counter);
   const Time crashed = run.world().now();
   const std::optional<std::size_t> record = crash_one(run);
   if (!record) return;
   const NodeId victim = run.chaos().records()[*record].on.front();
+  counter.begin(Pilot::Context::kRecovery, crashed, "", victim);
   if (run.scenario().nodes > 1) {
     pilot.failover = time_until(run, [&] {
       return std::ranges::any_of(run.world().history().operations(), [&](const Operation& op) {
@@ -123,11 +138,16 @@ void measure_outage(Run& run, Pilot& pilot) {
   if (run.over()) return;
   run.end_fault(*record);
   const Time restarted = run.world().now();
+  counter.begin(Pilot::Context::kRecovery, restarted, "", victim);
   pilot.boot = time_until(
       run, [&] { return server_journal(run.world()).of(victim).last_served > restarted; });
 }
 
 }  // namespace
+
+bool is_application(const Scenario& scenario) {
+  return scenario.application || runs_commands(scenario.workload);
+}
 
 std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
   if (!scenario.workload) return nullptr;
@@ -137,52 +157,67 @@ std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
   pilot->triggers.clear();
   pilot->watches_points = true;
   const auto actions = std::ssize(action_names(scenario.protocol->parameters, scenario.parameters));
-  pilot->duration = kSteadyTime + kActionTime * actions + kLongestWait * 3 +
+  pilot->duration = kLoadTime + kActionTime * actions + kLongestWait * 3 +
                     (scenario.application ? scenario.duration : clients_start(scenario) - Time{});
   return pilot;
 }
 
-Pilot run_pilot(Run& run) {
+Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage) {
   Pilot pilot;
   const Scenario& scenario = run.scenario();
   const std::vector<std::string> actions =
       action_names(scenario.protocol->parameters, scenario.parameters);
   PointCounter counter(pilot);
   run.observers().add(counter);
+  on_stage("the boot");
+  await_faults(run);
+  on_stage("the load");
+  const Time began = run.world().now();
+  counter.begin(Pilot::Context::kLoad, began);
   await_service(run);
-  counter.begin();
-  bool goes_on = run.to(run.world().now() + kSteadyTime);
+  bool goes_on = run.to(run.world().now() + kLoadTime);
+  pilot.load = run.world().now() - began;
+  for (const ServerRecord& server : server_journal(run.world()).servers)
+    pilot.timeout = std::max(pilot.timeout, server.longest_timeout);
   for (const std::string& name : actions) {
-    counter.note_action(name);
+    if (name == scenario.promise.repair) continue;
+    on_stage("the action " + name);
+    counter.begin(Pilot::Context::kAction, run.world().now(), name);
     goes_on = goes_on && try_action(run, name);
   }
-  counter.note_crash();
-  if (goes_on) measure_outage(run, pilot);
+  on_stage("a crash and the recovery");
+  if (goes_on) measure_outage(run, pilot, counter);
   run.observe(nullptr);
-  counter.finish();
+  counter.begin({}, {});
   return pilot;
 }
 
 std::string encode_pilot(const Pilot& pilot) {
-  std::string bytes =
-      fmt::format("{} {} {:d}\n", pilot.failover.count(), pilot.boot.count(), pilot.has_datagrams);
+  std::string bytes = fmt::format("{} {} {} {} {:d}\n", pilot.load.count(), pilot.failover.count(),
+                                  pilot.boot.count(), pilot.timeout.count(), pilot.has_datagrams);
   for (const Pilot::Point& p : pilot.points) {
-    bytes += fmt::format("{} {:d} {:d} {}:{}\n", p.count, p.needs_fault, p.follows_news, p.action,
-                         p.name);
+    bytes += fmt::format("{} {} {} {} {} {}:{}\n", static_cast<int>(p.context), p.node.value,
+                         p.count, p.last.count(), p.longest_gap.count(), p.action, p.name);
   }
   return bytes;
 }
 
 Pilot decode_pilot(const std::string& bytes) {
-  Pilot pilot;
   std::istringstream in(bytes);
-  std::int64_t failover = 0, boot = 0;
-  in >> failover >> boot >> pilot.has_datagrams;
-  pilot.failover = Duration(failover);
-  pilot.boot = Duration(boot);
-  for (Pilot::Point p; in >> p.count >> p.needs_fault >> p.follows_news >> std::ws;) {
-    std::getline(std::getline(in, p.action, ':'), p.name);
-    pilot.points.push_back(p);
+  const auto number = [&] {
+    std::int64_t value = 0;
+    in >> value;
+    return value;
+  };
+  Pilot pilot = {Duration(number()), Duration(number()), Duration(number()),
+                 Duration(number()), number() != 0,      {}};
+  for (std::int64_t context = number(); in; context = number()) {
+    Pilot::Point& p = pilot.points.emplace_back();
+    p.context = static_cast<Pilot::Context>(context);
+    in >> p.node.value >> p.count;
+    p.last = Duration(number());
+    p.longest_gap = Duration(number());
+    std::getline(std::getline(in.ignore(), p.action, ':'), p.name);
   }
   return pilot;
 }

@@ -1,11 +1,13 @@
-// A pilot run measures real servers once, so that a swarm can suit its faults to them. It watches
-// them serve and run each action, crashes one, and restarts it. The result depends only on the
-// scenario.
+// A pilot run records real servers once, so that a swarm can suit its faults to them. It watches
+// them boot, serve and run each action, crashes one, and restarts it. The result depends only on
+// the scenario.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/run/run.h"
@@ -13,24 +15,39 @@
 namespace seedbed::detail {
 
 struct Pilot {
-  /// A system call before which faults can strike.
-  struct Point {
-    std::string name;
-    std::uint64_t count = 0;
-    bool needs_fault = false;   // It first occurred after the crash.
-    bool follows_news = false;  // It has come right after a new log line or assertion.
-    std::string action = {};    // It first occurred during this action, or else this is empty.
+  enum class Context : std::uint8_t {
+    kBoot,
+    kFirstUse,  // The point occurs only at the beginning of the load.
+    kLoad,
+    kAction,
+    kRecovery,
   };
+  /// A system call at which faults can strike, in one context.
+  struct Point {
+    Context context = Context::kLoad;
+    std::string action;  // With kAction. Such a point does not occur under load alone.
+    std::string name;
+    NodeId node = {};  // The first that has reached it.
+    std::uint64_t count = 0;
+    Duration last = {};         // From the beginning of the context to its last occurrence.
+    Duration longest_gap = {};  // Before any occurrence.
+  };
+  Duration load;      // How long the load was watched.
   Duration failover;  // From the crash until the others accepted a write. Zero if they did not.
   Duration boot;      // From the restart until that server served. Zero if it did not.
+  Duration timeout;   // The longest with which a server has waited for input, up to a minute.
   bool has_datagrams = false;
-  std::vector<Point> points;  // By name.
+  std::vector<Point> points;  // By context and name.
 };
+
+/// Whether the scenario has services or test commands.
+bool is_application(const Scenario& scenario);
 
 /// Returns null if a swarm of this scenario has no use for a pilot.
 std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario);
-/// `run` is a new run of that scenario.
-Pilot run_pilot(Run& run);
+/// `run` is a new run of that scenario. `on_stage` is told what the pilot records next.
+Pilot run_pilot(
+    Run& run, const std::function<void(std::string_view)>& on_stage = [](auto) {});
 
 /// These pass a pilot from one process to another.
 std::string encode_pilot(const Pilot& pilot);

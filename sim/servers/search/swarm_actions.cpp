@@ -15,7 +15,9 @@ std::vector<std::string> draw_action_names(const Scenario& scenario,
                                            const SwarmDraws& draws) {
   if (std::ranges::count(without, kRunAction.name) > 0) return {};
   std::vector<std::string> names = action_names(scenario.protocol->parameters, scenario.parameters);
-  std::erase_if(names, [&](const std::string& name) { return !draws.happens("runs " + name, 60); });
+  std::erase_if(names, [&](const std::string& name) {
+    return name == scenario.promise.repair || !draws.happens("runs " + name, 60);
+  });
   return names;
 }
 

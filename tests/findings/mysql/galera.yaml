@@ -13,4 +13,5 @@ duration: 70s
 settle: 15s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
+promise: { faults: minority }
 workload: { kind: kv, clients: 3, keys: 1, think: 200ms, mix: { read: 60%, write: 40% } }

@@ -1,6 +1,7 @@
 #include "tools/cli/common/command.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <exception>
@@ -54,6 +55,11 @@ void add_changes(CLI::App& command, ScenarioOptions& options) {
                      "divided by the number of processes)");
 }
 
+void Console::prepare(std::string_view stage) {
+  const std::chrono::seconds patience(isatty(STDERR_FILENO) != 0 ? 1 : 10);
+  if (std::chrono::steady_clock::now() - created_ > patience) note(stage);
+}
+
 void add_like(CLI::App& command, std::optional<std::uint64_t>& like, bool& swarm) {
   command
       .add_option("--like", like,
@@ -71,6 +77,8 @@ void add_scenario(CLI::App& command, ScenarioOptions& options, bool with_seed) {
       "--swarm", options.swarm,
       "also randomize faults, load, protocol parameters and cluster size, based on the seed");
   add_like(command, options.like, options.swarm);
+  command.add_option("--pilot", options.pilot,
+                     "with --swarm, use the stored pilot run that a sweep of real programs has named");
   add_changes(command, options);
 }
 

@@ -82,6 +82,7 @@ void add_results(CLI::App& command, ResultOptions& options);
 class Console : public Listener {
  public:
   void note(std::string_view text) override;
+  void prepare(std::string_view stage) override;
   void begin(std::optional<std::uint64_t> total, std::uint64_t done,
              std::optional<std::chrono::nanoseconds> budget) override;
   void tick(std::uint64_t done, std::uint64_t failures) override {
@@ -91,6 +92,7 @@ class Console : public Listener {
 
  private:
   std::optional<Progress> progress_;
+  std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
 };
 
 /// Calls load_scenario, and prints its notes.

@@ -164,6 +164,7 @@ std::string totals_text(const SweepReport& report) {
   text += '\n' + missing_text(report);
   if (!report.missing.empty()) text += fmt::format("missing: {}\n", report.missing);
   std::string unmet;
+  for (const std::string& line : experiment_lines(report)) unmet += line + '\n';
   for (const std::string& line : unmet_goal_lines(report)) unmet += line + '\n';
   for (const std::string& line : unmet_duty_lines(report)) unmet += line + '\n';
   text += wrapped(shown(unmet), screen_width(stdout));

@@ -1,0 +1,136 @@
+#include "sim/servers/checks/episodes.h"
+
+#include <algorithm>
+#include <span>
+
+#include "sim/run/recovery.h"
+#include "sim/servers/checks/boot.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+class Episodes {
+ public:
+  Episodes(Run& run, ServerJournal& journal)
+      : run_(run),
+        plan_(run.scenario().chaos),
+        journal_(journal),
+        state_(journal.episodes),
+        now_(run.world().now()) {}
+
+  void advance() {
+    constexpr Duration kInterval = 20_ms;  // Not every change of state is an event.
+    if (state_.stage == Stage::kNotBegun) begin_next_episode();
+    if (state_.stage == Stage::kStriking) strike();
+    if (state_.stage == Stage::kEnding && have_faults_ended()) begin_recovery();
+    if (state_.stage == Stage::kWaiting) await_recovery();
+    if (state_.stage != Stage::kOver && now_ >= state_.wakes_at)
+      run_.wake_at(state_.wakes_at = now_ + kInterval);
+  }
+
+ private:
+  using Stage = EpisodeState::Stage;
+
+  std::span<const FaultRecord> records() const {
+    return std::span(run_.chaos().records()).subspan(state_.first_record);
+  }
+  bool is_own(const FaultRecord& record) const {
+    return record.entry < plan_.size() && plan_[record.entry].episode == state_.number &&
+           !record.on.empty();
+  }
+
+  void begin_next_episode() {
+    state_.stage = Stage::kOver;
+    for (std::size_t i = 0; i < plan_.size(); ++i) {
+      const bool is_sooner =
+          state_.stage == Stage::kOver || plan_[i].episode < plan_[state_.step].episode;
+      if (plan_[i].episode <= state_.number || !is_sooner) continue;
+      state_.stage = Stage::kStriking;
+      state_.step = i;
+    }
+    if (state_.stage == Stage::kOver) return;
+    state_.number = plan_[state_.step].episode;
+    state_.first_record = run_.chaos().records().size();
+    begin_step(state_.step, {});
+  }
+
+  void begin_step(std::size_t entry, std::vector<NodeId> subjects) {
+    state_.step = entry;
+    state_.since = now_;
+    run_.chaos().begin_step(run_.world(), entry, std::move(subjects));
+  }
+
+  void strike() {
+    const ChaosEntry& step = plan_[state_.step];
+    if (!run_.chaos().has_fired(state_.step)) {
+      if (step.after.empty() || now_ - state_.since < *step.at - Time{} + step.spread + step.wait)
+        return;
+    } else {
+      const std::span<const FaultRecord> fired = records();
+      const auto own = std::ranges::find(fired, state_.step, &FaultRecord::entry);
+      for (std::size_t next = state_.step + 1; next < plan_.size() && !own->on.empty(); ++next) {
+        if (plan_[next].episode == state_.number) return begin_step(next, own->on);
+      }
+    }
+    run_.chaos().cancel_step();
+    state_.stage = Stage::kEnding;
+  }
+
+  bool have_faults_ended() const {
+    return std::ranges::none_of(records(), [this](const FaultRecord& record) {
+      return is_own(record) && record.info->end != nullptr &&
+             record.until.value_or(Time::never()) >= now_;
+    });
+  }
+
+  void begin_recovery() {
+    if (std::ranges::none_of(records(), [this](const auto& r) { return is_own(r); }))
+      return begin_next_episode();
+    state_.stage = Stage::kWaiting;
+    state_.since = now_;
+    state_.completions = run_.world().history().completions();
+    state_.successes = 0;
+  }
+
+  void await_recovery() {
+    const History& history = run_.world().history();
+    for (; state_.completions < history.completions(); ++state_.completions) {
+      const auto op = history.completed(state_.completions);
+      state_.successes += op.completion == Completion::kOk && op.invoked_at >= state_.since;
+    }
+    if (has_recovered()) return begin_next_episode();
+    if (now_ < state_.wakes_at) return;
+    if (now_ - state_.since > recovery_time(run_).value_or(Duration{})) state_.stage = Stage::kOver;
+  }
+
+  bool has_recovered() const {
+    constexpr Duration kPause = 300_ms, kLongestReturn = 5_s;
+    const std::optional<WorkloadConfig>& workload = run_.scenario().workload;
+    if (!workload || runs_commands(workload))
+      return now_ - state_.since >= kPause && are_servers_available(run_.world(), kTimeToStart);
+    // A client that has met an error reads each key before it writes again.
+    const std::uint32_t needed = workload->kind == &kKvWorkload ? std::max(workload->keys, 2U) : 2;
+    if (state_.successes < needed || !are_servers_available(run_.world(), {})) return false;
+    // Only a server's clients show that it has rejoined the others, and they may have left it.
+    return now_ - state_.since >= kLongestReturn ||
+           std::ranges::none_of(journal_.servers, [this](const ServerRecord& server) {
+             return server.last_served && server.last_served < server.started_at;
+           });
+  }
+
+  Run& run_;
+  const ChaosPlan& plan_;
+  ServerJournal& journal_;
+  EpisodeState& state_;
+  Time now_;
+};
+
+}  // namespace
+
+void advance_episodes(Run& run, ServerJournal& journal) {
+  if (journal.episodes.stage != EpisodeState::Stage::kOver) Episodes(run, journal).advance();
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,17 @@
+// Runs the entries of `chaos` that have an `episode`, so that one boot serves many experiments.
+//
+//   strike, step by step -> let the faults end -> wait until the service works -> next episode
+//
+// A service that does not recover is struck no more. A later restart could hide that failure, which
+// the final audit reports.
+#pragma once
+
+#include "sim/run/run.h"
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::detail {
+
+/// Call it after each event of the phase `faults`.
+void advance_episodes(Run& run, ServerJournal& journal);
+
+}  // namespace seedbed::detail
