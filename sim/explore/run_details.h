@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/explore/experiment_tally.h"
+#include "sim/run/experiment_tally.h"
 #include "sim/run/result.h"
 
 namespace seedbed {

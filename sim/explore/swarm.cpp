@@ -408,12 +408,10 @@ class SwarmBuilder {
   std::optional<std::vector<std::string>> add_experiments() {
     SwarmExperiments drawn;
     if (!runtime().draw_experiments(scenario_, pilot_, seed_, without_, drawn)) return std::nullopt;
-    if (drawn.duration > duration_) drawn.settings.emplace_back("duration", to_text(drawn.duration));
+    const Duration needed = drawn.duration;
+    if (needed > duration_) drawn.settings.emplace_back("duration", to_text(needed));
     for (const auto& [path, value] : drawn.settings) {
       if (is_drawn(path)) add({{path, value}});
-    }
-    for (std::string& entry : drawn.entries) {
-      if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
     }
     return std::move(drawn.entries);
   }
@@ -421,17 +419,15 @@ class SwarmBuilder {
   std::vector<std::string> chaos_entries() {
     std::vector<std::string> entries = item_faults_;
     if (std::ranges::count(without_, "faults") > 0) return entries;
-    if (const auto experiments = add_experiments()) {
-      entries.insert(entries.end(), experiments->begin(), experiments->end());
-      return entries;
-    }
+    auto drawn = add_experiments();
     for (const ChaosEntry& entry : scenario_.chaos) {
-      if (draws_.happens(entry.text, 50)) entries.push_back(entry.text);
+      if (!drawn && draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
     const SwarmShape shape{nodes_, duration_,
                            is_episode_ ? SwarmProfile::kEpisode : draw_profile(protocol(), draws_),
                            pilot_};
-    for (std::string& entry : draw_faults(scenario_, shape, without_, draws_)) {
+    if (!drawn) drawn = draw_faults(scenario_, shape, without_, draws_);
+    for (std::string& entry : *drawn) {
       if (is_pinned("progress")) entry.insert(entry.size() - 2, ", optional: true");
       entries.push_back(std::move(entry));
     }

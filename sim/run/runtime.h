@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/explore/experiment_tally.h"
+#include "sim/run/experiment_tally.h"
 #include "sim/run/result.h"
 #include "sim/run/scenario.h"
 #include "sim/verdict/application.h"

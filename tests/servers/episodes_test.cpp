@@ -172,5 +172,36 @@ TEST_F(ExperimentTables, StayWithinThePromise) {
   EXPECT_THAT(joined(entries(services, 1, 40)), HasSubstr("terminate: proxy"));
 }
 
+TEST_F(Episodes, AReplayTakesThePilotThatItsCommandNames) {
+  store("", 0);
+  const std::string cache = "XDG_CACHE_HOME=" + folder_ / "cache", file = folder_ / "app.yaml";
+  const std::string swept =
+      seedbed("sweep " + file + " --swarm --seeds 1..30 --until-failure", cache).out;
+  const std::size_t at = swept.find("--swarm --pilot ");
+  ASSERT_NE(at, swept.npos) << swept;
+  const std::string replay = "run " + file + " " + swept.substr(at, swept.find('\n', at) - at);
+  EXPECT_EQ(seedbed(replay, cache).code, 1);
+  store("", 1);
+  EXPECT_THAT(seedbed(replay, cache).err, Not(HasSubstr("a new one differs")));
+  std::filesystem::remove_all(folder_ / "cache");
+  EXPECT_THAT(seedbed(replay, cache).err, HasSubstr("a new one differs"));
+}
+
+TEST_F(Episodes, APauseOutlastsTheTimeoutThatAServiceSets) {
+  write("wait.py",
+        "import select, socket\nwhile True: select.select([socket.create_server(('', 0))], [], [], "
+        "7)");
+  scenario(
+      "groups: [{ name: api, command: python3 -SB wait.py }]\nworkload: { kind: commands, command: "
+      "sleep 60 }");
+  const auto application = open_scenario(folder_ / "app.yaml", {});
+  Simulation pilot_run(detail::pilot_scenario(*application));
+  const Pilot pilot = detail::run_pilot(pilot_run);
+  EXPECT_GT(pilot.timeout, 6_s);
+  EXPECT_THAT(
+      detail::experiments_of(*application, pilot),
+      ::testing::Contains(::testing::Field(&Experiment::fault, "pause beyond the timeouts")));
+}
+
 }  // namespace
 }  // namespace seedbed::testing

@@ -13,7 +13,9 @@ duration: 25s
 settle: 30s
 network: { latency: 1ms..5ms }
 workload: { kind: set, clients: 3, think: 300ms, reads: 1% }
-# It syncs lazily, so a power failure of several servers loses writes.
+# This release cannot sync each write. A power failure that follows another, or the creation of the
+# stream, can lose acknowledged messages or the stream itself.
 promise: { faults: minority }
+swarm: [{ chance: 100%, without: [crash, torn_write] }]
 chaos:
   - { at: 10s..14s, crash: leader, for: 10s }

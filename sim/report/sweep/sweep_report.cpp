@@ -183,8 +183,9 @@ std::vector<std::string> experiment_lines(const SweepReport& report) {
       untouched += tried == before;
     }
     if (total == 0) continue;
-    lines.push_back(fmt::format("tried {} of {} experiments{}; {} of {} triggers were never struck", tried, total,
-                                of_scenario(report, RunRow{.job = {0, i}}), untouched, tally.size()));
+    const std::string whose = of_scenario(report, RunRow{.job = {0, i}});
+    lines.push_back(fmt::format("tried {} of {} experiments{}; {} of {} triggers were never struck",
+                                tried, total, whose, untouched, tally.size()));
   }
   return lines;
 }

@@ -141,7 +141,8 @@ void check_episode(const Cursor& at, const Protocol* protocol) {
   if (protocol != nullptr && protocol->network_servers == nullptr)
     at.nearest("episode").key_error("requires `protocol: servers`");
   for (const std::string_view key : {"every", "gap", "from", "until", "persists"}) {
-    if (at.node().find(key) != nullptr) at.nearest(key).key_error("cannot be combined with `episode`");
+    if (at.node().find(key) != nullptr)
+      at.nearest(key).key_error("cannot be combined with `episode`");
   }
 }
 
@@ -254,7 +255,8 @@ struct EntryForm {
     one_of(writer, scratch);
     Shape s = fault_shape(writer.take());
     s.exactly_one.back().emplace_back("one_of");
-    s.at_least_one.push_back({"at", "every", "gap", "after", "episode"});  // A flap has two of them.
+    // A flap has two of them.
+    s.at_least_one.push_back({"at", "every", "gap", "after", "episode"});
     s.cases.push_back({"at", "", {}, {"after", "gap", "from", "until"}});
     return s;
   }

@@ -115,7 +115,7 @@ class Episodes {
     if (state_.successes < needed || !are_servers_available(run_.world(), {})) return false;
     // Only a server's clients show that it has rejoined the others, and they may have left it.
     return now_ - state_.since >= kLongestReturn ||
-           std::ranges::none_of(journal_.servers, [this](const ServerRecord& server) {
+           std::ranges::none_of(journal_.servers, [](const ServerRecord& server) {
              return server.last_served && server.last_served < server.started_at;
            });
   }

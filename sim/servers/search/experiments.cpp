@@ -57,14 +57,13 @@ void add_service_faults(Table& t, const NodeGroup& group) {
   }
   add_everyday_faults(t, group.name, one);
   add_outage(t, kOutage, group.name, "crash", one, 1_s);
-  if (t.scenario.nodes == 1) return;
-  add_outage(t, kOutage, group.name, "isolate", one, 3_s);
-  if (const Duration length = t.pilot.timeout + 1_s; length > t.failover * 3) {
+  if (const Duration length = t.pilot.timeout + 1_s; length > t.failover * 3 / 2) {
     add_untriggered(
         t, length > 6_s ? kLong : kOutage, group.name, "pause beyond the timeouts",
         {{"pause", fmt::format("pause: {}, for: {}ms", one, length.count() / (1_ms).count())}},
         length);
   }
+  if (t.scenario.nodes > 1) add_outage(t, kOutage, group.name, "isolate", one, 3_s);
   if (group.count == 1) return;
   // Leases and visibility timeouts last from 10 s to a minute, and then another instance takes
   // over.

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/explore/experiment_tally.h"
 #include "sim/explore/swarm_faults.h"
+#include "sim/run/experiment_tally.h"
 #include "sim/servers/search/pilot.h"
 
 namespace seedbed::detail {

@@ -78,7 +78,7 @@ void add_scenario(CLI::App& command, ScenarioOptions& options, bool with_seed) {
       "also randomize faults, load, protocol parameters and cluster size, based on the seed");
   add_like(command, options.like, options.swarm);
   command.add_option("--pilot", options.pilot,
-                     "with --swarm, use the stored pilot run that a sweep of real programs has named");
+                     "with --swarm, use the stored pilot run that a sweep has named");
   add_changes(command, options);
 }
 
