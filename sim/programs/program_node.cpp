@@ -46,6 +46,7 @@ external::MachineOptions ProgramNode::completed(external::MachineOptions machine
   machine.sector = disk.sector;
   machine.writeback = disk.writeback.count();
   machine.strict_names = disk.strict_names;
+  machine.file_system = disk.file_system;
   machine.epoch = ctx_.world_.config().clocks.start;
   return machine;
 }

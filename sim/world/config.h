@@ -12,6 +12,7 @@
 #include "sim/base/ids.h"
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
+#include "sim/interfaces/file_system.h"
 #include "sim/world/bursts.h"
 #include "sim/world/decision.h"
 #include "sim/world/direction.h"
@@ -176,6 +177,7 @@ struct DiskConfig {
   Duration writeback{30'000'000'000};  // until a real program's unsynced data is durable; 0: never
   /// A real program's sync of a file does not make that file's name durable.
   bool strict_names = false;
+  FileSystem file_system = FileSystem::kGeneric;  // It decides what a real program's crash leaves.
 };
 
 enum class TieBreak : std::uint8_t { kFifo, kRandom };

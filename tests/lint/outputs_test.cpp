@@ -62,6 +62,15 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       "sim/host/drivers/stored_runs",     "sim/host/drivers/sweep",
       "sim/explore/results/result_store", "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
+      // It fills a new folder, which Outputs has opened.
+      {"sim/host/crashes/disk_folders.cpp",
+       {{"O_CREAT", 1},
+        {"O_WRONLY", 1},
+        {"create_directories", 1},
+        {"create_hard_link", 1},
+        {"create_symlink", 1}}},
+      // It writes only to Seedbed's own cache.
+      {"sim/host/pilot_process.cpp", {{"create_directories", 1}, {"ofstream", 1}, {"remove", 1}}},
       {"sim/public/tries.cpp", {{"write_file", 1}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},

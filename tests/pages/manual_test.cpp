@@ -180,9 +180,9 @@ TEST(Manual, ScenarioDescriptionsUseStandardTerms) {
 
 TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   std::vector<std::string> commands = {"--help", "schema --markdown"};
-  for (const char* command :
-       {"run", "bench", "sweep", "shrink", "merge", "trace", "why", "diff", "check", "new",
-        "verify", "list", "explain", "validate", "maelstrom test", "exhaust", "hunt", "bundle"}) {
+  for (const char* command : {"run", "bench", "sweep", "shrink", "merge", "trace", "why", "diff",
+                              "check", "new", "verify", "list", "explain", "validate",
+                              "maelstrom test", "exhaust", "hunt", "bundle", "crashes"}) {
     commands.push_back(fmt::format("{} --help", command));
   }
   for (const char* what : {"protocols", "mutants", "faults", "checks", "workloads", "topics"}) {

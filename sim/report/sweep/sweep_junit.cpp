@@ -6,10 +6,6 @@
 
 namespace seedbed::host {
 
-namespace {
-
-/// Text of an attribute or an element. What XML has no way to write is replaced: bytes that are no
-/// UTF-8, U+FFFE and U+FFFF, and control characters.
 std::string xml(std::string_view text) {
   std::string escaped;
   for (const char c : utf8(text)) {
@@ -27,6 +23,8 @@ std::string xml(std::string_view text) {
   }
   return escaped;
 }
+
+namespace {
 
 /// <failure>, <error> or <skipped>. GitLab shows the text alone and Jenkins the message, too. The
 /// type has a prefix, as the classes of exceptions do, because GitLab would turn the text of one

@@ -41,6 +41,9 @@ std::string like_command(const SweepReport& report, const FailureGroup& group);
 /// `text` with U+FFFD for each byte that is no UTF-8, such as a Latin-1 file name's: for files that
 /// must be text.
 std::string utf8(std::string_view text);
+/// Text of an attribute or an element. What XML has no way to write is replaced: bytes that are no
+/// UTF-8, U+FFFE and U+FFFF, and control characters.
+std::string xml(std::string_view text);
 /// Escapes text for a cell of a Markdown table. An underscore inside a word needs no escaping.
 std::string markdown_cell(std::string_view text);
 

@@ -12,6 +12,14 @@ inline constexpr Choice<TieBreak> kTieBreaks[] = {
     {"random", TieBreak::kRandom, "simultaneous events run in random order"},
 };
 
+inline constexpr Choice<FileSystem> kFileSystems[] = {
+    {"generic", FileSystem::kGeneric, "`torn`, `sector` and `strict_names` decide"},
+    {"ext4", FileSystem::kExt4, "ext4 with its default options"},
+    {"xfs", FileSystem::kXfs, "XFS"},
+    {"btrfs", FileSystem::kBtrfs, "Btrfs"},
+    {"posix", FileSystem::kPosix, "the weakest behaviour that POSIX allows"},
+};
+
 inline constexpr Choice<TopologyKind> kTopologies[] = {
     {"complete", TopologyKind::kComplete, "every node is a neighbour of every other node"},
     {"ring", TopologyKind::kRing, "each node has two neighbours"},
@@ -79,6 +87,9 @@ void fields(F& f, DiskConfig& disk) {
   f("strict_names", disk.strict_names,
     "for real programs: only the sync of a directory makes its entries durable; by default the "
     "sync of a file also makes that file's own name durable, as on ext4, XFS and Btrfs");
+  f("file_system", disk.file_system,
+    "for real programs: a crash leaves any state that this file system permits",
+    ChoiceForm<FileSystem>{kFileSystems});
 }
 
 }  // namespace seedbed

@@ -10,6 +10,7 @@
 #include "sim/run/figures.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/swarm_actions.h"
+#include "sim/servers/spec/application.h"
 
 namespace seedbed::detail {
 
@@ -29,6 +30,16 @@ std::string id_prefix_of(const Experiment& row) {
 bool has_fault_of(const Experiment& row, std::span<const std::string> names) {
   return std::ranges::any_of(
       row.steps, [&](const auto& step) { return std::ranges::count(names, step.fault) > 0; });
+}
+
+bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
+  const DiskConfig& disk = scenario.world.disk;
+  const auto has_image = [](const ServiceSpec& service) {
+    return service.container && service.container->root.is_set();
+  };
+  return disk.file_system == FileSystem::kGeneric && !disk.strict_names &&
+         std::ranges::count(without, "torn_write") == 0 &&
+         !(scenario.application && std::ranges::any_of(scenario.application->services, has_image));
 }
 
 class Dealer {
@@ -119,6 +130,8 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
   if (scenario.workload && scenario.workload->kind == &kKvWorkload &&
       scenario.workload->listed.empty())
     drawn.settings.emplace_back("workload.rereads", "true");
+  if (may_choose_file_system(scenario, without) && draws.happens("file system", 33))
+    drawn.settings.emplace_back("disk.file_system", draws.happens("xfs", 50) ? "xfs" : "ext4");
   return drawn;
 }
 

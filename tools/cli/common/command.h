@@ -30,6 +30,7 @@ void add_merge_command(CLI::App& app, int& exit_code);
 void add_trace_command(CLI::App& app, int& exit_code);
 void add_why_command(CLI::App& app, int& exit_code);
 void add_exhaust_command(CLI::App& app, int& exit_code);
+void add_crashes_command(CLI::App& app, int& exit_code);
 void add_diff_command(CLI::App& app, int& exit_code);
 void add_check_command(CLI::App& app, int& exit_code);
 void add_new_command(CLI::App& app, int& exit_code);

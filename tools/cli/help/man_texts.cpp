@@ -68,6 +68,15 @@ constexpr ManText kManTexts[] = {
      "and hashes of the binaries. It then runs the copy, to confirm that it fails the same check.",
      {{{"Write the folder for a failing seed",
         "bundle scenarios/servers/etcd/serializable-reads.yaml --seed 1 -o stale-read"}}}},
+    {"crashes",
+     "Runs a program once on a simulated disk, which begins as a copy of the current folder, and "
+     "runs the check on each state that a power failure could have left. It also repeats the run "
+     "with each sync failing and with a full disk, crashes the recovery, and runs the program "
+     "again "
+     "after a crash. A failure shows the calls that were lost, and the sync that would prevent it.",
+     {{{"Check that a file is replaced atomically",
+        "crashes --setup 'echo old >f' --run 'echo new >t; mv t f' --check 'test -s f' --fs "
+        "xfs"}}}},
     {"hunt",
      "Sweeps the safe scenarios of the included real systems with --swarm, and lists the failures "
      "of each system by signature. A system that is not installed is skipped, with the command "

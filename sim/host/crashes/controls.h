@@ -1,0 +1,26 @@
+// The runs without faults that tell whether a verdict on crash states would mean anything.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/host/crashes/checker.h"
+
+namespace seedbed::host {
+
+struct CrashControls {
+  external::DiskImage start;  // The disk after the setup.
+  std::shared_ptr<const crash::Model> model;
+  std::size_t syncs = 0, allocations = 0;
+  std::string no_verdict;  // Why the search is pointless, or "".
+  std::string no_pass;     // Why it can only fail, or "".
+  std::set<CrashStage> skipped;
+  std::vector<std::string> notes;
+};
+
+/// Runs the setup and records the run. Throws BadInput if one of them fails.
+CrashControls run_controls(const CrashOptions& options, CrashChecker& checker);
+
+}  // namespace seedbed::host

@@ -1,0 +1,227 @@
+#include "sim/host/crashes/diagnosis.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "sim/external/base/point_template.h"
+#include "sim/host/crashes/steps.h"
+
+namespace seedbed::host {
+
+namespace {
+
+using crash::EffectId;
+using Labels = std::set<std::string>;
+
+/// Numbers in names do not tell one kind of call from another.
+Labels labels_of(const CrashCase& crashed, const auto& effects) {
+  std::set<std::size_t> calls;
+  for (const EffectId id : effects) calls.insert(crashed.model->effects()[id].call);
+  Labels labels;
+  for (const std::size_t call : calls)
+    labels.insert(external::point_template(call_text(crashed.model->recording().calls[call])));
+  return labels;
+}
+
+/// What has happened besides the loss.
+std::string circumstance_of(const CrashCase& crashed) {
+  if (crashed.stage == CrashStage::kRecovery) return "During the recovery, ";
+  if (crashed.stage == CrashStage::kRerun) return "Before a second run, ";
+  const crash::DiskCall* const failed = failed_call(crashed.model->recording());
+  return failed == nullptr
+             ? ""
+             : fmt::format("After a {}, ", external::point_template(call_text(*failed)));
+}
+
+class Reducer {
+ public:
+  Reducer(CrashCase crashed, CrashChecker& checker)
+      : case_(std::move(crashed)), model_(*case_.model), checker_(checker) {}
+
+  CrashCase reduce() {
+    keep_what_does_not_matter();
+    lose_whole_calls();
+    if (case_.stage != CrashStage::kRerun) crash_earlier();
+    return case_;
+  }
+
+  /// Returns "" unless the state is harmless until the program's next step after the lost calls.
+  std::string missing_sync() {
+    const std::vector<EffectId> causes = model_.causes_of(case_.crash);
+    if (causes.empty() || case_.stage == CrashStage::kRerun) return "";
+    std::set<std::string> targets;
+    for (const EffectId id : causes) {
+      const crash::DiskCall& call = model_.call_of(id);
+      if (model_.effects()[id].is_dropped) return "";
+      const std::string folder = short_path(std::filesystem::path(call.path).parent_path());
+      targets.insert(!call.changes_names() ? short_path(call.path)
+                     : folder == "."       ? "the current folder"
+                                           : "the folder " + folder);
+    }
+    const crash::DiskCall& last = model_.call_of(causes.back());
+    const CrashCase early = at(model_.effects()[causes.back()].call + 1);
+    const std::string_view input =
+        early.earlier ? early.printed() : early.printed().substr(0, last.printed);
+    if (targets.size() > 1 || !checker_.passes(model_.image(early.crash), input)) return "";
+    const bool has_printed =
+        case_.printed().size() > input.size() && checker_.passes(model_.image(case_.crash), input);
+    const auto text_of = [](const crash::DiskCall& call) {
+      return "the " + call_text(call) +
+             (call.data.empty() ? "" : fmt::format(" at byte {}", call.bytes.from));
+    };
+    return fmt::format("sync {} after {}, and before {}", *targets.begin(), text_of(last),
+                       has_printed ? "the program prints that it is done"
+                                   : text_of(model_.recording().calls[case_.crash.point - 1]));
+  }
+
+ private:
+  bool adopt_if_failing(CrashCase other) {
+    if (checker_.passes(other)) return false;
+    case_ = std::move(other);
+    return true;
+  }
+
+  /// Tries to keep all lost calls, then halves of them, and so on.
+  void keep_what_does_not_matter() {
+    constexpr int kMostTries = 48;
+    std::vector<std::size_t> calls;
+    for (const EffectId id : case_.crash.lost) calls.push_back(model_.effects()[id].call);
+    calls.erase(std::unique(calls.begin(), calls.end()), calls.end());
+    int tries = 0;
+    for (std::size_t size = calls.size(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
+      for (std::size_t from = 0; from < calls.size() && tries < kMostTries; from += size) {
+        const std::size_t first = calls[from],
+                          last = calls[std::min(from + size, calls.size()) - 1];
+        CrashCase other = case_;
+        other.crash = model_.keeping(case_.crash, [&](EffectId id) {
+          return model_.effects()[id].call >= first && model_.effects()[id].call <= last;
+        });
+        if (other.crash.lost.size() == case_.crash.lost.size()) continue;
+        ++tries;
+        adopt_if_failing(std::move(other));
+      }
+    }
+  }
+
+  /// More file systems permit that than a tear or zeros.
+  void lose_whole_calls() {
+    std::set<std::size_t> calls;
+    for (const EffectId id : case_.crash.lost) calls.insert(model_.effects()[id].call);
+    CrashCase other = case_;
+    other.crash = model_.losing(
+        case_.crash.point, [&](EffectId id) { return calls.contains(model_.effects()[id].call); });
+    adopt_if_failing(std::move(other));
+  }
+
+  CrashCase at(std::size_t point) const {
+    CrashCase early = case_;
+    early.crash.point = point;
+    std::erase_if(early.crash.lost,
+                  [&](EffectId id) { return model_.effects()[id].call >= point; });
+    return early;
+  }
+
+  /// Finds by bisection a call after which the same loss begins to matter.
+  void crash_earlier() {
+    const std::vector<EffectId> causes = model_.causes_of(case_.crash);
+    if (causes.empty()) return;
+    std::size_t low = model_.effects()[causes.back()].call + 1;
+    if (const crash::DiskCall* const failed = failed_call(model_.recording()))
+      low = std::max(low, static_cast<std::size_t>(failed - model_.recording().calls.data()) + 1);
+    while (low < case_.crash.point) {
+      const std::size_t middle = (low + case_.crash.point) / 2;
+      if (!adopt_if_failing(at(middle))) low = middle + 1;
+    }
+  }
+
+  CrashCase case_;
+  const crash::Model& model_;
+  CrashChecker& checker_;
+};
+
+struct Group {
+  std::string circumstance;
+  Labels causes;
+  CrashFailure failure;
+
+  /// An error that comes on top of a known loss is no new failure.
+  bool explains(const std::string& other, const Labels& lost) const {
+    return (circumstance == other ||
+            (circumstance.empty() && !causes.empty() && other.starts_with("After"))) &&
+           (causes.empty() ? lost.empty() : std::ranges::includes(lost, causes));
+  }
+};
+
+std::string title_of(const CrashCase& crashed, const Group& group) {
+  const auto& calls = crashed.model->recording().calls;
+  std::string title = group.circumstance.empty() ? "A" : group.circumstance + "a";
+  if (!group.causes.empty())
+    return fmt::format("{} power failure loses the {}", title,
+                       fmt::join(group.causes, " and the "));
+  if (failed_call(crashed.model->recording()) != nullptr)
+    return group.circumstance + "the check fails although nothing is lost";
+  const std::size_t point = crashed.crash.point;
+  return fmt::format(
+      "{} crash {} loses nothing, but the check fails", title,
+      point == 0 ? "before the first call" : "after the " + call_text(calls[point - 1]));
+}
+
+void describe(const CrashCase& reduced, Reducer& reducer, CrashChecker& checker, Group& group) {
+  CrashChecker::State state = checker.state_of(reduced);
+  if (state.failure.empty()) state.failure = checker.check(state.disk, state.input);
+  group.failure = {reduced.stage,         1,  title_of(reduced, group), std::move(state.failure),
+                   steps_of(reduced),     {}, reducer.missing_sync(),   std::move(state.disk),
+                   std::move(state.input)};
+  for (const crash::Rules& rules : crash::kRules) {
+    const auto is_permitted = [&](const CrashCase& c) {
+      return c.model->under(rules).permits(c.crash);
+    };
+    if (is_permitted(reduced) && (!reduced.earlier || is_permitted(*reduced.earlier)))
+      group.failure.file_systems.emplace_back(rules.name);
+  }
+}
+
+}  // namespace
+
+std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing, CrashChecker& checker,
+                                   const std::function<bool()>& should_stop) {
+  constexpr std::size_t kMostGroups = 10;
+  std::vector<Group> groups;
+  CrashFailure rest = {.title = "Other failures, which were not examined"};
+  const auto joins = [&](const std::string& circumstance, const Labels& lost) {
+    const auto group = std::ranges::find_if(
+        groups, [&](const Group& g) { return g.explains(circumstance, lost); });
+    if (group != groups.end()) ++group->failure.count;
+    return group != groups.end();
+  };
+  for (CrashCase crashed : failing) {
+    // If one crash suffices for a failure, a second one shows nothing new.
+    if (crashed.stage == CrashStage::kRerun && !groups.empty() &&
+        groups[0].failure.stage == CrashStage::kPower) {
+      crashed.has_second_crash = false;
+      if (should_stop() || checker.passes(crashed)) continue;
+    }
+    const std::string circumstance = circumstance_of(crashed);
+    if (joins(circumstance, labels_of(crashed, crashed.crash.lost))) continue;
+    if (groups.size() == kMostGroups || (!groups.empty() && should_stop())) {
+      ++rest.count;
+      continue;
+    }
+    Reducer reducer(crashed, checker);
+    const CrashCase reduced = reducer.reduce();
+    const Labels causes = labels_of(reduced, reduced.model->causes_of(reduced.crash));
+    if (!joins(circumstance, causes))
+      describe(reduced, reducer, checker, groups.emplace_back(Group{circumstance, causes, {}}));
+  }
+  std::vector<CrashFailure> failures;
+  failures.reserve(groups.size() + 1);
+  for (Group& group : groups) failures.push_back(std::move(group.failure));
+  if (rest.count > 0) failures.push_back(std::move(rest));
+  return failures;
+}
+
+}  // namespace seedbed::host

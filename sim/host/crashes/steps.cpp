@@ -1,0 +1,142 @@
+#include "sim/host/crashes/steps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/host/format.h"
+
+namespace seedbed::host {
+
+namespace {
+
+using crash::DiskCall;
+using CallKind = DiskCall::Kind;
+
+std::string_view verb_of(const DiskCall& call) {
+  constexpr std::string_view kVerbs[] = {"write",    "store", "resize", "punch",
+                                         "create",   "link",  "remove", "rename",
+                                         "exchange", "sync",  "sync",   "write"};
+  return kVerbs[static_cast<std::size_t>(call.kind)];
+}
+
+std::string paths_of(const DiskCall& call) {
+  if (call.file == crash::kWholeDisk) return "all files";
+  return (call.source.empty() ? "" : short_path(call.source) + " to ") + short_path(call.path);
+}
+
+std::string fate_of(const CrashCase& crashed, std::size_t index) {
+  const crash::Model& model = *crashed.model;
+  const crash::Crash& crash = crashed.crash;
+  const DiskCall& call = model.recording().calls[index];
+  if (call.kind == CallKind::kFailedSync) return "EIO";
+  if (call.kind == CallKind::kRefusedWrite) return "ENOSPC";
+  const crash::EffectId first = model.effects_before(index), end = model.effects_before(index + 1);
+  if (first == end) return "";
+  bool has_lost = false,
+       has_kept = crash.tear && crash.tear->effect >= first && crash.tear->effect < end,
+       has_gap = false;
+  for (crash::EffectId id = first; id < end; ++id) {
+    const bool appends = model.effects()[id].appends;
+    const bool is_lost = crash.lost.contains(id), is_cut = appends && crash.lost.contains(id + 1);
+    (is_lost || is_cut ? has_lost : has_kept) = true;
+    has_gap |= appends && is_lost && !is_cut;
+    if (appends) ++id;
+  }
+  if (!has_lost) return "kept";
+  if (has_kept) return "torn";
+  return !has_gap ? "lost" : crash.has_garbage ? "garbage" : "zeros";
+}
+
+/// Says which bytes of a torn write are missing.
+std::string lost_bytes(const CrashCase& crashed, std::size_t index) {
+  const crash::Model& model = *crashed.model;
+  const auto& lost = crashed.crash.lost;
+  const auto first = lost.lower_bound(model.effects_before(index)),
+             end = lost.lower_bound(model.effects_before(index + 1));
+  external::Extent bytes = {model.effects()[*first].bytes.from,
+                            model.effects()[*std::prev(end)].bytes.to};
+  if (const auto& tear = crashed.crash.tear; tear && tear->effect == *first) {
+    if (tear->kept.from == bytes.from) bytes.from = tear->kept.to;
+    else if (tear->kept.to == bytes.to) bytes.to = tear->kept.from;
+  }
+  return fmt::format(", lost within {}..{}", bytes.from, bytes.to);
+}
+
+void add_output(std::string_view text, std::vector<CrashStep>& steps) {
+  constexpr std::size_t kLongest = 60;
+  text = text.substr(0, text.find_last_not_of('\n') + 1);
+  if (text.empty()) return;
+  steps.push_back({"print", std::string(text.substr(text.rfind('\n') + 1, kLongest)), ""});
+}
+
+void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
+  const crash::Recording& recording = crashed.model->recording();
+  const std::size_t point = crashed.crash.point;
+  std::size_t first = crashed.crash.lost.empty()
+                          ? point - std::min<std::size_t>(point, 4)
+                          : crashed.model->effects()[*crashed.crash.lost.begin()].call;
+  if (const DiskCall* const failed = failed_call(recording))
+    first = std::min(first, static_cast<std::size_t>(failed - recording.calls.data()));
+  for (std::size_t i = first - std::min<std::size_t>(first, 1); i < point; ++i) {
+    const DiskCall& call = recording.calls[i];
+    CrashStep step = {std::string(verb_of(call)), paths_of(call), fate_of(crashed, i)};
+    const bool is_write = call.kind == CallKind::kWrite || call.kind == CallKind::kStore;
+    const std::size_t begin = i;
+    external::Extent bytes = call.bytes;
+    for (; is_write && step.fate != "torn" && i + 1 < point; ++i) {
+      const DiskCall& next = recording.calls[i + 1];
+      if (next.kind != call.kind || next.file != call.file || next.printed != call.printed ||
+          fate_of(crashed, i + 1) != step.fate)
+        break;
+      bytes = {std::min(bytes.from, next.bytes.from), std::max(bytes.to, next.bytes.to)};
+    }
+    if (i > begin) step.what += fmt::format(", {} times within", i - begin + 1);
+    else if (is_write || call.kind == CallKind::kPunch) step.what += ", bytes";
+    if (is_write || call.kind == CallKind::kPunch)
+      step.what += fmt::format(" {}..{}", bytes.from, bytes.to);
+    if (step.fate == "torn") step.what += lost_bytes(crashed, i);
+    if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");
+    steps.push_back(std::move(step));
+    if (!crashed.earlier)
+      add_output(recording.printed_at(i + 1).substr(recording.calls[i].printed), steps);
+  }
+  steps.push_back({"crash", "the power fails", ""});
+}
+
+}  // namespace
+
+std::string short_path(const std::string& path) {
+  return path == "/data" ? "." : path.starts_with("/data/") ? path.substr(6) : path;
+}
+
+std::string call_text(const DiskCall& call) {
+  constexpr std::string_view kNouns[] = {
+      "write to",   "store to",  "resize of",   "hole in", "creation of",    "link",
+      "removal of", "rename of", "exchange of", "sync of", "failed sync of", "failed write to"};
+  return fmt::format("{} {}", kNouns[static_cast<std::size_t>(call.kind)], paths_of(call));
+}
+
+const DiskCall* failed_call(const crash::Recording& recording) {
+  const auto failed = std::ranges::find_if(
+      recording.calls, [](const DiskCall& call) { return call.kind >= CallKind::kFailedSync; });
+  return failed == recording.calls.end() ? nullptr : &*failed;
+}
+
+std::vector<CrashStep> steps_of(const CrashCase& crashed) {
+  std::vector<CrashStep> steps;
+  if (crashed.earlier) {
+    add_calls(*crashed.earlier, steps);
+    steps.push_back({"start", "the check recovers", ""});
+  }
+  add_calls(crashed, steps);
+  if (crashed.stage == CrashStage::kRerun)
+    steps.push_back({"start",
+                     crashed.has_second_crash
+                         ? "the program runs again, and the power fails after its end"
+                         : "the program runs again",
+                     ""});
+  return steps;
+}
+
+}  // namespace seedbed::host

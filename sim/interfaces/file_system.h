@@ -1,0 +1,10 @@
+// The file systems whose crash states Seedbed knows. sim/external/crash/rules.h has their rules.
+#pragma once
+
+#include <cstdint>
+
+namespace seedbed {
+
+enum class FileSystem : std::uint8_t { kGeneric, kExt4, kXfs, kBtrfs, kPosix };
+
+}  // namespace seedbed

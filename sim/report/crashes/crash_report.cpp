@@ -1,0 +1,135 @@
+#include "sim/report/crashes/crash_report.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "sim/external/crash/rules.h"
+#include "sim/host/format.h"
+#include "sim/report/page.h"
+#include "sim/report/sweep/sweep_report.h"
+
+namespace seedbed::host {
+
+namespace {
+
+std::string indented(const std::vector<std::string>& lines, std::size_t most) {
+  std::string text;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines.size() <= most || i < most / 2 || i + (most - 1) / 2 >= lines.size())
+      text += "    " + shown(lines[i]) + "\n";
+    else if (i == most / 2) text += fmt::format("    ... {} more\n", lines.size() - most + 1);
+  }
+  return text;
+}
+
+std::string_view stage_name(CrashStage stage) {
+  return kCrashStages.at(static_cast<std::size_t>(stage)).name;
+}
+
+}  // namespace
+
+std::string crashes_headline(const CrashOptions& options, const CrashResult& result) {
+  if (!result.reason.empty()) return result.reason;
+  const CrashResult::Tally total = result.total();
+  const std::string states = fmt::format("{} on {}", count_of(result.states, "distinct state"),
+                                         external::crash::rules_of(options.file_system).name);
+  const std::string share =
+      total.done == total.planned
+          ? ""
+          : fmt::format(", after {}% of the search", total.done * 100 / total.planned);
+  if (result.failures.empty()) return fmt::format("{} passed{}", states, share);
+  return fmt::format("{} in {}{}", count_of(result.failures.size(), "failure"), states, share);
+}
+
+std::string crash_failure_text(const CrashFailure& failure, std::size_t most_rows) {
+  std::string text =
+      fmt::format("{} ({})\n", shown(failure.title), count_of(failure.count, "case"));
+  if (failure.steps.empty()) return text;
+  std::vector<std::string> lines;
+  lines.reserve(failure.steps.size());
+  for (const CrashStep& step : failure.steps)
+    lines.push_back(fmt::format("{:<8}{:<7} {}", step.fate, step.call, step.what));
+  text += indented(lines, most_rows);
+  std::istringstream message(failure.message);
+  std::string ending;
+  std::getline(message, ending);
+  lines.clear();
+  for (std::string line; std::getline(message, line);) lines.push_back(line);
+  text += fmt::format("  {}{}\n{}", ending, lines.empty() ? "" : ":",
+                      indented(lines, most_rows * 2 / 3));
+  text += fmt::format("  possible on: {}\n", fmt::join(failure.file_systems, ", "));
+  if (!failure.missing_sync.empty())
+    text += fmt::format("  to prevent it: {}\n", shown(failure.missing_sync));
+  return text;
+}
+
+std::string crashes_json(const CrashOptions& options, const CrashResult& result) {
+  using Json = nlohmann::ordered_json;
+  Json stages = Json::object(), failures = Json::array();
+  for (std::size_t i = 0; i < kCrashStages.size(); ++i)
+    stages[std::string(kCrashStages.at(i).name)] = {{"planned", result.stages.at(i).planned},
+                                                    {"done", result.stages.at(i).done}};
+  for (const CrashFailure& failure : result.failures) {
+    Json steps = Json::array();
+    for (const CrashStep& step : failure.steps)
+      steps.push_back({{"call", step.call}, {"what", step.what}, {"fate", step.fate}});
+    failures.push_back({{"title", failure.title},
+                        {"stage", stage_name(failure.stage)},
+                        {"count", failure.count},
+                        {"message", failure.message},
+                        {"steps", std::move(steps)},
+                        {"file_systems", failure.file_systems},
+                        {"missing_sync", failure.missing_sync}});
+  }
+  const Json json = {{"verdict", name_of(result.verdict)},
+                     {"headline", crashes_headline(options, result)},
+                     {"setup", options.setup},
+                     {"run", options.run},
+                     {"check", options.check},
+                     {"file_system", external::crash::rules_of(options.file_system).name},
+                     {"seed", options.seed},
+                     {"calls", result.calls},
+                     {"syncs", result.syncs},
+                     {"states", result.states},
+                     {"stages", std::move(stages)},
+                     {"failures", std::move(failures)},
+                     {"notes", result.notes}};
+  return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::string crashes_junit(const CrashOptions& options, const CrashResult& result) {
+  const std::string headline = xml(crashes_headline(options, result));
+  const auto test = [&](std::string_view name, const std::string& inside) {
+    return fmt::format("    <testcase classname=\"{}\" name=\"{}\">{}</testcase>\n",
+                       xml(options.run), xml(name), inside);
+  };
+  std::string cases;
+  for (const CrashFailure& failure : result.failures) {
+    cases +=
+        test(failure.title, fmt::format(R"(<failure type="seedbed.{}" message="{}">{}</failure>)",
+                                        stage_name(failure.stage), xml(failure.title),
+                                        xml(crash_failure_text(failure, 60))));
+  }
+  const bool is_open = result.verdict == Verdict::kUnknown;
+  if (cases.empty())
+    cases = test("every crash state passes the check",
+                 is_open ? fmt::format(R"(<skipped message="{}"/>)", headline) : "");
+  const std::string counts = fmt::format(R"(tests="{}" failures="{}" errors="0" skipped="{:d}")",
+                                         std::max<std::size_t>(result.failures.size(), 1),
+                                         result.failures.size(), is_open);
+  return fmt::format(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"seedbed crashes\" {0}>\n"
+      "  <testsuite name=\"crashes\" {0}>\n{1}    <system-out>{2}</system-out>\n  "
+      "</testsuite>\n</testsuites>\n",
+      counts, cases, headline);
+}
+
+std::string crashes_page(const CrashOptions& options, const CrashResult& result) {
+  return page(fmt::format("{}: {}", utf8(options.run), name_of(result.verdict)), "crashes.js",
+              crashes_json(options, result), "crashes.css");
+}
+
+}  // namespace seedbed::host
