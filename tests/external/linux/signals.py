@@ -234,6 +234,20 @@ def signal_to_a_group(number):
 
 
 @probe
+def a_signal_that_the_sender_takes_leaves_other_threads_waiting():
+    calls, lock = caught(SIGUSR1), threading.Lock()
+    lock.acquire()
+    waiter = threading.Thread(target=lock.acquire)
+    waiter.start()
+    time.sleep(MOMENT)
+    os.kill(os.getpid(), SIGUSR1)
+    time.sleep(MOMENT)
+    yield until(lambda: calls), waiter.is_alive()
+    lock.release()
+    waiter.join()
+
+
+@probe
 def signal_to_a_zombie():
     child = in_child(lambda: os.setpgid(0, 0))
     os.waitid(os.P_PID, child, os.WEXITED | os.WNOWAIT)
