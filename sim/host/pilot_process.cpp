@@ -11,7 +11,7 @@
 #include <stdexcept>
 
 #include "sim/base/hash.h"
-#include "sim/external/machine/host_paths.h"
+#include "sim/external/base/cache_folder.h"
 #include "sim/host/limits.h"
 #include "sim/run/runtime.h"
 

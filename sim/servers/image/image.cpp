@@ -11,6 +11,7 @@
 #include <mutex>
 
 #include "sim/base/hash.h"
+#include "sim/external/base/cache_folder.h"
 #include "sim/external/base/descriptor.h"
 #include "sim/external/machine/host_paths.h"
 #include "sim/servers/image/engine.h"
