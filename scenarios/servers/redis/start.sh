@@ -19,5 +19,7 @@ END
   sync && touch configured && sync
 fi
 grep -q ^replicaof redis.conf || echo "starting as the primary"
+# Redis does not start if a power failure has left zeros at the end of its log.
+[ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
 { redis-server /data/redis.conf; kill $$; } &  # Redis exits after a disk error. The node must then restart.
 exec redis-sentinel /data/sentinel.conf

@@ -10,4 +10,6 @@ duration: 10s
 settle: 4s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
+# Redis does not start if its log ends in zeros, which would hide a lost write.
+swarm: [{ chance: 100%, without: [torn_write] }]
 workload: { kind: set, clients: 3, think: 50ms, reads: 0% }

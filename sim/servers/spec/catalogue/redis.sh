@@ -2,5 +2,9 @@
 # about: Redis on port 6379, which by default takes only rare snapshots
 # program: redis-server
 # installation: apt-get install redis-server
-start() { exec redis-server "$@" --protected-mode no; }
+start() {
+  # Redis does not start if a power failure has left zeros at the end of its log.
+  [ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/*.manifest
+  exec redis-server "$@" --protected-mode no
+}
 check() { redis-cli ping | grep -E 'PONG|NOAUTH'; }
