@@ -138,6 +138,23 @@ Json maelstrom_json(const MaelstromFigures& f, std::uint64_t ok) {
 
 Json text_or_null(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
+void add_requests_json(const Result& r, Json& json) {
+  for (const RouteTally& t : r.requests) {
+    json["requests"].push_back({{"service", t.service},
+                                {"protocol", t.protocol},
+                                {"route", t.route},
+                                {"count", t.count},
+                                {"served", t.served},
+                                {"statuses", t.statuses},
+                                {"p50_s", seconds(Time{} + t.p50)},
+                                {"p99_s", seconds(Time{} + t.p99)}});
+  }
+  for (const UndecodedTraffic& u : r.undecoded) {
+    json["undecoded"].push_back(
+        {{"service", u.service}, {"port", u.port}, {"reason", u.reason}, {"bytes", u.bytes}});
+  }
+}
+
 Json servers_json(const std::vector<ServerStatus>& servers, const NodeNames& name) {
   const auto time = [](std::optional<Time> t) { return t ? Json(seconds(*t)) : Json(nullptr); };
   Json list = Json::array();
@@ -209,6 +226,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
   for (const auto& [metric, value] : r.metrics) json["metrics"][metric] = value;
   if (!r.services.empty()) json["services"] = services_json(r.services);
   if (!r.servers.empty()) json["servers"] = servers_json(r.servers, name);
+  add_requests_json(r, json);
   if (run.scenario().protocol->gaps != nullptr) json["gaps"] = gap_list_json(r.gaps);
   if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;

@@ -17,6 +17,7 @@
 #include "sim/metrics/stable_latency.h"
 #include "sim/protocol/server_status.h"
 #include "sim/run/curve.h"
+#include "sim/run/route_tally.h"
 #include "sim/workload/service_meter.h"
 #include "sim/world/world.h"
 
@@ -102,6 +103,8 @@ struct Result {
   std::vector<external::Gap> gaps;    // Sorted. Only real programs have any.
   /// The assertions that some run of a sweep must satisfy, and whether this one did.
   std::vector<std::pair<std::string, bool>> goals;
+  std::vector<RouteTally> requests;  // Of real servers, by service and route.
+  std::vector<UndecodedTraffic> undecoded;
 };
 
 class Run;

@@ -91,6 +91,10 @@ class Runtime {
   virtual void add_checks(const Run&, const std::vector<Operation>&,
                           std::vector<CheckOutcome>&) const {}
   virtual void add_results(const Run&, Result&) const {}
+  /// Returns the requests of a route, for an `slo`.
+  virtual std::vector<Operation> requests_of(const Run&, std::string_view /*route*/) const {
+    return {};
+  }
   /// What some run of a sweep must show, and whether this one has.
   virtual std::vector<verdict::DeclaredDuty> duties(const Run&, bool /*is_swarm*/) const {
     return {};

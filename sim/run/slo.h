@@ -18,6 +18,7 @@ struct Objective {
 
   Metric metric = Metric::kSuccessRate;
   std::int64_t target = 0;
+  std::string route = {};  // If it is set, the requests of this route replace the operations.
 
   /// Returns its key under `slo:`.
   std::string_view name() const;

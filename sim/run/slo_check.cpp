@@ -10,6 +10,7 @@
 #include "sim/run/figures.h"
 #include "sim/run/impact.h"
 #include "sim/run/measured.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
 
@@ -73,7 +74,10 @@ std::vector<MeasuredObjective> measure_slo(const Run& run) {
   if (run.scenario().slo.empty()) return measured;
   const std::vector<Operation> operations = measured_operations(run);
   for (const Objective& objective : run.scenario().slo) {
-    measured.push_back(measure_objective(run, operations, objective));
+    const std::vector<Operation> requests =
+        detail::runtime_of(run.scenario()).requests_of(run, objective.route);
+    measured.push_back(
+        measure_objective(run, objective.route.empty() ? operations : requests, objective));
   }
   return measured;
 }

@@ -11,6 +11,7 @@
 #include "sim/servers/checks/lost_history.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/phases.h"
+#include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/keys/application_rules.h"
@@ -102,15 +103,20 @@ class ServerRuntime final : public ProgramRuntime {
                   std::vector<CheckOutcome>& outcomes) const override {
     add_own_test_outcomes(run, outcomes);
     add_server_outcomes(run, operations, outcomes);
+    add_request_outcome(run, outcomes);
     doubt_lost_history(run, operations, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {
     result.servers = server_statuses(run);
     result.goals = goals_of(run);
+    add_request_tallies(run, result);
     const std::optional<Time> at = server_journal(run.world()).available_at;
     if (!run.scenario().application || !at || *at < clients_start(run.scenario()) + 100_ms) return;
     result.notes.push_back(fmt::format(
         "faults waited until {} for the services to start; raise `with.warmup`", to_text(*at)));
+  }
+  std::vector<Operation> requests_of(const Run& run, std::string_view route) const override {
+    return requests_as_operations(run, route);
   }
   std::vector<verdict::DeclaredDuty> duties(const Run& run, bool is_swarm) const override {
     return declared_duties(run, is_swarm);

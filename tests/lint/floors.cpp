@@ -127,7 +127,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"boost/",
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
         "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",
-        "sim/base/identity.h", "sim/explore/exhaust/model.h"}},
+        "sim/base/identity.h", "sim/explore/exhaust/model.h", "sim/servers/traffic/http.cpp"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
       {"zlib.h", {"sim/host/input/"}},
       {"sys/prctl.h", {"sim/external/"}},

@@ -176,7 +176,8 @@ if sys.argv[1] == "check":
     assert db.execute("PRAGMA integrity_check").fetchall() == [("ok",)]
     assert db.execute("SELECT count(*) FROM t").fetchone()[0] > len(sys.stdin.readlines())
 else:
-    db.executescript(f"PRAGMA journal_mode={sys.argv[1]}; PRAGMA synchronous={sys.argv[2]}; CREATE TABLE IF NOT EXISTS t (v)")
+    db.executescript(f"PRAGMA journal_mode={sys.argv[1]}; PRAGMA synchronous={sys.argv[2]}")
+    db.execute("CREATE TABLE IF NOT EXISTS t (v)")
     db.execute("INSERT INTO t VALUES (randomblob(3000))")
     print("committed")
 )py");

@@ -13,6 +13,7 @@ struct SloKeys {
   std::optional<Probability> success_rate;
   std::optional<std::uint64_t> throughput_millihertz;
   std::optional<Duration> p50, p99, outage, recovery;
+  std::string route;
 };
 
 template <class F>
@@ -28,6 +29,9 @@ void fields(F& f, SloKeys& keys) {
     DurationForm{1_ns});
   f("recovery", keys.recovery,
     "longest time from the start of a fault until throughput returns to 90%", DurationForm{1_ns});
+  f("route", keys.route,
+    "for real servers: measure the requests of this route, such as `POST /orders`, instead of "
+    "the operations");
 }
 
 constexpr MapForm<SloKeys> kSloKeys = {"a map such as { success_rate: 99%, p99: 300ms }"};
@@ -48,6 +52,9 @@ void SloForm::read(const Cursor& at, std::vector<Objective>& out) const {
   if (keys.p99) out.push_back({Metric::kP99, keys.p99->count()});
   if (keys.outage) out.push_back({Metric::kOutage, keys.outage->count()});
   if (keys.recovery) out.push_back({Metric::kRecovery, keys.recovery->count()});
+  for (Objective& objective : out) objective.route = keys.route;
+  if (!keys.route.empty() && keys.recovery)
+    at.nearest("recovery").key_error("cannot be combined with `route`");
 }
 
 Shape SloForm::shape() const { return kSloKeys.shape(); }

@@ -7,6 +7,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures.h"
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/request_results.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/commands.h"
 
@@ -70,6 +71,7 @@ DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
   const TestRecord tests = server_journal(run.world()).tests;
   DeclaredDuties duties = application.actions;
   duties.insert(duties.end(), application.upgrades.begin(), application.upgrades.end());
+  std::ranges::copy(request_duties(run), std::back_inserter(duties));
   if (is_swarm) add_undrawn_actions(scenario, tests, duties);
   // With `survives`, the scenario has said which losses excuse its services.
   if (std::ranges::any_of(application.services, &verdict::Service::has_health_check) &&

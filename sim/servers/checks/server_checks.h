@@ -52,11 +52,16 @@ inline constexpr ServerCheck kActionsCheck = {
     "unknown. If only a swarm ran that action, its other faults may be the reason, and the check "
     "is "
     "not evaluated."};
+inline constexpr ServerCheck kRequestsCheck = {
+    "requests",
+    "With test commands, each HTTP route that is answered gets a status below 500 at least once, "
+    "and some request "
+    "a status below 400. Each fault on a request meets one. Otherwise the verdict is unknown."};
 }  // namespace detail
 inline constexpr ServerCheck kServerChecks[] = {
-    kNoCrashCheck,         kRunningCheck,         kServingCheck,          kDurabilityCheck,
-    kContainmentCheck,     detail::kHealthyCheck, detail::kCommandsCheck, detail::kAssertionsCheck,
-    detail::kActionsCheck, detail::kUpgradesCheck};
+    kNoCrashCheck,         kRunningCheck,          kServingCheck,          kDurabilityCheck,
+    kContainmentCheck,     detail::kHealthyCheck,  detail::kCommandsCheck, detail::kAssertionsCheck,
+    detail::kActionsCheck, detail::kUpgradesCheck, detail::kRequestsCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

@@ -6,6 +6,7 @@
 namespace seedbed::detail {
 
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile;
+extern const FaultInfo kLoseRequest, kFailRequest, kLoseReply, kDelayReply;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -14,9 +15,13 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kStall,
                                                      &kRunAction,
                                                      &kCorruptFile,
-                                                     &kTruncateFile};
+                                                     &kTruncateFile,
+                                                     &kLoseRequest,
+                                                     &kFailRequest,
+                                                     &kLoseReply,
+                                                     &kDelayReply};
 
-/// Where the last three keep the name of the action, or the pattern of the file.
+/// Where faults keep the name of an action, the pattern of a file, or the route of a request.
 inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
 
 }  // namespace seedbed::detail

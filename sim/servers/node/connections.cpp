@@ -52,6 +52,16 @@ void Connections::drop(const std::vector<NodeId>& peers, std::uint64_t fault) {
   }
 }
 
+void Connections::silence(std::uint64_t connection, std::uint64_t fault) {
+  if (const auto known = connections_.find(connection); known != connections_.end())
+    known->second.silenced_by = fault;
+}
+
+std::optional<ip::Segment> Connections::reset(std::uint64_t connection) {
+  const auto known = connections_.extract(connection);
+  return known ? std::optional(known.mapped().reset) : std::nullopt;
+}
+
 void Connections::end_drop(std::uint64_t fault) {
   for (auto& [number, connection] : connections_) {
     if (connection.silenced_by == fault) connection.silenced_by.reset();

@@ -25,6 +25,10 @@ class Connections {
   /// The connections with these peers discard their segments until `end_drop`, and then reset.
   void drop(const std::vector<NodeId>& peers, std::uint64_t fault);
   void end_drop(std::uint64_t fault);
+  /// One connection discards its segments until `end_drop`, and then goes on.
+  void silence(std::uint64_t connection, std::uint64_t fault);
+  /// Forgets one connection, and returns the reset that ends it on this node.
+  std::optional<ip::Segment> reset(std::uint64_t connection);
 
  private:
   struct Connection {

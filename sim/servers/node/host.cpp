@@ -85,6 +85,7 @@ void Host::send_traffic(Context& ctx) {
     if (segment != nullptr && !peer && segment->kind == ip::Segment::Kind::kOpen) {
       action = kRespondWithReset;
     }
+    if (segment != nullptr && peer && !lets_pass(ctx, *segment, *peer, true)) continue;
     if (action == kForward) {
       std::visit([&](auto& content) { ctx.send_unsynced(*peer, std::move(content)); }, packet);
     } else if (action == kRespondWithReset) {
@@ -100,7 +101,7 @@ void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
   if (action == kRespondWithReset) {
     ctx.send_unsynced(*peer, ip::response_to(segment, ip::Segment::Kind::kReset));
   }
-  if (action != kForward) return;
+  if (action != kForward || (peer && !lets_pass(ctx, segment, *peer, false))) return;
   if (peer && peer->node.value > cluster_.servers && !segment.bytes.empty())
     on_request(ctx, segment);
   ProgramNode(ctx)->deliver(segment);

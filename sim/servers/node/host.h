@@ -25,6 +25,7 @@ class Host : public programs::Host, public detail::Supervisor {
   void on(Context& ctx, const detail::ResetConnections& m);
   void on(Context&, const detail::DropConnections& m) { connections_.drop(m.peers, m.fault); }
   void on(Context&, const detail::EndOfDrop& m) { connections_.end_drop(m.fault); }
+  void on(Context&, const programs::Reached&) {}
 
   bool is_connected_to(NodeId peer) const override { return connections_.has(peer); }
 
@@ -69,6 +70,8 @@ class Host : public programs::Host, public detail::Supervisor {
   bool has_exited(Context& ctx) const override;
   void process_input(Context& ctx);
   void send_traffic(Context& ctx) override;
+  /// Passes a segment to the decoders, and returns whether it goes on. See requests.cpp.
+  bool lets_pass(Context& ctx, const ip::Segment& segment, Address peer, bool is_outgoing);
   void on_sdk_output(Context& ctx, std::string_view bytes) override;
   void record(Context& ctx, const SdkSetupComplete&) const;
   static void record(Context& ctx, const SdkStopFaults& request);
@@ -85,6 +88,6 @@ class Host : public programs::Host, public detail::Supervisor {
 template <class Derived, class... More>
 using HostProcess = Process<Derived, ip::Segment, ip::Datagram, programs::Wake, WallClockJumped,
                             ProgramSynced, SyncFailed, programs::Said, detail::ResetConnections,
-                            detail::DropConnections, detail::EndOfDrop, More...>;
+                            detail::DropConnections, detail::EndOfDrop, programs::Reached, More...>;
 
 }  // namespace seedbed::servers

@@ -36,9 +36,8 @@ struct GracePeriodEnded {};
 class Server final
     : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
-                         detail::LateEndOfWarmup, detail::CheckHealthAgain, programs::Reached,
-                         detail::StallThread, detail::EndOfStall, detail::RunAction,
-                         detail::DamageFile>,
+                         detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
+                         detail::EndOfStall, detail::RunAction, detail::DamageFile>,
       public Host,
       public ObservedProgram {
  public:
@@ -58,7 +57,6 @@ class Server final
   void on(Context& ctx, const detail::Upgrade& m);
   void on(Context& ctx, const detail::LateEndOfWarmup&);
   void on(Context& ctx, const detail::CheckHealthAgain&);
-  void on(Context&, const programs::Reached&) {}
   void on(Context& ctx, const detail::StallThread&);
   void on(Context& ctx, const detail::EndOfStall&);
   void on(Context& ctx, const detail::RunAction& m);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "sim/protocol/observations.h"
 #include "sim/servers/faults/supervisor.h"
 #include "sim/servers/node/test_record.h"
+#include "sim/servers/traffic/traffic.h"
 #include "sim/world/context.h"
 
 namespace seedbed {
@@ -111,6 +113,14 @@ struct ServerJournal {
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.
 
+  /// Copies of a journal share it until one of them changes it.
+  std::shared_ptr<traffic::Traffic> shared_traffic = std::make_shared<traffic::Traffic>();
+
+  traffic::Traffic& own_traffic() {
+    if (shared_traffic.use_count() > 1)
+      shared_traffic = std::make_shared<traffic::Traffic>(*shared_traffic);
+    return *shared_traffic;
+  }
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }
 };

@@ -16,6 +16,7 @@ struct Experiment {
   enum class Lane : std::uint8_t {
     kFirstUse,   // It must be the first episode of its run.
     kBasic,      // Every system should survive these.
+    kRequest,    // The faults on single requests, which need no restart.
     kOutage,     // The other faults that need no trigger.
     kPoint,      // The most promising faults at points,
     kSidePoint,  // and the rest.

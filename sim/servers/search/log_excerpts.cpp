@@ -61,10 +61,11 @@ std::uint64_t LogRecorder::event_at(Time at) const {
 
 std::string LogRecorder::point_at(NodeId node, Time at) const {
   auto point = std::ranges::upper_bound(points_, at, {}, &Line::at);
+  std::string first;  // A later one of the same instant may be an effect of the fault.
   while (point != points_.begin() && at - (--point)->at < 1_us) {
-    if (point->node == node) return point->text;
+    if (point->node == node) first = point->text;
   }
-  return "";
+  return first;
 }
 
 std::vector<std::size_t> LogRecorder::mentions(std::string_view word, Time since,

@@ -1,6 +1,7 @@
 // The experiments at the points of the pilot run.
 #include "sim/servers/search/experiment_table.h"
 #include "sim/servers/spec/application.h"
+#include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::detail {
 
@@ -19,7 +20,9 @@ class PointRows {
         last_(last) {}
 
   void add() {
-    if (service_ != nullptr && service_->is_from_catalogue) {
+    if (is("request ")) {
+      if (is_application(t_.scenario) && point_.context != Context::kRecovery) add_request_faults();
+    } else if (service_ != nullptr && service_->is_from_catalogue) {
       // A client that loses the reply to its commit is part of the application.
       if (is("sync ") && point_.context == Context::kLoad) add_reset(Lane::kSidePoint);
       if (is("reply ") && point_.context == Context::kLoad) add_reset(Lane::kPoint);
@@ -42,6 +45,9 @@ class PointRows {
   using Lane = Experiment::Lane;
   using Step = Experiment::Step;
   using Table = ExperimentTable;
+
+  static constexpr std::string_view kReads[] = {"GET",  "HEAD", "SELECT", "BEGIN",
+                                                "SHOW", "PING", "INFO"};
 
   bool is(std::string_view kind) const { return point_.name.starts_with(kind); }
 
@@ -79,6 +85,29 @@ class PointRows {
             t_.failover * 3);
     if (service_ == nullptr || service_->count == 1 || point_.context != Context::kLoad) return;
     add_row(Lane::kLong, "long pause", {{"pause", "pause: it, for: 12s..16s"}}, 14_s);
+  }
+
+  /// The point is named "request ROUTE to SERVICE", and its node is the caller.
+  void add_request_faults() {
+    const std::size_t from = point_.name.find(' ') + 1, to = point_.name.rfind(" to ");
+    const std::string route = point_.name.substr(from, to - from),
+                      callee = point_.name.substr(to + 4);
+    const auto add_fault = [&](Lane lane, std::string_view fault, Duration length = {}) {
+      const std::string lasts = length > Duration{} ? fmt::format(", by: {0}ms, for: {0}ms",
+                                                                  length.count() / (1_ms).count())
+                                                    : "";
+      add_row(lane, std::string(fault),
+              {{fault, fmt::format("{}: '{}', on: {}{}", fault, route, callee, lasts)}}, length);
+    };
+    // It hardly matters whether a read has taken effect.
+    const bool may_change = std::ranges::none_of(
+        kReads, [&](std::string_view read) { return traffic::matches_route(read, route); });
+    add_fault(may_change ? Lane::kRequest : Lane::kSidePoint, "lose_reply");
+    if (!may_change || point_.node.value > t_.scenario.nodes) return;
+    add_fault(Lane::kSidePoint, "lose_request");
+    add_fault(route.find(" /") != route.npos ? Lane::kRequest : Lane::kSidePoint, "fail_request");
+    add_fault(Lane::kSidePoint, "delay_reply", t_.pilot.timeout + 1_s);
+    add_kill(Lane::kPoint, "terminate");
   }
 
   void add_kill(Lane lane, std::string_view fault) {

@@ -12,7 +12,10 @@
 #include "sim/programs/program_node.h"
 #include "sim/run/figures.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/node/server_journal.h"
+#include "sim/servers/search/identifier_story.h"
 #include "sim/servers/search/log_excerpts.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
@@ -41,19 +44,24 @@ std::string loss_text(const external::CrashLoss& loss) {
 
 class ServerTeller {
  public:
-  ServerTeller(const Run& run, const LogRecorder& logs, const Violation& violation)
+  ServerTeller(const Run& run, const LogRecorder& logs, const Violation& violation,
+               const traffic::Traffic& traffic, const Mentions& mentions)
       : run_(run),
+        traffic_(traffic),
+        mentions_(mentions),
         logs_(logs),
         violation_(violation),
         history_(run.world().history().operations()) {}
 
-  Why tell(const std::vector<std::size_t>& faults, bool are_needed) && {
+  Why tell(const std::vector<std::size_t>& faults, const std::vector<std::size_t>& needed) && {
     constexpr std::size_t kMostOperations = 5;
     const std::vector<std::uint64_t>& ids = violation_.subjects.operations;
     for (std::size_t i = 0; i < std::min(ids.size(), kMostOperations); ++i) {
       if (ids[i] < history_.size()) add_operation(history_[ids[i]]);
     }
-    for (const std::size_t fault : faults) add_fault(run_.chaos().records()[fault], are_needed);
+    add_requests(faults);
+    for (const std::size_t fault : faults)
+      add_fault(run_.chaos().records()[fault], std::ranges::count(needed, fault) > 0);
     for (NodeId n{1}; n.value <= run_.world().nodes(); ++n.value) {
       const bool is_named = std::ranges::count(violation_.nodes, n) > 0;
       if (is_named && ids.empty()) add_last_words(n, violation_.at, 3);
@@ -110,6 +118,26 @@ class ServerTeller {
     add_excerpts(logs_.mentions(element, op.invoked_at, 6), kOfMention);
   }
 
+  /// These are the requests that have the identifier, and those that the faults have struck.
+  void add_requests(const std::vector<std::size_t>& faults) {
+    if (!mentions_.identifier.empty())
+      found_.summary.push_back("The story follows " + mentions_.identifier + ".");
+    for (const std::size_t line : mentions_.lines) add_excerpts({line}, kOfMention);
+    for (const traffic::Exchange& exchange : traffic_.exchanges()) {
+      const bool is_struck = exchange.fault && std::ranges::count(faults, *exchange.fault) > 0;
+      if (!is_struck && std::ranges::count(mentions_.exchanges, &exchange) == 0) continue;
+      StoryLine& line = add(exchange.sent_at, exchange.caller, "calls " + name(exchange.callee),
+                            is_struck ? kOfFault : kOfMention + 5);
+      line.content = request_gist(exchange, mentions_.identifier);
+      if (exchange.received_at) line.content += " -> " + exchange.status;
+      else
+        line.notes.push_back(exchange.answered_at
+                                 ? fmt::format("{} answers {}, but the reply is lost",
+                                               name(exchange.callee), exchange.status)
+                                 : "there is no reply");
+    }
+  }
+
   void add_fault(const FaultRecord& fault, bool is_needed) {
     std::string what(fault.name);
     for (const NodeId n : fault.on) what += fault.on.size() > 1 ? " " + name(n) : "";
@@ -119,7 +147,8 @@ class ServerTeller {
     if (is_needed) line.reason = StoryLine::Reason::kNeeded;
     for (const NodeId n : fault.on) {
       const std::string point = logs_.point_at(n, fault.at);
-      if (!point.empty()) line.notes.push_back(fmt::format("{} is about to {}", name(n), point));
+      if (!point.empty() && !point.starts_with("request "))
+        line.notes.push_back(fmt::format("{} is about to {}", name(n), point));
       add_losses(n, fault.at, line.notes);
     }
     for (const Operation& op : history_) {
@@ -195,6 +224,8 @@ class ServerTeller {
   }
 
   const Run& run_;
+  const traffic::Traffic& traffic_;
+  const Mentions& mentions_;
   const LogRecorder& logs_;
   const Violation& violation_;
   std::vector<Operation> history_;
@@ -212,13 +243,38 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
   run.observers().add(logs);
   run.to_end();
   run.observe(nullptr);
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  const Mentions mentions =
+      violation.subjects.operations.empty() || runs_commands(scenario->workload)
+          ? follow_identifier(violation.message, *traffic, logs, {run.world().servers()})
+          : Mentions{};
+  std::map<const FaultRecord*, Time> strikes;
+  for (const traffic::Exchange& exchange : traffic->exchanges()) {
+    if (exchange.fault) strikes[&run.chaos().records().at(*exchange.fault)] = exchange.sent_at;
+  }
+  // The faults that have met the identifier matter more than the last ones.
+  const auto is_beside = [&](const FaultRecord& fault) {
+    Time from = fault.at, until = fault.until.value_or(fault.at);
+    if (const auto struck = strikes.find(&fault); struck != strikes.end())
+      from = until = struck->second;
+    return !fault.on.empty() && from <= mentions.last + 1_s && until >= mentions.first;
+  };
+  const bool follows = std::ranges::any_of(run.chaos().records(), is_beside);
   std::vector<std::size_t> last;
   for (std::size_t i = 0; i < run.chaos().records().size(); ++i) {
     const FaultRecord& fault = run.chaos().records()[i];
-    if (!fault.on.empty() && fault.at <= violation.at) last.push_back(i);
+    if (follows ? is_beside(fault) && last.size() < kLastFaults
+                : !fault.on.empty() && fault.at <= violation.at)
+      last.push_back(i);
     if (last.size() > kLastFaults) last.erase(last.begin());
   }
-  return ServerTeller(run, logs, violation).tell(needed.value_or(last), needed.has_value());
+  // The needed faults suffice for the same failure, but possibly with another identifier.
+  const std::vector<std::size_t> known = needed.value_or(std::vector<std::size_t>());
+  const bool has_cause = std::ranges::any_of(
+      known, [&](std::size_t i) { return is_beside(run.chaos().records()[i]); });
+  if (needed && (!follows || has_cause || known.empty())) last.clear();
+  last.insert(last.end(), known.begin(), known.end());
+  return ServerTeller(run, logs, violation, *traffic, mentions).tell(last, known);
 }
 
 }  // namespace seedbed::detail

@@ -60,8 +60,9 @@ class Dealer {
   /// A run has about as many episodes as fit into the window, because each boot has its cost.
   Ring deal(Duration window) {
     constexpr std::int64_t kFewest = 6, kMost = 30;
-    constexpr Lane kShares[] = {Lane::kBasic, Lane::kPoint,     Lane::kOutage, Lane::kPoint,
-                                Lane::kBasic, Lane::kSidePoint, Lane::kPoint,  Lane::kPoint};
+    constexpr Lane kShares[] = {Lane::kBasic, Lane::kPoint,   Lane::kRequest, Lane::kOutage,
+                                Lane::kPoint, Lane::kRequest, Lane::kBasic,   Lane::kSidePoint,
+                                Lane::kPoint, Lane::kRequest, Lane::kPoint};
     const std::int64_t count = std::clamp(window.count() / usual_length().count(), kFewest, kMost);
     std::vector<Lane> lanes;
     for (std::size_t i = 0; std::ssize(lanes) < count && i < kMost * std::size(kShares); ++i) {

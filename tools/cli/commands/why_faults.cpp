@@ -49,7 +49,7 @@ std::string conclusion_of(const NeededFaults& found, std::size_t faults) {
                          ? "! these faults suffice; with more --runs, fewer of them may\n"
                          : "! without this fault, the violation does not occur with this seed\n";
   if (found.needed.size() == faults) return text;
-  return text + fmt::format("  {} of the run's {} faults can be omitted, and are not shown\n",
+  return text + fmt::format("  {} of the run's {} faults can be omitted\n",
                             faults - found.needed.size(), faults);
 }
 

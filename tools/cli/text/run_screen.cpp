@@ -12,6 +12,7 @@
 #include "sim/workload/workload.h"
 #include "tools/cli/text/impact_text.h"
 #include "tools/cli/text/layout.h"
+#include "tools/cli/text/request_text.h"
 #include "tools/cli/text/run_text.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/timeline.h"
@@ -51,6 +52,7 @@ void lay_out_figures(const Run& run, const Result& r, Layout& layout) {
     layout.add(set_apart(server_table(run.world(), r.servers)), Priority::kHigh);
   }
   if (run.scenario().workload) layout.add(fmt::format("  operations  {}\n", operations_text(r)));
+  if (!r.requests.empty() && !fails) layout.add(requests_line(r), Priority::kMedium);
   const metrics::WriteCounts writes = audit_writes(run);
   const bool is_damaged = writes.lost > 0 || writes.duplicated > 0;
   if (is_damaged || !fails) {

@@ -10,6 +10,7 @@
 #include "sim/report/gap_report.h"
 #include "sim/run/write_audit.h"
 #include "tools/cli/text/impact_text.h"
+#include "tools/cli/text/request_text.h"
 #include "tools/cli/text/table.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
@@ -209,6 +210,7 @@ std::string render(const Run& run, const Result& result, const RunCosts& costs) 
   text += impact_tables(run, impact);
   if (!result.services.empty()) text += '\n' + service_table(result.services);
   if (!result.servers.empty()) text += '\n' + server_table(run.world(), result.servers);
+  text += request_table(result);
   text += '\n' + figures(run, result, impact, costs) + note_lines(result);
   return text + '\n' + render_summary(run, result) + '\n';
 }

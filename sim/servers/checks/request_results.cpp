@@ -1,0 +1,155 @@
+#include "sim/servers/checks/request_results.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "sim/metrics/percentile.h"
+#include "sim/run/figures.h"
+#include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/server_checks.h"
+#include "sim/servers/node/server_journal.h"
+#include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+std::string service_at(const Run& run, NodeId node) {
+  const auto& application = run.scenario().application;
+  const ServiceSpec* const service =
+      application && node.value <= run.world().servers() ? application->of(node) : nullptr;
+  return service != nullptr ? service->name : run.world().names()(node);
+}
+
+std::vector<RouteTally> route_tallies(const Run& run) {
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  std::vector<std::string> services;
+  for (NodeId n{1}; n.value <= run.world().nodes(); ++n.value)
+    services.push_back(service_at(run, n));
+  std::map<std::tuple<std::string_view, std::string_view, std::string_view>,
+           std::pair<RouteTally, std::vector<std::int64_t>>>
+      routes;
+  for (const traffic::Exchange& exchange : traffic->exchanges()) {
+    auto& [tally, latencies] =
+        routes[{services.at(exchange.callee.value - 1), exchange.protocol, exchange.route}];
+    ++tally.count;
+    ++tally.statuses[exchange.received_at ? exchange.status : "no reply"];
+    if (exchange.is_served())
+      latencies.push_back((*exchange.received_at - exchange.sent_at).count());
+  }
+  std::vector<RouteTally> tallies;
+  for (auto& [key, found] : routes) {
+    auto& [tally, latencies] = found;
+    std::tie(tally.service, tally.protocol, tally.route) = key;
+    tally.served = latencies.size();
+    if (!latencies.empty()) {
+      tally.p50 = Duration(metrics::percentile(latencies, metrics::permille(500)));
+      tally.p99 = Duration(metrics::percentile(latencies, metrics::permille(990)));
+    }
+    tallies.push_back(std::move(tally));
+  }
+  return tallies;
+}
+
+std::string statuses_text(const RouteTally& tally) {
+  std::vector<std::string> parts;
+  for (const auto& [status, count] : tally.statuses)
+    parts.push_back(fmt::format("{} with {}", count, status));
+  return fmt::format("no {} to {} succeeded ({})", tally.route, tally.service,
+                     fmt::join(parts, ", "));
+}
+
+/// `progress: off` lifts this duty too.
+bool must_reach_a_service(const Run& run) {
+  return runs_commands(run.scenario().workload) &&
+         ApplicationCase(run).evidence().application.commands.must_reach_a_service;
+}
+
+bool is_http(const RouteTally& tally) { return tally.protocol == traffic::HttpDecoder::kName; }
+
+bool has_http_success(const RouteTally& tally) {
+  return is_http(tally) && tally.statuses.begin()->first < "400";
+}
+
+}  // namespace
+
+void add_request_tallies(const Run& run, Result& result) {
+  result.requests = route_tallies(run);
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  std::map<std::tuple<std::string, std::uint16_t, std::string>, std::uint64_t> undecoded;
+  for (const auto& [key, bytes] : traffic->undecoded)
+    undecoded[{service_at(run, std::get<0>(key)), std::get<1>(key),
+               std::string(std::get<2>(key))}] += bytes;
+  for (const auto& [key, bytes] : undecoded)
+    result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
+  // A test may ask for what must be refused, so this is no duty.
+  const auto is_refused = [](const RouteTally& tally) {
+    return is_http(tally) && tally.served > 0 && !has_http_success(tally);
+  };
+  const auto refused = std::ranges::find_if(result.requests, is_refused);
+  if (refused != result.requests.end() && runs_commands(run.scenario().workload))
+    result.notes.push_back(statuses_text(*refused));
+}
+
+std::vector<Operation> requests_as_operations(const Run& run, std::string_view route) {
+  std::vector<Operation> operations;
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  for (const traffic::Exchange& exchange : traffic->exchanges()) {
+    if (route.empty() || exchange.sent_at < clients_start(run.scenario()) ||
+        exchange.sent_at >= Time{} + run.scenario().duration ||
+        !traffic::matches_route(route, exchange.route))
+      continue;
+    Operation& operation = operations.emplace_back();
+    operation.id = operations.size() - 1, operation.client = exchange.caller;
+    operation.invoked_at = exchange.sent_at;
+    operation.returned_at = exchange.received_at.value_or(Time::never());
+    operation.completion = exchange.is_served() ? Completion::kOk : Completion::kInfo;
+  }
+  return operations;
+}
+
+std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
+  std::map<std::string, std::string> duties;
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  for (const traffic::RequestFault& fault : traffic->faults) {
+    const FaultRecord& record = run.chaos().records().at(fault.record);
+    if (record.entry >= run.scenario().chaos.size()) continue;
+    const ChaosEntry& entry = run.scenario().chaos[record.entry];
+    if (entry.is_generated || entry.id.starts_with("swarm-")) continue;
+    const auto duty =
+        duties.try_emplace(fmt::format("applied {} to {}", record.name, fault.pattern),
+                           fmt::format("{} met no request `{}`; --verbose lists the routes",
+                                       record.name, fault.pattern));
+    if (fault.has_struck) duty.first->second.clear();
+  }
+  const std::vector<RouteTally> tallies =
+      must_reach_a_service(run) ? route_tallies(run) : std::vector<RouteTally>();
+  const bool has_success = std::ranges::any_of(tallies, has_http_success);
+  for (const RouteTally& tally : tallies) {
+    // A route without any reply may be a long poll.
+    if (!is_http(tally) || tally.statuses.begin()->first == "no reply") continue;
+    duties[fmt::format("served {} to {}", tally.route, tally.service)] =
+        tally.served > 0 && has_success ? "" : statuses_text(tally);
+  }
+  std::vector<verdict::DeclaredDuty> all;
+  all.reserve(duties.size());
+  for (const auto& [what, why_unmet] : duties)
+    all.push_back({what, why_unmet, std::string(kRequestsCheck.name)});
+  return all;
+}
+
+void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  if (run.stopped_early()) return;
+  for (const verdict::DeclaredDuty& duty : request_duties(run)) {
+    if (duty.why_unmet.empty()) continue;
+    outcomes.emplace_back(CheckResult{duty.check, "run", Verdict::kUnknown, duty.why_unmet, {}});
+    return;
+  }
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,22 @@
+// What the decoded requests contribute to a result.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+#include "sim/verdict/application.h"
+
+namespace seedbed::detail {
+
+void add_request_tallies(const Run& run, Result& result);
+/// Returns the requests of a route from the start of the clients on, as operations.
+std::vector<Operation> requests_as_operations(const Run& run, std::string_view route);
+
+/// Each HTTP route of an application must succeed once, and each fault must meet its request.
+std::vector<verdict::DeclaredDuty> request_duties(const Run& run);
+/// Adds the check `requests` if one of these duties is unmet.
+void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes);
+
+}  // namespace seedbed::detail

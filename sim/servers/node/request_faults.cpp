@@ -1,0 +1,101 @@
+// Faults that strike one request. They only arm a rule in the journal, which requests.cpp carries
+// out.
+#include <algorithm>
+
+#include "sim/chaos/selector.h"
+#include "sim/servers/faults/server_faults.h"
+#include "sim/servers/faults/supervisor.h"
+#include "sim/servers/node/server_journal.h"
+#include "sim/world/world.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+using traffic::RequestFault;
+
+constexpr std::string_view kRoute = "route of the request, such as `POST /charges` or `COMMIT`";
+constexpr FaultField kCallees = {"on", &Fault::who, false,
+                                 "servers that receive it (default: all)"};
+constexpr FaultField kLoseRequestFields[] = {{"lose_request", kSubjectOfFault, true, kRoute},
+                                             kCallees};
+constexpr FaultField kFailRequestFields[] = {{"fail_request", kSubjectOfFault, true, kRoute},
+                                             kCallees};
+constexpr FaultField kLoseReplyFields[] = {{"lose_reply", kSubjectOfFault, true, kRoute}, kCallees};
+constexpr FaultField kDelayReplyFields[] = {
+    {"delay_reply", kSubjectOfFault, true, kRoute},
+    kCallees,
+    {"by", &Fault::by, true, "time for which the reply is held"},
+    {"for", &Fault::lasts, false,
+     "time after which no reply is held any more (default: until `duration` ends)"}};
+
+template <RequestFault::Kind kKind>
+void arm(World& world, Firing& firing) {
+  firing.record.on = resolve(firing.fault.who, world, firing.rng);
+  firing.record.detail = firing.fault.*kSubjectOfFault;
+  const Duration delay = kKind == RequestFault::Kind::kDelayReply
+                             ? pick(firing.rng.next(), firing.fault.by)
+                             : Duration{};
+  firing.exact.by = {delay, delay};
+  world.history().shared<ServerJournal>().own_traffic().faults.push_back(
+      {kKind, firing.record.detail, firing.record.on, firing.under_way.record, delay});
+}
+
+void end_delay_of_reply(World& world, const UnderWay& under_way) {
+  auto& faults = world.history().shared<ServerJournal>().own_traffic().faults;
+  const auto fault = std::ranges::find(faults, under_way.record, &RequestFault::record);
+  if (fault == faults.end()) return;
+  fault->is_armed = false;
+  for (const NodeId n : std::vector(fault->callees)) {
+    if (n.value <= world.servers() && world.is_up(n))
+      world.inject(n, ServiceId{}, EndOfDrop{under_way.record});
+  }
+}
+
+constexpr std::string_view kFilibuster = "Filibuster; Toxiproxy";
+
+}  // namespace
+
+constinit const FaultInfo kLoseRequest = {
+    .name = "lose_request",
+    .about =
+        "The next HTTP, PostgreSQL or Redis request of a route does not reach its server, and its "
+        "connection is reset.",
+    .source = kFilibuster,
+    .fields = kLoseRequestFields,
+    .begin = arm<RequestFault::Kind::kLoseRequest>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kFailRequest = {
+    .name = "fail_request",
+    .about =
+        "The next request of a route does not reach its server. The caller gets the status 503, "
+        "PostgreSQL's error 57P01 or an error of Redis, and the connection closes.",
+    .source = kFilibuster,
+    .fields = kFailRequestFields,
+    .begin = arm<RequestFault::Kind::kFailRequest>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kLoseReply = {
+    .name = "lose_reply",
+    .about =
+        "The server carries out the next request of a route, but its reply is lost, and the "
+        "connection is reset.",
+    .source = kFilibuster,
+    .fields = kLoseReplyFields,
+    .begin = arm<RequestFault::Kind::kLoseReply>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kDelayReply = {
+    .name = "delay_reply",
+    .about =
+        "The server carries out the next request of a route, but its connection is then silent for "
+        "a while. Afterwards, TCP sends the reply again.",
+    .source = kFilibuster,
+    .fields = kDelayReplyFields,
+    .begin = arm<RequestFault::Kind::kDelayReply>,
+    .end = end_delay_of_reply,
+    .needs_servers = true,
+};
+
+}  // namespace seedbed::detail

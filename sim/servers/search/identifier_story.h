@@ -1,0 +1,27 @@
+// Follows an identifier from the message of a failure through the requests and the logs.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "sim/servers/search/log_excerpts.h"
+#include "sim/servers/traffic/traffic.h"
+
+namespace seedbed::detail {
+
+struct Mentions {
+  std::string identifier;  // It is empty if the message has none that occurs elsewhere.
+  std::vector<const traffic::Exchange*> exchanges;
+  std::vector<std::size_t> lines;  // Of the logs.
+  Time first = Time::never(), last;
+};
+
+/// An identifier is a word with a digit that only a few different requests and lines contain.
+Mentions follow_identifier(const std::string& message, const traffic::Traffic& traffic,
+                           const LogRecorder& logs, NodeId last_server);
+
+/// Returns the route, and the part of the request around the identifier.
+std::string request_gist(const traffic::Exchange& exchange, const std::string& identifier);
+
+}  // namespace seedbed::detail

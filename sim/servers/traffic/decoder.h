@@ -1,0 +1,126 @@
+// Turns the two byte streams of a connection into requests and responses. Decoders are plain values
+// with bounded memory. They never throw: what they do not understand ends the decoding.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+namespace seedbed::traffic {
+
+/// The bytes that are kept of each request and each response.
+inline constexpr std::size_t kLongestText = 1'024;
+
+/// Responses come in the order of their requests.
+struct Part {
+  enum class Kind : std::uint8_t { kRequest, kResponse, kMoreOfRequest, kMoreOfResponse };
+  Kind kind = Kind::kRequest;
+  std::string name;  // The route, such as "POST /orders/*" or "COMMIT", or the status.
+  std::string text;
+};
+using Parts = std::vector<Part>;
+
+/// One direction of a connection.
+class Stream {
+ public:
+  /// Calls `step` with the unread bytes until it consumes none. It returns how many it has
+  /// consumed, which may include bytes that are yet to come.
+  void read(std::string_view bytes, const auto& step) {
+    const std::size_t skipped = std::min<std::uint64_t>(skip_, bytes.size());
+    skip_ -= skipped;
+    buffer_ += bytes.substr(skipped);
+    std::uint64_t at = 0;
+    for (std::uint64_t used = 1; used != 0 && at < buffer_.size(); at += used)
+      used = step(std::string_view(buffer_).substr(at));
+    if (at > buffer_.size()) skip_ = at - buffer_.size();
+    buffer_.erase(0, at);
+  }
+
+ private:
+  std::string buffer_;
+  std::uint64_t skip_ = 0;
+};
+
+/// In each decoder, `feed` returns false once the rest of the connection cannot be decoded.
+class HttpDecoder {
+ public:
+  static constexpr std::string_view kName = "HTTP";
+  bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+
+ private:
+  enum class Expects : std::uint8_t { kHead, kBody, kChunkSize, kChunk, kTrailer };
+  struct Side {
+    Stream stream;
+    Expects expects = Expects::kHead;
+    std::uint64_t left = 0;  // Of the body or the chunk.
+  };
+  std::uint64_t read_head(Side& side, bool is_request, std::string_view bytes, Parts& parts);
+  std::uint64_t read_body(Side& side, bool is_request, std::string_view bytes, Parts& parts);
+
+  Side client_, server_;
+  std::deque<std::string> methods_;  // Of the requests without a response.
+  bool has_ended_ = false;
+};
+
+class PostgresDecoder {
+ public:
+  static constexpr std::string_view kName = "PostgreSQL";
+  bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+
+ private:
+  enum class Awaits : std::uint8_t { kQuery, kExecute, kSync };
+  std::uint64_t read_startup(std::string_view bytes);
+  void on_client(char type, std::string_view body, Parts& parts);
+  void on_server(char type, std::string_view body, Parts& parts);
+  void respond(Parts& parts);
+
+  Stream client_, server_;
+  std::map<std::string, std::string> statements_;
+  std::map<std::string, Part> portals_;
+  std::deque<Awaits> awaited_;
+  std::string status_, response_;  // Of the response so far.
+  bool has_started_ = false, awaits_encryption_ = false, has_ended_ = false;
+};
+
+class RedisDecoder {
+ public:
+  static constexpr std::string_view kName = "Redis";
+  bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+
+ private:
+  struct Side {
+    Stream stream;
+    std::uint64_t left = 0;  // The elements that the present value still lacks.
+    char type = 0;           // Of that value.
+    std::string text;
+  };
+  std::uint64_t read_element(Side& side, std::string_view bytes);
+  void on_command(const std::string& text, Parts& parts);
+  void on_reply(char type, std::string text, Parts& parts);
+
+  Side client_, server_;
+  std::uint64_t unanswered_ = 0;
+  bool is_last_command_ = false, has_ended_ = false;
+};
+
+using Decoder = std::variant<HttpDecoder, PostgresDecoder, RedisDecoder>;
+
+/// Appends as much as fits, after a space if both have something.
+inline void append_word(std::string& text, std::string_view word) {
+  if (text.size() >= kLongestText) return;
+  if (!text.empty() && !word.empty()) text += ' ';
+  text += word.substr(0, kLongestText - text.size());
+}
+
+inline std::string in_upper_case(std::string_view word) {
+  std::string text(word);
+  for (char& c : text) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return text;
+}
+
+}  // namespace seedbed::traffic

@@ -1,0 +1,122 @@
+// HTTP/1.1, as in RFC 9112. Boost.Beast parses the heads. Its parsers cannot be copied, so the
+// state between two segments is kept here.
+#include <boost/beast/http/empty_body.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <charconv>
+
+#include "sim/servers/traffic/decoder.h"
+
+namespace seedbed::traffic {
+
+namespace {
+
+namespace http = boost::beast::http;
+
+constexpr std::uint32_t kLongestHead = 65'536;
+
+std::string text_of(boost::beast::string_view view) { return {view.data(), view.size()}; }
+
+/// A segment with a digit is an identifier, unless it is a version such as `v1`.
+std::string route_of(const std::string& method, std::string_view target) {
+  constexpr std::string_view kDigits = "0123456789";
+  if (const std::size_t scheme = target.find("://");
+      !target.starts_with('/') && scheme != target.npos)
+    target.remove_prefix(std::min(target.find('/', scheme + 3), target.size()));
+  target = target.substr(0, target.find_first_of("?#"));
+  std::string route = method + " ";
+  for (std::size_t from = 0, end = 0; end != target.npos; from = end + 1) {
+    end = target.find('/', from);
+    const std::string_view segment = target.substr(from, end - from);
+    const bool is_version =
+        segment.starts_with('v') && segment.find_first_not_of(kDigits, 1) == segment.npos;
+    route += segment.find_first_of(kDigits) == segment.npos || is_version ? segment : "*";
+    if (end != target.npos) route += '/';
+  }
+  return route;
+}
+
+template <class Parser>
+bool parse_head(Parser& parser, std::string_view head) {
+  boost::beast::error_code error;
+  parser.header_limit(kLongestHead);
+  parser.body_limit(UINT64_MAX);
+  parser.put(boost::asio::const_buffer(head.data(), head.size()), error);
+  return !error && parser.is_header_done();
+}
+
+}  // namespace
+
+bool HttpDecoder::feed(bool is_from_client, std::string_view bytes, Parts& parts) {
+  Side& side = is_from_client ? client_ : server_;
+  side.stream.read(bytes, [&](std::string_view unread) -> std::uint64_t {
+    if (has_ended_) return 0;
+    const std::uint64_t used = side.expects == Expects::kHead
+                                   ? read_head(side, is_from_client, unread, parts)
+                                   : read_body(side, is_from_client, unread, parts);
+    has_ended_ |= used == 0 && unread.size() > kLongestHead;
+    return used;
+  });
+  return !has_ended_;
+}
+
+std::uint64_t HttpDecoder::read_head(Side& side, bool is_request, std::string_view bytes,
+                                     Parts& parts) {
+  if (bytes.starts_with("\r\n")) return 2;
+  const std::size_t end = bytes.find("\r\n\r\n");
+  if (end == bytes.npos) return 0;
+  const std::string_view head = bytes.substr(0, end + 4);
+  const auto expect_body = [&](const auto& parser) {
+    if (parser.is_done()) return;
+    side.expects = parser.chunked() ? Expects::kChunkSize : Expects::kBody;
+    side.left = parser.content_length().value_or(UINT64_MAX);
+  };
+  if (is_request) {
+    http::request_parser<http::empty_body> parser;
+    if (!parse_head(parser, head)) return has_ended_ = true, 0;
+    const std::string method = text_of(parser.get().method_string()),
+                      target = text_of(parser.get().target());
+    std::string text = method + " " + target;
+    // The other headers may hold credentials.
+    for (const char* name : {"Idempotency-Key", "X-Request-Id"})
+      append_word(text, text_of(parser.get()[name]));
+    parts.push_back({Part::Kind::kRequest, route_of(method, target), text + " "});
+    methods_.push_back(method);
+    expect_body(parser);
+    return head.size();
+  }
+  http::response_parser<http::empty_body> parser;
+  parser.skip(!methods_.empty() && methods_.front() == "HEAD");
+  if (methods_.empty() || !parse_head(parser, head)) return has_ended_ = true, 0;
+  const unsigned status = parser.get().result_int();
+  if (status / 100 == 1 && status != 101) return head.size();
+  parts.push_back({Part::Kind::kResponse, std::to_string(status), ""});
+  has_ended_ = status == 101 || (methods_.front() == "CONNECT" && status / 100 == 2);
+  methods_.pop_front();
+  expect_body(parser);
+  return head.size();
+}
+
+std::uint64_t HttpDecoder::read_body(Side& side, bool is_request, std::string_view bytes,
+                                     Parts& parts) {
+  if (side.expects == Expects::kBody || side.expects == Expects::kChunk) {
+    const std::uint64_t size = std::min<std::uint64_t>(side.left, bytes.size());
+    parts.push_back({is_request ? Part::Kind::kMoreOfRequest : Part::Kind::kMoreOfResponse, "",
+                     std::string(bytes.substr(0, std::min<std::uint64_t>(size, kLongestText)))});
+    side.left -= size;
+    if (side.left > 0) return size;
+    const bool is_chunk = side.expects == Expects::kChunk;
+    side.expects = is_chunk ? Expects::kChunkSize : Expects::kHead;
+    return size + (is_chunk ? 2 : 0);
+  }
+  const std::size_t end = bytes.find("\r\n");
+  if (end == bytes.npos) return 0;
+  if (side.expects == Expects::kTrailer) {
+    if (end == 0) side.expects = Expects::kHead;
+  } else {
+    has_ended_ = std::from_chars(bytes.data(), bytes.data() + end, side.left, 16).ec != std::errc();
+    side.expects = side.left == 0 ? Expects::kTrailer : Expects::kChunk;
+  }
+  return end + 2;
+}
+
+}  // namespace seedbed::traffic

@@ -1,0 +1,186 @@
+#include "sim/servers/traffic/traffic.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/programs/log.h"
+
+namespace seedbed::traffic {
+
+namespace {
+
+/// Returns why the connection that begins with these bytes of its client has no decoder, or "".
+std::string_view choose_decoder(std::string_view bytes, std::optional<Decoder>& decoder) {
+  const std::size_t method = bytes.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+  const std::string_view line = bytes.substr(0, bytes.find('\r'));
+  if (bytes.starts_with("\x16\x03")) return "TLS";
+  if (bytes.starts_with("PRI * HTTP/2")) return "HTTP/2";
+  if (method >= 3 && method != bytes.npos &&
+      (bytes.substr(method).starts_with(" /") || line.ends_with(" HTTP/1.1")))
+    decoder = HttpDecoder{};
+  if (bytes.size() > 1 && bytes[0] == '*' && bytes[1] > '0' && bytes[1] <= '9')
+    decoder = RedisDecoder{};
+  if (bytes.size() >= 8 && bytes.starts_with(std::string_view("\0\0", 2)) &&
+      (bytes.substr(4, 3) == std::string_view("\0\3\0", 3) || bytes.substr(4, 3) == "\x04\xd2\x16"))
+    decoder = PostgresDecoder{};
+  return decoder ? "" : "unknown";
+}
+
+std::string error_bytes(std::string_view protocol) {
+  using namespace std::string_view_literals;
+  if (protocol == RedisDecoder::kName) return "-ERR injected by Seedbed\r\n";
+  if (protocol == HttpDecoder::kName)
+    return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+  constexpr std::string_view kFields = "SFATAL\0VFATAL\0C57P01\0Minjected by Seedbed\0\0"sv;
+  return fmt::format("{}{}{}", "E\0\0\0"sv, static_cast<char>(4 + kFields.size()), kFields);
+}
+
+}  // namespace
+
+bool matches_route(std::string_view pattern, std::string_view route) {
+  return in_upper_case(std::string(route) + " ").starts_with(in_upper_case(pattern) + " ");
+}
+
+std::string masked_text(std::string_view text) {
+  std::string line;
+  for (const char c : text) {
+    const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
+    if (!is_space || (!line.empty() && line.back() != ' ')) line += is_space ? ' ' : c;
+  }
+  for (const std::string_view word :
+       {"PASSWORD", "PASSWD", "REQUIREPASS", "SECRET", "TOKEN", "API_KEY", "APIKEY", "AUTH"}) {
+    for (std::size_t at = in_upper_case(line).find(word); at != line.npos;
+         at = in_upper_case(line).find(word, at + 1)) {
+      const std::size_t from = line.find_first_not_of("\"' :=", line.find_first_of("\"' :=", at));
+      if (from == line.npos) break;
+      const bool is_quoted = line[from - 1] == '"' || line[from - 1] == '\'';
+      line.replace(from,
+                   line.find_first_of(is_quoted ? line.substr(from - 1, 1) : " &,;}", from) - from,
+                   "***");
+    }
+  }
+  if (line.ends_with(' ')) line.pop_back();
+  return programs::printable(line, kLongestText);
+}
+
+std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId from, NodeId to,
+                                             Time now) {
+  using Kind = ip::Segment::Kind;
+  if (segment.kind == Kind::kAccept) connections_.try_emplace(segment.connection);
+  const auto known = connections_.find(segment.connection);
+  if (known == connections_.end() || segment.is_retransmission || !ip::is_numbered(segment))
+    return {};
+  Connection& connection = known->second;
+  if (!segment.from_opener) {
+    connection.last_reply = ip::response_to(ip::response_to(segment, Kind::kData), Kind::kData);
+    connection.last_reply.number = segment.number, connection.last_reply.window = segment.window;
+  }
+  if (segment.bytes.empty()) return {};
+  const std::string bytes = std::exchange(connection.first_bytes, "") + segment.bytes;
+  if (!connection.decoder && connection.why_undecoded.empty()) {
+    constexpr std::size_t kEnoughBytes = 16;
+    const std::string_view why =
+        segment.from_opener ? choose_decoder(bytes, connection.decoder) : "unknown";
+    if (why == "unknown" && segment.from_opener && bytes.size() < kEnoughBytes)
+      return connection.first_bytes = bytes, std::vector<Exchange*>();
+    connection.why_undecoded = why;
+  }
+  if (exchanges_.size() >= kMostExchanges) connection.why_undecoded = "too many requests";
+  const NodeId callee = segment.from_opener ? to : from;
+  if (!connection.why_undecoded.empty()) {
+    undecoded[{callee, (segment.from_opener ? segment.to : segment.from).port,
+               connection.why_undecoded}] += bytes.size();
+    return {};
+  }
+  Parts parts;
+  Exchange blank = {
+      .caller = from, .callee = to, .sent_at = now, .request_segment = segment.number};
+  std::visit(
+      [&](auto& decoder) {
+        blank.protocol = decoder.kName;
+        if (!decoder.feed(segment.from_opener, bytes, parts))
+          connection.why_undecoded = "a stream, or encrypted";
+      },
+      *connection.decoder);
+  std::vector<Exchange*> carried;
+  for (Part& part : parts) add(connection, std::move(part), blank, carried);
+  return carried;
+}
+
+/// `blank` has the time and the number of the segment.
+void Traffic::add(Connection& connection, Part part, const Exchange& blank,
+                  std::vector<Exchange*>& carried) {
+  constexpr std::size_t kMostRoutes = 100, kLongestName = 80;
+  const auto extend = [&](std::string& text) {
+    text += part.text.substr(0, kLongestText - text.size());
+  };
+  std::string name = programs::printable(part.name, kLongestName);
+  std::erase_if(name,
+                [](char c) { return c == '"' || c == '\'' || c == '\\'; });  // A point quotes it.
+  if (part.kind == Part::Kind::kRequest) {
+    std::set<std::string>& routes = routes_[blank.callee];
+    if (routes.size() >= kMostRoutes && !routes.contains(name)) name = "others";
+    routes.insert(name);
+    connection.last_request = exchanges_.size();
+    connection.unarrived.push_back(exchanges_.size());
+    connection.unanswered.push_back(exchanges_.size());
+    carried.push_back(&exchanges_.emplace_back(blank));
+    carried.back()->route = std::move(name);
+  } else if (part.kind == Part::Kind::kResponse) {
+    if (connection.unanswered.empty()) return;
+    connection.last_response = connection.unreceived.emplace_back(connection.unanswered.front());
+    connection.unanswered.pop_front();
+    Exchange& exchange = *carried.emplace_back(&exchanges_[*connection.last_response]);
+    exchange.status = std::move(name), exchange.answered_at = blank.sent_at,
+    exchange.response_segment = blank.request_segment;
+  }
+  const bool is_request =
+      part.kind == Part::Kind::kRequest || part.kind == Part::Kind::kMoreOfRequest;
+  if (is_request && connection.last_request) extend(exchanges_[*connection.last_request].request);
+  if (!is_request && connection.last_response)
+    extend(exchanges_[*connection.last_response].response);
+}
+
+std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now) {
+  using Kind = ip::Segment::Kind;
+  const auto known = connections_.find(segment.connection);
+  if (known == connections_.end()) return {};
+  Connection& connection = known->second;
+  std::deque<std::size_t>& waiting =
+      segment.from_opener ? connection.unarrived : connection.unreceived;
+  std::vector<Exchange*> carried;
+  std::erase_if(waiting, [&](std::size_t index) {
+    Exchange& exchange = exchanges_[index];
+    if (segment.kind != Kind::kData ||
+        segment.number !=
+            (segment.from_opener ? exchange.request_segment : exchange.response_segment))
+      return false;
+    if (!segment.from_opener) exchange.received_at = now;
+    return carried.push_back(&exchange), true;
+  });
+  connection.closes += segment.kind == Kind::kClose && !segment.is_retransmission;
+  const bool has_ended = connection.closes == 2 && connection.unreceived.empty();
+  if (has_ended || (segment.kind == Kind::kReset && !segment.from_opener))
+    connections_.erase(known);
+  return carried;
+}
+
+ip::Segment Traffic::error_response(const ip::Segment& request, Time now) {
+  Connection& connection = connections_.at(request.connection);
+  ip::Segment response = connection.last_reply;
+  const std::string_view protocol = exchanges_[connection.last_request.value_or(0)].protocol;
+  ++response.number;
+  response.received = request.number + 1;
+  response.bytes = error_bytes(protocol);
+  std::vector<Exchange*> carried;
+  const std::string status = protocol == HttpDecoder::kName    ? "503"
+                             : protocol == RedisDecoder::kName ? "ERR"
+                                                               : "57P01";
+  add(connection, {Part::Kind::kResponse, status, ""},
+      {.sent_at = now, .request_segment = response.number}, carried);
+  return response;
+}
+
+}  // namespace seedbed::traffic

@@ -1,0 +1,91 @@
+// The requests that the nodes of a run send each other. Each direction is read where it leaves its
+// node, so its segments are in order. Reading causes no event.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "sim/base/ids.h"
+#include "sim/base/time.h"
+#include "sim/interfaces/packets.h"
+#include "sim/servers/traffic/decoder.h"
+
+namespace seedbed::traffic {
+
+/// A request with its response.
+struct Exchange {
+  /// For HTTP, that means a status below 500.
+  bool is_served() const {
+    return received_at && (status == "ok" || (protocol == HttpDecoder::kName && status < "500"));
+  }
+
+  NodeId caller = {}, callee = {};
+  std::string_view protocol = {};
+  std::string route = {}, status = {};
+  std::string request = {}, response = {};  // Their beginnings, as they were sent.
+  Time sent_at;
+  std::optional<Time> answered_at = {}, received_at = {};
+  std::uint32_t request_segment = 0, response_segment = 0;
+  std::optional<std::size_t> fault = {};  // The record of the fault that has struck it.
+};
+
+/// A fault that waits for the next request of a route.
+struct RequestFault {
+  enum class Kind : std::uint8_t { kLoseRequest, kFailRequest, kLoseReply, kDelayReply };
+  Kind kind = Kind::kLoseRequest;
+  std::string pattern;
+  std::vector<NodeId> callees;
+  std::size_t record = 0;
+  Duration delay;
+  bool is_armed = true, has_struck = false;
+};
+
+/// A pattern is a route, or its first words: "POST" and "INSERT" match those of any path or table.
+bool matches_route(std::string_view pattern, std::string_view route);
+/// Returns a request or a response as one line of text, without the values of passwords and tokens.
+std::string masked_text(std::string_view text);
+
+class Traffic {
+ public:
+  /// Later requests are not recorded, and no fault can strike them.
+  static constexpr std::size_t kMostExchanges = 200'000;
+
+  /// Both return the exchanges whose request or response the segment carries.
+  std::vector<Exchange*> on_departure(const ip::Segment& segment, NodeId from, NodeId to, Time now);
+  std::vector<Exchange*> on_arrival(const ip::Segment& segment, Time now);
+  /// Returns the callee's next segment, with an error of the connection's protocol, and records
+  /// that as the response to its oldest request.
+  ip::Segment error_response(const ip::Segment& request, Time now);
+
+  const std::deque<Exchange>& exchanges() const { return exchanges_; }
+  /// The bytes that were not decoded, by callee, port and the reason.
+  std::map<std::tuple<NodeId, std::uint16_t, std::string_view>, std::uint64_t> undecoded;
+  std::vector<RequestFault> faults;
+
+ private:
+  struct Connection {
+    std::optional<Decoder> decoder;
+    std::string first_bytes;  // They are too few to tell the protocol.
+    std::string_view why_undecoded;
+    std::deque<std::size_t> unarrived, unanswered, unreceived;  // Exchanges, by what they wait for.
+    std::optional<std::size_t> last_request, last_response;
+    ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
+    int closes = 0;
+  };
+
+  void add(Connection& connection, Part part, const Exchange& blank,
+           std::vector<Exchange*>& carried);
+
+  std::map<std::uint64_t, Connection> connections_;
+  std::deque<Exchange> exchanges_;
+  std::map<NodeId, std::set<std::string>> routes_;
+};
+
+}  // namespace seedbed::traffic

@@ -1,0 +1,168 @@
+// The decoders of HTTP, PostgreSQL and Redis.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "sim/base/hash.h"
+#include "sim/servers/traffic/traffic.h"
+
+namespace seedbed::traffic {
+namespace {
+
+using namespace std::string_literals;
+using ::testing::ElementsAre;
+
+/// Even turns are the client's, and odd ones the server's.
+using Dialogue = std::vector<std::string>;
+
+/// Sends the dialogue in segments of this size.
+Traffic traffic_of(const Dialogue& dialogue, std::size_t size) {
+  Traffic traffic;
+  std::uint32_t number = 0;
+  const auto send = [&](ip::Segment::Kind kind, bool is_client, std::string bytes) {
+    const ip::Segment segment = {.kind = kind,
+                                 .from = {},
+                                 .to = {},
+                                 .number = number++,
+                                 .from_opener = is_client,
+                                 .bytes = std::move(bytes)};
+    traffic.on_departure(segment, {is_client ? 2U : 1U}, {is_client ? 1U : 2U}, {});
+    traffic.on_arrival(segment, {});
+  };
+  send(ip::Segment::Kind::kAccept, false, "");
+  for (std::size_t turn = 0; turn < dialogue.size(); ++turn) {
+    for (std::size_t at = 0; at < dialogue[turn].size(); at += size) {
+      send(ip::Segment::Kind::kData, turn % 2 == 0, dialogue[turn].substr(at, size));
+    }
+  }
+  return traffic;
+}
+
+/// It must not matter how the bytes are split.
+std::vector<std::string> decoded(const Dialogue& dialogue) {
+  const auto lines_of = [&](std::size_t size) {
+    std::vector<std::string> lines;
+    const Traffic traffic = traffic_of(dialogue, size);
+    for (const Exchange& e : traffic.exchanges())
+      lines.push_back(fmt::format("{} | {} | {} | {}", e.route, e.status,
+                                  masked_text(e.request).substr(0, 60),
+                                  masked_text(e.response).substr(0, 20)));
+    return lines;
+  };
+  for (const std::size_t size : {1U, 2U, 7U, 100U})
+    EXPECT_EQ(lines_of(size), lines_of(1 << 20)) << size;
+  return lines_of(1 << 20);
+}
+
+std::string message(char type, const std::string& body) {
+  const std::size_t size = body.size() + 4;
+  return std::string{type, 0, 0, static_cast<char>(size >> 8), static_cast<char>(size)} + body;
+}
+
+Dialogue http_dialogue() {
+  return {
+      "POST /v1/orders/17?token=abc&x=1 HTTP/1.1\r\nAuthorization: Basic c2VjcmV0\r\nExpect: "
+      "100-continue\r\ncontent-length: 2\r\n\r\n",
+      "HTTP/1.1 100 Continue\r\n\r\n",
+      "{}HEAD /a HTTP/1.1\r\n\r\nPUT /b HTTP/1.1\r\nTransfer-Encoding: "
+      "chunked\r\n\r\n1;x=y\r\nA\r\n2\r\nBC\r\n0\r\nT: t\r\n\r\nGET http://api/c HTTP/1.0\r\n\r\n",
+      "HTTP/1.1 201 Created\r\nContent-Length: 5000\r\n\r\n" + std::string(5'000, 'x') +
+          "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nHTTP/1.1 204 No Content\r\n\r\nHTTP/1.0 503 "
+          "Busy\r\n\r\nlater"};
+}
+
+Dialogue postgres_dialogue() {
+  const std::string ready = message('Z', "I"), execute = message('E', "\0\0\0\0\0"s);
+  const std::string bind = message('B', "\0s1\0\0\0\0\1\0\0\0\3ab7\0\0"s);
+  return {"\0\0\0\x08\x04\xd2\x16\x2f"s,
+          "N",
+          "\0\0\0\x09\0\3\0\0\0"s + message('p', "hunter2\0"s),
+          message('R', "\0\0\0\0"s) + ready,
+          message('Q', "/* from x */ select 'from y' FROM app.\"orders\"\0"s),
+          message('D', "\0\1\0\0\0\2hi"s) + message('C', "SELECT 1\0"s) + ready,
+          message('P', "s1\0INSERT INTO t VALUES ($1)\0\0\0"s) + bind + execute + bind + execute +
+              bind + execute + message('S', ""),
+          message('1', "") + message('C', "INSERT 0 1\0"s) +
+              message('E', "C23505\0Mduplicate\0\0"s) + ready,
+          message('Q', "end\0"s)};
+}
+
+Dialogue redis_dialogue() {
+  return {"*2\r\n$4\r\nAUTH\r\n$3\r\npwd\r\n*3\r\n$3\r\nset\r\n$1\r\nk\r\n$3000\r\n" +
+              std::string(3'000, 'v') + "\r\n*1\r\n$4\r\nEXEC\r\n*1\r\n$3\r\nGET\r\n",
+          "+OK\r\n-READONLY "
+          "no\r\n>1\r\n+push\r\n*2\r\n%1\r\n+a\r\n:1\r\n$-1\r\n|1\r\n+x\r\n+y\r\n$0\r\n\r\n",
+          "*2\r\n$9\r\nSUBSCRIBE\r\n$1\r\nc\r\n",
+          "*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n*1\r\n$7\r\nmessage\r\n"};
+}
+
+TEST(Decoders, HttpIsPipelinedAndChunked) {
+  EXPECT_THAT(decoded(http_dialogue()),
+              ElementsAre("POST /v1/orders/* | 201 | POST /v1/orders/17?token=***&x=1 {} | " +
+                              std::string(20, 'x'),
+                          "HEAD /a | 200 | HEAD /a | ", "PUT /b | 204 | PUT /b ABC | ",
+                          "GET /c | 503 | GET http://api/c | later"));
+}
+
+TEST(Decoders, PostgresHasSimpleAndPreparedStatements) {
+  const std::string insert = " | INSERT INTO t VALUES ($1) ab7 | ";
+  EXPECT_THAT(
+      decoded(postgres_dialogue()),
+      ElementsAre(
+          "SELECT orders | ok | /* from x */ select 'from y' FROM app.\"orders\" | hi SELECT 1",
+          "INSERT t | ok" + insert + "INSERT 0 1", "INSERT t | 23505" + insert + "duplicate",
+          "INSERT t | skipped" + insert, "COMMIT |  | end | "));
+}
+
+TEST(Decoders, RedisHasNestedRepliesAndStreams) {
+  EXPECT_THAT(decoded(redis_dialogue()),
+              ElementsAre("AUTH | ok | AUTH | OK",
+                          "SET | READONLY | set k " + std::string(54, 'v') + " | READONLY no",
+                          "EXEC | ok | EXEC | a 1", "GET | ok | GET | x y",
+                          "SUBSCRIBE | ok | SUBSCRIBE c | subscribe c 1"));
+}
+
+TEST(Decoders, OtherTrafficStaysBytes) {
+  const auto reason_for = [](const Dialogue& dialogue) {
+    const Traffic traffic = traffic_of(dialogue, 100);
+    EXPECT_TRUE(traffic.exchanges().empty());
+    return traffic.undecoded.empty() ? "" : std::get<2>(traffic.undecoded.begin()->first);
+  };
+  EXPECT_EQ(reason_for({"\x16\x03\x01 hello"}), "TLS");
+  EXPECT_EQ(reason_for({"", "INFO {}\r\n", "GET / HTTP/1.1\r\n\r\n"}), "unknown");
+  EXPECT_EQ(reason_for({"\0\0\0\x08\x04\xd2\x16\x2f"s, "S", "\x16\x03\x01"}),
+            "a stream, or encrypted");
+}
+
+TEST(Decoders, CredentialsAreMasked) {
+  EXPECT_EQ(masked_text(R"({"Password": "a b", "access_token":"t", "id": 7})"),
+            R"({"Password": "***", "access_token":"***", "id": 7})");
+  EXPECT_EQ(masked_text("ALTER USER u\n  PASSWORD 'x'"), "ALTER USER u PASSWORD '***'");
+}
+
+TEST(Decoders, DamagedDialoguesAreHarmless) {
+  for (std::uint64_t seed = 0; seed < 3'000; ++seed) {
+    Dialogue dialogue = seed % 3 == 0   ? http_dialogue()
+                        : seed % 3 == 1 ? postgres_dialogue()
+                                        : redis_dialogue();
+    for (std::uint64_t i = 0; i <= seed % 5; ++i) {
+      std::string& turn = dialogue[hash_of(seed, i, 0U) % dialogue.size()];
+      const std::size_t at = hash_of(seed, i, 1U) % std::min<std::size_t>(turn.size() + 1, 200);
+      const Dialogue patches = {"",
+                                "\xff\xff\xff\xff",
+                                "\r\n",
+                                "\0"s,
+                                "99999999999999999999",
+                                "-1",
+                                {static_cast<char>(hash_of(seed, i, 2U))}};
+      turn.replace(at, hash_of(seed, i, 3U) % 4, patches[hash_of(seed, i, 4U) % patches.size()]);
+    }
+    const Traffic traffic = traffic_of(dialogue, 1 + hash_of(seed) % 300);
+    for (const Exchange& exchange : traffic.exchanges()) {
+      EXPECT_LE(std::max(exchange.request.size(), exchange.response.size()), kLongestText);
+      EXPECT_EQ(masked_text(exchange.request).find('\n'), std::string::npos);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace seedbed::traffic
