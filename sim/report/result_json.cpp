@@ -177,6 +177,17 @@ Json servers_json(const std::vector<ServerStatus>& servers, const NodeNames& nam
   return list;
 }
 
+Json fault_points_json(const std::vector<FaultPointCount>& points) {
+  Json list = Json::array();
+  for (const FaultPointCount& point : points) {
+    list.push_back({{"name", point.name},
+                    {"active", point.active},
+                    {"reached", point.reached},
+                    {"taken", point.taken}});
+  }
+  return list;
+}
+
 }  // namespace
 
 std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
@@ -230,13 +241,7 @@ std::string result_json(const Run& run, const Result& r, const RunCosts& costs,
   if (run.scenario().protocol->gaps != nullptr) json["gaps"] = gap_list_json(r.gaps);
   if (r.maelstrom) json["maelstrom"] = maelstrom_json(*r.maelstrom, r.ok);
   if (!drawn.empty()) json["settings"] = drawn;
-  json["fault_points"] = Json::array();
-  for (const FaultPointCount& point : r.fault_points) {
-    json["fault_points"].push_back({{"name", point.name},
-                                    {"active", point.active},
-                                    {"reached", point.reached},
-                                    {"taken", point.taken}});
-  }
+  json["fault_points"] = fault_points_json(r.fault_points);
   json["measured"] = measured_json(r.measured);
   json["notes"] = r.notes;
   json["over_time"] = {{"slice_s", seconds(Time{} + r.curve.slice)},

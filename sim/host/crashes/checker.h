@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "sim/external/crash/command.h"
 #include "sim/external/crash/model.h"
+#include "sim/external/recorded_command.h"
 #include "sim/host/crashes/crashes.h"
 #include "sim/host/crashes/shared_array.h"
 

@@ -46,9 +46,11 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
       is_outgoing ? traffic.on_departure(segment, ctx.self(), peer.node, ctx.true_now())
                   : traffic.on_arrival(segment, ctx.true_now());
   if (is_outgoing && segment.from_opener && cluster_.watches_points) {
-    for (const traffic::Exchange* exchange : exchanges)
-      ctx.after({}, programs::Reached{fmt::format("request {} to {}", exchange->route,
-                                                  service_name(cluster_, peer.node))});
+    for (const traffic::Exchange* exchange : exchanges) {
+      ctx.after({}, programs::Reached{fmt::format(
+                        "request {} to {}{}{}", exchange->route, service_name(cluster_, peer.node),
+                        exchange->commits.empty() ? "" : " after ", exchange->commits)});
+    }
   }
   const bool is_callee = is_outgoing != segment.from_opener;
   if (exchanges.empty() || !is_callee || journal.phases.phase > detail::Phase::kFaults) return true;

@@ -14,6 +14,7 @@
 #include "sim/run/figures.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
@@ -177,8 +178,12 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   await_service(run);
   bool goes_on = run.to(run.world().now() + kLoadTime);
   pilot.load = run.world().now() - began;
-  for (const ServerRecord& server : server_journal(run.world()).servers)
-    pilot.timeout = std::max(pilot.timeout, server.longest_timeout);
+  // A database's longest waits are those of its housekeeping.
+  const ServerJournal journal = server_journal(run.world());
+  for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
+    if (!scenario.application || !scenario.application->of(n)->is_from_catalogue)
+      pilot.timeout = std::max(pilot.timeout, journal.of(n).longest_timeout);
+  }
   for (const std::string& name : actions) {
     if (name == scenario.promise.repair) continue;
     on_stage("the action " + name);

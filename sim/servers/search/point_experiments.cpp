@@ -91,7 +91,7 @@ class PointRows {
   void add_request_faults() {
     const std::size_t from = point_.name.find(' ') + 1, to = point_.name.rfind(" to ");
     const std::string route = point_.name.substr(from, to - from),
-                      callee = point_.name.substr(to + 4);
+                      callee = point_.name.substr(to + 4, point_.name.find(' ', to + 4) - to - 4);
     const auto add_fault = [&](Lane lane, std::string_view fault, Duration length = {}) {
       const std::string lasts = length > Duration{} ? fmt::format(", by: {0}ms, for: {0}ms",
                                                                   length.count() / (1_ms).count())
@@ -106,7 +106,8 @@ class PointRows {
     if (!may_change || point_.node.value > t_.scenario.nodes) return;
     add_fault(Lane::kSidePoint, "lose_request");
     add_fault(route.find(" /") != route.npos ? Lane::kRequest : Lane::kSidePoint, "fail_request");
-    add_fault(Lane::kSidePoint, "delay_reply", t_.pilot.timeout + 1_s);
+    add_fault(t_.pilot.timeout > 10_s ? Lane::kLong : Lane::kSidePoint, "delay_reply",
+              t_.pilot.timeout + 1_s);
     add_kill(Lane::kPoint, "terminate");
   }
 

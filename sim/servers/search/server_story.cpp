@@ -248,30 +248,30 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
       violation.subjects.operations.empty() || runs_commands(scenario->workload)
           ? follow_identifier(violation.message, *traffic, logs, {run.world().servers()})
           : Mentions{};
-  std::map<const FaultRecord*, Time> strikes;
+  const auto& faults = run.chaos().records();
+  std::map<std::size_t, Time> strikes;
   for (const traffic::Exchange& exchange : traffic->exchanges()) {
-    if (exchange.fault) strikes[&run.chaos().records().at(*exchange.fault)] = exchange.sent_at;
+    if (exchange.fault) strikes[*exchange.fault] = exchange.sent_at;
   }
   // The faults that have met the identifier matter more than the last ones.
-  const auto is_beside = [&](const FaultRecord& fault) {
+  const auto is_beside = [&](std::size_t i) {
+    const FaultRecord& fault = faults[i];
     Time from = fault.at, until = fault.until.value_or(fault.at);
-    if (const auto struck = strikes.find(&fault); struck != strikes.end())
-      from = until = struck->second;
+    if (const auto struck = strikes.find(i); struck != strikes.end()) from = until = struck->second;
     return !fault.on.empty() && from <= mentions.last + 1_s && until >= mentions.first;
   };
-  const bool follows = std::ranges::any_of(run.chaos().records(), is_beside);
+  bool follows = false;
+  for (std::size_t i = 0; i < faults.size(); ++i) follows = follows || is_beside(i);
   std::vector<std::size_t> last;
-  for (std::size_t i = 0; i < run.chaos().records().size(); ++i) {
-    const FaultRecord& fault = run.chaos().records()[i];
-    if (follows ? is_beside(fault) && last.size() < kLastFaults
-                : !fault.on.empty() && fault.at <= violation.at)
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    if (follows ? is_beside(i) && last.size() < kLastFaults
+                : !faults[i].on.empty() && faults[i].at <= violation.at)
       last.push_back(i);
     if (last.size() > kLastFaults) last.erase(last.begin());
   }
   // The needed faults suffice for the same failure, but possibly with another identifier.
   const std::vector<std::size_t> known = needed.value_or(std::vector<std::size_t>());
-  const bool has_cause = std::ranges::any_of(
-      known, [&](std::size_t i) { return is_beside(run.chaos().records()[i]); });
+  const bool has_cause = std::ranges::any_of(known, is_beside);
   if (needed && (!follows || has_cause || known.empty())) last.clear();
   last.insert(last.end(), known.begin(), known.end());
   return ServerTeller(run, logs, violation, *traffic, mentions).tell(last, known);

@@ -35,7 +35,7 @@ bool has_fault_of(const Experiment& row, std::span<const std::string> names) {
 bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
   const DiskConfig& disk = scenario.world.disk;
   const auto has_image = [](const ServiceSpec& service) {
-    return service.container && service.container->root.is_set();
+    return static_cast<bool>(service.container);
   };
   return disk.file_system == FileSystem::kGeneric && !disk.strict_names &&
          std::ranges::count(without, "torn_write") == 0 &&

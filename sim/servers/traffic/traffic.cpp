@@ -127,6 +127,10 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     connection.unarrived.push_back(exchanges_.size());
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));
+    if (name == "COMMIT") carried.back()->commits = connection.last_change;
+    if (name == "BEGIN") connection.last_change.clear();
+    if (name.starts_with("INSERT ") || name.starts_with("UPDATE ") || name.starts_with("DELETE "))
+      connection.last_change = name;
     carried.back()->route = std::move(name);
   } else if (part.kind == Part::Kind::kResponse) {
     if (connection.unanswered.empty()) return;
