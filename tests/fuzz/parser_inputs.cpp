@@ -14,6 +14,7 @@
 #include "sim/scenario/files/latency_matrix.h"
 #include "sim/scenario/files/samples.h"
 #include "sim/scenario/yaml/yaml_tree.h"
+#include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::fuzz {
 
@@ -147,6 +148,26 @@ bool try_maelstrom(std::string_view bytes) {
   const auto& words = root->find("with")->find("command")->children;
   require(words.size() == 2 && words[1].text == o.command[1], "an argument is unchanged");
   return true;
+}
+
+bool try_traffic(std::string_view bytes) {
+  traffic::Traffic seen;
+  ip::Segment segment;
+  segment.kind = ip::Segment::Kind::kAccept;
+  for (std::size_t at = 0; at < bytes.size() + 2; at += segment.bytes.size() + 2) {
+    if (at == 0) seen.on_departure(segment, {1}, {2}, {});
+    segment.kind = ip::Segment::Kind::kData, segment.from_opener ^= true, ++segment.number;
+    segment.bytes = bytes.substr(at, bytes.find("~~", at) - at);
+    seen.on_departure(segment, {1}, {2}, {});
+    seen.on_arrival(segment, {});
+  }
+  for (const traffic::Exchange& exchange : seen.exchanges()) {
+    require(std::max(exchange.request.size(), exchange.response.size()) <= traffic::kLongestText,
+            "the texts are bounded");
+    require(traffic::masked_text(exchange.request).find('\n') == std::string::npos,
+            "a request is shown as one line");
+  }
+  return !seen.exchanges().empty() && seen.undecoded.empty();
 }
 
 }  // namespace seedbed::fuzz

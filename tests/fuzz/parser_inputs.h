@@ -16,5 +16,7 @@ bool try_gzip(std::string_view bytes);
 bool try_schema(std::string_view bytes);
 /// The values of `maelstrom test`, one per line, are refused by name or become valid YAML.
 bool try_maelstrom(std::string_view bytes);
+/// The turns of a client and a server, separated by `~~`, become requests with bounded texts.
+bool try_traffic(std::string_view bytes);
 
 }  // namespace seedbed::fuzz

@@ -84,7 +84,8 @@ INSTANTIATE_TEST_SUITE_P(Parsers, SeededFuzzing,
                                            ParserTarget{"graphml", fuzz::try_graphml},
                                            ParserTarget{"gzip", fuzz::try_gzip},
                                            ParserTarget{"maelstrom", fuzz::try_maelstrom},
-                                           ParserTarget{"schema", fuzz::try_schema}),
+                                           ParserTarget{"schema", fuzz::try_schema},
+                                           ParserTarget{"traffic", fuzz::try_traffic}),
                          ::testing::PrintToStringParamName());
 
 // corpus_test.cpp does the same for histories.

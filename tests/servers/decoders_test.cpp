@@ -1,4 +1,4 @@
-// The decoders of HTTP, PostgreSQL and Redis.
+// The decoders of HTTP, gRPC, PostgreSQL and Redis.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
@@ -119,6 +119,30 @@ TEST(Decoders, RedisHasNestedRepliesAndStreams) {
                           "SET | READONLY | set k " + std::string(54, 'v') + " | READONLY no",
                           "EXEC | ok | EXEC | a 1", "GET | ok | GET | x y",
                           "SUBSCRIBE | ok | SUBSCRIBE c | subscribe c 1"));
+}
+
+TEST(Decoders, Http2AnswersInAnyOrderAndCarriesGrpc) {
+  const auto frame = [](char type, char flags, char stream, const std::string& body) {
+    return std::string{0, 0, static_cast<char>(body.size()), type, flags, 0, 0, 0, stream} + body;
+  };
+  // The later requests refer to these headers by their index.
+  const auto header = [](const std::string& name, const std::string& value) {
+    return std::string{'\x40', static_cast<char>(name.size())} + name +
+           static_cast<char>(value.size()) + value;
+  };
+  const std::string call =
+      header(":path", "/v3.KV/Put") + header("content-type", "application/grpc");
+  EXPECT_THAT(
+      decoded({"", frame(4, 0, 0, ""),
+               "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(1, 0, 1, "\x83" + call.substr(0, 9)) +
+                   frame(9, 4, 1, call.substr(9)) + frame(1, 5, 3, "\x83\xbf\xbe") +
+                   frame(1, 5, 5, "\x82" + header(":path", "/a/17") + header("cookie", "c")) +
+                   frame(0, 9, 1, "\2\0\0\0\0\3keyPP"s),
+               frame(1, 4, 5, "\x8d") + frame(1, 4, 1, "\x88") + frame(0, 1, 5, "none") +
+                   frame(1, 5, 3, "\x88" + header("grpc-status", "14")) + frame(0, 0, 1, "\1done") +
+                   frame(1, 5, 1, header("grpc-status", "0"))}),
+      ElementsAre("v3.KV/Put | ok | v3.KV/Put key | done", "v3.KV/Put | UNAVAILABLE | v3.KV/Put | ",
+                  "GET /a/* | 404 | GET /a/17 | none"));
 }
 
 TEST(Decoders, OtherTrafficStaysBytes) {

@@ -1,11 +1,12 @@
-// Turns the two byte streams of a connection into requests and responses. Decoders are plain values
-// with bounded memory. They never throw: what they do not understand ends the decoding.
+// Turns the two byte streams of a connection into requests and responses. Decoders have
+// bounded memory. They never throw: what they do not understand ends the decoding.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -16,12 +17,14 @@ namespace seedbed::traffic {
 /// The bytes that are kept of each request and each response.
 inline constexpr std::size_t kLongestText = 1'024;
 
-/// Responses come in the order of their requests.
+/// Responses come in the order of their requests on the same stream.
 struct Part {
   enum class Kind : std::uint8_t { kRequest, kResponse, kMoreOfRequest, kMoreOfResponse };
   Kind kind = Kind::kRequest;
   std::string name;  // The route, such as "POST /orders/*" or "COMMIT", or the status.
   std::string text;
+  std::uint32_t stream = 0;
+  bool is_grpc = false;
 };
 using Parts = std::vector<Part>;
 
@@ -67,6 +70,40 @@ class HttpDecoder {
   bool has_ended_ = false;
 };
 
+/// Returns the method and the path, with `*` for each identifier.
+std::string http_route(const std::string& method, std::string_view target);
+
+/// It also decodes gRPC. Its copies share their tables of headers, so only one may be fed.
+class Http2Decoder {
+ public:
+  static constexpr std::string_view kName = "HTTP/2", kGrpc = "gRPC";
+  /// Whether this machine has nghttp2, which decompresses the headers.
+  static bool is_available();
+  bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+
+ private:
+  using Headers = std::map<std::string, std::string>;
+  struct Side {
+    Stream stream;
+    std::shared_ptr<void> inflater;
+    std::string block;  // The fragments of the headers so far.
+    bool ends_stream = false, is_promise = false;
+  };
+  struct Call {
+    bool is_grpc = false, is_answered = false;
+    std::string status = {}, response = {};
+  };
+  std::uint64_t read_frame(bool is_request, std::string_view bytes, Parts& parts);
+  Headers inflate(Side& side);
+  void on_request(std::uint32_t stream, Headers headers, Parts& parts);
+  void on_response(std::uint32_t stream, Headers headers, bool is_last, Parts& parts);
+
+  Side client_, server_;
+  std::map<std::uint32_t, Call> calls_;  // Those whose response has not ended, by their stream.
+  std::uint32_t last_stream_ = 0;
+  bool has_preface_ = false, has_ended_ = false;
+};
+
 class PostgresDecoder {
  public:
   static constexpr std::string_view kName = "PostgreSQL";
@@ -108,7 +145,7 @@ class RedisDecoder {
   bool is_last_command_ = false, has_ended_ = false;
 };
 
-using Decoder = std::variant<HttpDecoder, PostgresDecoder, RedisDecoder>;
+using Decoder = std::variant<HttpDecoder, Http2Decoder, PostgresDecoder, RedisDecoder>;
 
 /// Appends as much as fits, after a space if both have something.
 inline void append_word(std::string& text, std::string_view word) {

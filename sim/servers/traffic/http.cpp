@@ -16,8 +16,19 @@ constexpr std::uint32_t kLongestHead = 65'536;
 
 std::string text_of(boost::beast::string_view view) { return {view.data(), view.size()}; }
 
+template <class Parser>
+bool parse_head(Parser& parser, std::string_view head) {
+  boost::beast::error_code error;
+  parser.header_limit(kLongestHead);
+  parser.body_limit(UINT64_MAX);
+  parser.put(boost::asio::const_buffer(head.data(), head.size()), error);
+  return !error && parser.is_header_done();
+}
+
+}  // namespace
+
 /// A segment with a digit is an identifier, unless it is a version such as `v1`.
-std::string route_of(const std::string& method, std::string_view target) {
+std::string http_route(const std::string& method, std::string_view target) {
   constexpr std::string_view kDigits = "0123456789";
   if (const std::size_t scheme = target.find("://");
       !target.starts_with('/') && scheme != target.npos)
@@ -34,17 +45,6 @@ std::string route_of(const std::string& method, std::string_view target) {
   }
   return route;
 }
-
-template <class Parser>
-bool parse_head(Parser& parser, std::string_view head) {
-  boost::beast::error_code error;
-  parser.header_limit(kLongestHead);
-  parser.body_limit(UINT64_MAX);
-  parser.put(boost::asio::const_buffer(head.data(), head.size()), error);
-  return !error && parser.is_header_done();
-}
-
-}  // namespace
 
 bool HttpDecoder::feed(bool is_from_client, std::string_view bytes, Parts& parts) {
   Side& side = is_from_client ? client_ : server_;
@@ -79,7 +79,7 @@ std::uint64_t HttpDecoder::read_head(Side& side, bool is_request, std::string_vi
     // The other headers may hold credentials.
     for (const char* name : {"Idempotency-Key", "X-Request-Id"})
       append_word(text, text_of(parser.get()[name]));
-    parts.push_back({Part::Kind::kRequest, route_of(method, target), text + " "});
+    parts.push_back({Part::Kind::kRequest, http_route(method, target), text + " "});
     methods_.push_back(method);
     expect_body(parser);
     return head.size();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/programs/log.h"
+#include "sim/servers/traffic/stub_port.h"
 
 namespace seedbed::traffic {
 
@@ -16,7 +17,11 @@ std::string_view choose_decoder(std::string_view bytes, std::optional<Decoder>& 
   const std::size_t method = bytes.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
   const std::string_view line = bytes.substr(0, bytes.find('\r'));
   if (bytes.starts_with("\x16\x03")) return "TLS";
-  if (bytes.starts_with("PRI * HTTP/2")) return "HTTP/2";
+  if (std::string_view("PRI * HTTP/2").starts_with(bytes)) return "unknown";
+  if (bytes.starts_with("PRI * HTTP/2")) {
+    if (!Http2Decoder::is_available()) return "HTTP/2, for which libnghttp2 is missing";
+    return decoder = Http2Decoder{}, "";
+  }
   if (method >= 3 && method != bytes.npos &&
       (bytes.substr(method).starts_with(" /") || line.ends_with(" HTTP/1.1")))
     decoder = HttpDecoder{};
@@ -28,8 +33,22 @@ std::string_view choose_decoder(std::string_view bytes, std::optional<Decoder>& 
   return decoder ? "" : "unknown";
 }
 
-std::string error_bytes(std::string_view protocol) {
+/// Whether these may be the first frames of a server of HTTP/2, which begin with its settings.
+bool is_greeting(std::string_view bytes) {
   using namespace std::string_view_literals;
+  return bytes.size() < kLongestText && "\0\0"sv.starts_with(bytes.substr(0, 2)) &&
+         (bytes.size() < 4 || bytes[3] == '\4');
+}
+
+std::string error_bytes(const Exchange& exchange) {
+  using namespace std::string_view_literals;
+  const std::string_view protocol = exchange.protocol;
+  if (exchange.stream != 0) {  // Empty settings, and the only headers of the stream.
+    std::string frames("\0\0\0\4\0\0\0\0\0\0\0\5\1\5"sv);
+    for (int shift = 24; shift >= 0; shift -= 8)
+      frames += static_cast<char>(exchange.stream >> shift);
+    return frames + "\10\003503";
+  }
   if (protocol == RedisDecoder::kName) return "-ERR injected by Seedbed\r\n";
   if (protocol == HttpDecoder::kName)
     return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
@@ -40,7 +59,8 @@ std::string error_bytes(std::string_view protocol) {
 }  // namespace
 
 bool matches_route(std::string_view pattern, std::string_view route) {
-  return in_upper_case(std::string(route) + " ").starts_with(in_upper_case(pattern) + " ");
+  const std::string wanted = in_upper_case(pattern), given = in_upper_case(route);
+  return (given + " ").starts_with(wanted + " ") || given == wanted + "/*";
 }
 
 std::string masked_text(std::string_view text) {
@@ -68,7 +88,8 @@ std::string masked_text(std::string_view text) {
 std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId from, NodeId to,
                                              Time now) {
   using Kind = ip::Segment::Kind;
-  if (segment.kind == Kind::kAccept) connections_.try_emplace(segment.connection);
+  if (segment.kind == Kind::kAccept && segment.from.port != detail::kStubControlPort)
+    connections_.try_emplace(segment.connection);
   const auto known = connections_.find(segment.connection);
   if (known == connections_.end() || segment.is_retransmission || !ip::is_numbered(segment))
     return {};
@@ -78,6 +99,9 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
     connection.last_reply.number = segment.number, connection.last_reply.window = segment.window;
   }
   if (segment.bytes.empty()) return {};
+  if (!connection.decoder && connection.why_undecoded.empty() && !segment.from_opener &&
+      is_greeting(connection.greeting + segment.bytes))
+    return connection.greeting += segment.bytes, std::vector<Exchange*>();
   const std::string bytes = std::exchange(connection.first_bytes, "") + segment.bytes;
   if (!connection.decoder && connection.why_undecoded.empty()) {
     constexpr std::size_t kEnoughBytes = 16;
@@ -100,7 +124,8 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   std::visit(
       [&](auto& decoder) {
         blank.protocol = decoder.kName;
-        if (!decoder.feed(segment.from_opener, bytes, parts))
+        if (!decoder.feed(false, std::exchange(connection.greeting, ""), parts) ||
+            !decoder.feed(segment.from_opener, bytes, parts))
           connection.why_undecoded = "a stream, or encrypted";
       },
       *connection.decoder);
@@ -119,6 +144,12 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   std::string name = programs::printable(part.name, kLongestName);
   std::erase_if(name,
                 [](char c) { return c == '"' || c == '\'' || c == '\\'; });  // A point quotes it.
+  const auto is_on_stream = [&](std::size_t i) { return exchanges_[i].stream == part.stream; };
+  const auto waiting = std::ranges::find_if(connection.unanswered, is_on_stream);
+  if (part.kind == Part::Kind::kMoreOfRequest && part.stream != 0) {
+    if (waiting != connection.unanswered.end()) extend(exchanges_[*waiting].request);
+    return;
+  }
   if (part.kind == Part::Kind::kRequest) {
     std::set<std::string>& routes = routes_[blank.callee];
     if (routes.size() >= kMostRoutes && !routes.contains(name)) name = "others";
@@ -131,11 +162,12 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     if (name == "BEGIN") connection.last_change.clear();
     if (name.starts_with("INSERT ") || name.starts_with("UPDATE ") || name.starts_with("DELETE "))
       connection.last_change = name;
-    carried.back()->route = std::move(name);
+    if (part.is_grpc) carried.back()->protocol = Http2Decoder::kGrpc;
+    carried.back()->route = std::move(name), carried.back()->stream = part.stream;
   } else if (part.kind == Part::Kind::kResponse) {
-    if (connection.unanswered.empty()) return;
-    connection.last_response = connection.unreceived.emplace_back(connection.unanswered.front());
-    connection.unanswered.pop_front();
+    if (waiting == connection.unanswered.end()) return;
+    connection.last_response = connection.unreceived.emplace_back(*waiting);
+    connection.unanswered.erase(waiting);
     Exchange& exchange = *carried.emplace_back(&exchanges_[*connection.last_response]);
     exchange.status = std::move(name), exchange.answered_at = blank.sent_at,
     exchange.response_segment = blank.request_segment;
@@ -143,7 +175,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   const bool is_request =
       part.kind == Part::Kind::kRequest || part.kind == Part::Kind::kMoreOfRequest;
   if (is_request && connection.last_request) extend(exchanges_[*connection.last_request].request);
-  if (!is_request && connection.last_response)
+  if (!is_request && connection.last_response && is_on_stream(*connection.last_response))
     extend(exchanges_[*connection.last_response].response);
 }
 
@@ -161,7 +193,8 @@ std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now)
         segment.number !=
             (segment.from_opener ? exchange.request_segment : exchange.response_segment))
       return false;
-    if (!segment.from_opener) exchange.received_at = now;
+    if (segment.from_opener) exchange.arrived_at = now;
+    else exchange.received_at = now;
     return carried.push_back(&exchange), true;
   });
   connection.closes += segment.kind == Kind::kClose && !segment.is_retransmission;
@@ -174,15 +207,15 @@ std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now)
 ip::Segment Traffic::error_response(const ip::Segment& request, Time now) {
   Connection& connection = connections_.at(request.connection);
   ip::Segment response = connection.last_reply;
-  const std::string_view protocol = exchanges_[connection.last_request.value_or(0)].protocol;
+  const Exchange& failed = exchanges_[connection.last_request.value_or(0)];
   ++response.number;
   response.received = request.number + 1;
-  response.bytes = error_bytes(protocol);
+  response.bytes = error_bytes(failed);
   std::vector<Exchange*> carried;
-  const std::string status = protocol == HttpDecoder::kName    ? "503"
-                             : protocol == RedisDecoder::kName ? "ERR"
-                                                               : "57P01";
-  add(connection, {Part::Kind::kResponse, status, ""},
+  const std::string status = failed.protocol == PostgresDecoder::kName ? "57P01"
+                             : failed.protocol == RedisDecoder::kName  ? "ERR"
+                                                                       : "503";
+  add(connection, {Part::Kind::kResponse, status, "", failed.stream},
       {.sent_at = now, .request_segment = response.number}, carried);
   return response;
 }

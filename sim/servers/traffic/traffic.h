@@ -21,9 +21,10 @@ namespace seedbed::traffic {
 
 /// A request with its response.
 struct Exchange {
+  bool is_http() const { return protocol.starts_with(HttpDecoder::kName); }
   /// For HTTP, that means a status below 500.
   bool is_served() const {
-    return received_at && (status == "ok" || (protocol == HttpDecoder::kName && status < "500"));
+    return received_at && (status == "ok" || (is_http() && status < "500"));
   }
 
   NodeId caller = {}, callee = {};
@@ -31,9 +32,9 @@ struct Exchange {
   std::string route = {}, status = {};
   std::string request = {}, response = {};  // Their beginnings, as they were sent.
   std::string commits = {};  // For a COMMIT, the route of the last change in its transaction.
-  Time sent_at;
+  Time sent_at, arrived_at = Time::never();
   std::optional<Time> answered_at = {}, received_at = {};
-  std::uint32_t request_segment = 0, response_segment = 0;
+  std::uint32_t request_segment = 0, response_segment = 0, stream = 0;
   std::optional<std::size_t> fault = {};  // The record of the fault that has struck it.
 };
 
@@ -49,6 +50,7 @@ struct RequestFault {
 };
 
 /// A pattern is a route, or its first words: "POST" and "INSERT" match those of any path or table.
+/// A last identifier may be omitted.
 bool matches_route(std::string_view pattern, std::string_view route);
 /// Returns a request or a response as one line of text, without the values of passwords and tokens.
 std::string masked_text(std::string_view text);
@@ -75,7 +77,8 @@ class Traffic {
     std::optional<Decoder> decoder;
     std::string first_bytes;  // They are too few to tell the protocol.
     std::string_view why_undecoded;
-    std::string last_change;                                    // See Exchange::commits.
+    std::string last_change;  // See Exchange::commits.
+    std::string greeting;     // What the callee has sent before the caller, as HTTP/2 allows.
     std::deque<std::size_t> unarrived, unanswered, unreceived;  // Exchanges, by what they wait for.
     std::optional<std::size_t> last_request, last_response;
     ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
