@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/run/result.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -69,7 +70,7 @@ Json span_json(const Trace& trace, const Span& span) {
 }  // namespace
 
 SpanFile::SpanFile(const Run& run, Probability sampled, Sink sink, MessageLog::Window window)
-    : scenario_(run.scenario()),
+    : run_(run),
       sink_(std::move(sink)),
       window_(std::move(window)),
       trace_(run.world(), sampled, [this](const Trace& trace) { write(trace); }) {
@@ -86,8 +87,8 @@ void SpanFile::write(const Trace& trace) {
   for (auto& [node, of_node] : spans) {
     Json line;
     Json& resource = line["resource"]["attributes"];
-    resource.push_back(attribute("service.name", service_name(scenario_, node)));
-    resource.push_back(attribute("service.instance.id", scenario_.node_names()(node)));
+    resource.push_back(attribute("service.name", service_name(run_.scenario(), node)));
+    resource.push_back(attribute("service.instance.id", run_.scenario().node_names()(node)));
     Json& scope = line["scopeSpans"][0];
     scope["scope"]["name"] = "seedbed";
     scope["spans"] = std::move(of_node);
@@ -97,8 +98,15 @@ void SpanFile::write(const Trace& trace) {
   }
 }
 
+bool SpanFile::is_complete() const {
+  // A real server may answer a request at any later time.
+  return run_.scenario().protocol->network_servers == nullptr &&
+         !trace_.has_open_trace(window_.from, window_.until);
+}
+
 void SpanFile::close() {
   trace_.close();
+  detail::runtime_of(run_.scenario()).trace_requests(run_, [this](const Trace& t) { write(t); });
   sink_("\n]}\n");
 }
 

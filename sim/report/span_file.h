@@ -25,13 +25,13 @@ class SpanFile {
   SpanFile(const Run& run, Probability sampled, Sink sink, MessageLog::Window window = {});
   Observer& observer() { return trace_; }
   /// Whether all traces that have begun in the window have ended.
-  bool is_complete() const { return !trace_.has_open_trace(window_.from, window_.until); }
+  bool is_complete() const;
   void close();
 
  private:
   void write(const Trace& trace);
 
-  const Scenario& scenario_;
+  const Run& run_;
   Sink sink_;
   MessageLog::Window window_;
   SpanTrace trace_;

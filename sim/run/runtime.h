@@ -26,6 +26,7 @@ struct PropertyWords;
 struct Shape;
 struct SwarmExperiments;
 struct SwarmShape;
+struct Trace;
 struct Why;
 namespace verdict {
 struct Evidence;
@@ -95,6 +96,8 @@ class Runtime {
   virtual std::vector<Operation> requests_of(const Run&, std::string_view /*route*/) const {
     return {};
   }
+  /// Passes on a trace for each request so far. Its texts last only for the call.
+  virtual void trace_requests(const Run&, const std::function<void(const Trace&)>&) const {}
   /// What some run of a sweep must show, and whether this one has.
   virtual std::vector<verdict::DeclaredDuty> duties(const Run&, bool /*is_swarm*/) const {
     return {};

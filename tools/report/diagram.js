@@ -203,7 +203,8 @@ export class Diagram {
 
   #nameOf(lane) {
     const group = this.run.groups[lane];
-    return this.run.nodes[lane] + (group && this.width > 600 ? ` ${group}` : "");
+    const name = this.run.nodes[lane];
+    return name + (group && !name.startsWith(group) && this.width > 600 ? ` ${group}` : "");
   }
 
   #drawLanes() {

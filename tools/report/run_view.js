@@ -7,6 +7,7 @@ import { logPanels } from "./logs.js";
 import { largestLosses } from "./losses.js";
 import { Output } from "./output.js";
 import { timeSeries } from "./series.js";
+import { hasCalls } from "./sequence.js";
 import { story } from "./story.js";
 
 /** Returns the time at which the node logs open: the fault that is most likely to matter. */
@@ -37,7 +38,7 @@ export function showRun(root, run, listener = root) {
     evidence || chartsLead
       ? [evidence ?? charts, output?.root, trace, diagram, evidence && charts]
       : [logs, diagram, output?.root, trace, charts];
-  root.replaceChildren(...parts.filter(Boolean));
+  root.replaceChildren(...new Set([hasCalls(run.why) && trace, ...parts].filter(Boolean)));
   const explorer = new Explorer(diagram, run, listener);
   timeSeries(charts, run, explorer.view, chartsLead);
   return explorer;

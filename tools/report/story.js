@@ -2,6 +2,7 @@
 
 import { chart } from "./charts.js";
 import { element, section, withCode } from "./dom.js";
+import { hasCalls, sequence } from "./sequence.js";
 import { at, roundDurations } from "./text.js";
 
 const percent = ({ failed, of }) => `${Math.round((100 * failed) / of)}%`;
@@ -43,7 +44,7 @@ export function story({ why }, show) {
   return section(
     "Causal trace",
     summary.map((sentence) => element("p", { class: "cause" }, withCode(roundDurations(sentence)))),
-    element("ol", { class: "story" }, why.story.map(row)),
+    hasCalls(why) ? sequence(why.story, show) : element("ol", { class: "story" }, why.story.map(row)),
     element(
       "p",
       { class: "marks dim" },

@@ -70,7 +70,9 @@ bool must_reach_a_service(const Run& run) {
          ApplicationCase(run).evidence().application.commands.must_reach_a_service;
 }
 
-bool is_http(const RouteTally& tally) { return tally.protocol == traffic::HttpDecoder::kName; }
+bool is_http(const RouteTally& tally) {
+  return tally.protocol.starts_with(traffic::HttpDecoder::kName);
+}
 
 bool has_http_success(const RouteTally& tally) {
   return is_http(tally) && tally.statuses.begin()->first < "400";
@@ -111,6 +113,31 @@ std::vector<Operation> requests_as_operations(const Run& run, std::string_view r
     operation.completion = exchange.is_served() ? Completion::kOk : Completion::kInfo;
   }
   return operations;
+}
+
+void trace_requests(const Run& run, const SpanTrace::Sink& sink) {
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  std::uint64_t number = 1ULL << 62;  // No event has these numbers.
+  for (const traffic::Exchange& exchange : traffic->exchanges()) {
+    Span span;
+    span.event = number++, span.node = exchange.caller, span.name = exchange.route;
+    span.content = traffic::masked_text(exchange.request);
+    span.start = exchange.sent_at;
+    span.end = exchange.received_at.value_or(exchange.answered_at.value_or(exchange.sent_at));
+    if (!exchange.is_served()) span.failure = exchange.status;
+    if (!exchange.received_at) span.failure = "no reply";
+    Trace trace = {{span.event, run.scenario().world.seed}, exchange.route, {span}};
+    if (exchange.answered_at) {
+      span.event = number++, span.parent = 0;
+      span.from = exchange.caller, span.node = exchange.callee;
+      span.content = traffic::masked_text(exchange.status + " " + exchange.response);
+      span.start = std::min(exchange.arrived_at, *exchange.answered_at);
+      span.end = *exchange.answered_at;
+      if (!exchange.received_at) span.failure = {};
+      trace.spans.push_back(span);
+    }
+    sink(trace);
+  }
 }
 
 std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {

@@ -6,6 +6,7 @@
 
 #include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "sim/trace/span_trace.h"
 #include "sim/verdict/application.h"
 
 namespace seedbed::detail {
@@ -18,5 +19,7 @@ std::vector<Operation> requests_as_operations(const Run& run, std::string_view r
 std::vector<verdict::DeclaredDuty> request_duties(const Run& run);
 /// Adds the check `requests` if one of these duties is unmet.
 void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes);
+/// A request has a span at its caller and, if it was answered, one at its callee.
+void trace_requests(const Run& run, const SpanTrace::Sink& sink);
 
 }  // namespace seedbed::detail

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/external/base/point_template.h"
 #include "sim/interfaces/kv.h"
 #include "sim/programs/program_node.h"
 #include "sim/run/figures.h"
@@ -64,9 +65,11 @@ class ServerTeller {
       add_fault(run_.chaos().records()[fault], std::ranges::count(needed, fault) > 0);
     for (NodeId n{1}; n.value <= run_.world().nodes(); ++n.value) {
       const bool is_named = std::ranges::count(violation_.nodes, n) > 0;
-      if (is_named && ids.empty()) add_last_words(n, violation_.at, 3);
+      if (is_named && ids.empty() && (is_server(n) || mentions_.exchanges.empty()))
+        add_last_words(n, violation_.at, 3);
       if (is_server(n) && !faults.empty()) note_silence(n, run_.chaos().records()[faults[0]].at);
     }
+    omit_lines_of_other_identifiers();
     for (const auto& [index, weight] : excerpts_) {
       const LogRecorder::Line& line = logs_.lines()[index];
       found_.story.push_back({.event = line.event,
@@ -94,6 +97,18 @@ class ServerTeller {
   }
   void add_excerpts(const std::vector<std::size_t>& lines, int weight) {
     for (const std::size_t i : lines) excerpts_[i] = std::max(excerpts_[i], weight--);
+  }
+
+  void omit_lines_of_other_identifiers() {
+    const auto kind_of = [&](std::size_t line) {
+      return external::point_template(gist_of(logs_.lines()[line].text));
+    };
+    std::set<std::string> kinds;
+    for (const std::size_t line : mentions_.lines) kinds.insert(kind_of(line));
+    std::erase_if(excerpts_, [&](const auto& excerpt) {
+      return kinds.contains(kind_of(excerpt.first)) &&
+             std::ranges::count(mentions_.lines, excerpt.first) == 0;
+    });
   }
 
   void add_operation(const Operation& op) {
@@ -128,6 +143,7 @@ class ServerTeller {
       if (!is_struck && std::ranges::count(mentions_.exchanges, &exchange) == 0) continue;
       StoryLine& line = add(exchange.sent_at, exchange.caller, "calls " + name(exchange.callee),
                             is_struck ? kOfFault : kOfMention + 5);
+      line.message = {exchange.caller, exchange.callee, line.event, line.at, !exchange.received_at};
       line.content = request_gist(exchange, mentions_.identifier);
       if (exchange.received_at) line.content += " -> " + exchange.status;
       else
@@ -274,6 +290,10 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
   const bool has_cause = std::ranges::any_of(known, is_beside);
   if (needed && (!follows || has_cause || known.empty())) last.clear();
   last.insert(last.end(), known.begin(), known.end());
+  for (const traffic::Exchange* exchange : mentions.exchanges) {
+    if (exchange->fault && std::ranges::count(last, *exchange->fault) == 0)
+      last.push_back(*exchange->fault);
+  }
   return ServerTeller(run, logs, violation, *traffic, mentions).tell(last, known);
 }
 
