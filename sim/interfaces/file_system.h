@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-namespace seedbed {
+namespace seedbed::detail {
 
 enum class FileSystem : std::uint8_t { kGeneric, kExt4, kXfs, kBtrfs, kPosix };
 
-}  // namespace seedbed
+}  // namespace seedbed::detail

@@ -36,8 +36,10 @@ struct ProtocolPromise {
                                             const FaultInfo& kind) = nullptr;
 };
 
+namespace detail {
 /// What a swarm of real servers may do to them.
 enum class PromisedFaults : std::uint8_t { kAll, kMinority, kDeployments };
+}  // namespace detail
 
 /// The key `promise` of a scenario. Each value that is set replaces the protocol's.
 struct ScenarioPromise {
@@ -47,7 +49,7 @@ struct ScenarioPromise {
   std::optional<PromisedServers> serving = {};
   bool keeps_writes = false;  // The scenario says `lost_writes: forbid`.
   std::optional<std::vector<const FaultInfo*>> serves_through = {};
-  PromisedFaults faults = PromisedFaults::kAll;
+  detail::PromisedFaults faults = detail::PromisedFaults::kAll;
   std::string repair = {};  // The action that is needed after most servers have failed.
 };
 

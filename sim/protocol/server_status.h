@@ -30,6 +30,7 @@ struct ServerStatus {
   bool has_completed = false;                    // It is a job that has exited with code 0.
   bool must_serve = true;                        // It is unwell if it has served nothing.
   std::vector<Time> exited_at = {};              // The times of `exits`.
+  std::string image = {}, image_id = {};         // "redis:7", and "sha256:" with its digest.
 };
 
 }  // namespace seedbed

@@ -17,6 +17,7 @@ enum class WordList : std::uint8_t {
   kHostPaths,    // Files and folders of the host, which need not exist.
   kNodeFolder,   // One absolute path on a node.
   kName,         // One word, such as the name of an account.
+  kTexts,        // One text, or a list of them.
 };
 
 constexpr void declare_words(auto& p, std::string_view name, CommandLine& field, WordList list,
@@ -35,6 +36,7 @@ inline std::string_view type_name_of(const Parameter& parameter) {
   if (holds(parameter, WordList::kNodeFolders)) return "list of folders";
   if (holds(parameter, WordList::kHostPaths)) return "list of paths";
   if (holds(parameter, WordList::kName)) return "name";
+  if (holds(parameter, WordList::kTexts)) return "list of texts";
   const bool is_folder =
       holds(parameter, WordList::kHostFolder) || holds(parameter, WordList::kNodeFolder);
   return is_folder ? "folder" : name_of(parameter.kind);

@@ -139,7 +139,7 @@ Json maelstrom_json(const MaelstromFigures& f, std::uint64_t ok) {
 Json text_or_null(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
 void add_requests_json(const Result& r, Json& json) {
-  for (const RouteTally& t : r.requests) {
+  for (const detail::RouteTally& t : r.requests) {
     json["requests"].push_back({{"service", t.service},
                                 {"protocol", t.protocol},
                                 {"route", t.route},
@@ -149,7 +149,7 @@ void add_requests_json(const Result& r, Json& json) {
                                 {"p50_s", seconds(Time{} + t.p50)},
                                 {"p99_s", seconds(Time{} + t.p99)}});
   }
-  for (const UndecodedTraffic& u : r.undecoded) {
+  for (const detail::UndecodedTraffic& u : r.undecoded) {
     json["undecoded"].push_back(
         {{"service", u.service}, {"port", u.port}, {"reason", u.reason}, {"bytes", u.bytes}});
   }

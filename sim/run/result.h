@@ -103,8 +103,8 @@ struct Result {
   std::vector<external::Gap> gaps;    // Sorted. Only real programs have any.
   /// The assertions that some run of a sweep must satisfy, and whether this one did.
   std::vector<std::pair<std::string, bool>> goals;
-  std::vector<RouteTally> requests;  // Of real servers, by service and route.
-  std::vector<UndecodedTraffic> undecoded;
+  std::vector<detail::RouteTally> requests;  // Of real servers, by service and route.
+  std::vector<detail::UndecodedTraffic> undecoded;
 };
 
 class Run;

@@ -7,7 +7,7 @@
 
 #include "sim/base/time.h"
 
-namespace seedbed {
+namespace seedbed::detail {
 
 struct RouteTally {
   std::string service, protocol, route;
@@ -24,4 +24,4 @@ struct UndecodedTraffic {
   std::uint64_t bytes = 0;
 };
 
-}  // namespace seedbed
+}  // namespace seedbed::detail

@@ -63,7 +63,7 @@ bool add_workload(const Workload& workload) {
   std::vector<const Workload*>& all = workload_table();
   for (const Workload* known : built_in_workloads()) {
     // Released plugins were free to use these names.
-    const bool is_newer = list_contains("commands, lock, queue, watch", known->name);
+    const bool is_newer = list_contains("commands, http, lock, queue, watch", known->name);
     if (is_newer && known->name == workload.name) std::erase(all, known);
   }
   if (find_workload(workload.name) != nullptr) return false;

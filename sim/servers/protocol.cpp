@@ -221,7 +221,8 @@ constexpr Protocol kDescription = {
         "x86-64 and permission to use ptrace: if kernel.yama.ptrace_scope is 2 or more, set it to "
         "1, and give a container that forbids ptrace --cap-add=SYS_PTRACE.",
     .workload =
-        "broadcast, commands, counter, echo, kv, lock, log, queue, set, txn, unique-ids, watch",
+        "broadcast, commands, counter, echo, http, kv, lock, log, queue, set, txn, unique-ids, "
+        "watch",
     .max_nodes = kMostMachines,
     .roles = kRoles,
     .beyond_its_model = kBeyondItsModel,

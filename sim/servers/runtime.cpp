@@ -22,14 +22,14 @@
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/search/swarm_experiments.h"
 #include "sim/servers/spec/application.h"
-#include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 #include "sim/workload/plan.h"
 
 namespace seedbed::detail {
 
 namespace {
 
-constexpr const Workload* kServerWorkloads[] = {&kCommandsWorkload};
+constexpr const Workload* kServerWorkloads[] = {&kCommandsWorkload, &kHttpWorkload};
 
 class ServerRuntime final : public ProgramRuntime {
   // --- Keys and faults
@@ -43,7 +43,7 @@ class ServerRuntime final : public ProgramRuntime {
   }
   void describe_group(Shape& group) const override { group.fields = service_keys(); }
   void settle_workload(const Cursor& keys, WorkloadConfig& config) const override {
-    if (config.kind == &kCommandsWorkload) settle_commands(keys, config);
+    if (config.kind->runs_commands) settle_commands(keys, config);
   }
   void settle(const Cursor& root, Draft& draft) const override {
     choose_defaults(root, draft.scenario);
@@ -54,7 +54,7 @@ class ServerRuntime final : public ProgramRuntime {
   bool may_name_test(const Workload* workload, std::string_view name,
                      const std::vector<std::string_view>& known) const override {
     return nearest(name, known).empty() || name.find_first_of(" .") != name.npos ||
-           workload == &kCommandsWorkload;
+           (workload != nullptr && workload->runs_commands);
   }
 
   // --- Phases
@@ -117,6 +117,9 @@ class ServerRuntime final : public ProgramRuntime {
   }
   std::vector<Operation> requests_of(const Run& run, std::string_view route) const override {
     return requests_as_operations(run, route);
+  }
+  void trace_requests(const Run& run, const SpanTrace::Sink& sink) const override {
+    detail::trace_requests(run, sink);
   }
   std::vector<verdict::DeclaredDuty> duties(const Run& run, bool is_swarm) const override {
     return declared_duties(run, is_swarm);

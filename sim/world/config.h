@@ -177,7 +177,8 @@ struct DiskConfig {
   Duration writeback{30'000'000'000};  // until a real program's unsynced data is durable; 0: never
   /// A real program's sync of a file does not make that file's name durable.
   bool strict_names = false;
-  FileSystem file_system = FileSystem::kGeneric;  // It decides what a real program's crash leaves.
+  /// It decides what a real program's crash leaves.
+  detail::FileSystem file_system = detail::FileSystem::kGeneric;
 };
 
 enum class TieBreak : std::uint8_t { kFifo, kRandom };

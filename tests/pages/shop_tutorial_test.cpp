@@ -20,13 +20,13 @@ TEST(ShopTutorial, ItsCommandsPrintWhatItShows) {
   std::filesystem::create_directory(folder / "tools");
   std::filesystem::create_symlink(binary(), folder / "tools/seedbed");
   const std::vector<Command> commands = commands_of(shop_tutorial());
-  ASSERT_EQ(commands.size(), 7U);
+  ASSERT_EQ(commands.size(), 9U);
   for (const Command& command : commands) {
     // The system's Python starts faster than one with many packages.
     const Outcome outcome =
         shell("cd '" + folder / "." + "' && PATH=/usr/bin:$PATH " + command.text);
-    const bool loses_an_order = &command == &commands[1];
-    ASSERT_EQ(outcome.code, loses_an_order ? 1 : 0) << command.text << outcome.out << outcome.err;
+    const bool finds_a_bug = &command == &commands[1] || &command == &commands[3];
+    ASSERT_EQ(outcome.code, finds_a_bug ? 1 : 0) << command.text << outcome.out << outcome.err;
     expect_lines_of(command, outcome);
   }
 }
@@ -34,7 +34,8 @@ TEST(ShopTutorial, ItsCommandsPrintWhatItShows) {
 TEST(ShopTutorial, ItQuotesTheGeneratedFiles) {
   const std::string page = shop_tutorial(), folder = source_dir() + "/tools/new/app/";
   for (const auto& [fence, file] :
-       {std::pair{"```yaml\n  api:", "compose.yaml"},
+       {std::pair{"```yaml\ngroups:", "requests.yaml"},
+        std::pair{"```yaml\n  api:", "compose.yaml"},
         std::pair{"```yaml\ncompose:", "scenario.yaml"}, std::pair{"```python\n", "api.py"}}) {
     const std::size_t begin = page.find('\n', page.find(fence)) + 1;
     EXPECT_THAT(slurp(folder + file),

@@ -267,7 +267,9 @@ TEST_F(TcpStore, SwarmsRespectTheWarmUpAndTheScenariosRoles) {
     const auto drawn = scenario(swarm_settings(*base, seed));
     EXPECT_EQ(drawn->nodes, 2U);
     for (const ChaosEntry& entry : drawn->chaos) {
-      EXPECT_GE(entry.at.value_or(entry.from), Time{} + 500_ms) << entry.text;
+      if (entry.episode == 0) {  // The times of an episode count from its start.
+        EXPECT_GE(entry.at.value_or(entry.from), Time{} + 500_ms) << entry.text;
+      }
       faults.insert(name_of(entry.one_of[0]));
     }
   }

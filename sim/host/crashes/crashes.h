@@ -34,7 +34,7 @@ struct CrashOptions {
   std::string setup, run, check;       // Shell commands.
   std::string folder;                  // The disk begins as a copy of it.
   std::vector<std::string> disk = {};  // Further folders on the disk.
-  FileSystem file_system = FileSystem::kExt4;
+  detail::FileSystem file_system = detail::FileSystem::kExt4;
   std::set<CrashStage> skipped = {};
   std::optional<std::chrono::nanoseconds> budget = {};
   bool until_failure = false;

@@ -148,6 +148,7 @@ void read_words(const Parameter& parameter, const Cursor& at, Value& out) {
     case WordList::kHostFolder: return read_host_folder(at, out);
     case WordList::kHostPaths: return read_each_word(at, true, out, complete_host_path);
     case WordList::kName: return read_each_word(at, false, out, check_name);
+    case WordList::kTexts: return read_each_word(at, true, out, [](const Cursor&, std::string&) {});
   }
 }
 

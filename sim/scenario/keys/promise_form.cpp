@@ -48,10 +48,10 @@ struct FaultKindForm {
   Shape shape() const { return TextForm{true}.shape(); }
 };
 
-constexpr Choice<PromisedFaults> kPromisedFaults[] = {
-    {"all", PromisedFaults::kAll, "any, including a power failure of all servers"},
-    {"minority", PromisedFaults::kMinority, "one server fails at a time"},
-    {"deployments", PromisedFaults::kDeployments,
+constexpr Choice<detail::PromisedFaults> kPromisedFaults[] = {
+    {"all", detail::PromisedFaults::kAll, "any, including a power failure of all servers"},
+    {"minority", detail::PromisedFaults::kMinority, "one server fails at a time"},
+    {"deployments", detail::PromisedFaults::kDeployments,
      "only graceful restarts, of one instance at a time, in services that have several"}};
 
 }  // namespace
@@ -74,7 +74,7 @@ void fields(F& f, ScenarioPromise& promise) {
     ChoiceForm<PromisedServers>{kPromisedServers});
   f("faults", promise.faults,
     "with real servers: the faults that a swarm may choose (default: all)",
-    ChoiceForm<PromisedFaults>{kPromisedFaults});
+    ChoiceForm<detail::PromisedFaults>{kPromisedFaults});
   f("repair", promise.repair,
     "with real servers: the action of `with.actions` that a swarm runs on each server after most "
     "of "

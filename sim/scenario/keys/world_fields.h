@@ -12,12 +12,12 @@ inline constexpr Choice<TieBreak> kTieBreaks[] = {
     {"random", TieBreak::kRandom, "simultaneous events run in random order"},
 };
 
-inline constexpr Choice<FileSystem> kFileSystems[] = {
-    {"generic", FileSystem::kGeneric, "`torn`, `sector` and `strict_names` decide"},
-    {"ext4", FileSystem::kExt4, "ext4 with its default options"},
-    {"xfs", FileSystem::kXfs, "XFS"},
-    {"btrfs", FileSystem::kBtrfs, "Btrfs"},
-    {"posix", FileSystem::kPosix, "the weakest behaviour that POSIX allows"},
+inline constexpr Choice<detail::FileSystem> kFileSystems[] = {
+    {"generic", detail::FileSystem::kGeneric, "`torn`, `sector` and `strict_names` decide"},
+    {"ext4", detail::FileSystem::kExt4, "ext4 with its default options"},
+    {"xfs", detail::FileSystem::kXfs, "XFS"},
+    {"btrfs", detail::FileSystem::kBtrfs, "Btrfs"},
+    {"posix", detail::FileSystem::kPosix, "the weakest behaviour that POSIX allows"},
 };
 
 inline constexpr Choice<TopologyKind> kTopologies[] = {
@@ -89,7 +89,7 @@ void fields(F& f, DiskConfig& disk) {
     "sync of a file also makes that file's own name durable, as on ext4, XFS and Btrfs");
   f("file_system", disk.file_system,
     "for real programs: a crash leaves any state that this file system permits",
-    ChoiceForm<FileSystem>{kFileSystems});
+    ChoiceForm<detail::FileSystem>{kFileSystems});
 }
 
 }  // namespace seedbed

@@ -11,7 +11,7 @@
 #include "sim/scenario/forms/reader.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/application.h"
-#include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 
 namespace seedbed::detail {
 
@@ -146,15 +146,16 @@ void settle_application(const Cursor& root, Draft& draft) {
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);
+  // Each invocation starts a process, which costs far more than an adapter's request.
+  const YamlNode& keys = root.nearest("workload").node();
+  if (keys.find("think") == nullptr) s.workload->think = 1_s;
+  if (keys.find("timeout") == nullptr) s.workload->timeout = 120_s;
+  if (s.workload->kind == &kHttpWorkload) settle_http_workload(root.nearest("workload"), s);
   // The engine's final audit needs a history of requests.
   TestSuite suite = *s.workload->suite;
   suite.must_recover = std::exchange(s.promise.recovers, false);
   if (!suite.ignored.empty()) s.warnings.push_back(ignored_files_text(root, suite.ignored));
   s.workload->suite = std::make_shared<const TestSuite>(std::move(suite));
-  // Each invocation starts a process, which costs far more than an adapter's request.
-  const YamlNode& keys = root.nearest("workload").node();
-  if (keys.find("think") == nullptr) s.workload->think = 1_s;
-  if (keys.find("timeout") == nullptr) s.workload->timeout = 120_s;
   if (root.node().find("settle") == nullptr) s.settle = 5_s;  // Final commands extend it.
 }
 

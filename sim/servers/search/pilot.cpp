@@ -181,7 +181,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   // A database's longest waits are those of its housekeeping.
   const ServerJournal journal = server_journal(run.world());
   for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
-    if (!scenario.application || !scenario.application->of(n)->is_from_catalogue)
+    if (!scenario.application || scenario.application->of(n)->like.empty())
       pilot.timeout = std::max(pilot.timeout, journal.of(n).longest_timeout);
   }
   for (const std::string& name : actions) {

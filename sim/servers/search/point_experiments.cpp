@@ -22,7 +22,7 @@ class PointRows {
   void add() {
     if (is("request ")) {
       if (is_application(t_.scenario) && point_.context != Context::kRecovery) add_request_faults();
-    } else if (service_ != nullptr && service_->is_from_catalogue) {
+    } else if (service_ != nullptr && !service_->like.empty()) {
       // A client that loses the reply to its commit is part of the application.
       if (is("sync ") && point_.context == Context::kLoad) add_reset(Lane::kSidePoint);
       if (is("reply ") && point_.context == Context::kLoad) add_reset(Lane::kPoint);

@@ -110,7 +110,8 @@ struct ServiceSpec {
   std::vector<std::string> aliases;
   /// It lives on if its first process exits with code 0, unlike a container.
   bool may_daemonize = false;
-  bool is_from_catalogue = false;  // It is not under test, so a swarm leaves its internals alone.
+  /// Its name in the catalogue. It is then not under test, so a swarm leaves its internals alone.
+  std::string_view like;
 
   bool contains(NodeId node) const { return node.value - first.value < count; }
   /// "db" for the only instance, and otherwise "api-1", "api-2", ...

@@ -1,4 +1,4 @@
-// The keys of the workload `commands`.
+// The keys that the workloads `commands` and `http` have in common.
 #include <fmt/format.h>
 
 #include "sim/scenario/forms/cursor.h"
@@ -13,11 +13,12 @@ void settle_commands(const Cursor& workload, WorkloadConfig& config) {
   }
   if (config.suite_folder) {
     config.suite = std::make_shared<const TestSuite>(
-        read_test_folder(workload.nearest("folder"), config.suite_folder.words()[0]));
+        read_test_folder(workload.nearest("folder"), config.suite_folder.words()[0],
+                         config.kind == &kCommandsWorkload));
   }
   if (has("folder") && has("command")) {
     workload.nearest("command").key_error("`command` and `folder` are mutually exclusive");
-  } else if (!has("folder") && !has("command")) {
+  } else if (!has("folder") && !has("command") && config.kind == &kCommandsWorkload) {
     workload.missing("folder", "folder of test commands; or `command`, for a single one");
   } else if (config.only_command) {
     const TestCommand only = {"command", TestCommand::Kind::kSingletonDriver,

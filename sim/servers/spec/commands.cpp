@@ -4,8 +4,6 @@
 
 #include <cctype>
 
-#include "sim/protocol/word_list.h"
-
 namespace seedbed::detail {
 
 namespace {
@@ -14,11 +12,11 @@ constexpr std::string_view kCommandFunctions[] = {kRunFunction};
 constexpr std::string_view kCommandExamples[] = {"parallel_driver_order.py"};
 constexpr std::string_view kLastingCommandKeys[] = {"folder", "command"};
 constexpr WorkloadField kCommandFields[] = {
-    {"folder", in<&WorkloadConfig::suite_folder>,
-     "folder of test commands, or of templates with such commands, relative to the project",
-     static_cast<std::int64_t>(WordList::kHostFolder)},
+    kSuiteFolderField,
     {"command", in<&WorkloadConfig::only_command>,
      "instead of `folder`: one command, such as a test suite, that runs once in /project"}};
+
+}  // namespace
 
 std::string command_complaint(const WorkloadConfig& config, std::string_view,
                               std::string_view value) {
@@ -28,8 +26,6 @@ std::string command_complaint(const WorkloadConfig& config, std::string_view,
   if (command->runs_under_faults()) return "";
   return "only drivers and `anytime_` commands can be listed; the others run by themselves";
 }
-
-}  // namespace
 
 const TestCommand* TestSuite::find(std::string_view value) const {
   for (const TestTemplate& commands : templates) {

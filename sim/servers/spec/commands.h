@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/protocol/word_list.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -62,6 +63,14 @@ struct TestSuite {
 inline constexpr std::string_view kRunFunction = "run";
 /// Returns the command's name as a value of EDN.
 std::string history_value(const TestCommand& command);
+
+inline constexpr WorkloadField kSuiteFolderField = {
+    "folder", in<&WorkloadConfig::suite_folder>,
+    "folder of test commands, or of templates with such commands, relative to the project",
+    static_cast<std::int64_t>(WordList::kHostFolder)};
+/// Returns why a scenario cannot list this command among its operations, or "".
+std::string command_complaint(const WorkloadConfig& config, std::string_view function,
+                              std::string_view value);
 
 extern const Workload kCommandsWorkload;
 /// Completes the configuration once the keys under `workload:` have been read.

@@ -32,7 +32,7 @@ void complete_from_catalogue(ServiceDraft& draft) {
   if (like.has_data_to_prepare() && service.install) {
     draft.at("install").key_error("cannot be combined with this `like`; use `init`");
   }
-  service.is_from_catalogue = true;
+  service.like = like.name;
   service.command = like.command("start", options);
   if (like.has_data_to_prepare()) service.install = like.command("prepare", files);
   if (!draft.has("healthcheck")) service.health_check.test = like.command("check");

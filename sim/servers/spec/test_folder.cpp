@@ -109,7 +109,8 @@ struct TestFile {
 
 class TestFolderReader {
  public:
-  TestFolderReader(const Cursor& at, const std::string& folder) : at_(at), suite_{folder, {}} {}
+  TestFolderReader(const Cursor& at, const std::string& folder, bool needs_driver)
+      : at_(at), suite_{folder, {}}, needs_driver_(needs_driver) {}
 
   TestSuite read() && {
     read_folder(suite_.folder, 0);
@@ -166,7 +167,7 @@ class TestFolderReader {
         ignore(path, 0);
       }
     }
-    if (at_.errors().clean(at_.path()) &&
+    if (needs_driver_ && at_.errors().clean(at_.path()) &&
         std::ranges::none_of(commands, &TestCommand::runs_under_faults)) {
       at_.error(fmt::format("{} has neither a driver nor an `anytime_` command",
                             in_quotes(folder.filename().string())));
@@ -202,12 +203,13 @@ class TestFolderReader {
 
   const Cursor& at_;
   TestSuite suite_;
+  bool needs_driver_;
 };
 
 }  // namespace
 
-TestSuite read_test_folder(const Cursor& at, const std::string& folder) {
-  return TestFolderReader(at, folder).read();
+TestSuite read_test_folder(const Cursor& at, const std::string& folder, bool needs_driver) {
+  return TestFolderReader(at, folder, needs_driver).read();
 }
 
 }  // namespace seedbed::detail

@@ -9,6 +9,6 @@
 namespace seedbed::detail {
 
 /// Reports its errors at `at`, which is the key that names the folder.
-TestSuite read_test_folder(const Cursor& at, const std::string& folder);
+TestSuite read_test_folder(const Cursor& at, const std::string& folder, bool needs_driver);
 
 }  // namespace seedbed::detail

@@ -11,7 +11,8 @@ namespace seedbed::cli {
 std::string requests_line(const Result& result) {
   if (result.requests.empty()) return "";
   std::uint64_t count = 0, served = 0;
-  for (const RouteTally& tally : result.requests) count += tally.count, served += tally.served;
+  for (const detail::RouteTally& tally : result.requests)
+    count += tally.count, served += tally.served;
   return fmt::format("  requests    {} of {} served, in {}{}\n", grouped(served), grouped(count),
                      count_of(result.requests.size(), "route"),
                      result.undecoded.empty() ? "" : "; some traffic is not decoded");
@@ -19,7 +20,7 @@ std::string requests_line(const Result& result) {
 
 std::string request_table(const Result& result) {
   std::vector<std::vector<std::string>> lines = {{"service", "route", "p50", "p99", "statuses"}};
-  for (const RouteTally& tally : result.requests) {
+  for (const detail::RouteTally& tally : result.requests) {
     std::vector<std::string> statuses;
     for (const auto& [status, count] : tally.statuses)
       statuses.push_back(fmt::format("{}: {}", status, grouped(count)));
@@ -28,7 +29,7 @@ std::string request_table(const Result& result) {
                      shown(fmt::to_string(fmt::join(statuses, ", ")))});
   }
   std::string text = result.requests.empty() ? "" : '\n' + table(lines);
-  for (const UndecodedTraffic& other : result.undecoded) {
+  for (const detail::UndecodedTraffic& other : result.undecoded) {
     if (!result.requests.empty())
       text += fmt::format("  not decoded: {} on port {} of {} ({})\n",
                           count_of(other.bytes, "byte"), other.port, other.service, other.reason);

@@ -32,7 +32,9 @@ class Api(BaseHTTPRequestHandler):
 def charge(order: int) -> bool:
     try:
         with closing(HTTPConnection("payments", 8080, timeout=1)) as payments:
-            payments.request("PUT", f"/charges/{order}")
+            # A repeated PUT has no further effect, but each POST is a new charge.
+            method = "PUT" if os.environ.get("IDEMPOTENT", "on") == "on" else "POST"
+            payments.request(method, f"/charges/{order}")
             return payments.getresponse().status == 204
     except (OSError, HTTPException) as error:
         print(f"cannot charge order {order}: {error}")

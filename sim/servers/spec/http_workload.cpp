@@ -1,0 +1,206 @@
+#include "sim/servers/spec/http_workload.h"
+
+#include <fmt/format.h>
+
+#include <sstream>
+
+#include "sim/base/text.h"
+#include "sim/external/machine/host_paths.h"
+#include "sim/protocol/word_list.h"
+#include "sim/scenario/forms/cursor.h"
+#include "sim/servers/spec/application.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+using Texts = std::vector<std::string>;
+
+struct HttpSettings {
+  CommandLine requests, exactly_once, at_least_once;
+  TextMap headers;
+  Duration within = 60_s, linger = 10_s;
+
+  constexpr void parameters(auto& p) {
+    declare_words(p, "requests", requests, WordList::kTexts,
+                  "requests of the form METHOD URL BODY, which are sent in turn with a fresh {id} "
+                  "or {uuid}");
+    p("headers", headers, "headers of every request");
+    declare_words(p, "exactly_once", exactly_once, WordList::kTexts,
+                  "stubs that each accepted identifier must reach once, with an optional route: "
+                  "payments POST /charges");
+    declare_words(p, "at_least_once", at_least_once, WordList::kTexts,
+                  "stubs that each accepted identifier must reach, in the same form");
+    p("within", within, "time that the first and the last request, and then the arrivals, may take",
+      1_ms, 3'600_s, kNotDrawn);
+    p("linger", linger, "time for which `exactly_once` then waits for duplicates", Duration{},
+      3'600_s, kNotDrawn);
+  }
+};
+
+std::string in_milliseconds(Duration d) { return std::to_string((d.count() - 1) / 1'000'000 + 1); }
+
+std::string with_case(std::string text, char from, char to) {
+  for (char& c : text) c = c >= from && c < from + 26 ? static_cast<char>(c - from + to) : c;
+  return text;
+}
+
+Cursor entry_of(const Cursor& list, std::size_t i) {
+  return list.node().is_list() ? list.item(i) : list;
+}
+
+bool is_host(const Scenario& scenario, const std::string& name) {
+  if (name.find_first_not_of("0123456789.") == name.npos) return !name.empty();
+  for (NodeId n{1}; n.value <= scenario.servers(); ++n.value) {
+    const ServiceSpec* const service = scenario.application ? scenario.application->of(n) : nullptr;
+    if (scenario.node_names()(n) == name) return true;
+    if (service != nullptr && (service->name == name || service->own_host_name == name ||
+                               std::ranges::count(service->aliases, name) > 0))
+      return true;
+  }
+  return false;
+}
+
+std::string header_lines(const Cursor& at, TextMap given, const std::string& authority,
+                         const std::string& body) {
+  std::map<std::string, std::string> lines = {{"host", "Host: " + authority},
+                                              {"connection", "Connection: close"}};
+  if (!body.empty()) {
+    lines["content-type"] = body.starts_with('{') || body.starts_with('[')
+                                ? "Content-Type: application/json"
+                                : "Content-Type: application/x-www-form-urlencoded";
+  }
+  for (const auto& [name, value] : given.entries()) {
+    const std::string line = fmt::format("{}: {}", name, value), key = with_case(name, 'A', 'a');
+    if (line.find_first_of("\r\n") != line.npos || name.find_first_of(" :") != name.npos ||
+        list_contains("content-length, transfer-encoding", key))
+      at.error(in_quotes(line) + " cannot be sent as a header");
+    lines[key] = line;
+  }
+  std::string text;
+  for (const auto& [key, line] : lines) text += line + "\r\n";
+  return text;
+}
+
+/// Returns the host, port, head and body of each request.
+Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scenario& scenario) {
+  Texts words;
+  for (const std::string& text : settings.requests.words()) {
+    const Cursor at = entry_of(keys.nearest("requests"), words.size() / 4);
+    std::istringstream in(text);
+    std::string method, url, body;
+    std::getline(in >> method >> url >> std::ws, body, '\0');
+    if (with_case(url, 'A', 'a').starts_with("http://")) url.erase(0, 7);
+    const std::size_t slash = std::min(url.find_first_of("/?"), url.size());
+    const std::string authority = url.substr(0, slash);
+    const std::size_t colon = authority.find(':');
+    const std::string host = authority.substr(0, colon),
+                      port = colon == url.npos ? "80" : authority.substr(colon + 1);
+    if (url.starts_with("https://")) {
+      at.error("expected http://, because the workload has no TLS");
+    } else if (host.empty() || !parse_integer(port, 1, 65'535).value) {
+      at.error("expected a request such as POST http://api:8080/orders/{id}");
+    } else if (!is_host(scenario, host)) {
+      at.error(in_quotes(host) + " is not the name of a service or an instance");
+    }
+    const std::string head =
+        fmt::format("{} {}{} HTTP/1.1\r\n{}", with_case(method, 'a', 'A'),
+                    url[slash] == '/' ? "" : "/", url.substr(slash),
+                    header_lines(keys.nearest("headers"), settings.headers, authority, body));
+    words.insert(words.end(), {host, port, head, body});
+  }
+  return words;
+}
+
+/// Returns the name and the route of each stub.
+Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenario) {
+  Texts words;
+  for (const std::string& text : targets.words()) {
+    const Cursor at = entry_of(list, words.size() / 2);
+    std::istringstream in(text);
+    std::string name, method, path, rest;
+    in >> name >> method >> path >> rest;
+    const ServiceSpec* const stub =
+        scenario.application ? scenario.application->find(name) : nullptr;
+    if (stub == nullptr || stub->like != "stub" || stub->count != 1)
+      at.error(in_quotes(name) + " is not a service with `like: stub` and one instance");
+    if (path.ends_with("/*")) path.pop_back();
+    if (!rest.empty() || method.starts_with('/') || (!path.empty() && !path.starts_with('/')) ||
+        path.find_first_of("*{") != path.npos)
+      at.error("expected a stub, a method and the start of a path: payments POST /charges");
+    words.insert(words.end(),
+                 {name, with_case(method, 'a', 'A') + (path.empty() ? "" : " " + path)});
+  }
+  return words;
+}
+
+constexpr std::string_view kHttpFunctions[] = {kRunFunction}, kHttpExamples[] = {"request"};
+constexpr std::string_view kLastingHttpKeys[] = {
+    "folder", "requests", "headers", "exactly_once", "at_least_once", "within", "linger"};
+constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
+
+}  // namespace
+
+void settle_http_workload(const Cursor& keys, Scenario& scenario) {
+  using enum TestCommand::Kind;
+  WorkloadConfig& config = *scenario.workload;
+  const auto settings = bind_parameters<HttpSettings>(settings_of(config));
+  const Texts requests = request_words(keys, settings, scenario);
+  if (requests.empty()) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
+  const Duration timeout = keys.node().find("timeout") != nullptr ? config.timeout : 5_s;
+  TestTemplate added;
+  const auto add = [&](const char* name, TestCommand::Kind kind, Texts words, const Texts& more) {
+    words.insert(words.begin(), external::kHttpProgram);
+    words.insert(words.end(), more.begin(), more.end());
+    added.push_back({name, kind, std::move(words)});
+  };
+  const std::string each = in_milliseconds(timeout), within = in_milliseconds(settings.within);
+  add("first-request", kFirst, {"send", each, within}, requests);
+  add("request", kParallelDriver, {"send", each, "0"}, requests);
+  add("last-request", kEventually, {"send", each, within}, requests);
+  const auto add_check = [&](const char* key, const char* name, CommandLine stubs,
+                             const char* most) {
+    if (!stubs) return;
+    const auto has_identifier = [](const std::string& word) {
+      return word.find("{id}") != word.npos || word.find("{uuid}") != word.npos;
+    };
+    if (std::ranges::none_of(requests, has_identifier))
+      keys.nearest(key).key_error("requires {id} or {uuid} in a request");
+    add(name, kEventually, {"check", within, in_milliseconds(settings.linger), most},
+        stub_words(keys.nearest(key), stubs, scenario));
+  };
+  add_check("exactly_once", "exactly-once", settings.exactly_once, "1");
+  add_check("at_least_once", "at-least-once", settings.at_least_once, "0");
+
+  TestSuite suite = config.suite ? *config.suite : TestSuite{"", {{}}};
+  for (TestTemplate& commands : suite.templates) {
+    // A run has only one `first_` command, and the user's may prepare the requests.
+    const bool has_first = std::ranges::count(commands, kFirst, &TestCommand::kind) > 0;
+    commands.insert(commands.begin(), added.begin() + (has_first ? 1 : 0), added.end());
+  }
+  config.suite = std::make_shared<const TestSuite>(std::move(suite));
+  config.timeout = 120_s + settings.within + settings.linger + timeout * std::ssize(requests);
+  if (keys.node().find("think") == nullptr) config.think = 400_ms;
+}
+
+constinit const Workload kHttpWorkload = {
+    .name = "http",
+    .about =
+        "HTTP requests with fresh identifiers test an application, without a test program. They "
+        "must succeed before and after the faults. Each identifier that was accepted can be "
+        "required to reach a service with `like: stub`.",
+    .service = "commands",
+    .functions = kHttpFunctions,
+    .replies = {},
+    .checks = {},
+    .listable = true,
+    .lasting_keys = kLastingHttpKeys,
+    .examples = kHttpExamples,
+    .complaint = command_complaint,
+    .fields = kHttpFields,
+    .asks_once = true,
+    .parameters = kParametersOf<HttpSettings>,
+    .runs_commands = true,
+};
+
+}  // namespace seedbed::detail

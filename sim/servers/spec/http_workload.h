@@ -1,0 +1,14 @@
+// The workload `http`: requests with fresh identifiers, and a check that these reach a stub. They
+// become test commands that run the program of tools/http.
+#pragma once
+
+#include "sim/run/scenario.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+extern const Workload kHttpWorkload;
+/// Adds its commands to the workload's suite, once the services are known.
+void settle_http_workload(const Cursor& workload, Scenario& scenario);
+
+}  // namespace seedbed::detail

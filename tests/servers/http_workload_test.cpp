@@ -1,0 +1,117 @@
+// The workload `http`, the stub, and the checks that an identifier arrives.
+#include <fmt/format.h>
+
+#include "tests/servers/application.h"
+
+namespace seedbed::testing {
+namespace {
+
+using ::testing::AllOf;
+
+/// An API passes each order on to a stub, and tries again after any error. MODE selects its bug.
+class HttpWorkload : public ApplicationTest {
+ protected:
+  HttpWorkload() {
+    write("api.py", R"py(
+import os, socket, time
+mode, listener, count = os.environ["MODE"], socket.create_server(("", 80)), 0
+def charge(order):
+    key = {"key": order, "same-key": "k"}.get(mode, "")
+    body = order.rjust(2000)
+    for attempt in range(3):
+        try:
+            with socket.create_connection(("pay", 80), 1) as peer:
+                peer.sendall(f"POST /charges HTTP/1.1\r\nIdempotency-Key: {key}\r\n"
+                             f"Content-Length: 2000\r\n\r\n{body}".encode())
+                if peer.recv(99)[9:12] == b"200": return
+        except OSError: time.sleep(0.3)
+while True:
+    with listener.accept()[0] as peer:
+        request = ""
+        while not request.endswith("}"): request += peer.recv(999).decode()
+        order, count = request.partition("\r\n\r\n")[2], count + 1
+        refuses = mode == "refuses" or (mode == "breaks" and count > 3)
+        if not refuses and not (mode == "forgets" and count == 3): charge(order)
+        peer.sendall(b"HTTP/1.1 404 X\r\n\r\nno route" if refuses else b"HTTP/1.1 201 X\r\n\r\n")
+    if mode == "late" and count == 1: first = order
+    if mode == "late" and count > 4 and first:
+        if os.fork() == 0: time.sleep(6), charge(first), os._exit(0)
+        first = ""
+)py");
+  }
+  void shop(const std::string& mode, const std::string& keys = "exactly_once: pay",
+            const std::string& more = "") const {
+    scenario(fmt::format(
+        "groups:\n- {{ name: api, command: python3 -SB api.py, env: {{ MODE: {} }} }}\n"
+        "- {{ name: pay, like: stub }}\nduration: 5s\nworkload:\n  kind: http\n  within: 5s\n"
+        "  requests: 'post api/orders {{\"order\": \"{{uuid}}\"}}'\n  {}\n{}",
+        mode, keys, more));
+  }
+  static constexpr const char* kLostReply = "chaos: [{ at: 3s, lose_reply: POST /charges }]";
+};
+
+TEST_F(HttpWorkload, ARetryIsADuplicateUnlessItHasAKey) {
+  shop("plain", "exactly_once: pay", kLostReply);
+  EXPECT_THAT(run(), AllOf(Ends(1, "duplicate: "), Ends(1, "has reached pay twice")));
+  shop("plain", "at_least_once: pay POST /charges", kLostReply);
+  EXPECT_THAT(run(), Ends(0, "pass at-least-once"));
+  shop("key", "exactly_once: pay", kLostReply);
+  EXPECT_THAT(run(), Ends(0, "pass exactly-once"));
+}
+
+TEST_F(HttpWorkload, AnAcceptedIdentifierMustArrive) {
+  for (const char* mode : {"forgets", "same-key"}) {
+    shop(mode, "at_least_once: pay");
+    EXPECT_THAT(run(), Ends(1, "was accepted, but has not reached pay")) << mode;
+  }
+  shop("plain", "exactly_once: pay POST /charge");
+  EXPECT_THAT(run(), Ends(1, "has not reached pay POST /charge"));
+}
+
+TEST_F(HttpWorkload, ItWaitsForLateDuplicates) {
+  shop("late");
+  EXPECT_THAT(run(), Ends(1, "duplicate: "));
+}
+
+TEST_F(HttpWorkload, TheRequestsMustSucceedBeforeAndAfterTheFaults) {
+  shop("refuses");
+  EXPECT_THAT(run(), AllOf(Ends(1, "FAIL first-request"), Ends(1, "to api got 404 no route")));
+  shop("breaks");
+  EXPECT_THAT(run(), Ends(1, "FAIL last-request"));
+}
+
+TEST_F(HttpWorkload, TheStubKeepsItsRecordsThroughAPowerFailure) {
+  shop("key", "exactly_once: pay", "chaos: [{ at: 3500ms, crash: pay, for: 1ms }]");
+  EXPECT_THAT(run(), Ends(0, "pass exactly-once"));
+}
+
+TEST_F(HttpWorkload, OwnCommandsRunBesideIt) {
+  command("eventually_count.sh", "echo $(wc -l <$SHARED/accepted) orders; exit 1");
+  shop("plain", "folder: tests\n  operations: 3");
+  EXPECT_THAT(run(), Ends(1, "5 orders"));
+}
+
+TEST_F(HttpWorkload, MistakesAreNamed) {
+  shop("plain");
+  for (const auto& [setting, message] :
+       {std::pair{"requests=GET https://api/{id}", "no TLS"},
+        {"requests=GET http://web/{id}", "'web' is not the name of a service"},
+        {"requests=/orders", "expected a request such as"},
+        {"requests=GET api/health", "requires {id} or {uuid}"},
+        {"exactly_once=api", "'api' is not a service with `like: stub`"},
+        {"exactly_once=pay /charges", "expected a stub, a method"},
+        {"headers.Content-Length=1", "cannot be sent as a header"}}) {
+    EXPECT_THAT(call("run", fmt::format("--set 'workload.{}'", setting)), Ends(2, message));
+  }
+}
+
+TEST_F(HttpWorkload, TheTraceHasASpanAtBothEndsOfEachRequest) {
+  shop("key", "exactly_once: pay", kLostReply);
+  EXPECT_THAT(call("trace", "--export otlp"),
+              AllOf(Ends(0, R"("name":"POST /charges","kind":3)"),
+                    Ends(0, R"("name":"POST /charges","kind":2)"),
+                    Ends(0, R"("status":{"message":"no reply","code":2})")));
+}
+
+}  // namespace
+}  // namespace seedbed::testing

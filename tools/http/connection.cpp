@@ -1,0 +1,133 @@
+#include "tools/http/connection.h"
+
+#include <netdb.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <memory>
+#include <system_error>
+#include <utility>
+
+namespace seedbed::http {
+
+namespace {
+
+namespace beast = boost::beast;
+
+[[noreturn]] void fail(int error) { throw std::system_error(error, std::generic_category()); }
+
+std::string text_of(beast::string_view view) { return {view.data(), view.size()}; }
+
+}  // namespace
+
+Connection::Connection(const std::string& host, const std::string& port, Clock::time_point deadline)
+    : Connection(-1, deadline) {
+  addrinfo wanted = {}, *found = nullptr;
+  wanted.ai_socktype = SOCK_STREAM;
+  if (getaddrinfo(host.c_str(), port.c_str(), &wanted, &found) != 0)
+    throw std::runtime_error("unknown host");
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner(found, freeaddrinfo);
+  int error = 0;
+  for (const addrinfo* address = found; address != nullptr; address = address->ai_next) {
+    if (descriptor_ >= 0) close(descriptor_);
+    descriptor_ = socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    error = connect(descriptor_, address->ai_addr, address->ai_addrlen) == 0 ? 0 : errno;
+    if (error == EINPROGRESS) {
+      await(POLLOUT);
+      socklen_t size = sizeof error;
+      getsockopt(descriptor_, SOL_SOCKET, SO_ERROR, &error, &size);
+    }
+    if (error == 0) return;
+  }
+  fail(error);
+}
+
+Connection::~Connection() {
+  if (descriptor_ >= 0) close(descriptor_);
+}
+
+void Connection::await(short events) const {
+  if (deadline_ == Clock::time_point::max()) return;  // The socket blocks.
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()).count();
+  pollfd wanted = {descriptor_, events, 0};
+  if (poll(&wanted, 1, static_cast<int>(std::clamp<std::int64_t>(left, 0, INT32_MAX))) != 1)
+    fail(ETIMEDOUT);
+}
+
+void Connection::write(std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t sent = send(descriptor_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    if (sent >= 0) bytes.remove_prefix(static_cast<std::size_t>(sent));
+    else if (errno == EAGAIN) await(POLLOUT);
+    else fail(errno);
+  }
+}
+
+bool Connection::read_more() {
+  std::array<char, 16'384> buffer = {};
+  await(POLLIN);
+  const ssize_t size = read(descriptor_, buffer.data(), buffer.size());
+  if (size < 0) fail(errno);
+  unread_.append(buffer.data(), static_cast<std::size_t>(size));
+  return size > 0;
+}
+
+template <class Parser>
+bool Connection::parse(Parser& parser) {
+  parser.header_limit(64 << 10);
+  parser.body_limit(64 << 20);
+  while (!parser.is_done()) {
+    beast::error_code error = beast::http::error::need_more;
+    if (!unread_.empty())
+      unread_.erase(0, parser.put(boost::asio::buffer(unread_.data(), unread_.size()), error));
+    if (error == beast::http::error::need_more) {
+      if (read_more()) continue;
+      if (!parser.got_some()) return false;
+      parser.put_eof(error);
+    }
+    if (error) throw std::runtime_error(error.message());
+  }
+  return true;
+}
+
+std::optional<Request> Connection::read_request() {
+  beast::http::request_parser<beast::http::string_body> parser;
+  if (!parse(parser)) return std::nullopt;
+  auto& message = parser.get();
+  return Request{text_of(message.method_string()), text_of(message.target()),
+                 text_of(message["Idempotency-Key"]), std::move(message.body()),
+                 message.keep_alive()};
+}
+
+Response Connection::read_response(bool is_to_head) {
+  Response response;
+  while (response.status < 200) {
+    beast::http::response_parser<beast::http::string_body> parser;
+    parser.skip(is_to_head);
+    if (!parse(parser)) throw std::runtime_error("the connection was closed without a response");
+    response = {parser.get().result_int(), std::move(parser.get().body())};
+  }
+  return response;
+}
+
+std::string Connection::read_all() {
+  while (read_more()) continue;
+  return std::exchange(unread_, "");
+}
+
+int listen_on(int port) {
+  const int listener = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
+  setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+  const sockaddr_in address = {AF_INET, htons(static_cast<std::uint16_t>(port)), {}, {}};
+  if (bind(listener, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
+      listen(listener, SOMAXCONN) != 0)
+    fail(errno);
+  return listener;
+}
+
+}  // namespace seedbed::http

@@ -1,0 +1,54 @@
+// TCP connections with a deadline, and the HTTP/1.1 messages on them. Errors are exceptions.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace seedbed::http {
+
+using Clock = std::chrono::steady_clock;
+
+struct Request {
+  std::string method, target, idempotency_key, body;
+  bool keeps_alive = false;
+};
+
+struct Response {
+  unsigned status = 0;
+  std::string body;
+};
+
+class Connection {
+ public:
+  explicit Connection(int descriptor, Clock::time_point deadline = Clock::time_point::max())
+      : descriptor_(descriptor), deadline_(deadline) {}
+  /// Tries the host's addresses in turn.
+  Connection(const std::string& host, const std::string& port, Clock::time_point deadline);
+  Connection(const Connection&) = delete;
+  Connection& operator=(const Connection&) = delete;
+  ~Connection();
+
+  void write(std::string_view bytes);
+  /// Returns nothing if the peer has closed the connection instead.
+  std::optional<Request> read_request();
+  Response read_response(bool is_to_head);
+  std::string read_all();
+
+ private:
+  void await(short events) const;
+  /// Returns false at the end of the stream.
+  bool read_more();
+  template <class Parser>
+  bool parse(Parser& parser);
+
+  int descriptor_ = -1;
+  Clock::time_point deadline_;
+  std::string unread_;
+};
+
+/// Returns a socket that listens on all addresses.
+int listen_on(int port);
+
+}  // namespace seedbed::http

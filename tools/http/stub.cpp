@@ -1,0 +1,139 @@
+// A stand-in for an outside API.
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <csignal>
+#include <mutex>
+#include <sstream>
+#include <stdexcept>
+#include <thread>
+
+#include "sim/servers/traffic/stub_port.h"
+#include "tools/http/commands.h"
+#include "tools/http/connection.h"
+#include "tools/http/records.h"
+
+namespace seedbed::http {
+
+namespace {
+
+constexpr std::string_view kEndOfRecords = "end";
+
+struct StubOptions {
+  std::vector<int> ports;
+  int status = 200;
+  std::string body = "{}";
+  std::chrono::milliseconds delay = {};
+};
+
+int number_in(const std::string& option, const std::string& text, int least, int most) {
+  const bool is_number =
+      !text.empty() && text.size() < 10 && text.find_first_not_of("0123456789") == text.npos;
+  if (is_number && std::stoi(text) >= least && std::stoi(text) <= most) return std::stoi(text);
+  throw std::runtime_error(option + ": expected a number from " + std::to_string(least) + " to " +
+                           std::to_string(most) + ", got '" + text + "'");
+}
+
+StubOptions stub_options(Arguments words) {
+  StubOptions options;
+  for (; !words.empty(); words = words.subspan(2)) {
+    const std::string& name = words[0];
+    if (words.size() == 1) throw std::runtime_error(name + ": expected a value");
+    if (name == "--port") options.ports.push_back(number_in(name, words[1], 1, 65'535));
+    else if (name == "--status") options.status = number_in(name, words[1], 200, 599);
+    else if (name == "--body") options.body = words[1];
+    else if (name == "--delay-ms")
+      options.delay = std::chrono::milliseconds(number_in(name, words[1], 0, 3'600'000));
+    else throw std::runtime_error(name + ": expected --port, --status, --body or --delay-ms");
+  }
+  if (options.ports.empty()) options.ports = {80, 8080};
+  return options;
+}
+
+std::string one_line(std::string text) {
+  std::ranges::replace_if(
+      text, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
+  return text;
+}
+
+class Stub {
+ public:
+  explicit Stub(StubOptions options) : options_(std::move(options)) {}
+
+  void answer(Connection& connection) {
+    while (const std::optional<Request> request = connection.read_request()) {
+      const int status = record(*request) ? options_.status : 500;
+      std::this_thread::sleep_for(options_.delay);
+      const std::string body = status == 204 || status == 304 ? "" : options_.body;
+      connection.write("HTTP/1.1 " + std::to_string(status) +
+                       " Stub\r\nContent-Type: application/json\r\nContent-Length: " +
+                       std::to_string(body.size()) + "\r\nConnection: " +
+                       (request->keeps_alive ? "keep-alive\r\n\r\n" : "close\r\n\r\n") +
+                       (request->method == "HEAD" ? "" : body));
+      if (!request->keeps_alive) return;
+    }
+  }
+  void report(Connection& connection) {
+    const std::string records = (std::lock_guard(mutex_), journal_.records());
+    connection.write(records + std::string(kEndOfRecords));
+  }
+
+ private:
+  /// A call that the stub refuses has no effect.
+  bool record(const Request& r) {
+    if (options_.status >= 300) return true;
+    const std::string route = r.method + " " + r.target;
+    const std::string call = one_line(route + " " + r.idempotency_key + " " + r.body);
+    std::string identity = r.method == "POST" || r.method == "PATCH" ? "" : call;
+    if (!r.idempotency_key.empty()) identity = one_line(route + " " + r.idempotency_key);
+    const std::lock_guard lock(mutex_);
+    return journal_.append(identity + "\t" + call);
+  }
+
+  StubOptions options_;
+  std::mutex mutex_;
+  Journal journal_{"calls"};
+};
+
+[[noreturn]] void serve(int listener, Stub& stub, void (Stub::*handle)(Connection&)) {
+  while (true) {
+    const int descriptor = accept(listener, nullptr, nullptr);
+    if (descriptor < 0) continue;
+    std::thread([&stub, handle, descriptor] {
+      Connection connection(descriptor);
+      try {
+        (stub.*handle)(connection);
+      } catch (const std::runtime_error&) {
+        return;  // Faults break connections, and the caller learns of that.
+      }
+    }).detach();
+  }
+}
+
+}  // namespace
+
+int run_stub(Arguments arguments) {
+  const StubOptions options = stub_options(arguments);
+  std::vector<int> listeners(options.ports.size());
+  std::ranges::transform(options.ports, listeners.begin(), listen_on);
+  const int control = listen_on(detail::kStubControlPort);
+  std::signal(SIGTERM, [](int) { _exit(0); });
+  Stub stub(options);
+  for (const int listener : listeners)
+    std::thread(serve, listener, std::ref(stub), &Stub::answer).detach();
+  serve(control, stub, &Stub::report);
+}
+
+std::vector<std::string> calls_of(const std::string& stub) {
+  Connection connection(stub, std::to_string(detail::kStubControlPort),
+                        Clock::now() + std::chrono::seconds(5));
+  std::istringstream text(connection.read_all());
+  std::vector<std::string> lines;
+  for (std::string line; std::getline(text, line);) lines.push_back(line);
+  if (lines.empty() || lines.back() != kEndOfRecords)
+    throw std::runtime_error("the stub's records are incomplete");
+  lines.pop_back();
+  return lines;
+}
+
+}  // namespace seedbed::http
