@@ -17,6 +17,8 @@ seedbed_find(libcli11-dev CLI11)
 seedbed_find(nlohmann-json3-dev nlohmann_json)
 seedbed_find(libsqlite3-dev SQLite3)
 seedbed_find(zlib1g-dev ZLIB)
+# The program loads these two on demand, so it needs only their headers.
+seedbed_find(libarchive-dev LibArchive)
 find_path(SEEDBED_NGHTTP2_HEADERS nghttp2/nghttp2.h)
 if(NOT SEEDBED_NGHTTP2_HEADERS)
   string(APPEND seedbed_missing "\n  nghttp2 (Debian: libnghttp2-dev)")

@@ -21,6 +21,7 @@ dependencies:
   - nlohmann_json
   - libsqlite
   - zlib
+  - libarchive
   - libnghttp2
   - mimalloc
   - gtest

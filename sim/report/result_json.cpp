@@ -173,6 +173,7 @@ Json servers_json(const std::vector<ServerStatus>& servers, const NodeNames& nam
                     {"log", s.log},
                     {"declined_calls", s.declined_calls},
                     {"outside_paths", s.outside_paths}});
+    if (!s.image.empty()) list.back()["image"] = {{"name", s.image}, {"id", s.image_id}};
   }
   return list;
 }

@@ -126,6 +126,17 @@ void note_ungraceful_stops(const World& world, const ServerJournal& journal,
        "died of the stop signal; a graceful shutdown needs a handler, and `exec` in a script");
 }
 
+void note_containers(const World& world, const ServerJournal& journal,
+                     std::vector<std::string>& notes) {
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    if (journal.of(n).lost_in_deployment.empty()) continue;
+    notes.push_back(fmt::format("a deployment of {} lost the files outside its volumes: {}",
+                                world.names()(n), journal.of(n).lost_in_deployment));
+  }
+  if (journal.has_spared_shared_volume)
+    notes.emplace_back("a shared volume keeps even its unsynced data in a power failure");
+}
+
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
   std::vector<std::string> all =
@@ -154,6 +165,7 @@ std::vector<std::string> notes(const World& world) {
                               to_text(last.at), last.how,
                               gaps_remark(journal.observations.gaps_of(n)), quoted_log(last.log)));
   }
+  note_containers(world, journal, all);
   note_ungraceful_stops(world, journal, all);
   note_silent_server(world, journal, all);
   return all;
@@ -194,6 +206,7 @@ std::vector<ServerStatus> status(const World& world) {
                    .declined_calls = gap_names(journal.observations.gaps_of(n),
                                                external::Gap::Kind::kRefusedCall)});
     all.back().name = world.names()(n);
+    all.back().image = record.image, all.back().image_id = record.image_id;
     all.back().has_completed = record.has_completed;
     const auto& changes = journal.observations.host_changes;
     if (const auto own = changes.find(n); own != changes.end()) {

@@ -204,8 +204,9 @@ class ServerRuntime final : public ProgramRuntime {
         continue;
       }
       // Its commands name files of the image. An image's name is no program of the host.
-      Words& paths = all.emplace_back(
-          Words{service.container->image + "/index.json", service.container->image});
+      const std::string image =
+          service.container->image.substr(0, service.container->image.rfind('#'));
+      Words& paths = all.emplace_back(Words{image + "/index.json", image});
       for (const external::Mount& mount : service.container->root.mounts) {
         if (mount.kind == external::Mount::Kind::kBind) paths.push_back(mount.source);
       }

@@ -169,18 +169,18 @@ TEST_F(ComposeFile, WhatCannotBeHonouredIsRefusedByName) {
   const std::pair<const char*, const char*> cases[] = {
       {"privileged: true", "privileged: not supported"},
       {"environment: { V: 1.10 }", "environment.V: Compose would respell"},
-      {"extends: b", "extends: not supported"},
+      {"extends: a", "extends: the references form a cycle"},
+      {"extends: c", "extends: there is no service 'c'"},
       {"network_mode: host", "network_mode: not supported"},
       {"enviroment: []", "enviroment: unknown key; did you mean 'environment'?"},
-      {"networks: { n: { ipv4_address: 10.0.0.1 } }", "networks.n.ipv4_address: not supported"},
-      {"restart: 'on-failure:3'", "restart: expected no, always"},
+      {"networks: { n: { ipv4_address: 10.0.1 } }", "networks.n.ipv4_address: expected an IPv4"},
+      {"restart: often", "restart: expected no, always"},
       {"command: a && b", "command: no shell runs this command"},
       {"depends_on: [c]", "depends_on[0]: 'c' is not a service that runs"},
       {"env_file: none", "env_file: 'none': no such file"},
       {"volumes: ['w:/d']", "volumes[0]: 'w' is not declared"},
-      {"volumes: ['v:/d'], scale: 2", "volumes[0]: the volume 'v' cannot be shared"},
       {"volumes: ['/var/run/docker.sock:/s']",
-       "volumes[0]: '/var/run/docker.sock' cannot be mounted"},
+       "volumes[0]: not supported: it needs the host's /var/run/docker.sock; list a under"},
       {"volumes: ['.:/etc/hosts']", "volumes[0]: expected another target"},
       {"stop_grace_period: 10", "stop_grace_period: expected a duration"},
       {"user: '${WHO_IS_UNSET:?}'", "user: the variable WHO_IS_UNSET must be set"}};
@@ -188,17 +188,74 @@ TEST_F(ComposeFile, WhatCannotBeHonouredIsRefusedByName) {
     EXPECT_THAT(service(keys, "volumes: { v: }"), ::testing::ContainsRegex("^~/compose.yaml:2:"));
     EXPECT_THAT(service(keys, "volumes: { v: }"), HasSubstr(std::string("services.a.") + message));
   }
-  EXPECT_THAT(service("volumes: ['v:/d']", "volumes: { v: { external: true } }"),
-              HasSubstr("volumes.v.external: not supported"));
   for (const std::string value : {"010", "0x1f", "1_000", "1e3", "+5", ".5", "2024-01-01"}) {
     EXPECT_THAT(service("environment: { V: " + value + " }"), HasSubstr("put it in quotes"));
   }
   for (const std::string value : {"0", "-10", "0.5", "1.2.0", "1e", "'010'", "10s", "1-2"}) {
     EXPECT_THAT(service("environment: { V: " + value + " }"), HasSubstr("env: { V: "));
   }
-  EXPECT_THAT(translated("include: [other.yaml]"), HasSubstr("include: not supported"));
+  EXPECT_THAT(translated("include: [other.yaml]"), HasSubstr("other.yaml: "));
   write(".env", "A=1\nB='open\n");
   EXPECT_THAT(service(""), HasSubstr("~/.env:2:1: the quote is not closed"));
+}
+
+TEST_F(ComposeFile, LaterFilesAreMergedAsTheSpecificationSays) {
+  const std::string base = R"(
+services:
+  a: { image: i, command: [x, y], environment: [A=1, B=1], volumes: [/v, "/run/docker.sock:/s"],
+       tmpfs: /t, user: u, extra_hosts: ["h:1.1.1.1"], depends_on: [b] }
+  b: { image: i })";
+  write("docker-compose.override.yml", R"(
+services:
+  a: { command: [z], environment: { B: 2 }, volumes: [/s], tmpfs: [/u], user: !reset null,
+       extra_hosts: !override { g: 2.2.2.2 },
+       depends_on: { b: { condition: service_healthy } } })");
+  EXPECT_THAT(translated(base),
+              HasSubstr("{ name: a, image: i, command: [z], env: { A: 1, B: 2 }, disk: [/v, /s], "
+                        "tmpfs: [/t, /u], extra_hosts: { g: 2.2.2.2 }, "
+                        "depends_on: { b: service_healthy }, restart: no }"));
+  EXPECT_THAT(translated(base, "other.yaml"), HasSubstr("docker.sock"));
+  write("other.yaml", "services: { c: { image: j } }");
+  write("last.yaml", "services: { c: { image: k } }");
+  write(".env", "COMPOSE_FILE=other.yaml:last.yaml");
+  EXPECT_EQ(translated(base), "[{ name: c, image: k, restart: no }]");
+}
+
+TEST_F(ComposeFile, ExtendedAndIncludedFilesKeepTheirFoldersAndVariables) {
+  write("sub/own.env", "X=sub");
+  write("sub/.env", "TAG=7\nPASSED=on");
+  write("sub/base.yaml",
+        "services: { root: { env_file: own.env }, base: { extends: root, user: u } }");
+  write("sub/more.yaml",
+        "services: { c: { image: 'i:$TAG', environment: [PASSED], volumes: ['./own.env:/f'] } }");
+  const std::string groups =
+      service("extends: { file: sub/base.yaml, service: base }", "include: [sub/more.yaml]");
+  EXPECT_THAT(groups, HasSubstr("name: a, image: i, env: { X: sub }, user: u"));
+  EXPECT_THAT(groups, HasSubstr("env: { PASSED: on }, mounts: { /f: ~/sub/own.env }"));
+  EXPECT_THAT(groups, HasSubstr("i:7"));
+  write("sub/more.yaml", "services:\n  c: { image: i, scale: x }");
+  EXPECT_THAT(service("", "include: [sub/more.yaml]"), HasSubstr("~/sub/more.yaml:2:25: "));
+}
+
+TEST_F(ComposeFile, AVolumeIsSharedIfSeveralInstancesMountIt) {
+  EXPECT_THAT(service("volumes: ['v:/a', 'v:/b', 'w:/c'], platform: ''",
+                      "volumes: { v: , w: { external: true } }"),
+              HasSubstr("disk: [/c], shared: { /a: v, /b: v }"));
+  EXPECT_THAT(service("volumes: ['.:/a'], scale: 2"), HasSubstr("shared: { /a: ~ }"));
+  EXPECT_THAT(service("volumes: ['.:/a:ro'], scale: 2"), HasSubstr("mounts: { /a: ~ }"));
+}
+
+TEST_F(ComposeFile, AScenarioRepairsTheFileBeforeItIsJudged) {
+  write("compose.yaml",
+        "services: { a: { image: i, pid: host, depends_on: [b] }, b: { gpus: all } }");
+  const auto read = [&](const std::string& keys) {
+    return read_scenario(folder_ / "s.yaml",
+                         "{ protocol: servers, compose: { file: compose.yaml, " + keys + " } }",
+                         {});
+  };
+  const ReadResult repaired = read("without: b, override: { a: { pid: null, scale: 2 } }");
+  EXPECT_EQ(repaired.scenario.value().nodes, 2U);
+  EXPECT_THAT(read("without: c").errors.at(0).text(), HasSubstr("there is no service 'c'"));
 }
 
 TEST_F(ComposeFile, AProcfileRunsItsReleaseFirst) {
@@ -274,14 +331,14 @@ TEST_F(ComposeFile, RulesBetweenServicesNameTheLineInTheFile) {
 
 TEST_F(ComposeFile, TheScenarioKeepsItsWarningsWithTheirPlaces) {
   write("compose.yaml", "services:\n  a:\n    image: i\n    user: a$NO_SUCH\n    mem_limit: 1g");
-  write("compose.override.yaml", "");
+  write("compose.override.yaml", "services:\n  a: { tty: true }");
   const ReadResult read =
       read_scenario(folder_ / "s.yaml", "{ protocol: servers, compose: compose.yaml }", {});
   EXPECT_THAT(
       read.scenario.value().warnings,
       ::testing::ElementsAre(HasSubstr("compose.yaml:4:11: The variable NO_SUCH is not set"),
                              HasSubstr("compose.yaml:5:5: `mem_limit` has no effect"),
-                             HasSubstr("compose.yaml: compose.override.yaml is not applied")));
+                             HasSubstr("compose.override.yaml:2:8: `tty` has no effect")));
 }
 
 // A random value of a valid file is replaced. Nothing may throw or crash.

@@ -1,8 +1,5 @@
-// Services that run images. The images are assembled here from Debian's musl and BusyBox.
-#include "tests/support/images.h"
-
-#include "tests/servers/application.h"
-#include "tests/support/paths.h"
+// Services that run images.
+#include "tests/servers/app_images.h"
 
 namespace seedbed::testing {
 namespace {
@@ -10,71 +7,6 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 using ::testing::Not;
-
-class AppImages : public ApplicationTest {
- protected:
-  void SetUp() override {
-    SEEDBED_NEEDS("busybox");
-    SEEDBED_NEEDS("musl-gcc");
-    setenv("XDG_CACHE_HOME", (folder_ / "cache").c_str(), 1);
-    command("singleton_driver_wait", "sleep 2");
-  }
-  void TearDown() override { unsetenv("XDG_CACHE_HOME"); }
-
-  static std::string base_layer(std::vector<TarEntry> entries = {}) {
-    entries.insert(entries.begin(),
-                   {{"usr/bin/busybox", slurp("/bin/busybox")},
-                    {"bin", "usr/bin", TarEntry::kLink},
-                    {"bin/sh", "/bin/busybox", TarEntry::kLink},
-                    {"etc/passwd", "root:x:0:0::/root:/bin/sh\napp:x:70:71::/home/app:/bin/sh\n"},
-                    {"etc/group", "root:x:0:\napp:x:71:\nstaff:x:50:\n"}});
-    return tar_of(entries);
-  }
-  /// The host has no loader at the path that this program names.
-  std::string counter_layer() const {
-    const Outcome built =
-        shell("musl-gcc -Wl,--dynamic-linker=/lib/only-here.so -o " + folder_ / "counter " +
-              source_dir() + "/tests/servers/testdata/counter.c");
-    EXPECT_EQ(built.code, 0) << built.err;
-    return tar_of({{"lib/musl.so", slurp("/lib/ld-musl-x86_64.so.1")},
-                   {"lib/only-here.so", "/lib/musl.so", TarEntry::kLink},
-                   {"usr/local/bin/counter", slurp(folder_ / "counter")}});
-  }
-  void image(const std::string& config, const std::vector<std::string>& layers) const {
-    write_bytes(folder_ / "image.tar", docker_archive(image_config(config), layers));
-  }
-  void service(const std::string& keys, const std::string& rest = "") const {
-    write("compose.yaml", "services:\n  app: { " + keys + " }\nvolumes: { state: }\n");
-    scenario("compose: compose.yaml\nduration: 6s\nworkload: { kind: commands, folder: tests }\n" +
-             std::string(kCallsNothing) + rest);
-  }
-  /// Runs a script in the image, and returns its output without the times.
-  std::string output_of(const std::string& script, const std::string& keys = "",
-                        const std::string& rest = "") const {
-    write("script.sh", script + "\nexec sleep 99\n");
-    service("image: ./image.tar, command: sh /script.sh, configs: [script.sh], " + keys, rest);
-    std::ofstream(folder_ / "compose.yaml", std::ios::app)
-        << "configs: { script.sh: { file: script.sh } }";
-    EXPECT_THAT(run(), Ends(0, "PASS"));
-    std::istringstream lines(log("app"));
-    std::string text;
-    for (std::string line; std::getline(lines, line);) {
-      if (line.find("seedbed:") == line.npos) text += line.substr(line.find(' ') + 1) + "\n";
-    }
-    return text;
-  }
-  /// Installs a stand-in for docker, podman or skopeo.
-  void stand_in(const std::string& tool, const std::string& script) const {
-    write("bin/" + tool,
-          "#!/bin/sh\nPATH=/usr/bin:/bin; cd " + folder_ / ".\necho \"$*\" >>calls\n" + script);
-    std::filesystem::permissions(folder_ / ("bin/" + tool), std::filesystem::perms::owner_all);
-  }
-  /// The PATH leads to no real tool, so no registry can be contacted.
-  Outcome run_with_stand_ins() const {
-    return shell("timeout 100 env PATH=" + folder_ / "bin '" + binary() + "' run " +
-                 folder_ / "app.yaml --logs " + folder_ / "logs");
-  }
-};
 
 TEST_F(AppImages, MuslServiceSurvivesCrashesWithItsVolumeAndReplays) {
   write_oci_layout(folder_ / "layout",
@@ -142,8 +74,9 @@ cd /moved/sub; cat ../one ../../../etc/../moved/sub/three | xargs)";
       "more 3\n";
   EXPECT_EQ(output_of(script), expected);
   EXPECT_EQ(output_of(script), expected);
-  EXPECT_EQ(
-      std::distance(std::filesystem::directory_iterator(folder_ / "cache/seedbed/images"), {}), 1);
+  EXPECT_EQ(std::distance(
+                std::filesystem::directory_iterator(folder_ / "cache/seedbed/images/known"), {}),
+            1);
 }
 
 TEST_F(AppImages, ACrashUndoesWhatIsNotSyncedAndEmptiesTmpfs) {
@@ -185,14 +118,17 @@ image) cat id ;; pull) echo first >id ;; save) cp image.tar "$3" ;; esac)");
   EXPECT_EQ(
       shell("cd " + folder_ / "." + " && grep -v inspect calls | sed 's/ .* / /' | xargs").out,
       "pull team/app:latest save team/app:latest save team/app:latest\n");
+  stand_in("docker", "echo the daemon is down; exit 1");
+  EXPECT_THAT(run_with_stand_ins().err, HasSubstr("has failed:\n  docker: the daemon is down"));
   std::filesystem::remove(folder_ / "bin/docker");
   EXPECT_EQ(run_with_stand_ins().code, 0);  // The archive is enough.
 }
 
 TEST_F(AppImages, SkopeoIsUsedWithoutAnEngineButNeverForAnImageThatIsBuiltLocally) {
   image(R"({"Cmd": ["sh", "-c", "sleep 99"]})", {base_layer()});
-  service("image: redis:7");
-  EXPECT_THAT(run_with_stand_ins().err, HasSubstr("docker pull --platform linux/amd64 redis:7"));
+  service("image: 'redis:7' }\n  other: { image: nats");
+  EXPECT_THAT(run_with_stand_ins().err, HasSubstr("docker save -o images.tar nats:latest redis:7"));
+  service("image: 'redis:7@sha256:00'");
   stand_in("skopeo", R"(for last; do :; done; cp image.tar "${last#docker-archive:}")");
   EXPECT_EQ(run_with_stand_ins().code, 0);
   service("build: ., image: mine");
@@ -202,7 +138,7 @@ TEST_F(AppImages, SkopeoIsUsedWithoutAnEngineButNeverForAnImageThatIsBuiltLocall
   EXPECT_THAT(built.err,
               AllOf(HasSubstr("podman: no such image"), HasSubstr("docker compose build")));
   EXPECT_THAT(slurp(folder_ / "calls"),
-              AllOf(HasSubstr("copy docker://redis:7"), Not(HasSubstr("pull")),
+              AllOf(HasSubstr("copy docker://redis@sha256:00"), Not(HasSubstr("pull")),
                     Not(HasSubstr("docker://mine"))));
 }
 

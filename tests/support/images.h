@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/servers/image/tool.h"
+
 namespace seedbed::testing {
 
 struct TarEntry {
@@ -66,13 +68,15 @@ inline std::string docker_archive(const std::string& config,
   return tar_of(entries);
 }
 
-/// As in a registry, its index also lists another platform, whose blobs are absent.
+/// As in a registry, its index also lists another platform and a variant, whose blobs are absent.
 inline void write_oci_layout(const std::string& folder, const std::string& config,
                              const std::vector<std::string>& layers) {
-  int blobs = 0;
   const auto blob = [&](const std::string& bytes, const std::string& more = "") {
-    write_bytes(fmt::format("{}/blobs/sha256/{:064}", folder, ++blobs), bytes);
-    return fmt::format(R"({{"digest": "sha256:{:064}"{}}})", blobs, more);
+    const std::string blobs = folder + "/blobs/sha256/";
+    write_bytes(blobs + "new", bytes);
+    const std::string digest = external::digest_of_file(blobs + "new");
+    std::filesystem::rename(blobs + "new", blobs + digest.substr(digest.find(':') + 1));
+    return fmt::format(R"({{"digest": "{}"{}}})", digest, more);
   };
   std::string list;
   for (const std::string& layer : layers) list += (list.empty() ? "" : ", ") + blob(layer);
@@ -81,7 +85,10 @@ inline void write_oci_layout(const std::string& folder, const std::string& confi
            R"(, "platform": {"os": "linux", "architecture": "amd64"})");
   const std::string other =
       R"({"digest": "sha256:f", "platform": {"os": "linux", "architecture": "arm64"}})";
-  const std::string index = blob(R"({"manifests": [)" + other + ", " + manifest + "]}");
+  const std::string variant =
+      R"({"digest": "sha256:e", "platform": {"os": "linux", "architecture": "amd64"}})";
+  const std::string index =
+      blob(R"({"manifests": [)" + other + ", " + manifest + ", " + variant + "]}");
   write_bytes(folder + "/index.json", R"({"manifests": [)" + index + "]}");
 }
 

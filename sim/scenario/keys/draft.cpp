@@ -139,7 +139,7 @@ void fields(F& f, Draft& d) {
   f("compose", d.compose,
     "Compose file or Procfile whose services become groups; an entry of `groups` with a service's "
     "name overrides its keys",
-    TextForm{true});
+    detail::ComposeForm{});
   f("groups", d, "named groups of servers, or an application's services; an alternative to `nodes`",
     detail::GroupsForm{});
   if constexpr (std::same_as<F, Reader>) detail::read_groups(f.at(), d);

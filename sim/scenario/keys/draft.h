@@ -9,6 +9,7 @@
 #include "sim/run/scenario.h"
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/forms/shape.h"
+#include "sim/scenario/keys/compose_form.h"
 #include "sim/scenario/keys/protocol_forms.h"
 #include "sim/scenario/keys/who.h"
 #include "sim/scenario/keys/workload_fields.h"
@@ -20,7 +21,7 @@ struct Draft {
   std::string_view protocol;  // as it is written
   ParameterValues with;
   std::optional<std::uint32_t> nodes;
-  std::string compose;
+  detail::ComposeKey compose;
   std::optional<std::vector<NodeGroup>> groups;  // It is empty if they could not be read.
   std::optional<WorkloadConfig> workload;
   bool calm_is_auto = false;

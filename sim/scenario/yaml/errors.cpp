@@ -91,9 +91,9 @@ std::string ScenarioError::text() const {
 }
 
 void Errors::add(Place place, std::string path, std::string message) {
-  const bool in_file = place.source == 0;
-  ScenarioError error{sources_.at(static_cast<std::size_t>(place.source)), 0, 0, std::move(path),
-                      std::move(message)};
+  const bool in_file = place.source <= 0;
+  ScenarioError error{sources_.at(static_cast<std::size_t>(std::abs(place.source))), 0, 0,
+                      std::move(path), std::move(message)};
   if (in_file) {
     error.line = std::max(place.line, 1);
     error.column = std::max(place.column, 1);

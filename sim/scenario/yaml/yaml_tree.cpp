@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "sim/base/text_encoding.h"
+#include "sim/scenario/yaml/tagged_yaml.h"
 #include "sim/scenario/yaml/text_guard.h"
 #include "sim/scenario/yaml/yaml_messages.h"
 #include "sim/scenario/yaml/yaml_slips.h"
@@ -68,8 +69,8 @@ bool is_closed(std::string_view text, std::size_t at) {
 /// yaml-cpp's events in, one tree out.
 class TreeBuilder final : public YAML::EventHandler {
  public:
-  TreeBuilder(std::string_view text, int source, std::string path, Errors& errors)
-      : text_(text), source_(source), base_(std::move(path)), errors_(errors) {
+  TreeBuilder(std::string_view text, int source, std::string path, Errors& errors, bool has_tags)
+      : text_(text), source_(source), base_(std::move(path)), errors_(errors), has_tags_(has_tags) {
     for (std::size_t i = 0; i < text.size(); ++i) {
       if (text[i] == '\n') lines_.push_back(i + 1);
     }
@@ -107,7 +108,7 @@ class TreeBuilder final : public YAML::EventHandler {
     node.place = place_of(mark);
     refuse_tag(mark, tag);
     grow({wants_key() ? 0u : 1u, value.size(), 0}, mark);
-    finish(std::move(node), anchor);
+    finish(with_tag(std::move(node), tag), anchor);
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -134,6 +135,7 @@ class TreeBuilder final : public YAML::EventHandler {
   struct Open {
     YamlNode node;
     YAML::anchor_t anchor = 0;
+    std::string tag;
     std::optional<YamlNode> key;  // read, and its value is not
     std::map<std::string, Place, std::less<>> seen;
     std::vector<YamlNode> merged;  // what `<<` brings
@@ -171,8 +173,20 @@ class TreeBuilder final : public YAML::EventHandler {
     }
   }
 
+  bool is_kept(const std::string& tag) const {
+    return has_tags_ && (tag == detail::kResetTag || tag == detail::kOverrideTag);
+  }
+  YamlNode with_tag(YamlNode node, const std::string& tag) const {
+    if (!is_kept(tag)) return node;
+    YamlNode map;
+    map.kind = YamlNode::Kind::kMap, map.place = node.place;
+    map.children.emplace_back(std::move(node)).key = tag;
+    return map;
+  }
+
   void refuse_tag(const YAML::Mark& mark, const std::string& tag) {
-    if (tag.empty() || tag == "?" || tag == "!") return;
+    if (tag.empty() || tag == "?" || tag == "!" || is_kept(tag)) return;
+    if (has_tags_ && tag == "tag:yaml.org,2002:merge") return;
     errors_.add(place_of(mark), path(),
                 "tags (!name) are not supported; write the value without a tag");
   }
@@ -218,6 +232,7 @@ class TreeBuilder final : public YAML::EventHandler {
     o.node.kind = kind;
     o.node.place = place_of(mark);
     o.anchor = anchor;
+    o.tag = tag;
     open_.push_back(std::move(o));
   }
 
@@ -227,7 +242,7 @@ class TreeBuilder final : public YAML::EventHandler {
     for (YamlNode& entry : o.merged) {
       if (o.node.find(entry.key) == nullptr) o.node.children.push_back(std::move(entry));
     }
-    finish(std::move(o.node), o.anchor);
+    finish(with_tag(std::move(o.node), o.tag), o.anchor);
   }
 
   /// The node is complete: names it where it has an anchor, and puts it where it belongs.
@@ -307,6 +322,7 @@ class TreeBuilder final : public YAML::EventHandler {
   int source_;
   std::string base_;
   Errors& errors_;
+  bool has_tags_;
   std::vector<std::size_t> lines_{0};  // where each begins
   std::map<YAML::anchor_t, std::pair<YamlNode, Size>> anchors_;
   std::vector<Open> open_;
@@ -329,8 +345,8 @@ YamlNode* YamlNode::find(std::string_view name) {
   return const_cast<YamlNode*>(std::as_const(*this).find(name));
 }
 
-std::optional<YamlNode> parse_yaml(std::string_view text, int source, const std::string& path,
-                                   Errors& errors) {
+static std::optional<YamlNode> parse_tree(std::string_view text, int source,
+                                          const std::string& path, Errors& errors, bool has_tags) {
   if (text.size() > kMostBytes) {
     errors.add({1, 1, source}, path,
                fmt::format("exceeds the size limit of {} MiB", kMostBytes >> 20));
@@ -341,7 +357,7 @@ std::optional<YamlNode> parse_yaml(std::string_view text, int source, const std:
   decoded.text = with_joined_escapes(std::move(decoded.text));
   text = decoded.text;
   if (!guard_text(text, source, path, errors)) return std::nullopt;
-  TreeBuilder builder(text, source, path, errors);
+  TreeBuilder builder(text, source, path, errors, has_tags);
   try {
     std::istringstream stream(decoded.text);
     YAML::Parser parser(stream);
@@ -361,6 +377,16 @@ std::optional<YamlNode> parse_yaml(std::string_view text, int source, const std:
     }
   }
   return std::nullopt;
+}
+
+std::optional<YamlNode> parse_yaml(std::string_view text, int source, const std::string& path,
+                                   Errors& errors) {
+  return parse_tree(text, source, path, errors, false);
+}
+
+std::optional<YamlNode> detail::parse_tagged_yaml(std::string_view text, int source,
+                                                  Errors& errors) {
+  return parse_tree(text, source, "", errors, true);
 }
 
 std::string path_of_key(const std::string& parent, std::string_view key) {

@@ -1,6 +1,7 @@
 #include "sim/servers/compose/project.h"
 
-#include <fmt/format.h>
+#include <algorithm>
+#include <sstream>
 
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/yaml/text_file.h"
@@ -10,78 +11,88 @@ namespace seedbed::compose {
 
 namespace {
 
-/// Keys are never interpolated.
-void interpolate_values(YamlNode& node, const std::string& path, Translation& t, Errors& errors) {
-  try {
-    const Lookup lookup = [&](const std::string& name) { return t.variable(name); };
-    node.quoted |= node.text.find('$') != std::string::npos;  // The result is always a string.
-    node.text = interpolate(node.text, lookup, t.unset);
-  } catch (const SyntaxError& error) {
-    errors.add(node.place, path, error.what());
-  }
-  t.warn_of_unset(node.place);
-  for (std::size_t i = 0; i < node.children.size(); ++i) {
-    YamlNode& child = node.children[i];
-    interpolate_values(child, node.is_map() ? path_of_key(path, child.key) : path_of_item(path, i),
-                       t, errors);
-  }
+std::vector<std::string> listed_files(const Translation& t) {
+  std::vector<std::string> names;
+  std::istringstream listed(t.variable("COMPOSE_FILE").value_or(""));
+  const char separator = (t.variable("COMPOSE_PATH_SEPARATOR").value_or("") + ":")[0];
+  for (std::string name; std::getline(listed, name, separator);) names.push_back(name);
+  return names;
 }
 
-/// Compose takes the name from the shell, from the file, or from the file's folder.
-void define_project_name(const YamlNode& root, Translation& t) {
-  std::string given = t.folder.filename(), name;
-  if (const YamlNode* own = root.is_map() ? root.find("name") : nullptr) {
-    given = interpolate(
-        own->text, [&](const std::string& n) { return t.variable(n); }, t.unset);
+/// Returns the files that `docker compose up` would read in the folder of this one.
+std::vector<std::string> files_beside(const std::filesystem::path& file, const Translation& t) {
+  const bool is_default = std::ranges::count(kDefaultNames, file.filename()) > 0;
+  std::vector<std::string> files;
+  for (const std::string& name : listed_files(t))
+    files.push_back((file.parent_path() / name).lexically_normal());
+  if (!files.empty() && (is_default || files[0] == file)) return files;
+  for (const char* name : {"compose.override.yml", "compose.override.yaml",
+                           "docker-compose.override.yml", "docker-compose.override.yaml"}) {
+    if (std::error_code missing; is_default && std::filesystem::exists(t.folder / name, missing))
+      return {file, file.parent_path() / name};
   }
-  for (char c : given) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    const bool is_separator = !name.empty() && (c == '-' || c == '_');
-    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || is_separator) name += c;
-  }
-  if (!t.variable("COMPOSE_PROJECT_NAME")) t.dot_env.define("COMPOSE_PROJECT_NAME", name);
+  return {file};
 }
 
-void translate_file(const std::filesystem::path& file, Errors& errors, Translation& t) {
-  const FileText text = read_text_file(file, kMostBytes);
-  if (!text.error.empty()) return errors.add_elsewhere(file, 0, 0, "", text.error);
+std::filesystem::path folder_of_file(const std::string& file) {
+  return std::filesystem::absolute(file).lexically_normal().parent_path();
+}
+
+void translate_files(const detail::ComposeKey& key, Errors& errors, Translation& t) {
+  const std::filesystem::path first = key.files[0];
+  t.folder = folder_of_file(first);
   t.add_env_file(t.folder / ".env", false, t.dot_env, errors);
   Project::Document& document = *t.project.document;
-  if (file.filename().string().starts_with("Procfile") || file.filename() == "procfile") {
+  document.context.project = t.folder;
+  if (first.filename().string().starts_with("Procfile") || first.filename() == "procfile") {
+    t.add_source(first);
+    t.project.files.push_back(std::filesystem::absolute(first));
+    const FileText text = read_text_file(first, kMostBytes);
+    if (!text.error.empty()) return errors.add_elsewhere(first, 0, 0, "", text.error);
+    if (key.files.size() > 1 || !key.without.empty() || key.overrides.is_map() ||
+        !key.images.empty())
+      return errors.add({}, "", "a Procfile cannot be merged or changed; use `groups`");
     return translate_procfile(decode_text(text.text).text, t);
   }
-  std::optional<YamlNode> root = parse_yaml(text.text, 0, "", errors);
-  if (!root) return;
-  document.root = std::move(*root);
-  define_project_name(document.root, t);
-  t.unset.clear();  // They are found again, with their places.
-  interpolate_values(document.root, "", t, errors);
+  const std::vector<std::string> files = key.is_exact ? key.files : files_beside(first, t);
+  document.context.project = t.folder = folder_of_file(files[0]);
+  document.root = load_compose(files, key, t);
+  if (!errors.none()) return;
+  t.images = key.images;
+  for (std::size_t i = 1; i < files.size(); ++i)
+    t.project.notes.insert(std::filesystem::path(files[i]).filename().string() + " is applied.");
   translate_compose(Cursor(document.root, document.context), t);
-
-  const std::string override =
-      fmt::format("{}.override{}", file.stem().string(), file.extension().string());
-  if (std::error_code missing; std::filesystem::exists(t.folder / override, missing)) {
-    t.warn(
-        {0, 0},
-        override + " is not applied. To include it, name the output of `docker compose config`.");
-  }
 }
 
 }  // namespace
 
+std::string first_listed_file(const std::string& folder, const Protocol& protocol) {
+  Translation t = {.protocol = protocol};
+  Errors found_again_later({""});
+  t.add_env_file(std::filesystem::path(folder) / ".env", false, t.dot_env, found_again_later);
+  const std::vector<std::string> files = listed_files(t);
+  return files.empty() ? "" : files[0];
+}
+
 Project read_project(const std::string& file, const Protocol& protocol) {
-  Translation t = {.protocol = protocol, .file = file};
-  t.folder = std::filesystem::absolute(file).lexically_normal().parent_path();
-  t.project.files = {std::filesystem::absolute(file)};
-  t.project.document.reset(new Project::Document{Errors({file})});
-  t.project.document->context.project = t.folder;
+  return read_project(detail::ComposeKey{{file}}, protocol);
+}
+
+Project read_project(const detail::ComposeKey& key, const Protocol& protocol) {
+  Translation t = {.protocol = protocol};
+  t.project.document.reset(new Project::Document{Errors({key.files[0]})});
   Errors& errors = t.project.document->errors;
   try {
-    translate_file(file, errors, t);
+    translate_files(key, errors, t);
   } catch (const SyntaxError& error) {
     errors.add({}, "", error.what());
   }
-  if (errors.none() && t.project.services.empty()) errors.add({}, "", "no service would run");
+  if (errors.none() && t.project.services.empty())
+    errors.add({}, "",
+               t.omitted.empty()
+                   ? "no service would run"
+                   : "no service would run without those that need the host, such as " +
+                         *t.omitted.begin());
   return std::move(t.project);
 }
 

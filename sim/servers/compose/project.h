@@ -8,11 +8,23 @@
 #include <vector>
 
 #include "sim/protocol/protocol.h"
+#include "sim/scenario/keys/compose_form.h"
 #include "sim/servers/spec/service_draft.h"
 
 namespace seedbed::compose {
 
+/// In the order in which Compose looks for them.
+inline constexpr const char* kDefaultNames[] = {"compose.yaml", "compose.yml", "docker-compose.yml",
+                                                "docker-compose.yaml"};
+
 struct Project {
+  /// A change by the scenario that avoids a refusal.
+  struct Repair {
+    std::string service;
+    std::string key;  // The one to remove. If it is empty, the service is left out.
+    std::string reason;
+  };
+
   /// The places of the services point into this, so later rules report their errors in the file.
   struct Document {
     Errors errors;
@@ -32,9 +44,14 @@ struct Project {
   std::set<std::string> notes;                  // What a user should know about the translation.
   std::vector<ScenarioError> warnings;  // The notes about parts of this file that have no effect.
   std::vector<std::string> files;       // Those that were read.
+  std::vector<Repair> repairs;
 };
 
+/// Returns the first file of COMPOSE_FILE, in the shell or in the `.env` of this folder, or "".
+std::string first_listed_file(const std::string& folder, const Protocol& protocol);
+
 /// A service whose name is a selector of the protocol gets another one, and keeps it as an alias.
+Project read_project(const detail::ComposeKey& key, const Protocol& protocol);
 Project read_project(const std::string& file, const Protocol& protocol);
 
 }  // namespace seedbed::compose

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/base/list_text.h"
 #include "sim/servers/compose/translation.h"
 #include "sim/servers/spec/container_forms.h"
 #include "sim/servers/spec/service_forms.h"
@@ -14,53 +15,72 @@ namespace {
 using detail::ServiceDraft;
 
 constexpr std::string_view kTranslated[] = {
-    "build",       "command", "configs",      "container_name",
-    "depends_on",  "deploy",  "entrypoint",   "env_file",
-    "environment", "expose",  "healthcheck",  "hostname",
-    "image",       "links",   "network_mode", "networks",
-    "platform",    "ports",   "profiles",     "pull_policy",
-    "restart",     "scale",   "secrets",      "stop_grace_period",
-    "stop_signal", "tmpfs",   "user",         "volumes",
-    "working_dir"};
+    "build",       "command",    "configs",      "container_name",
+    "depends_on",  "deploy",     "entrypoint",   "env_file",
+    "environment", "expose",     "healthcheck",  "hostname",
+    "image",       "links",      "network_mode", "networks",
+    "platform",    "ports",      "profiles",     "pull_policy",
+    "restart",     "scale",      "secrets",      "stop_grace_period",
+    "stop_signal", "tmpfs",      "user",         "volumes",
+    "working_dir", "extra_hosts"};
 
 /// These limit, tune or describe a container, without changing what its programs do.
-constexpr std::string_view kWithoutEffect[] = {
-    "annotations",    "attach",        "blkio_config",
-    "cap_add",        "cap_drop",      "cgroup",
-    "cgroup_parent",  "cpu_count",     "cpu_percent",
-    "cpu_period",     "cpu_quota",     "cpu_rt_period",
-    "cpu_rt_runtime", "cpu_shares",    "cpus",
-    "cpuset",         "develop",       "dns",
-    "dns_opt",        "dns_search",    "group_add",
-    "init",           "label_file",    "labels",
-    "logging",        "mem_limit",     "mem_reservation",
-    "mem_swappiness", "memswap_limit", "oom_kill_disable",
-    "oom_score_adj",  "pids_limit",    "read_only",
-    "security_opt",   "shm_size",      "stdin_open",
-    "storage_opt",    "sysctls",       "tty",
-    "ulimits"};
+constexpr std::string_view kWithoutEffect[] = {"annotations",
+                                               "attach",
+                                               "blkio_config",
+                                               "cap_add",
+                                               "cap_drop",
+                                               "cgroup",
+                                               "cgroup_parent",
+                                               "cpu_count",
+                                               "cpu_percent",
+                                               "cpu_period",
+                                               "cpu_quota",
+                                               "cpu_rt_period",
+                                               "cpu_rt_runtime",
+                                               "cpu_shares",
+                                               "cpus",
+                                               "cpuset",
+                                               "develop",
+                                               "dns",
+                                               "dns_opt",
+                                               "dns_search",
+                                               "group_add",
+                                               "init",
+                                               "label_file",
+                                               "labels",
+                                               "logging",
+                                               "mem_limit",
+                                               "mem_reservation",
+                                               "mem_swappiness",
+                                               "memswap_limit",
+                                               "oom_kill_disable",
+                                               "oom_score_adj",
+                                               "pids_limit",
+                                               "read_only",
+                                               "security_opt",
+                                               "shm_size",
+                                               "stdin_open",
+                                               "storage_opt",
+                                               "sysctls",
+                                               "tty",
+                                               "ulimits",
+                                               "domainname",
+                                               "external_links",
+                                               "mac_address",
+                                               "ipc"};
 
 struct Refusal {
   std::string_view keys, reason;
+  bool is_essential = false;  // The service is of no use without the key.
 };
 constexpr Refusal kRefusals[] = {
-    {" extends include ", "name the output of `docker compose config` instead, which resolves it"},
-    {" ipc pid uts volumes_from ", "each instance has its own machine"},
-    {" domainname external_links extra_hosts mac_address ",
-     "the simulated network holds only the services, at addresses that Seedbed assigns"},
-    {" post_start pre_start pre_stop ", "put the hook's command into the service's own"},
-    {" credential_spec device_cgroup_rules devices gpus isolation models privileged provider "
-     "runtime use_api_socket userns_mode ",
-     "it needs a container engine or the host's devices"}};
-
-bool refuse_known(const Cursor& entry) {
-  const auto* found = std::ranges::find_if(kRefusals, [&](const Refusal& r) {
-    return r.keys.find(" " + entry.node().key + " ") != r.keys.npos;
-  });
-  if (found != std::end(kRefusals))
-    entry.key_error(fmt::format("not supported: {}", found->reason));
-  return found != std::end(kRefusals);
-}
+    {"pid, uts, volumes_from", "each instance has its own machine"},
+    {"post_start, pre_start, pre_stop", "hooks do not run"},
+    {"credential_spec, isolation, privileged, runtime, userns_mode",
+     "no container engine grants privileges"},
+    {"device_cgroup_rules, devices, gpus", "it needs a device of the host", true},
+    {"models, provider, use_api_socket", "it needs a container engine", true}};
 
 void note_no_effect(const Cursor& entry, Translation& t, std::string_view parents = "") {
   t.warn(entry.node().key_place, fmt::format("`{}{}` has no effect.", parents, entry.node().key));
@@ -70,20 +90,25 @@ void check_keys(const Cursor& service, Translation& t) {
   for (const Cursor& entry : entries_of(service)) {
     const std::string& key = entry.node().key;
     if (key.starts_with("x-") || std::ranges::count(kTranslated, key) > 0) continue;
+    const auto* refusal = std::ranges::find_if(
+        kRefusals, [&](const Refusal& r) { return list_contains(r.keys, key); });
     if (std::ranges::count(kWithoutEffect, key) > 0) {
       note_no_effect(entry, t);
-    } else if (!(key == "privileged" && !flag_of(service, key)) && !refuse_known(entry)) {
+    } else if (refusal == std::end(kRefusals)) {
       entry.key_error("unknown key" +
                       suggestion(key, {std::begin(kTranslated), std::end(kTranslated)}));
+    } else if (key == "privileged" ? flag_of(service, key)
+                                   : !entry.node().text.empty() || !entry.node().children.empty()) {
+      t.refuse(service, entry, refusal->is_essential ? "" : key, std::string(refusal->reason));
     }
   }
-  const std::string platform = text_of(service, "platform", "linux");
-  if (platform != "linux" && platform != "linux/amd64" && platform != "linux/x86_64") {
-    service.nearest("platform").error("only linux/amd64 is supported");
-  }
-  if (text_of(service, "network_mode", "bridge") != "bridge") {
-    service.nearest("network_mode")
-        .error("not supported: each instance has its own machine on one network");
+  const std::string platform = text_of(service, "platform"),
+                    mode = text_of(service, "network_mode");
+  if (!platform.empty() && !list_contains("linux, linux/amd64, linux/x86_64, amd64", platform))
+    t.refuse(service, service.nearest("platform"), "platform", "only linux/amd64 is simulated");
+  if (!mode.empty() && mode != "bridge" && mode != "default") {
+    t.refuse(service, service.nearest("network_mode"), "network_mode",
+             "each instance has its own address on one network");
   }
 }
 
@@ -113,11 +138,13 @@ void translate_image(const Cursor& service, Translation& t, ServiceDraft& draft)
   const bool is_built = find(service, "build").has_value();
   const std::string project = t.variable("COMPOSE_PROJECT_NAME").value_or("");
   std::string image = text_of(service, "image");
-  if (image.empty() && !is_built) service.error("expected `image` or `build`");
+  if (image.empty() && !is_built && !find(service, "provider"))
+    service.error("expected `image` or `build`");
   if (image.empty()) {
     image = project + "-" + service.node().key;
     for (char& c : image) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
+  if (!t.images.empty() && image != detail::Container::kHost) image = t.images + "#" + image;
   detail::ImageForm::check(draft.at("image"), draft.container.image = image);
   const std::string policy = text_of(service, "pull_policy", "missing");
   if (is_built || policy == "never") draft.container.may_pull = false;
@@ -130,11 +157,18 @@ void translate_image(const Cursor& service, Translation& t, ServiceDraft& draft)
 
 void translate_restart(const Cursor& service, Translation& t, ServiceDraft& draft) {
   std::string policy = text_of(service, "restart", "no");
-  if (policy == "false") policy = "no";
+  if (policy == "false" || policy.empty()) policy = "no";
+  const auto limit = [&](const Cursor& at, const std::string& text) {
+    if (!number_in(text)) at.error("expected a number of restarts");
+    draft.service.restart_limit = static_cast<std::uint32_t>(number_in(text).value_or(0));
+  };
+  if (policy.starts_with("on-failure:")) {
+    limit(service.nearest("restart"), policy.substr(policy.find(':') + 1));
+    policy.resize(policy.find(':'));
+  }
   if (policy != "no" && policy != "always" && policy != "on-failure" &&
       policy != "unless-stopped") {
-    service.nearest("restart").error(
-        "expected no, always, unless-stopped, or on-failure without a limit");
+    service.nearest("restart").error("expected no, always, unless-stopped, or on-failure");
   }
   const std::optional<Cursor> deploy = find(service, "deploy");
   if (deploy) {
@@ -146,10 +180,11 @@ void translate_restart(const Cursor& service, Translation& t, ServiceDraft& draf
     }
   }
   if (const auto at = deploy ? find(*deploy, "restart_policy") : std::nullopt) {
-    allow_only(*at, {"condition", "delay", "window"});
+    allow_only(*at, {"condition", "delay", "window", "max_attempts"});
+    if (const auto most = find(*at, "max_attempts")) limit(*most, text_of(*most));
     const std::string condition = text_of(*at, "condition", "any");
-    policy = condition == "any" ? "always" : condition == "none" ? "no" : "on-failure";
-    if (policy == "on-failure" && condition != policy) {
+    policy = condition == "any" ? "always" : condition == "none" ? "no" : condition;
+    if (!list_contains("no, always, unless-stopped, on-failure", policy)) {
       at->nearest("condition").error("expected none, on-failure or any");
     }
     if (const auto delay = find(*at, "delay")) note_no_effect(*delay, t, "deploy.restart_policy.");
@@ -170,7 +205,7 @@ void translate_dependencies(const Cursor& service, const Translation& t, Service
     std::erase_if(dependencies,
                   [&](const auto& other) { return other.service == dependency.service; });
     if (t.running.contains(name)) dependencies.push_back(std::move(dependency));
-    else if (flag_of(at, "required", true))
+    else if (flag_of(at, "required", true) && !t.omitted.contains(name))
       at.error(in_quotes(name) + " is not a service that runs");
   };
   for (const Cursor& at : items_of(service, "links")) {
@@ -197,8 +232,15 @@ void translate_names(const Cursor& service, std::set<std::string> linked, Transl
     t.project.notes.insert("All services can reach each other, whatever their `networks`.");
   if (networks && networks->node().is_map()) {
     for (const Cursor& network : entries_of(*networks)) {
-      allow_only(network, {"aliases", "priority", "gw_priority"});
+      allow_only(network, {"aliases", "priority", "gw_priority", "ipv4_address", "ipv6_address",
+                           "mac_address", "interface_name", "driver_opts"});
+      if (const auto at = find(network, "ipv6_address")) note_no_effect(*at, t, "networks.*.");
       for (const Cursor& alias : items_of(network, "aliases")) aliases.insert(text_of(alias));
+      if (text_of(network, "ipv4_address").empty()) continue;
+      if (draft.has("address"))
+        t.refuse(service, network, "networks", "an instance has only one address");
+      draft.given("address", network.nearest("ipv4_address"));
+      detail::AddressForm{}.read(draft.at("address"), draft.service.address);
     }
   }
   aliases.erase("");
@@ -211,6 +253,34 @@ void translate_names(const Cursor& service, std::set<std::string> linked, Transl
   if (!text_of(service, "hostname").empty()) {
     detail::kHostNameForm.read(service.nearest("hostname"), draft.service.own_host_name);
   }
+}
+
+/// The host is not part of the simulation, so nothing answers at its address.
+void translate_extra_hosts(const Cursor& service, Translation& t, ServiceDraft& draft) {
+  const std::optional<Cursor> all = find(service, "extra_hosts");
+  if (!all) return;
+  std::vector<std::string> words;
+  const auto add = [&](const std::string& name, std::string address) {
+    std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
+    if (address == "host-gateway") {
+      t.warn(all->node().place, "Nothing answers at `host-gateway`.");
+      address = "172.17.0.1";
+    }
+    words.insert(words.end(), {name, address});
+  };
+  if (all->node().is_map()) {
+    for (const Cursor& entry : entries_of(*all)) {
+      for (const Cursor& at : items_of(*all, entry.node().key)) add(entry.node().key, text_of(at));
+    }
+  } else {
+    for (const Cursor& at : items_of(service, "extra_hosts")) {
+      const std::string line = text_of(at);
+      const std::size_t end = line.find(line.find('=') != line.npos ? '=' : ':');
+      add(line.substr(0, end), end == line.npos ? "" : line.substr(end + 1));
+    }
+  }
+  draft.service.extra_hosts.number = keep_command(std::move(words)).number;
+  draft.given("extra_hosts", *all);
 }
 
 /// Of a range, only the first port is listed.
@@ -238,11 +308,10 @@ void list_ports(const Cursor& service, Translation& t) {
 void translate_compose(const Cursor& root, Translation& t) {
   const std::optional<Cursor> all = find(root, "services");
   constexpr std::string_view kSections[] = {"version", "name",    "services", "networks",
-                                            "volumes", "secrets", "configs"};
+                                            "volumes", "secrets", "configs",  "models"};
   for (const Cursor& entry : entries_of(root)) {
     const std::string& key = entry.node().key;
-    if (key.starts_with("x-") || std::ranges::count(kSections, key) > 0 || refuse_known(entry))
-      continue;
+    if (key.starts_with("x-") || std::ranges::count(kSections, key) > 0) continue;
     if (all)
       entry.key_error("unknown key" +
                       suggestion(key, {std::begin(kSections), std::end(kSections)}));
@@ -252,6 +321,7 @@ void translate_compose(const Cursor& root, Translation& t) {
   std::map<std::string, std::set<std::string>> linked;
   for (const Cursor& service : all ? entries_of(*all) : std::vector<Cursor>{}) {
     const std::string& name = service.node().key;
+    if (t.omitted.contains(name)) continue;
     if (!is_enabled(service, t) || replicas_of(service) == 0) {
       t.warn(service.node().key_place,
              fmt::format("{} does not run, because of its profiles or replicas.", name));
@@ -275,8 +345,10 @@ void translate_compose(const Cursor& root, Translation& t) {
     translate_names(service, linked[service.node().key], t, draft);
     translate_dependencies(service, t, draft);
     translate_restart(service, t, draft);
+    translate_extra_hosts(service, t, draft);
     list_ports(service, t);
   }
+  share_volumes(t);
 }
 
 }  // namespace seedbed::compose

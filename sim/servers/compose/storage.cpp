@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/base/list_text.h"
 #include "sim/servers/compose/translation.h"
 #include "sim/servers/spec/container_forms.h"
 
@@ -17,6 +18,7 @@ struct Volume {
   std::string type, source, target;
   bool is_read_only = false;
   bool may_create_source = true;
+  bool begins_empty = false;
 };
 
 /// TARGET, or SOURCE:TARGET with optional modes.
@@ -28,14 +30,12 @@ Volume short_volume(const Cursor& at) {
   Volume volume{is_path ? "bind" : "volume", text.substr(0, first),
                 text.substr(first + 1, second - first - 1)};
   if (first == 0) at.error("the source before ':' is empty");
-  constexpr std::string_view kModes[] = {"rw", "ro", "z", "Z", "cached", "delegated", "consistent"};
+  // Compose ignores the modes that it does not know, and the others tune the host.
   for (std::size_t from = second, end = 0; from != text.npos; from = end) {
     end = text.find(',', from + 1);
     const std::string mode = text.substr(from + 1, end - from - 1);
     volume.is_read_only |= mode == "ro";
-    if (std::ranges::count(kModes, mode) == 0) {
-      at.error(fmt::format("the mode {} is not supported", in_quotes(mode)));
-    }
+    volume.begins_empty |= mode == "nocopy";
   }
   return volume;
 }
@@ -44,10 +44,14 @@ Volume long_volume(const Cursor& at) {
   allow_only(at,
              {"type", "source", "target", "read_only", "consistency", "bind", "volume", "tmpfs"});
   const std::optional<Cursor> bind = find(at, "bind"), options = find(at, "volume");
-  if (bind) allow_only(*bind, {"create_host_path", "selinux"});
-  if (options) allow_only(*options, {"labels"});
-  return {text_of(at, "type"), text_of(at, "source"), text_of(at, "target"),
-          flag_of(at, "read_only"), bind && flag_of(*bind, "create_host_path", true)};
+  if (bind) allow_only(*bind, {"create_host_path", "selinux", "propagation"});
+  if (options) allow_only(*options, {"labels", "nocopy"});
+  return {text_of(at, "type"),
+          text_of(at, "source"),
+          text_of(at, "target"),
+          flag_of(at, "read_only"),
+          bind && flag_of(*bind, "create_host_path", true),
+          options && flag_of(*options, "nocopy")};
 }
 
 class Storage {
@@ -88,54 +92,83 @@ class Storage {
   }
 
   void add_volume(const Cursor& at, const Volume& volume) {
+    const bool is_bind = volume.type == "bind";
+    if (is_bind && !is_mountable(at, volume.source)) return;
+    if (list_contains("/etc/hostname, /etc/machine-id, /etc/resolv.conf", volume.target))
+      return t_.warn(at.node().place, fmt::format("Seedbed provides {} itself.", volume.target));
     const std::string target = mount_target(at, volume.target);
     if (volume.is_read_only) t_.project.notes.insert("A read-only mount is writable, too.");
     if (volume.type == "tmpfs") {
       mount({MountKind::kTmpfs, target});
-    } else if (volume.type == "bind") {
+    } else if (is_bind) {
       add_bind(at, volume.source, target, volume.may_create_source);
-      t_.project.notes.insert(
-          "Each instance works on its own copy of a bind mount. Its changes reach neither the host "
-          "nor another service.");
+      t_.project.notes.insert("The changes to a bind mount never reach the host.");
+      note_use(resolved(volume.source), target, volume);
     } else if (volume.type == "volume") {
-      if (!volume.source.empty()) claim_volume(at, volume.source);
-      mount({MountKind::kVolume, target});
+      mount({volume.begins_empty ? MountKind::kBind : MountKind::kVolume, target});
+      if (!volume.source.empty()) add_named_volume(at, volume, target);
     } else {
       at.nearest("type").error("expected the type volume, bind or tmpfs");
     }
   }
 
-  void claim_volume(const Cursor& at, const std::string& name) {
-    const std::optional<Cursor> declared = declaration(at, "volumes", name);
+  void note_use(const std::string& source, const std::string& target, const Volume& volume) {
+    if (std::error_code missing;
+        std::filesystem::is_regular_file(source, missing) && source[0] == '/')
+      return;
+    Translation::Uses& uses = t_.uses[source];
+    uses.mounts.emplace_back(t_.project.services.size() - 1, target);
+    uses.instances += draft_.service.count;
+    uses.is_writable |= !volume.is_read_only;
+  }
+
+  void add_named_volume(const Cursor& at, const Volume& volume, const std::string& target) {
+    const std::optional<Cursor> declared = declaration(at, "volumes", volume.source);
     if (!declared) return;
-    const auto [owner, is_first] = t_.owners.try_emplace(name, at.path());
-    if (!is_first || draft_.service.count > 1) {
-      return at.error(fmt::format(
-          "the volume {} cannot be shared with {}, because each instance has its own disk",
-          in_quotes(name), is_first ? "other replicas" : owner->second));
+    allow_only(*declared, {"name", "labels", "driver", "driver_opts", "external"});
+    const std::optional<Cursor> options = find(*declared, "driver_opts");
+    if (options && text_of(*options, "o").find("bind") != std::string::npos) {
+      return add_volume(at, {"bind", text_of(*options, "device"), target, volume.is_read_only});
     }
-    allow_only(*declared, {"name", "labels", "driver"});
-    if (text_of(*declared, "driver", "local") != "local") {
-      declared->nearest("driver").error("only the driver `local` is supported");
+    if (options || find(*declared, "external") ||
+        text_of(*declared, "driver", "local") != "local") {
+      t_.warn(declared->node().key_place,
+              fmt::format("The volume {} is a new, local one.", volume.source));
     }
+    note_use(volume.source, target, volume);
+  }
+
+  std::string resolved(const std::string& source) const {
+    std::error_code unreadable;
+    return std::filesystem::weakly_canonical(t_.host_path(source), unreadable);
+  }
+
+  /// A service that needs the host's sockets, devices or processes watches or controls the host.
+  bool is_mountable(const Cursor& at, const std::string& source) {
+    using std::filesystem::file_type;
+    std::error_code missing;
+    const std::string path = resolved(source);
+    const file_type type = std::filesystem::status(path, missing).type();
+    const bool is_plain = missing || type == file_type::regular || type == file_type::directory;
+    if (source.empty()) return at.error("expected the source of the mount"), false;
+    if (is_plain && !path.ends_with(".sock") && path != "/run" && detail::may_be_mounted(path))
+      return true;
+    t_.refuse(service_, at, "", fmt::format("it needs the host's {}", printable(source)));
+    return false;
   }
 
   void add_bind(const Cursor& at, const std::string& source, const std::string& target,
                 bool may_be_missing) {
-    using std::filesystem::file_type;
-    std::error_code missing;
-    const std::string path = std::filesystem::weakly_canonical(t_.host_path(source), missing);
-    const file_type type = std::filesystem::status(path, missing).type();
-    const bool is_plain = missing || type == file_type::regular || type == file_type::directory;
-    if (source.empty() || !is_plain || path.ends_with(".sock") || !detail::may_be_mounted(path)) {
-      at.error(in_quotes(source) + " cannot be mounted: expected an ordinary file or folder");
-    } else if (missing && !may_be_missing) {
+    std::error_code unreadable;
+    const std::string path = resolved(source);
+    const bool is_missing = !std::filesystem::exists(path, unreadable);
+    if (is_missing && !may_be_missing) {
       at.error(in_quotes(source) + ": no such file or folder");
-    } else if (missing) {
+    } else if (is_missing) {
       t_.warn(at.node().place,
               fmt::format("{} does not exist, so an empty folder is mounted.", source));
     }
-    mount({MountKind::kBind, target, missing ? "" : path});
+    mount({MountKind::kBind, target, is_missing ? "" : path});
   }
 
   void add_file(const Cursor& at, const char* section, const std::string& folder) {
@@ -146,9 +179,13 @@ class Storage {
     const std::string target = mount_target(at, given.starts_with('/') ? given : folder + given);
     const std::optional<Cursor> declared = declaration(at, section, name);
     if (!declared) return;
-    allow_only(*declared, {"file", "environment", "content", "name", "labels"});
-    if (const auto file = find(*declared, "file"))
-      return add_bind(*file, text_of(*file), target, false);
+    if (find(*declared, "external") && !find(*declared, "file"))
+      return t_.refuse(service_, at, section, "an external file comes from a container engine");
+    allow_only(*declared, {"file", "environment", "content", "name", "labels", "external"});
+    if (const auto file = find(*declared, "file")) {
+      if (is_mountable(*file, text_of(*file))) add_bind(*file, text_of(*file), target, false);
+      return;
+    }
     if (const auto content = find(*declared, "content"))
       return mount({MountKind::kText, target, text_of(*content)});
     const std::string variable = text_of(*declared, "environment");
@@ -168,6 +205,25 @@ class Storage {
 void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
                        detail::ServiceDraft& draft) {
   Storage(root, service, t, draft).translate();
+}
+
+void share_volumes(Translation& t) {
+  for (const auto& [source, uses] : t.uses) {
+    const bool is_folder = source.starts_with('/');
+    if (uses.instances < 2 || (is_folder && !uses.is_writable)) continue;
+    // A folder that does not exist is a volume with the path as its name.
+    std::error_code unreadable;
+    std::string name = source;
+    if (is_folder && !std::filesystem::exists(source, unreadable)) {
+      name = "new-" + std::filesystem::path(source).lexically_relative(t.folder).string();
+      std::ranges::replace(name, '/', '-');
+    }
+    for (const auto& [service, target] : uses.mounts) {
+      for (external::Mount& mount : t.project.services[service].container.root.mounts) {
+        if (mount.target == target) mount.kind = MountKind::kShared, mount.source = name;
+      }
+    }
+  }
 }
 
 }  // namespace seedbed::compose

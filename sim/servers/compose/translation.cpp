@@ -11,9 +11,43 @@
 
 namespace seedbed::compose {
 
-std::optional<std::string> Translation::variable(const std::string& name) const {
-  const std::optional<std::string> value = shell_variable(name);
-  return value ? value : dot_env.value_of(name);
+std::optional<std::string> Translation::variable(const std::string& wanted) const {
+  std::optional<std::string> value = shell_variable(wanted);
+  if (!value) value = dot_env.value_of(wanted);
+  return !value && wanted == "COMPOSE_PROJECT_NAME" && !project_name.empty() ? project_name : value;
+}
+
+int Translation::add_source(const std::string& file) {
+  sources.push_back(file);
+  Errors& errors = project.document->errors;
+  for (const ScenarioError& e : std::exchange(errors, Errors(sources)).take())
+    errors.add_elsewhere(e.file, e.line, e.column, e.path, e.message);
+  return 1 - static_cast<int>(sources.size());
+}
+
+void Translation::define_project_name(const YamlNode& root) {
+  const YamlNode* const own = root.find("name");
+  if (own == nullptr && !project_name.empty()) return;
+  std::vector<std::string> found_again_later;
+  const Lookup lookup = [&](const std::string& wanted) { return variable(wanted); };
+  const std::string given = own != nullptr ? interpolate(own->text, lookup, found_again_later)
+                                           : folder.filename().string();
+  project_name.clear();
+  for (char c : given) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    const bool is_separator = !project_name.empty() && (c == '-' || c == '_');
+    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || is_separator) project_name += c;
+  }
+}
+
+void Translation::refuse(const Cursor& service, const Cursor& at, const std::string& key,
+                         const std::string& reason) {
+  const std::string& name = service.node().key;
+  project.repairs.push_back({name, key, reason});
+  at.error(key.empty()
+               ? fmt::format("not supported: {}; list {} under `compose.without`", reason, name)
+               : fmt::format("not supported: {}; set `compose.override.{}.{}` to null", reason,
+                             name, key));
 }
 
 std::string Translation::host_path(const std::string& path) const {
@@ -63,7 +97,8 @@ detail::ServiceDraft& Translation::add_service(const Cursor& entry) {
 void Translation::warn(Place place, const std::string& message, const std::string& other_file) {
   if (!project.notes.insert(message).second) return;
   project.warnings.push_back(
-      {other_file.empty() ? file : other_file, place.line, place.column, "", message});
+      {other_file.empty() ? sources.at(static_cast<std::size_t>(-place.source)) : other_file,
+       place.line, place.column, "", message});
 }
 
 void Translation::warn_of_unset(Place place, const std::string& other_file) {

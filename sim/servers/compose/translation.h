@@ -16,16 +16,33 @@ namespace seedbed::compose {
 
 struct Translation {
   const Protocol& protocol;
-  std::string file;  // As it was named.
+  std::vector<std::string> sources;  // The files as they were named. See `add_source`.
   Project project = {};
-  std::filesystem::path folder;  // Of the file.
+  std::filesystem::path folder;  // Of the first file.
   Variables dot_env;
+  std::string project_name;
   std::vector<std::string> unset;  // The variables without a value that have no warning yet.
   std::set<std::string> running;   // The services that no profile or scale leaves out.
-  std::map<std::string, std::string> owners;  // The service that uses each named volume.
+  std::set<std::string> omitted;   // Those that the scenario leaves out.
+  std::string images;              // See ComposeKey.
+  /// Where a named volume or a folder of the host is mounted.
+  struct Uses {
+    std::vector<std::pair<std::size_t, std::string>> mounts;  // The service's index and the target.
+    std::uint32_t instances = 0;
+    bool is_writable = false;
+  };
+  std::map<std::string, Uses> uses;
+
+  /// Returns the source for the places in this file.
+  int add_source(const std::string& file);
+  /// Compose takes the name from the shell, from a file, or from the folder.
+  void define_project_name(const YamlNode& root);
+  /// Reports an error that the scenario can avoid by removing this key, or the whole service.
+  void refuse(const Cursor& service, const Cursor& at, const std::string& key,
+              const std::string& reason);
 
   /// The shell's variables precede those of `.env`.
-  std::optional<std::string> variable(const std::string& name) const;
+  std::optional<std::string> variable(const std::string& wanted) const;
   /// Resolves a path that is relative to the file, or that begins with a tilde.
   std::string host_path(const std::string& path) const;
   /// Returns false if the file does not exist. Other errors are reported in the file itself.
@@ -41,6 +58,8 @@ struct Translation {
 
 // --- The parts
 
+YamlNode load_compose(const std::vector<std::string>& files, const detail::ComposeKey& key,
+                      Translation& t);
 void translate_compose(const Cursor& root, Translation& t);
 void translate_procfile(std::string_view text, Translation& t);
 /// Translates the command, the environment and the health check.
@@ -48,6 +67,8 @@ void translate_process(const Cursor& service, Translation& t, detail::ServiceDra
 /// Translates volumes, tmpfs, secrets and configs.
 void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
                        detail::ServiceDraft& draft);
+/// Marks the mounts that several instances have in common.
+void share_volumes(Translation& t);
 
 // --- Reading. Each function reports a value of the wrong kind, and then returns a default.
 

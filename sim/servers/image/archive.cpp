@@ -1,48 +1,42 @@
 #include "sim/servers/image/archive.h"
 
+#include <archive.h>
+#include <archive_entry.h>
 #include <dlfcn.h>
 
 #include <clocale>
-#include <ctime>
 
 namespace seedbed::external {
 
 namespace {
 
-// The results of libarchive's functions. A warning leaves the entry usable.
-constexpr int kArchiveEnd = 1, kArchiveWarning = -20;
-
-template <class Function>
-Function* libarchive(const char* name) {
+void* libarchive_function(const char* name) {
   static void* const library = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);
-  void* const function = library != nullptr ? dlsym(library, name) : nullptr;
-  if (function != nullptr) return reinterpret_cast<Function*>(function);
+  if (void* const function = library != nullptr ? dlsym(library, name) : nullptr) return function;
   throw ImageError("images need libarchive; install it with: apt-get install libarchive13");
 }
+#define SEEDBED_LIBARCHIVE(name) reinterpret_cast<decltype(&(name))>(libarchive_function(#name))
 
-std::string text_field(const char* function, void* of) {
-  const char* const text = libarchive<const char*(void*)>(function)(of);
-  return text != nullptr ? text : "";
-}
+std::string text_or_empty(const char* text) { return text != nullptr ? text : ""; }
 
 }  // namespace
 
 TarReader::TarReader(const std::string& file)
-    : archive_(libarchive<void*()>("archive_read_new")(),
-               libarchive<int(void*)>("archive_read_free")) {
-  for (const char* support :
-       {"archive_read_support_format_tar", "archive_read_support_format_empty",
-        "archive_read_support_filter_gzip", "archive_read_support_filter_zstd",
-        "archive_read_support_filter_bzip2", "archive_read_support_filter_xz"}) {
-    libarchive<int(void*)>(support)(archive_.get());
-  }
-  const auto open = libarchive<int(void*, const char*, std::size_t)>("archive_read_open_filename");
-  if (open(archive_.get(), file.c_str(), buffer_.size()) != 0) fail();
+    : archive_(SEEDBED_LIBARCHIVE(archive_read_new)(), SEEDBED_LIBARCHIVE(archive_read_free)) {
+  for (const auto support : {SEEDBED_LIBARCHIVE(archive_read_support_format_tar),
+                             SEEDBED_LIBARCHIVE(archive_read_support_format_empty),
+                             SEEDBED_LIBARCHIVE(archive_read_support_filter_gzip),
+                             SEEDBED_LIBARCHIVE(archive_read_support_filter_zstd),
+                             SEEDBED_LIBARCHIVE(archive_read_support_filter_bzip2),
+                             SEEDBED_LIBARCHIVE(archive_read_support_filter_xz)})
+    support(archive_.get());
+  const auto open = SEEDBED_LIBARCHIVE(archive_read_open_filename);
+  if (open(archive_.get(), file.c_str(), buffer_.size()) != ARCHIVE_OK) fail();
 }
 
 void TarReader::fail() const {
   throw ImageError("it is not a complete tar archive: " +
-                   text_field("archive_error_string", archive_.get()));
+                   text_or_empty(SEEDBED_LIBARCHIVE(archive_error_string)(archive_.get())));
 }
 
 std::optional<TarReader::Entry> TarReader::next() {
@@ -50,21 +44,20 @@ std::optional<TarReader::Entry> TarReader::next() {
   static const locale_t utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
   const std::unique_ptr<std::remove_pointer_t<locale_t>, locale_t (*)(locale_t)> restore(
       uselocale(utf8), uselocale);
-  void* entry = nullptr;
-  const int result =
-      libarchive<int(void*, void**)>("archive_read_next_header")(archive_.get(), &entry);
-  if (result == kArchiveEnd) return std::nullopt;
-  if (result != 0 && result != kArchiveWarning) fail();
-  return Entry{text_field("archive_entry_pathname", entry),
-               libarchive<mode_t(void*)>("archive_entry_mode")(entry),
-               libarchive<std::time_t(void*)>("archive_entry_mtime")(entry),
-               text_field("archive_entry_symlink", entry),
-               text_field("archive_entry_hardlink", entry)};
+  archive_entry* entry = nullptr;
+  const int result = SEEDBED_LIBARCHIVE(archive_read_next_header)(archive_.get(), &entry);
+  if (result == ARCHIVE_EOF) return std::nullopt;
+  if (result != ARCHIVE_OK && result != ARCHIVE_WARN) fail();
+  return Entry{text_or_empty(SEEDBED_LIBARCHIVE(archive_entry_pathname)(entry)),
+               SEEDBED_LIBARCHIVE(archive_entry_mode)(entry),
+               SEEDBED_LIBARCHIVE(archive_entry_mtime)(entry),
+               text_or_empty(SEEDBED_LIBARCHIVE(archive_entry_symlink)(entry)),
+               text_or_empty(SEEDBED_LIBARCHIVE(archive_entry_hardlink)(entry))};
 }
 
 std::string_view TarReader::read() {
-  const ssize_t size = libarchive<ssize_t(void*, void*, std::size_t)>("archive_read_data")(
-      archive_.get(), buffer_.data(), buffer_.size());
+  const la_ssize_t size =
+      SEEDBED_LIBARCHIVE(archive_read_data)(archive_.get(), buffer_.data(), buffer_.size());
   if (size < 0) fail();
   return {buffer_.data(), static_cast<std::size_t>(size)};
 }

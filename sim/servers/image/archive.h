@@ -11,12 +11,23 @@
 #include <string>
 #include <string_view>
 
+struct archive;
+
 namespace seedbed::external {
 
 /// An image cannot be obtained or used. what() is a sentence for the user.
 class ImageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
+};
+
+/// No tool or archive has the image of this name.
+class MissingImage : public ImageError {
+ public:
+  MissingImage(const std::string& reasons, std::string image_name, bool can_be_pulled)
+      : ImageError(reasons), name(std::move(image_name)), may_pull(can_be_pulled) {}
+  std::string name;
+  bool may_pull;
 };
 
 /// All functions throw ImageError.
@@ -39,7 +50,7 @@ class TarReader {
  private:
   [[noreturn]] void fail() const;
 
-  std::unique_ptr<void, int (*)(void*)> archive_;
+  std::unique_ptr<archive, int (*)(archive*)> archive_;
   std::string buffer_ = std::string(std::size_t{1} << 16, '\0');
 };
 

@@ -1,15 +1,18 @@
 #include "sim/servers/image/container.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "sim/external/base/rooted_path.h"
 #include "sim/protocol/protocol.h"
 #include "sim/servers/image/image.h"
+#include "sim/servers/spec/container_forms.h"
 
 namespace seedbed::servers {
 
@@ -83,8 +86,19 @@ void complete_from_image(detail::ServiceSpec& service, detail::Container& contai
     image = external::open_image(container.image, container.may_pull);
   }
   const external::ImageConfig& config = image.config;
-  container.root.image = image.root;
+  container.root.image = image.root, container.image_id = image.id;
+  for (const std::string& volume : config.volumes) {
+    const std::string path =
+        std::filesystem::path("/" + volume + "/").lexically_normal().parent_path();
+    const auto covers = [&](const external::Mount& mount) {
+      return mount.target == path ||
+             (mount.kind == external::Mount::Kind::kTmpfs && path.starts_with(mount.target + "/"));
+    };
+    if (std::ranges::none_of(container.root.mounts, covers) && detail::may_be_mounted(path))
+      container.root.mounts.push_back({external::Mount::Kind::kVolume, path});
+  }
   Fields words = container.entrypoint.value_or(config.entrypoint);
+  if (words == Fields{""}) words.clear();
   const Fields command =
       container.command.value_or(container.entrypoint ? Fields{} : config.command);
   words.insert(words.end(), command.begin(), command.end());
@@ -123,20 +137,53 @@ void require_health_checks(const detail::Application& application) {
   }
 }
 
+std::string advice_for(const std::vector<external::MissingImage>& missing) {
+  std::set<std::string> names, commands, reasons;
+  for (const external::MissingImage& image : missing) {
+    names.insert(image.name), reasons.insert(image.what());
+    commands.insert(image.may_pull ? "docker pull --platform linux/amd64 " + image.name
+                                   : "docker compose build");
+  }
+  return fmt::format(
+      "no installed tool can provide these images: {0}{1}\n"
+      "On a machine with Docker, run:\n  {2}\n  docker save -o images.tar {0}\n"
+      "Then name that file in `compose.images`, or as `image: ./images.tar#NAME`.\n"
+      "To run this machine's own programs instead, give a service `image: host` or `like`.",
+      fmt::join(names, " "), fmt::join(reasons, ""), fmt::join(commands, "\n  "));
+}
+
 }  // namespace
+
+std::string files_of_image(const detail::Container& container) {
+  try {
+    return external::open_image(container.image, container.may_pull).root;
+  } catch (const external::MissingImage& missing) {
+    throw CannotRun(advice_for({missing}));
+  } catch (const external::ImageError& error) {
+    throw CannotRun(error.what());
+  }
+}
 
 std::shared_ptr<const detail::Application> with_images(
     std::shared_ptr<const detail::Application> application) {
   const auto has_image = [](const detail::ServiceSpec& s) { return s.container.has_value(); };
   if (std::ranges::none_of(application->services, has_image)) return application;
   auto completed = std::make_shared<detail::Application>(*application);
+  std::vector<external::MissingImage> missing;
+  std::string errors;
   for (detail::ServiceSpec& service : completed->services) {
     try {
       if (service.container) complete_from_image(service, *service.container);
+    } catch (const external::MissingImage& image) {
+      missing.push_back(image);
     } catch (const external::ImageError& error) {
-      throw CannotRun(fmt::format("the service {}: {}", service.name, error.what()));
+      if (!service.name.empty())
+        errors += fmt::format("\nthe service {}: {}", service.name, error.what());
     }
   }
+  external::tidy_image_cache();
+  if (!missing.empty()) errors += "\n" + advice_for(missing);
+  if (!errors.empty()) throw CannotRun(errors.substr(1));
   require_health_checks(*completed);
   return completed;
 }

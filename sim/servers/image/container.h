@@ -10,5 +10,7 @@ namespace seedbed::servers {
 /// Obtains and unpacks the images, and fills in what the services leave to them. Throws CannotRun.
 std::shared_ptr<const detail::Application> with_images(
     std::shared_ptr<const detail::Application> application);
+/// Returns the real folder of the files of an image other than `host`. Throws CannotRun.
+std::string files_of_image(const detail::Container& container);
 
 }  // namespace seedbed::servers

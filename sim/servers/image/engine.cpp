@@ -1,30 +1,23 @@
 #include "sim/servers/image/engine.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <spawn.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-#include <algorithm>
-#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <vector>
 
+#include "sim/external/base/progress.h"
 #include "sim/servers/image/archive.h"
+#include "sim/servers/image/tool.h"
 
 namespace seedbed::external {
 
 namespace {
 
-std::string last_line_of(const std::string& file) {
-  std::ifstream in(file);
-  std::string last;
-  for (std::string line; std::getline(in, line);) {
-    if (!line.empty()) last = line;
-  }
-  return last;
+/// skopeo refuses a name with both a tag and a digest.
+std::string without_needless_tag(std::string name) {
+  const std::size_t digest = name.find('@'), tag = name.find(':', name.rfind('/', digest) + 1);
+  return digest != name.npos && tag < digest ? name.erase(tag, digest - tag) : name;
 }
 
 std::string file_name_for(const std::string& image) {
@@ -41,49 +34,40 @@ class Fetcher {
       : name_(std::move(name)), may_pull_(may_pull), archive_(std::move(archive)) {}
 
   std::string fetch() {
-    if (save_from("docker") || save_from("podman") || is_cached()) return archive_;
-    if (may_pull_ && store({"skopeo", "--override-os", "linux", "--override-arch", "amd64", "copy",
-                            "docker://" + name_, "docker-archive:" + partial_},
-                           "")) {
+    if (save_from("docker") || save_from("podman")) return archive_;
+    // Only the engine can tell whether an archive that it has written is up to date.
+    if (is_cached() && (failures_.empty() || saved_id().empty())) return archive_;
+    if (is_cached()) throw ImageError("the container engine has failed:" + failures_);
+    if (may_pull_ &&
+        store({"skopeo", "--override-os", "linux", "--override-arch", "amd64", "copy",
+               "docker://" + without_needless_tag(name_), "docker-archive:" + partial_},
+              "")) {
       return archive_;
     }
-    throw ImageError(fmt::format(
-        "it is missing{}\nOn a machine with Docker, run these commands, and copy the file here:\n"
-        "  {}\n  docker save -o {} {}\n"
-        "To run this machine's own programs instead, give the service `image: host` or `like`.",
-        failures_.empty() ? ", and no installed tool can provide it." : ":" + failures_,
-        may_pull_ ? "docker pull --platform linux/amd64 " + name_ : "docker compose build",
-        archive_, name_));
+    throw MissingImage(failures_, name_, may_pull_);
   }
 
  private:
   bool is_cached() const { return std::filesystem::exists(archive_); }
-
-  /// Returns whether it has succeeded. A program that is not installed is no failure to report.
-  bool run(std::vector<std::string> words) {
-    std::vector<char*> arguments(words.size() + 1);
-    std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-    const std::string log = archive_ + ".log";
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_addopen(&files, 1, log.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0644);
-    posix_spawn_file_actions_adddup2(&files, 1, 2);
-    pid_t child = 0;
-    const int error =
-        posix_spawnp(&child, arguments[0], &files, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&files);
-    int status = -1;
-    while (error == 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-    output_ = last_line_of(log);
-    std::filesystem::remove(log);
-    if (error == 0 && status != 0) failures_ += fmt::format("\n  {}: {}", words[0], output_);
-    return status == 0;
+  std::string saved_id() const {
+    std::string id;
+    std::ifstream(archive_ + ".id") >> id;
+    return id;
   }
 
-  bool store(std::vector<std::string> command, const std::string& id) {
+  /// Returns whether it has succeeded. A program that is not installed is no failure to report.
+  bool run(const std::vector<std::string>& words) {
+    last_ = run_tool(words);
+    if (last_.is_installed && !last_.has_succeeded)
+      failures_ += fmt::format("\n  {}: {}", words[0], last_.last_line);
+    return last_.has_succeeded;
+  }
+
+  bool store(const std::vector<std::string>& command, const std::string& id) {
     std::filesystem::remove(partial_);
-    if (!run(std::move(command))) return false;
+    if (id.empty() && !run_tool({command[0], "--version"}).is_installed) return false;
+    report_progress(fmt::format("getting the image {} with {}", name_, command[0]));
+    if (!run(command)) return false;
     std::filesystem::rename(partial_, archive_);
     std::ofstream(archive_ + ".id") << id << '\n';
     return true;
@@ -92,10 +76,13 @@ class Fetcher {
   /// The engine's id of the image shows whether it has been rebuilt since it was saved.
   bool save_from(const std::string& engine) {
     const auto inspect = [&] { return run({engine, "image", "inspect", "-f", "{{.Id}}", name_}); };
-    const auto pull = [&] { return run({engine, "pull", "--platform", "linux/amd64", name_}); };
-    if (!inspect() && (is_cached() || !may_pull_ || !pull() || !inspect())) return false;
-    const std::string id = output_;
-    if (is_cached() && last_line_of(archive_ + ".id") == id) return true;
+    if (!inspect()) {
+      if (!last_.is_installed || !may_pull_ || (is_cached() && saved_id().empty())) return false;
+      report_progress(fmt::format("pulling the image {} with {}", name_, engine));
+      if (!run({engine, "pull", "--platform", "linux/amd64", name_}) || !inspect()) return false;
+    }
+    const std::string id = last_.last_line;
+    if (is_cached() && saved_id() == id) return true;
     if (store({engine, "save", "-o", partial_, name_}, id)) return true;
     throw ImageError("it cannot be saved:" + failures_);  // An older archive must not be tested.
   }
@@ -103,7 +90,7 @@ class Fetcher {
   std::string name_;
   bool may_pull_;
   std::string archive_, partial_ = archive_ + ".partial";
-  std::string output_;    // The last line of the last command.
+  ToolResult last_;
   std::string failures_;  // One line for each command.
 };
 

@@ -7,7 +7,7 @@ namespace seedbed::external {
 
 /// Returns an archive in `folder` with the image that Docker or Podman now has under this name.
 /// Without them, an archive from an earlier call is used. A missing image is pulled if `may_pull`.
-/// Throws ImageError, with the commands that would provide the image.
+/// Throws MissingImage, or another ImageError.
 std::string archive_of_image(std::string name, bool may_pull, const std::string& folder);
 
 }  // namespace seedbed::external

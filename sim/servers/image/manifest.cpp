@@ -1,6 +1,7 @@
 #include "sim/servers/image/manifest.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -10,6 +11,7 @@
 
 #include "sim/external/base/rooted_path.h"
 #include "sim/servers/image/archive.h"
+#include "sim/servers/image/tool.h"
 
 namespace seedbed::external {
 
@@ -23,10 +25,11 @@ std::string part_of(const std::string& folder, const std::string& name) {
   return *real;
 }
 
-std::string blob_of(const std::string& folder, const Json& descriptor) {
-  std::string digest = descriptor.at("digest");
-  std::ranges::replace(digest, ':', '/');
-  return part_of(folder, "blobs/" + digest);
+Blob blob_of(const std::string& folder, const Json& descriptor) {
+  const std::string digest = descriptor.at("digest");
+  std::string path = "blobs/" + digest;
+  std::ranges::replace(path, ':', '/');
+  return {part_of(folder, path), digest};
 }
 
 Json document_in(const std::string& file) {
@@ -48,39 +51,97 @@ bool is_for_this_platform(const Json& platform) {
          field<std::string>(platform, "architecture") == "amd64";
 }
 
-/// Adds the manifests that an index leads to. `visited` holds the blobs that were read.
-void find_manifests(const std::string& folder, const Json& index, std::set<std::string>& visited,
-                    std::vector<ImageParts>& found) {
-  constexpr std::size_t kMostManifests = 100;
-  for (const Json& entry : index.at("manifests")) {
-    if (entry.contains("platform") && !is_for_this_platform(entry["platform"])) continue;
-    const std::string blob = blob_of(folder, entry);
-    if (!visited.insert(blob).second) continue;
-    if (visited.size() > kMostManifests) throw ImageError("it has more than 100 manifests");
-    const Json document = document_in(blob);
-    if (document.contains("manifests")) {
-      find_manifests(folder, document, visited, found);
-      continue;
-    }
-    ImageParts& parts = found.emplace_back(ImageParts{blob_of(folder, document.at("config")), {}});
-    for (const Json& layer : document.at("layers")) parts.layers.push_back(blob_of(folder, layer));
+/// "docker.io/library/redis" and "redis:latest" are the same name.
+std::string plain_name(std::string name) {
+  for (const std::string_view prefix : {"docker.io/", "library/", "localhost/"}) {
+    if (name.starts_with(prefix)) name.erase(0, prefix.size());
   }
+  return name.find(':', name.rfind('/') + 1) == name.npos ? name + ":latest" : name;
 }
 
-std::vector<ImageParts> images_in(const std::string& folder) {
-  std::vector<ImageParts> found;
-  if (find_rooted(folder, "manifest.json")) {
-    for (const Json& image : document_in(part_of(folder, "manifest.json"))) {
-      ImageParts& parts = found.emplace_back(ImageParts{part_of(folder, image.at("Config")), {}});
-      for (const Json& layer : image.at("Layers")) parts.layers.push_back(part_of(folder, layer));
+struct ListedImage {
+  ImageParts parts;
+  std::set<std::string> names;
+};
+
+/// Of the images for several platforms or variants, the first one that fits is meant. Indexes also
+/// list attachments, and may lack the blobs of other platforms.
+std::optional<ImageParts> first_image_of(const std::string& folder, const Json& entry,
+                                         int& budget) {
+  if (entry.contains("platform") && !is_for_this_platform(entry["platform"])) return std::nullopt;
+  if (--budget < 0) throw ImageError("it has more than 1000 manifests");
+  const Blob blob = blob_of(folder, entry);
+  verified_digest(blob);
+  const Json document = document_in(blob.file);
+  if (document.contains("manifests")) {
+    for (const Json& inner : document["manifests"]) {
+      if (std::optional<ImageParts> found = first_image_of(folder, inner, budget)) return found;
     }
-  } else if (find_rooted(folder, "index.json")) {
-    std::set<std::string> visited;
-    find_manifests(folder, document_in(part_of(folder, "index.json")), visited, found);
-  } else {
-    throw ImageError("it has neither index.json nor manifest.json; use `docker save` to write it");
+    return std::nullopt;
+  }
+  const auto type = field<std::string>(document.at("config"), "mediaType");
+  if (document.contains("artifactType") || (!type.empty() && type.find(".image.") == type.npos))
+    return std::nullopt;
+  ImageParts parts = {blob_of(folder, document.at("config")), {}};
+  for (const Json& layer : document.at("layers")) parts.layers.push_back(blob_of(folder, layer));
+  return parts;
+}
+
+std::vector<ListedImage> images_of_layout(const std::string& folder) {
+  std::vector<ListedImage> found;
+  int budget = 1'000;
+  const Json index = document_in(part_of(folder, "index.json"));
+  for (const Json& entry : index.at("manifests")) {
+    std::set<std::string> names;
+    for (const char* key : {"io.containerd.image.name", "org.opencontainers.image.ref.name"}) {
+      const auto name = field<std::string>(field<Json>(entry, "annotations"), key);
+      if (!name.empty() && names.empty()) names.insert(plain_name(name));
+    }
+    if (std::ranges::count(found, names, &ListedImage::names) > 0 && entry.contains("platform"))
+      continue;
+    if (auto parts = first_image_of(folder, entry, budget)) found.push_back({*parts, names});
   }
   return found;
+}
+
+/// The older format names a blob by its path, and the configuration has the digests of plain
+/// layers.
+std::vector<ListedImage> images_of_manifest(const std::string& folder) {
+  const auto blob_at = [&](const std::string& path, const std::string& otherwise) {
+    constexpr std::string_view kBlobs = "blobs/sha256/";
+    const std::string stem = std::filesystem::path(path).stem();
+    const bool is_digest =
+        path.starts_with(kBlobs) || (stem.size() == 64 && path.ends_with(".json"));
+    return Blob{part_of(folder, path), is_digest ? "sha256:" + stem : otherwise};
+  };
+  std::vector<ListedImage> found;
+  for (const Json& image : document_in(part_of(folder, "manifest.json"))) {
+    ListedImage& added = found.emplace_back(ListedImage{{blob_at(image.at("Config"), ""), {}}, {}});
+    auto digests = field<std::vector<std::string>>(
+        field<Json>(document_in(added.parts.config.file), "rootfs"), "diff_ids");
+    digests.resize(image.at("Layers").size());
+    for (const std::string layer : image.at("Layers")) {
+      const std::string& digest = digests[added.parts.layers.size()];
+      added.parts.layers.push_back(blob_at(layer, layer.ends_with(".tar") ? digest : ""));
+    }
+    for (const std::string& tag : field<std::vector<std::string>>(image, "RepoTags"))
+      added.names.insert(plain_name(tag));
+  }
+  return found;
+}
+
+/// An engine on another platform lists only that one in manifest.json.
+std::vector<ListedImage> images_in(const std::string& folder) {
+  const bool has_index = find_rooted(folder, "index.json").has_value();
+  if (!find_rooted(folder, "manifest.json")) {
+    if (has_index) return images_of_layout(folder);
+    throw ImageError("it has neither index.json nor manifest.json; use `docker save` to write it");
+  }
+  const std::vector<ListedImage> found = images_of_manifest(folder);
+  const bool has_other_platform = std::ranges::any_of(found, [](const ListedImage& image) {
+    return !is_for_this_platform(document_in(image.parts.config.file));
+  });
+  return has_index && has_other_platform ? images_of_layout(folder) : found;
 }
 
 auto with_json_errors(auto read) {
@@ -93,10 +154,29 @@ auto with_json_errors(auto read) {
 
 }  // namespace
 
-ImageParts parts_of_image(const std::string& folder) {
-  const std::vector<ImageParts> found = with_json_errors([&] { return images_in(folder); });
-  if (found.size() == 1) return found[0];
-  throw ImageError(fmt::format("expected one image for linux/amd64, found {}", found.size()));
+std::string verified_digest(const Blob& blob) {
+  if (blob.digest.empty()) return digest_of_file(blob.file);
+  if (digest_of_file(blob.file, blob.digest.substr(0, blob.digest.find(':'))) == blob.digest)
+    return blob.digest;
+  throw ImageError(fmt::format("it is damaged: its part {:.19} has another digest", blob.digest));
+}
+
+ImageParts parts_of_image(const std::string& folder, const std::string& name) {
+  const std::vector<ListedImage> found = with_json_errors([&] { return images_in(folder); });
+  const std::string wanted = plain_name(name.substr(0, name.find('@')));
+  std::set<std::string> names, configs;
+  for (const ListedImage& image : found) {
+    if (!name.empty() && image.names.contains(wanted)) return image.parts;
+    names.insert(image.names.begin(), image.names.end());
+    configs.insert(image.parts.config.file);
+  }
+  if (name.empty() && configs.size() == 1) return found[0].parts;
+  const std::string others = names.empty() ? "" : fmt::format(": {}", fmt::join(names, ", "));
+  if (!name.empty())
+    throw ImageError(fmt::format("it has no such image, but {}{}", configs.size(), others));
+  throw ImageError(fmt::format("expected one image for linux/amd64, found {}{}{}", configs.size(),
+                               others,
+                               names.empty() ? "" : "; append #NAME to the path to choose one"));
 }
 
 ImageConfig read_image_config(const std::string& file) {
@@ -112,6 +192,8 @@ ImageConfig read_image_config(const std::string& file) {
     const auto time_of = [&](const char* key) {
       return std::clamp(Duration(field<std::int64_t>(config["Healthcheck"], key)), 0_s, 86'400_s);
     };
+    Words volumes;
+    for (const auto& volume : config["Volumes"].items()) volumes.push_back(volume.key());
     return ImageConfig{field<Words>(config, "Entrypoint"),
                        field<Words>(config, "Cmd"),
                        field<Words>(config, "Env"),
@@ -121,7 +203,8 @@ ImageConfig read_image_config(const std::string& file) {
                        field<std::string>(config, "StopSignal"),
                        {time_of("Interval"), time_of("StartPeriod"), time_of("StartInterval"),
                         field<std::uint32_t>(config["Healthcheck"], "Retries")},
-                       time_of("Timeout")};
+                       time_of("Timeout"),
+                       volumes};
   });
 }
 

@@ -9,13 +9,19 @@
 
 namespace seedbed::external {
 
-/// The real paths of an image's parts, which all lie in its folder.
-struct ImageParts {
-  std::string config;
-  std::vector<std::string> layers;  // From the lowest to the highest.
+/// A file in an image's folder.
+struct Blob {
+  std::string file;
+  std::string digest;  // What the image claims of it, or "".
 };
-/// The folder must hold exactly one image for linux/amd64.
-ImageParts parts_of_image(const std::string& folder);
+struct ImageParts {
+  Blob config;
+  std::vector<Blob> layers;  // From the lowest to the highest.
+};
+/// Returns the image for linux/amd64 with this name. Without a name, there must be only one.
+ImageParts parts_of_image(const std::string& folder, const std::string& name = "");
+/// Returns the blob's digest, which must be the one that is claimed.
+std::string verified_digest(const Blob& blob);
 
 struct ImageConfig {
   std::vector<std::string> entrypoint, command;
@@ -24,6 +30,7 @@ struct ImageConfig {
   std::string user, workdir, stop_signal;
   detail::HealthSchedule health_schedule = {};
   Duration health_timeout = {};
+  std::vector<std::string> volumes = {};
 };
 ImageConfig read_image_config(const std::string& file);
 

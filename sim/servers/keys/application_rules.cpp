@@ -10,6 +10,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/servers/faults/server_faults.h"
+#include "sim/servers/keys/commands_in_image.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
 
@@ -146,6 +147,8 @@ void settle_application(const Cursor& root, Draft& draft) {
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);
+  settle_commands_in_image(root.nearest("workload"), s);
+  if (!root.errors().none()) return;
   // Each invocation starts a process, which costs far more than an adapter's request.
   const YamlNode& keys = root.nearest("workload").node();
   if (keys.find("think") == nullptr) s.workload->think = 1_s;

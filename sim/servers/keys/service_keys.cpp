@@ -58,7 +58,12 @@ void container_fields(F& f, Container& c) {
     "own copy; an empty value is an empty folder",
     MountsForm{kBind});
   f("files", c.root.mounts, "map from paths in the image to their contents", MountsForm{kText});
-  f("tmpfs", c.root.mounts, "folders in the image that a crash empties", MountsForm{kTmpfs});
+  f("tmpfs", c.root.mounts, "folders in the image that are empty at each start",
+    MountsForm{kTmpfs});
+  f("shared", c.root.mounts,
+    "map from paths in the image to names of volumes, or to folders of the host, that all "
+    "instances with the same value share",
+    MountsForm{kShared});
 }
 
 template <class F>
@@ -90,6 +95,10 @@ void service_fields(F& f, ServiceDraft& group) {
   else f("disk", s.disk, kDisk, WordsForm{WordList::kNodeFolders});
   f("hostname", s.own_host_name, "host name that the service's programs see", kAliases.item);
   f("aliases", s.aliases, "further names under which other services reach it", kAliases);
+  f("address", s.address, "fixed IPv4 address", AddressForm{});
+  f("extra_hosts", s.extra_hosts, "map from further host names to addresses", VariablesForm{});
+  f("restart_limit", s.restart_limit, "most restarts after exits (default: no limit)",
+    IntegerForm{1, 1'000'000});
   f("restart", s.restart,
     "what follows an exit (default: always, or no if another service awaits its completion)",
     ChoiceForm<RestartPolicy>{kRestartPolicies, "policy"});
@@ -124,6 +133,9 @@ void read_service(const Cursor& entry, ServiceDraft& draft) {
     std::erase_if(draft.container.root.mounts,
                   [&](const auto& m) { return m.kind == key.second && has(key.first); });
   }
+  std::erase_if(draft.container.root.mounts, [&](const external::Mount& m) {
+    return m.kind == external::Mount::Kind::kShared && has(m.source[0] == '/' ? "mounts" : "disk");
+  });
   compose::Variables variables(draft.service.env.entries());
   Reader reader(entry);
   service_fields(reader, draft);
@@ -169,8 +181,10 @@ void read_services(const Cursor& root, Draft& draft) {
   compose::Project project;
   if (!draft.compose.empty()) {
     const std::filesystem::path folder = root.in_project().directory();
-    project = compose::read_project((folder / draft.compose).lexically_normal(),
-                                    *draft.scenario.protocol);
+    ComposeKey key = draft.compose;
+    for (std::string& file : key.files) file = (folder / file).lexically_normal();
+    if (!key.images.empty()) key.images = std::filesystem::absolute(folder / key.images);
+    project = compose::read_project(key, *draft.scenario.protocol);
     for (const std::string& file : project.files) root.note_data_file(file);
     for (const ScenarioError& warning : project.warnings)
       draft.scenario.warnings.push_back(warning.text());

@@ -4,6 +4,7 @@
 
 #include "sim/external/net/address.h"
 #include "sim/interfaces/adapter.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::servers {
 
@@ -13,7 +14,11 @@ constexpr std::uint32_t kServerSubnet = 0x100;
 constexpr std::uint32_t kClientSubnet = 0x200;
 
 std::uint32_t network_of(const Cluster& cluster) {
-  return (cluster.has_private_addresses ? 10U : 127U) << 24;
+  // A node with a fixed address could not reach one in 127.0.0.0/8.
+  const auto is_fixed = [](const detail::ServiceSpec& s) { return !s.address.empty(); };
+  const bool is_private =
+      cluster.has_private_addresses || std::ranges::any_of(cluster.application->services, is_fixed);
+  return (is_private ? 10U : 127U) << 24;
 }
 
 std::string aliases_of(const detail::ServiceSpec& service) {
@@ -51,6 +56,15 @@ detail::Application application_of(const Parameters& parameters, const Deploymen
                                   .command = parameters.client,
                                   .workdir = parameters.workdir,
                                   .may_daemonize = true});
+  const detail::TestSuite* const suite =
+      deployment.workload ? deployment.workload->suite.get() : nullptr;
+  if (suite != nullptr && !suite->service.empty()) {
+    const detail::ServiceSpec& model = *application.find(suite->service);
+    detail::ServiceSpec& own = application.services.back();
+    own.container = model.container, own.env = model.env, own.workdir = model.workdir;
+    own.extra_hosts = model.extra_hosts;
+    own.container->root.mounts.push_back({external::Mount::Kind::kVolume, detail::kSharedFolder});
+  }
   return application;
 }
 
@@ -61,13 +75,18 @@ std::string Cluster::name_of(NodeId node) const {
 }
 
 std::uint32_t Cluster::ip_of(NodeId node) const {
+  if (!service_of(node).address.empty()) return detail::address_in(service_of(node).address);
   return network_of(*this) + (node.value <= servers ? kServerSubnet + node.value
                                                     : kClientSubnet + node.value - servers);
 }
 
 std::optional<Address> Cluster::find(std::uint32_t ip) const {
+  for (const detail::ServiceSpec& service : application->services) {
+    if (!service.address.empty() && ip_of(service.first) == ip) return Address{service.first, {}};
+  }
   ip -= network_of(*this);
-  if (ip > kServerSubnet && ip <= kServerSubnet + servers) {
+  if (ip > kServerSubnet && ip <= kServerSubnet + servers &&
+      service_of({ip - kServerSubnet}).address.empty()) {
     return Address{NodeId{ip - kServerSubnet}, ServiceId{}};
   }
   if (ip > kClientSubnet && ip <= kClientSubnet + clients) {

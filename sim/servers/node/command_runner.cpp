@@ -36,6 +36,7 @@ void CommandRunner::deploy(const Deployment& deployment) {
 }
 
 void CommandRunner::start(Context& ctx, const Recovered&) {
+  if (!image_error_.empty()) throw CannotRun(image_error_);
   const detail::TestSuite& suite = *config_->suite;
   template_ = &drawn_from(suite.templates, ctx.draw("template", 0));
   for (const ListedOperation& listed : config_->listed) {
@@ -204,7 +205,8 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   if (invocation.planned_at != Time::never()) identity = invocation.planned_at;
   const std::uint64_t twins = phase_ == Phase::kAudit ? 0 : starts_at_[identity]++;
   job.seed = ctx.draw(command.name, hash_of(static_cast<std::uint64_t>(identity.count()), twins));
-  if (config_->suite->folder.empty() && !parameters_.workdir) job.directory = "/project";
+  if (config_->only_command && config_->suite->service.empty() && !parameters_.workdir)
+    job.directory = "/project";
   const std::string_view function =
       command.runs_under_faults()
           ? detail::kRunFunction

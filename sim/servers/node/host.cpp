@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/external/base/scratch.h"
+#include "sim/servers/image/container.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed::servers {
@@ -15,6 +17,11 @@ void Host::deploy(const Deployment& deployment) {
   cluster_.watches_points = deployment.watches_points;
   cluster_.application =
       std::make_shared<const detail::Application>(application_of(parameters_, deployment));
+  try {
+    cluster_.application = with_images(cluster_.application);
+  } catch (const CannotRun& refused) {
+    image_error_ = refused.what();
+  }
   if (deployment.workload == nullptr || deployment.workload->kind != &kBankWorkload) return;
   cluster_.accounts = deployment.workload->keys;
   cluster_.bank = deployment.workload->bank;
@@ -22,8 +29,17 @@ void Host::deploy(const Deployment& deployment) {
 
 // --- The program
 
+void Host::power_on(Context& ctx, external::MachineOptions machine) {
+  if (machine.root.has_shared_volume()) {
+    std::string& folder = server_journal(ctx).shared_volumes;
+    if (folder.empty()) folder = external::new_name("volumes");
+    machine.root.shared = folder;
+  }
+  if (ProgramNode(ctx).power_on(std::move(machine))) on_new_machine(ctx);
+}
+
 void Host::launch(Context& ctx, const Launch& how) {
-  if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
+  power_on(ctx, how.machine);
   launched_at_ = ctx.true_now();
   programs::Host::launch(ctx, how.machine, how.program);
 }

@@ -35,6 +35,8 @@ class Host : public programs::Host, public detail::Supervisor {
   Host& operator=(const Host&) = default;
   ~Host() = default;
 
+  /// Gives the node a machine, unless it has one.
+  void power_on(Context& ctx, external::MachineOptions machine);
   /// Starts the node's program, after killing the one that is running.
   void launch(Context& ctx, const Launch& how);
   /// Adds a line of Seedbed's own to the node's log.
@@ -62,6 +64,7 @@ class Host : public programs::Host, public detail::Supervisor {
 
   Parameters parameters_;
   Cluster cluster_;
+  std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
 
  private:
   Observations& observations(Context& ctx) const override;

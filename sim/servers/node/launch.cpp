@@ -16,6 +16,7 @@
 #include "sim/external/machine/host_paths.h"
 #include "sim/external/machine/sdk_files.h"
 #include "sim/protocol/protocol.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::servers {
 
@@ -77,7 +78,7 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
     set_variable(variables, "RESOLV_MULTI", "on");  // A lookup returns all of a name's addresses.
   }
   if (cluster.runs_commands && node.value > cluster.servers) {
-    set_variable(variables, "SHARED", "/data");
+    set_variable(variables, "SHARED", service.container ? detail::kSharedFolder : "/data");
     set_variable(variables, "PYTEST_ADDOPTS", "-p no:cacheprovider");  // It writes to /project.
   }
   if (cluster.accounts > 0) {
@@ -160,6 +161,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .seed = seed,
                     .split = parameters.split};
   launch.machine.shuffled_hosts = cluster.service_hosts();
+  for (const auto& [name, address] : service.extra_hosts.entries())
+    launch.machine.hosts += fmt::format("{} {}\n", address, name);
   launch.machine.disk = service.disk.words();
   if (!project.empty() && project[0] != "/") launch.machine.project = project[0];
   launch.machine.writable = parameters.writable.words();

@@ -181,8 +181,10 @@ void Server::on_exit(Context& ctx, int status) {
   // These are the shell's codes for a program that is missing or not executable.
   const bool is_missing =
       WIFEXITED(status) && (WEXITSTATUS(status) == 126 || WEXITSTATUS(status) == 127);
-  record.has_given_up = service_.restart == RestartPolicy::kNo ||
-                        (service_.restart == RestartPolicy::kOnFailure && status == 0);
+  record.has_given_up =
+      service_.restart == RestartPolicy::kNo ||
+      (service_.restart == RestartPolicy::kOnFailure && status == 0) ||
+      (service_.restart_limit > 0 && record.exits.size() > service_.restart_limit);
   const bool is_early = ctx.true_now() == Time{} + parameters_.warmup || is_booting(ctx);
   if (((is_missing || record.has_given_up) && is_early) || cannot_start(ctx)) {
     const ServerExit& last = record.exits.back();

@@ -74,6 +74,7 @@ class Server final
  private:
   void on_new_machine(Context& ctx) override;
   bool awaits_dependencies(Context& ctx) const;
+  void recreate_container(Context& ctx);
   void finish_stop(Context& ctx);
   void on_ready(Context& ctx);
   void begin_health_checks(Context& ctx, const Launch& how);
@@ -101,7 +102,6 @@ class Server final
 
   detail::ServiceSpec service_;
   Time must_be_available_at_;
-  std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
   Time started_at_;
   bool has_completed_ = false;
   bool was_stopped_ = false;  // A graceful stop has ended since the latest start.

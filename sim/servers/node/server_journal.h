@@ -53,6 +53,9 @@ struct ServerRecord {
   /// Describes its health check from each start or audit until that passes, and is otherwise empty.
   std::string pending_health_check;
   std::vector<detail::Upgrade> upgrades;  // The later ones take precedence.
+  bool is_being_deployed = false;         // Its next start is part of a rolling restart.
+  std::string lost_in_deployment;         // The files of its container that one has discarded.
+  std::string image, image_id;
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
@@ -112,6 +115,8 @@ struct ServerJournal {
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.
+  std::string shared_volumes;              // Their real folder.
+  bool has_spared_shared_volume = false;   // A node with one has lost its power.
 
   /// Copies of a journal share it until one of them changes it.
   std::shared_ptr<traffic::Traffic> shared_traffic = std::make_shared<traffic::Traffic>();

@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-#include "sim/servers/image/container.h"
+#include "sim/external/machine/host_files.h"
 #include "sim/servers/node/server.h"
 
 namespace seedbed::servers {
@@ -27,11 +27,6 @@ bool is_met(detail::Dependency::Condition condition, const ServerRecord& record,
 /// The services of an application may need longer than the warm-up. Faults then wait for them.
 void Server::deploy(const Deployment& deployment) {
   Host::deploy(deployment);
-  try {
-    cluster_.application = with_images(cluster_.application);
-  } catch (const CannotRun& refused) {
-    image_error_ = refused.what();
-  }
   must_be_available_at_ = Time{} + parameters_.warmup;
   if (cluster_.application->is_awaited) {
     must_be_available_at_ =
@@ -42,11 +37,20 @@ void Server::deploy(const Deployment& deployment) {
 void Server::start(Context& ctx, const Recovered&) {
   if (!image_error_.empty()) throw CannotRun(image_error_);
   service_ = cluster_.service_of(ctx.self());
+  if (const auto& container = service_.container; container && container->root.is_foreign()) {
+    ServerRecord& record = server_journal(ctx).of(ctx.self());
+    record.image = container->image, record.image_id = container->image_id;
+    if (record.image.starts_with('/'))
+      record.image.erase(0, record.image.rfind('/', record.image.rfind('#')) + 1);
+  }
+  // A node boots again only after a power failure.
+  if (service_.container && service_.container->root.has_shared_volume())
+    server_journal(ctx).has_spared_shared_volume |= ctx.true_now() > Time{};
   has_completed_ = server_journal(ctx).of(ctx.self()).has_completed;
   // The machine must exist for the packets that arrive while the server waits for others.
   if (awaits_dependencies(ctx) || has_completed_) {
     const Launch how = launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next());
-    if (ProgramNode(ctx).power_on(how.machine)) on_new_machine(ctx);
+    power_on(ctx, how.machine);
   }
   const bool is_awaited = cluster_.application->is_awaited ||
                           (service_.health_check.test && ctx.self().value <= cluster_.nodes);
@@ -97,8 +101,27 @@ void Server::on(Context& ctx, const Relaunch&) {
   record.unanswered.clear();
   const Launch how =
       launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), record.upgrades);
+  power_on(ctx, how.machine);
+  if (std::exchange(record.is_being_deployed, false) && service_.container) recreate_container(ctx);
   begin_health_checks(ctx, how);
   launch(ctx, how);
+}
+
+/// The log names what is lost, except for files that are meant to be temporary.
+void Server::recreate_container(Context& ctx) {
+  std::vector<std::string> lost = ProgramNode(ctx)->recreate_container();
+  std::erase_if(lost, [](const std::string& path) {
+    constexpr const char* kTemporary[] = {"/run",     "/tmp",     "/var/cache",
+                                          "/var/log", "/var/run", "/var/tmp"};
+    return path.ends_with(".pyc") || path.ends_with(".pid") ||
+           std::ranges::any_of(kTemporary,
+                               [&](const char* top) { return external::is_below(path, top); });
+  });
+  if (lost.empty()) return;
+  const std::string files =
+      lost.size() == 1 ? lost[0] : fmt::format("{} and {} more", lost[0], lost.size() - 1);
+  remark(ctx, "the new container has lost the files outside its volumes: " + files);
+  server_journal(ctx).of(ctx.self()).lost_in_deployment = programs::printable(files, 200);
 }
 
 bool Server::is_available(Time now, Duration margin) const {
@@ -164,6 +187,7 @@ void Server::on(Context& ctx, const Terminate&) {
 }
 
 void Server::on(Context& ctx, const detail::Upgrade& m) {
+  server_journal(ctx).of(ctx.self()).is_being_deployed = true;
   if (m.command || m.env.number != 0) server_journal(ctx).of(ctx.self()).upgrades.push_back(m);
 }
 

@@ -85,7 +85,8 @@ struct Container {
   /// Stands for the files of the machine that runs Seedbed.
   static constexpr std::string_view kHost = "host";
 
-  std::string image;  // A name, an absolute path, or kHost.
+  std::string image;  // A name, kHost, or an absolute path with an optional #NAME.
+  std::string image_id;
   bool may_pull = true;
   std::optional<std::vector<std::string>> entrypoint, command;
   std::string user;
@@ -93,6 +94,20 @@ struct Container {
   external::RootOptions root;
   std::vector<std::string> image_environment;
 };
+
+/// Returns 0 unless the text is an IPv4 address.
+inline std::uint32_t address_in(std::string_view text) {
+  std::uint32_t address = 0, part = 0, parts = 0, digits = 0;
+  for (const char c : std::string(text) + ".") {
+    if (c >= '0' && c <= '9' && ++digits <= 3) {
+      part = part * 10 + static_cast<std::uint32_t>(c - '0');
+      continue;
+    }
+    if (c != '.' || digits == 0 || part > 255) return 0;
+    address = address << 8 | part, part = digits = 0, ++parts;
+  }
+  return parts == 4 ? address : 0;
+}
 
 struct ServiceSpec {
   std::string name;  // If it is empty, its nodes are n1, n2, ... or c1, c2, ...
@@ -103,11 +118,14 @@ struct ServiceSpec {
   std::vector<Dependency> depends_on;
   HealthCheck health_check;
   RestartPolicy restart = RestartPolicy::kAlways;
-  int stop_signal = 15;  // SIGTERM
+  std::uint32_t restart_limit = 0;  // The most restarts after exits, or 0 for no limit.
+  int stop_signal = 15;             // SIGTERM
   Duration stop_grace_period = 10_s;
   std::optional<Container> container;
   std::string own_host_name;  // What its programs see, if that is not `host_name`.
   std::vector<std::string> aliases;
+  std::string address;  // A fixed one, such as 172.20.0.5.
+  TextMap extra_hosts;
   /// It lives on if its first process exits with code 0, unlike a container.
   bool may_daemonize = false;
   /// Its name in the catalogue. It is then not under test, so a swarm leaves its internals alone.

@@ -18,7 +18,8 @@ void settle_commands(const Cursor& workload, WorkloadConfig& config) {
   }
   if (has("folder") && has("command")) {
     workload.nearest("command").key_error("`command` and `folder` are mutually exclusive");
-  } else if (!has("folder") && !has("command") && config.kind == &kCommandsWorkload) {
+  } else if (!has("folder") && !has("command") && !has("service") &&
+             config.kind == &kCommandsWorkload) {
     workload.missing("folder", "folder of test commands; or `command`, for a single one");
   } else if (config.only_command) {
     const TestCommand only = {"command", TestCommand::Kind::kSingletonDriver,

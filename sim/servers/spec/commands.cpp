@@ -10,13 +10,27 @@ namespace {
 
 constexpr std::string_view kCommandFunctions[] = {kRunFunction};
 constexpr std::string_view kCommandExamples[] = {"parallel_driver_order.py"};
-constexpr std::string_view kLastingCommandKeys[] = {"folder", "command"};
+constexpr std::string_view kLastingCommandKeys[] = {"folder", "command", "service"};
+struct CommandSettings {
+  CommandLine service;
+  constexpr void parameters(auto& p) {
+    declare_words(p, "service", service, WordList::kName,
+                  "service whose image, variables and mounts the commands run with; `folder` then "
+                  "defaults to the image's /opt/antithesis/test/v1");
+  }
+};
 constexpr WorkloadField kCommandFields[] = {
     kSuiteFolderField,
     {"command", in<&WorkloadConfig::only_command>,
      "instead of `folder`: one command, such as a test suite, that runs once in /project"}};
 
 }  // namespace
+
+std::string service_of_commands(const WorkloadConfig& config) {
+  if (config.kind != &kCommandsWorkload) return "";
+  const CommandLine service = bind_parameters<CommandSettings>(settings_of(config)).service;
+  return service ? service.words()[0] : "";
+}
 
 std::string command_complaint(const WorkloadConfig& config, std::string_view,
                               std::string_view value) {
@@ -65,6 +79,7 @@ constinit const Workload kCommandsWorkload = {
     .complaint = command_complaint,
     .fields = kCommandFields,
     .asks_once = true,
+    .parameters = kParametersOf<CommandSettings>,
     .runs_commands = true,
 };
 

@@ -44,11 +44,16 @@ inline constexpr std::string_view kCommandPrefixes[] = {
 /// The commands of one folder, sorted by name. A run uses one template.
 using TestTemplate = std::vector<TestCommand>;
 
+/// These are paths in a container that runs test commands.
+inline constexpr const char* kSharedFolder = "/seedbed-shared";
+inline constexpr const char* kSuiteInImage = "/opt/antithesis/test/v1";
+
 struct TestSuite {
   std::string folder;  // It is empty if the suite is a single command of the scenario.
   std::vector<TestTemplate> templates;
   std::vector<std::string> ignored = {};  // The files that are neither commands nor helpers.
   bool must_recover = true;  // The scenario does not say `promise: { recovery: none }`.
+  std::string service = {};  // The commands run in a container like this service's, if it is set.
 
   /// Returns the command that a history or a scenario calls `value`, or null.
   const TestCommand* find(std::string_view value) const;
@@ -68,6 +73,8 @@ inline constexpr WorkloadField kSuiteFolderField = {
     "folder", in<&WorkloadConfig::suite_folder>,
     "folder of test commands, or of templates with such commands, relative to the project",
     static_cast<std::int64_t>(WordList::kHostFolder)};
+/// Returns the value of the key `service`, or "".
+std::string service_of_commands(const WorkloadConfig& config);
 /// Returns why a scenario cannot list this command among its operations, or "".
 std::string command_complaint(const WorkloadConfig& config, std::string_view function,
                               std::string_view value);

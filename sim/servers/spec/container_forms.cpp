@@ -48,14 +48,24 @@ std::string mount_target(const Cursor& at, const std::string& path) {
   return folder.parent_path();
 }
 
+void AddressForm::read(const Cursor& at, std::string& out) const {
+  TextForm{true}.read(at, out);
+  const std::uint32_t address = address_in(out);
+  if (address >> 24 == 0 || address >> 24 == 127 || address >> 24 >= 224) {
+    at.error("expected an IPv4 address such as 172.20.0.5, got " + in_quotes(out));
+  }
+}
+Shape AddressForm::shape() const { return TextForm{true}.shape(); }
+
 void ImageForm::read(const Cursor& at, std::string& out) const {
   TextForm{true}.read(at, out);
   if (!out.empty()) check(at, out);
 }
 void ImageForm::check(const Cursor& at, std::string& out) {
-  const bool is_archive = out.find(".tar") != out.npos && out.find(':') == out.npos;
+  const std::string path = out.substr(0, out.rfind('#'));
+  const bool is_archive = path.find(".tar") != out.npos && path.find(':') == out.npos;
   if (out.starts_with('.') || out.starts_with('/') || is_archive) {
-    out = existing_host_path(at, out);
+    out = existing_host_path(at, path) + out.substr(path.size());
     return;
   }
   const NameForm name = {"-_./:@", false, true};
@@ -92,7 +102,9 @@ void MountsForm::read(const Cursor& at, std::vector<external::Mount>& out) const
     const Cursor entry = at.child(child);
     std::string source;
     TextForm{}.read(entry, source);
-    if (kind == kBind && !source.empty()) {
+    const bool is_path = source.starts_with('.') || source.find('/') != source.npos;
+    if (kind == kShared && source.empty()) entry.error("expected a volume's name, or a folder");
+    if ((kind == kBind && !source.empty()) || (kind == kShared && is_path)) {
       source = existing_host_path(entry, source);
       if (!source.empty() && !may_be_mounted(source)) entry.error(kMountablePaths);
     }

@@ -35,4 +35,9 @@ struct MountsForm {
   Shape shape() const;
 };
 
+struct AddressForm {
+  void read(const Cursor& at, std::string& out) const;
+  Shape shape() const;
+};
+
 }  // namespace seedbed::detail

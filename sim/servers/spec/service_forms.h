@@ -25,7 +25,8 @@ inline constexpr std::pair<std::string_view, external::Mount::Kind> kMountKeys[]
     {"disk", external::Mount::Kind::kVolume},
     {"mounts", external::Mount::Kind::kBind},
     {"files", external::Mount::Kind::kText},
-    {"tmpfs", external::Mount::Kind::kTmpfs}};
+    {"tmpfs", external::Mount::Kind::kTmpfs},
+    {"shared", external::Mount::Kind::kShared}};
 
 inline constexpr NameForm kHostNameForm = {"-_.", false, true, "a host name"};
 

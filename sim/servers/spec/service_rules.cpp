@@ -7,6 +7,7 @@
 
 #include "sim/servers/spec/service_catalogue.h"
 #include "sim/servers/spec/service_draft.h"
+#include "sim/servers/spec/service_forms.h"
 
 namespace seedbed::detail {
 
@@ -50,7 +51,8 @@ void complete_container(ServiceDraft& draft) {
   };
   Container& container = draft.container;
   if (container.image.empty()) {
-    return refuse({"pull", "entrypoint", "user", "mounts", "files", "tmpfs"}, "requires `image`");
+    return refuse({"pull", "entrypoint", "user", "mounts", "files", "tmpfs", "shared"},
+                  "requires `image`");
   }
   refuse({"like", "install"}, "cannot be combined with `image`");
   std::ranges::stable_sort(container.root.mounts, {}, [](const external::Mount& mount) {
@@ -107,6 +109,30 @@ void resolve_dependencies(const std::vector<ServiceDraft>& drafts, Application& 
   }
 }
 
+void check_addresses(const std::vector<ServiceDraft>& drafts, const Application& application) {
+  std::set<std::uint32_t> taken;
+  for (std::size_t i = 0; i < drafts.size(); ++i) {
+    const ServiceSpec& service = application.services[i];
+    for (const auto& [name, address] : service.extra_hosts.entries()) {
+      const bool is_valid = address_in(address) != 0 ||
+                            (address.find(':') != address.npos &&
+                             address.find_first_not_of("0123456789abcdefABCDEF:.") == address.npos);
+      if (!is_valid || !kHostNameForm.complaint(name).empty())
+        drafts[i]
+            .at("extra_hosts")
+            .error("expected a host name and an address, got " + in_quotes(name + " " + address));
+    }
+    const std::uint32_t address = address_in(service.address);
+    if (address == 0) continue;
+    const bool is_assigned = address >> 8 == 0x0a0001 &&
+                             application.of({address & 0xff}) != nullptr &&
+                             application.of({address & 0xff})->address.empty();
+    if (service.count > 1) drafts[i].at("address").error("requires a single instance");
+    else if (!taken.insert(address).second || is_assigned || address == 0x0a000201)
+      drafts[i].at("address").error("another node has this address");
+  }
+}
+
 }  // namespace
 
 Application application_from(std::vector<ServiceDraft> drafts, bool has_default_command,
@@ -136,6 +162,7 @@ Application application_from(std::vector<ServiceDraft> drafts, bool has_default_
     }
   }
   for (std::size_t i = 0; i < drafts.size(); ++i) resolve_dependencies(drafts, application, i);
+  check_addresses(drafts, application);
   return application;
 }
 

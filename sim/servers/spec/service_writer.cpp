@@ -49,7 +49,7 @@ YamlNode mounts_node(const Container& container, external::Mount::Kind kind) {
   YamlNode node = {.kind = YamlNode::Kind::kSequence};
   for (const external::Mount& mount : container.root.mounts) {
     if (mount.kind != kind) continue;
-    if (kind == kBind || kind == kText) put(node, mount.target, node_of(mount.source));
+    if (kind != kVolume && kind != kTmpfs) put(node, mount.target, node_of(mount.source));
     else node.children.push_back(node_of(mount.target));
   }
   return node;
@@ -61,7 +61,10 @@ YamlNode group_from(const ServiceDraft& draft) {
   const auto name_in = [](const auto& choices, auto value) {
     return node_of(std::ranges::find(choices, value, &Choice<decltype(value)>::value)->name);
   };
-  YamlNode group, env, dependencies;
+  YamlNode group, env, hosts, dependencies;
+  for (const auto& [name, address] : s.extra_hosts.entries()) {
+    if (hosts.find(name) == nullptr) put(hosts, name, node_of(address));
+  }
   for (const auto& [name, value] : s.env.entries()) put(env, name, node_of(value));
   for (const auto& [name, when] : s.depends_on) put(dependencies, name, name_in(kConditions, when));
   put(group, "name", node_of(s.name));
@@ -83,8 +86,12 @@ YamlNode group_from(const ServiceDraft& draft) {
   for (const auto& [key, kind] : kMountKeys) put_unless_empty(group, key, mounts_node(c, kind));
   put_unless_empty(group, "aliases", node_of(s.aliases));
   put_unless_empty(group, "hostname", node_of(s.own_host_name));
+  put_unless_empty(group, "address", node_of(s.address));
+  put_unless_empty(group, "extra_hosts", hosts);
   put_unless_empty(group, "depends_on", dependencies);
   if (draft.has("restart")) put(group, "restart", name_in(kRestartPolicies, s.restart));
+  if (s.restart_limit > 0)
+    put(group, "restart_limit", node_of(std::to_string(s.restart_limit), false));
   return group;
 }
 

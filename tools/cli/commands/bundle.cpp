@@ -53,8 +53,13 @@ class Bundler {
         source_(fs::canonical(folder_of(origin.file))),
         target_(fs::absolute(options.out).lexically_normal()) {}
 
-  void write(const UsedFiles& used, const Violation& violation) {
+  void write(const UsedFiles& used, const Violation& violation, const std::string& images) {
     top_ = common_folder(source_, used.scripts);
+    for (const fs::path& folder : used.folders) {
+      const fs::path inside = folder.lexically_relative(top_);
+      if (*inside.begin() != "..")
+        Outputs().open("--out", target_ / "test" / inside, FileKind::kFolder).create_folder();
+    }
     for (const fs::path& file : used.scripts) {
       const fs::path copy = "test" / file.lexically_relative(top_);
       add(copy, contents_of(file));
@@ -76,7 +81,8 @@ class Bundler {
     for (const fs::directory_entry& log : fs::directory_iterator("logs"))
       clean(log.path(), FileKind::kNodeLog);
     clean("report.html", FileKind::kReport);
-    add("README.md", without_host(readme(scenario, violation, used)));
+    add("README.md",
+        without_host(readme(scenario, violation, images + table_of_programs(used.programs))));
     fmt::print("{}: {} fails in {}, with {}\nreplay: cd {} && seedbed run {}\n", options_.out,
                violation.check, scenario, count_of(used.scripts.size(), "file"),
                shell_quoted(options_.out), shell_quoted(scenario));
@@ -132,7 +138,7 @@ class Bundler {
   }
 
   std::string readme(const std::string& scenario, const Violation& violation,
-                     const UsedFiles& used) const {
+                     const std::string& programs) const {
     std::string message = "    " + shown(violation.message);
     replace_each(message, "\n", "\n    ");
     return fmt::format(R"(# {} fails `{}`
@@ -157,7 +163,7 @@ further seeds with the same faults.
 
 {})",
                        origin_.name, violation.check, message, kVersion, shell_quoted(scenario),
-                       table_of_programs(used.programs));
+                       programs);
   }
 
   const BundleOptions& options_;
@@ -177,11 +183,13 @@ int bundle(const BundleOptions& options) {
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
     Run& run = place.begin(origin);
     const UsedFiles used = files_used_by(run);
-    const std::optional<Violation> violation = judge(run).first_violation;
+    const Result result = judge(run);
+    const std::optional<Violation>& violation = result.first_violation;
     if (!violation)
       throw BadInput(
           fmt::format("seed {} does not fail, so there is nothing to report", reproduction.seed));
-    Bundler(options, reproduction, *origin).write(used, *violation);
+    Bundler(options, reproduction, *origin)
+        .write(used, *violation, table_of_images(result.servers));
     return kAsExpected;
   }));
 }

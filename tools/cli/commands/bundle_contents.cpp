@@ -1,10 +1,12 @@
 #include "tools/cli/commands/bundle_contents.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <map>
 #include <memory>
 #include <sstream>
 
@@ -26,16 +28,17 @@ namespace fs = std::filesystem;
 class PathRecorder final : public Observer {
  public:
   bool wants_syscalls() const override { return true; }
-  void on_syscall(NodeId, Time, std::string_view line) override {
+  void on_syscall(NodeId node, Time, std::string_view line) override {
     const std::size_t open = line.find('"'), close = line.find('"', open + 1);
     if (open == line.npos || close == line.npos) return;
     const std::string_view call = line.substr(0, open);
     const std::string path(line.substr(open + 1, close - open - 1));
-    if (call.find("execve") != call.npos) executed.insert(path);
+    if (call.find("execve") != call.npos) executed[path].insert(node);
     if (call.find("execve") != call.npos || call.find("open") != call.npos) opened.insert(path);
   }
 
-  std::set<std::string> opened, executed;
+  std::set<std::string> opened;
+  std::map<std::string, std::set<NodeId>> executed;
 };
 
 bool is_binary(const fs::path& file) {
@@ -77,11 +80,40 @@ void add_mounted_files(const Scenario& scenario, const fs::path& path, std::set<
   for (const detail::ServiceSpec& service : scenario.application->services) {
     if (!service.container) continue;
     for (const external::Mount& mount : service.container->root.mounts) {
-      if (mount.kind != external::Mount::Kind::kBind || mount.source.empty()) continue;
+      if (mount.kind == external::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
       // The working directory may be the mount.
       const fs::path inside = path.is_absolute() ? path.lexically_relative(mount.target) : path;
       const fs::path file = (mount.source / inside).lexically_normal();
       if (!inside.empty() && *inside.begin() != ".." && is_regular(file)) files.insert(file);
+    }
+  }
+}
+
+bool runs_image(const Scenario& scenario, NodeId node) {
+  if (!scenario.application) return false;
+  const detail::ServiceSpec* service = scenario.application->of(node);
+  if (service == nullptr && scenario.workload && scenario.workload->suite)
+    service = scenario.application->find(scenario.workload->suite->service);
+  return service != nullptr && service->container &&
+         service->container->image != detail::Container::kHost;
+}
+
+/// The scenario needs all of a layout, and each source of a mount, even one that no run reads.
+void add_images_and_mounts(const Scenario& scenario, UsedFiles& used) {
+  if (!scenario.application) return;
+  for (const detail::ServiceSpec& service : scenario.application->services) {
+    if (!service.container) continue;
+    const std::string& image = service.container->image;
+    std::error_code none;
+    if (image.starts_with('/')) {
+      for (const auto& entry :
+           fs::recursive_directory_iterator(image.substr(0, image.rfind('#')), none)) {
+        if (entry.is_regular_file()) used.scripts.insert(entry.path());
+      }
+    }
+    for (const external::Mount& mount : service.container->root.mounts) {
+      if (mount.kind == external::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
+      if (fs::is_directory(mount.source, none)) used.folders.insert(mount.source);
     }
   }
 }
@@ -156,8 +188,11 @@ UsedFiles files_used_by(Run& run) {
   std::erase(named, scenario.file);
   if (scenario.workload && scenario.workload->suite) {
     for (const auto& commands : scenario.workload->suite->templates) {
-      for (const detail::TestCommand& command : commands)
-        named.insert(named.end(), command.words.begin(), command.words.end());
+      for (const detail::TestCommand& command : commands) {
+        // In an image, only the script itself may be a file of the host.
+        if (runs_image(scenario, {scenario.servers() + 1})) named.push_back(command.words.back());
+        else named.insert(named.end(), command.words.begin(), command.words.end());
+      }
     }
   }
   for (const fs::path file : named) {
@@ -172,17 +207,26 @@ UsedFiles files_used_by(Run& run) {
       if (is_regular(file)) used.scripts.insert(file.lexically_normal());
     }
   }
-  for (const auto* seen : {&paths.opened, &paths.executed}) {
-    for (const std::string& path : *seen) add_mounted_files(scenario, path, used.scripts);
-  }
-  for (const std::string& path : paths.executed) {
+  for (const std::string& path : paths.opened) add_mounted_files(scenario, path, used.scripts);
+  add_images_and_mounts(scenario, used);
+  for (const auto& [path, nodes] : paths.executed) {
     std::vector<fs::path> files = own_files_at(path, project, folders);
-    files.emplace_back(host_file_at(path));
+    if (!std::ranges::all_of(nodes, [&](NodeId n) { return runs_image(scenario, n); }))
+      files.emplace_back(host_file_at(path));
     for (const fs::path& file : files) {
       if (is_regular(file) && is_binary(file)) used.programs.insert(fs::canonical(file));
     }
   }
   return used;
+}
+
+std::string table_of_images(const std::vector<ServerStatus>& servers) {
+  std::set<std::string> rows;
+  for (const ServerStatus& server : servers) {
+    if (!server.image.empty())
+      rows.insert(fmt::format("| `{}` | `{}` |\n", server.image, server.image_id));
+  }
+  return rows.empty() ? "" : fmt::format("| Image | Id |\n|---|---|\n{}\n", fmt::join(rows, ""));
 }
 
 std::string table_of_programs(const std::set<fs::path>& programs) {

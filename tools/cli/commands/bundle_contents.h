@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "sim/protocol/server_status.h"
 #include "sim/run/run.h"
 
 namespace seedbed::cli {
@@ -12,6 +13,7 @@ namespace seedbed::cli {
 struct UsedFiles {
   /// Those of the project and the scripts' folders. A project may hold secrets that no run reads.
   std::set<std::filesystem::path> scripts;
+  std::set<std::filesystem::path> folders;   // Those that are mounted.
   std::set<std::filesystem::path> programs;  // The binaries that were executed.
 };
 
@@ -21,6 +23,8 @@ std::string home_folder();
 /// Runs `run`, which is new, to its end.
 UsedFiles files_used_by(Run& run);
 
+/// Returns a Markdown table with the id of each image, or "" if there is none.
+std::string table_of_images(const std::vector<ServerStatus>& servers);
 /// Returns a Markdown table with the package and the SHA-256 hash of each program.
 std::string table_of_programs(const std::set<std::filesystem::path>& programs);
 

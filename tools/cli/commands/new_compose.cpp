@@ -25,7 +25,7 @@ std::string groups_text(YamlNode groups, const fs::path& project) {
     for (YamlNode& key : group.children) {
       if (key.key == "image") make_relative_to(project, key);
       for (YamlNode& child : key.children) {
-        if (key.key == "mounts") make_relative_to(project, child);
+        if (key.key == "mounts" || key.key == "shared") make_relative_to(project, child);
       }
       const bool is_long = key.is_map() && to_line(key).size() > 80;
       text += fmt::format("\n  {} {}:", key.key == "name" ? '-' : ' ', key.key);
@@ -44,6 +44,33 @@ std::string groups_text(YamlNode groups, const fs::path& project) {
   throw BadInput(text);
 }
 
+/// Returns the key `compose` with these repairs, and applies them to `key`.
+std::string repairs_text(const std::vector<compose::Project::Repair>& repairs,
+                         detail::ComposeKey& key) {
+  std::string without, overrides;
+  for (const auto& [service, name, reason] : repairs) {
+    if (!name.empty() || std::ranges::count(key.without, service) > 0) continue;
+    key.without.push_back(service);
+    without += fmt::format("\n    - {}    # Not supported: {}.", text_to_line(service), reason);
+  }
+  key.overrides.kind = YamlNode::Kind::kMap;
+  for (const auto& [service, name, reason] : repairs) {
+    if (std::ranges::count(key.without, service) > 0) continue;
+    if (key.overrides.find(service) == nullptr) {
+      YamlNode& added = key.overrides.children.emplace_back();
+      added.kind = YamlNode::Kind::kMap, added.key = service;
+      overrides += fmt::format("\n    {}:", text_to_line(service));
+    }
+    if (key.overrides.find(service)->find(name) != nullptr) continue;
+    key.overrides.find(service)->children.emplace_back().key = name;
+    overrides += fmt::format("\n      {}: null    # Not supported: {}.", name, reason);
+  }
+  return fmt::format("compose:\n  file: {}{}{}{}{}",
+                     text_to_line(fs::path(key.files[0]).filename().string()),
+                     without.empty() ? "" : "\n  without:", without,
+                     overrides.empty() ? "" : "\n  override:", overrides);
+}
+
 }  // namespace
 
 std::optional<fs::path> find_compose_file(const std::string& argument) {
@@ -51,8 +78,13 @@ std::optional<fs::path> find_compose_file(const std::string& argument) {
   const bool is_file_name = argument.find_first_of("./") != argument.npos || argument == "Procfile";
   if (is_file_name && !fs::is_directory(argument, missing)) return argument;
   if (!is_file_name && !argument.empty()) return std::nullopt;
-  for (const char* name :
-       {"compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "Procfile"}) {
+  std::vector<std::string> names(std::begin(compose::kDefaultNames),
+                                 std::end(compose::kDefaultNames));
+  if (const auto listed = compose::first_listed_file(argument, *find_protocol("servers"));
+      !listed.empty())
+    names.push_back(listed);
+  names.emplace_back("Procfile");
+  for (const std::string& name : names) {
     if (fs::is_regular_file(fs::path(argument) / name, missing)) return fs::path(argument) / name;
   }
   if (argument.empty()) return std::nullopt;
@@ -61,11 +93,16 @@ std::optional<fs::path> find_compose_file(const std::string& argument) {
 
 std::string fill_in_services(const fs::path& file, const fs::path& folder,
                              std::vector<NewFile>& templates) {
+  const Protocol& protocol = *find_protocol("servers");
+  detail::ComposeKey key = {{file}};
+  const std::vector<compose::Project::Repair> repairs =
+      compose::read_project(key, protocol).repairs;
+  const std::string named = repairs.empty() ? "compose: " + text_to_line(file.filename().string())
+                                            : repairs_text(repairs, key);
   // The scenario reader has further rules, such as that dependencies form no cycle.
-  const std::string check = "protocol: servers\ncompose: " + text_to_line(file.filename().string());
-  const ReadResult read = read_scenario(file, check, {});
+  const ReadResult read = read_scenario(file, "protocol: servers\n" + named, {});
   if (!read.scenario) refuse_with(read.errors);
-  const compose::Project project = compose::read_project(file, *read.scenario->protocol);
+  const compose::Project project = compose::read_project(key, protocol);
 
   const fs::path home = fs::absolute(file).lexically_normal().parent_path();
   std::string ports, notes;
@@ -74,15 +111,26 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
   const std::pair<std::string_view, std::string> values[] = {
       {"@project@", text_to_line(fs::proximate(home, fs::absolute(folder)).string())},
       {"@tests@", text_to_line(fs::proximate(fs::absolute(folder) / "tests", home).string())},
-      {"@file@", text_to_line(file.filename().string())},
       {"    # @ports@\n", ports},
-      {" @groups@", groups_text(detail::groups_from(project.services), canonical(home))}};
+      {"groups: @groups@",
+       repairs.empty()
+           ? fmt::format("# To follow the changes of the original, replace `groups` with "
+                         "`{}`.\ngroups:{}",
+                         named, groups_text(detail::groups_from(project.services), canonical(home)))
+           : named}};
   for (NewFile& each : templates) {
     for (const auto& [placeholder, value] : values) {
       const std::size_t at = each.text.find(placeholder);
       if (at != std::string::npos) each.text.replace(at, placeholder.size(), value);
     }
   }
+  std::set<std::string> changes;
+  for (const auto& [service, name, reason] : repairs) {
+    if (name.empty()) changes.insert(fmt::format("{} is left out: {}.", service, reason));
+    else if (std::ranges::count(key.without, service) == 0)
+      changes.insert(fmt::format("{} runs without `{}`: {}.", service, name, reason));
+  }
+  for (const std::string& change : changes) notes += "  " + change + "\n";
   for (const std::string& note : project.notes) notes += "  " + note + "\n";
   if (ports.empty()) notes += "  No service declares a port. List them in tests/helper_ports.py.\n";
   return notes;

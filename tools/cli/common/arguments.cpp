@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <sstream>
 
+#include "sim/external/base/progress.h"
 #include "sim/base/text.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
@@ -120,6 +121,7 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
 
 int run_program(const Commands& commands, int argc, char** argv) {
   report_plugins_that_crash();
+  external::report_progress = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
   return exit_code_of([&] { return parse_and_run(commands, argc, argv); });
 }
 

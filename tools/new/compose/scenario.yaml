@@ -1,4 +1,3 @@
-# To follow the changes of the original file, replace `groups` with `compose: @file@`.
 name: @name@
 about: Every service accepts connections again after crashes.
 protocol: servers
