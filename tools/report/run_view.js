@@ -6,8 +6,8 @@ import { Explorer } from "./explorer.js";
 import { logPanels } from "./logs.js";
 import { largestLosses } from "./losses.js";
 import { Output } from "./output.js";
-import { timeSeries } from "./series.js";
 import { hasCalls } from "./sequence.js";
+import { timeSeries } from "./series.js";
 import { story } from "./story.js";
 
 /** Returns the time at which the node logs open: the fault that is most likely to matter. */

@@ -47,9 +47,9 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
                   : traffic.on_arrival(segment, ctx.true_now());
   if (is_outgoing && segment.from_opener && cluster_.watches_points) {
     for (const traffic::Exchange* exchange : exchanges) {
-      ctx.after({}, programs::Reached{fmt::format(
-                        "request {} to {}{}{}", exchange->route, service_name(cluster_, peer.node),
-                        exchange->commits.empty() ? "" : " after ", exchange->commits)});
+      ctx.after({}, programs::Reached{fmt::format("request {} to {}{}", exchange->route,
+                                                  service_name(cluster_, peer.node),
+                                                  exchange->circumstance)});
     }
   }
   const bool is_callee = is_outgoing != segment.from_opener;

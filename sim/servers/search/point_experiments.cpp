@@ -102,7 +102,9 @@ class PointRows {
     // It hardly matters whether a read has taken effect.
     const bool may_change = std::ranges::none_of(
         kReads, [&](std::string_view read) { return traffic::matches_route(read, route); });
-    add_fault(may_change ? Lane::kRequest : Lane::kSidePoint, "lose_reply");
+    // Nor is the outcome in doubt within a transaction, which the broken connection rolls back.
+    const bool is_in_doubt = may_change && !point_.name.ends_with(" in a transaction");
+    add_fault(is_in_doubt ? Lane::kRequest : Lane::kSidePoint, "lose_reply");
     if (!may_change || point_.node.value > t_.scenario.nodes) return;
     add_fault(Lane::kSidePoint, "lose_request");
     add_fault(route.find(" /") != route.npos ? Lane::kRequest : Lane::kSidePoint, "fail_request");

@@ -69,6 +69,11 @@ class Dealer {
       const Lane lane = kShares[i % std::size(kShares)];
       if (std::ranges::count(lanes, lane) < std::ssize(ring(lane))) lanes.push_back(lane);
     }
+    // These cost little, because nothing has to start again.
+    constexpr std::int64_t kFewestRequests = 5;
+    while (std::ranges::count(lanes, Lane::kRequest) <
+           std::min(kFewestRequests, std::ssize(ring(Lane::kRequest)) / 2))
+      lanes.push_back(Lane::kRequest);
     Ring rows;
     take(rows, Lane::kFirstUse, turn_);
     for (auto lane = lanes.begin(); lane != lanes.end(); ++lane) {
@@ -78,6 +83,9 @@ class Dealer {
     }
     // A lane of a single row would take most of the time if every seed had it.
     if (ring(Lane::kLong).size() > 1 || turn_ % 4 == 0) take(rows, Lane::kLong, turn_);
+    // They come late, because a restart often resumes the work that such a fault has left stuck.
+    std::ranges::stable_partition(rows,
+                                  [](const Experiment* r) { return r->lane != Lane::kRequest; });
     if (turn_ % 2 == 1) take(rows, Lane::kDamage, turn_ / 2);
     return rows;
   }

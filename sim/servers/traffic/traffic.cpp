@@ -40,6 +40,19 @@ bool is_greeting(std::string_view bytes) {
          (bytes.size() < 4 || bytes[3] == '\4');
 }
 
+/// Returns Exchange::circumstance for the next request of a connection.
+std::string follow_transaction(const std::string& route, std::optional<std::string>& last_change) {
+  if (route == "BEGIN" || route == "START") last_change = "";
+  if (!last_change) return "";
+  if (route == "COMMIT" || route == "ROLLBACK") {
+    const std::string change = *std::exchange(last_change, std::nullopt);
+    return route == "COMMIT" && !change.empty() ? " after " + change : "";
+  }
+  if (route.starts_with("INSERT ") || route.starts_with("UPDATE ") || route.starts_with("DELETE "))
+    last_change = route;
+  return " in a transaction";
+}
+
 std::string error_bytes(const Exchange& exchange) {
   using namespace std::string_view_literals;
   const std::string_view protocol = exchange.protocol;
@@ -158,10 +171,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     connection.unarrived.push_back(exchanges_.size());
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));
-    if (name == "COMMIT") carried.back()->commits = connection.last_change;
-    if (name == "BEGIN") connection.last_change.clear();
-    if (name.starts_with("INSERT ") || name.starts_with("UPDATE ") || name.starts_with("DELETE "))
-      connection.last_change = name;
+    carried.back()->circumstance = follow_transaction(name, connection.last_change);
     if (part.is_grpc) carried.back()->protocol = Http2Decoder::kGrpc;
     carried.back()->route = std::move(name), carried.back()->stream = part.stream;
   } else if (part.kind == Part::Kind::kResponse) {

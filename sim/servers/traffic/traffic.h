@@ -31,7 +31,8 @@ struct Exchange {
   std::string_view protocol = {};
   std::string route = {}, status = {};
   std::string request = {}, response = {};  // Their beginnings, as they were sent.
-  std::string commits = {};  // For a COMMIT, the route of the last change in its transaction.
+  /// " in a transaction", or for a COMMIT " after " and the route of its last change, or "".
+  std::string circumstance = {};
   Time sent_at, arrived_at = Time::never();
   std::optional<Time> answered_at = {}, received_at = {};
   std::uint32_t request_segment = 0, response_segment = 0, stream = 0;
@@ -77,8 +78,8 @@ class Traffic {
     std::optional<Decoder> decoder;
     std::string first_bytes;  // They are too few to tell the protocol.
     std::string_view why_undecoded;
-    std::string last_change;  // See Exchange::commits.
-    std::string greeting;     // What the callee has sent before the caller, as HTTP/2 allows.
+    std::optional<std::string> last_change;  // It is set during a transaction.
+    std::string greeting;  // What the callee has sent before the caller, as HTTP/2 allows.
     std::deque<std::size_t> unarrived, unanswered, unreceived;  // Exchanges, by what they wait for.
     std::optional<std::size_t> last_request, last_response;
     ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
