@@ -17,12 +17,6 @@ seedbed_find(libcli11-dev CLI11)
 seedbed_find(nlohmann-json3-dev nlohmann_json)
 seedbed_find(libsqlite3-dev SQLite3)
 seedbed_find(zlib1g-dev ZLIB)
-# The program loads these two on demand, so it needs only their headers.
-seedbed_find(libarchive-dev LibArchive)
-find_path(SEEDBED_NGHTTP2_HEADERS nghttp2/nghttp2.h)
-if(NOT SEEDBED_NGHTTP2_HEADERS)
-  string(APPEND seedbed_missing "\n  nghttp2 (Debian: libnghttp2-dev)")
-endif()
 if(SEEDBED_TESTS)
   seedbed_find("libgtest-dev, libgmock-dev" GTest 1.12)
 endif()
@@ -31,6 +25,20 @@ if(seedbed_missing)
                       "Install them with your package manager, or create and activate the conda "
                       "environment in cmake/environment.yml, which provides all of them.")
 endif()
+
+# The program loads these two libraries on demand, so it needs only their headers. A project that
+# only simulates protocols can do without them.
+find_path(SEEDBED_ARCHIVE_HEADERS archive_entry.h)
+find_path(SEEDBED_NGHTTP2_HEADERS nghttp2/nghttp2.h)
+set(seedbed_optional_headers)
+foreach(library ARCHIVE NGHTTP2)
+  if(SEEDBED_${library}_HEADERS)
+    list(APPEND seedbed_optional_headers ${SEEDBED_${library}_HEADERS})
+  else()
+    string(TOLOWER ${library} package)
+    message(STATUS "Seedbed: without lib${package}-dev, some tests of real servers cannot run")
+  endif()
+endforeach()
 
 # The allocator is optional, and the sanitizers bring their own.
 if(NOT SEEDBED_SANITIZE AND NOT SEEDBED_SANITIZED_SOURCES AND NOT CMAKE_CROSSCOMPILING

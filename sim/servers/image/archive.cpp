@@ -1,5 +1,6 @@
 #include "sim/servers/image/archive.h"
 
+#if __has_include(<archive_entry.h>)
 #include <archive.h>
 #include <archive_entry.h>
 #include <dlfcn.h>
@@ -63,3 +64,13 @@ std::string_view TarReader::read() {
 }
 
 }  // namespace seedbed::external
+#else
+namespace seedbed::external {
+
+TarReader::TarReader(const std::string&) : archive_(nullptr, nullptr) { fail(); }
+void TarReader::fail() const { throw ImageError("Seedbed was built without libarchive-dev"); }
+std::optional<TarReader::Entry> TarReader::next() { fail(); }
+std::string_view TarReader::read() { fail(); }
+
+}  // namespace seedbed::external
+#endif

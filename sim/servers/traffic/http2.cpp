@@ -1,12 +1,13 @@
 // HTTP/2 without TLS, as in RFC 9113, and gRPC on it. nghttp2 decompresses the headers. It is
 // loaded on demand, so that programs that link Seedbed do not depend on it.
+#include "sim/servers/traffic/decoder.h"
+
+#if __has_include(<nghttp2/nghttp2.h>)
 #include <dlfcn.h>
 #include <nghttp2/nghttp2.h>
 
 #include <charconv>
 #include <utility>
-
-#include "sim/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
 
@@ -173,3 +174,11 @@ void Http2Decoder::on_response(std::uint32_t stream, Headers headers, bool is_la
 }
 
 }  // namespace seedbed::traffic
+#else
+namespace seedbed::traffic {
+
+bool Http2Decoder::is_available() { return false; }
+bool Http2Decoder::feed(bool, std::string_view, Parts&) { return false; }
+
+}  // namespace seedbed::traffic
+#endif
