@@ -84,8 +84,8 @@ class Dealer {
     // A lane of a single row would take most of the time if every seed had it.
     if (ring(Lane::kLong).size() > 1 || turn_ % 4 == 0) take(rows, Lane::kLong, turn_);
     // They come late, because a restart often resumes the work that such a fault has left stuck.
-    std::ranges::stable_partition(rows,
-                                  [](const Experiment* r) { return r->lane != Lane::kRequest; });
+    std::stable_partition(rows.begin(), rows.end(),
+                          [](const Experiment* r) { return r->lane != Lane::kRequest; });
     if (turn_ % 2 == 1) take(rows, Lane::kDamage, turn_ / 2);
     return rows;
   }
