@@ -86,8 +86,8 @@ void ProgramNode::resume(const SyncFailed& failed) {
   run();
 }
 
-const external::RealNode* ProgramNode::find(const World& world, NodeId node) {
-  const auto* const store = world.durable(node).find<MachineStore>(MachineStore::kKey);
+const external::RealNode* ProgramNode::find(const World& world, NodeId node, ServiceId service) {
+  const auto* const store = world.durable(node, service).find<MachineStore>(MachineStore::kKey);
   return store == nullptr ? nullptr : &*store->node;
 }
 

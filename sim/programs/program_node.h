@@ -96,7 +96,7 @@ class ProgramNode {
   /// Input, output and sockets. The machine must exist.
   external::RealNode* operator->() { return &node(); }
   /// Returns a node's machine, or null if it has none.
-  static const external::RealNode* find(const World& world, NodeId node);
+  static const external::RealNode* find(const World& world, NodeId node, ServiceId service = {});
   static const ProgramStore* find_store(const World& world, NodeId node) {
     return world.durable(node).find<ProgramStore>(ProgramStore::kKey);
   }

@@ -64,6 +64,7 @@ std::string_view noun_of(FileKind kind) {
     case FileKind::kSummary: return "a Markdown summary";
     case FileKind::kCsv: return "a CSV table";
     case FileKind::kManPage: return "a man page";
+    case FileKind::kCore: return "a core file";
     case FileKind::kDatabase: return "a database";
     case FileKind::kDatabaseJournal: return "a database journal";
     case FileKind::kExtended:
@@ -89,6 +90,7 @@ bool is_earlier_output(FileKind kind, std::string_view text) {
       return text.starts_with("## Sweep: ") || text.starts_with("## Seedbed comparison: ");
     case FileKind::kCsv: return text.starts_with("scenario,setting,figure,");
     case FileKind::kManPage: return text.starts_with(".TH \"seedbed");
+    case FileKind::kCore: return text.starts_with("\177ELF") && text.find("seedbed") == 9;
     case FileKind::kDatabase: return text.starts_with("SQLite format 3");
     case FileKind::kDatabaseJournal:
       // While it opens a database, SQLite truncates the log's index to three bytes of its version.

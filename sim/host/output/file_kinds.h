@@ -17,6 +17,7 @@ enum class FileKind : std::uint8_t {
   kSummary,
   kCsv,
   kManPage,
+  kCore,
   kDatabase,
   kDatabaseJournal,  // SQLite creates and removes these files beside a database.
   kExtended,         // The command adds to the file and keeps its contents.
