@@ -141,6 +141,8 @@ extern const FaultInfo kBetray;
 extern const FaultInfo kIsolate, kPartition, kOneWay, kCut, kFlap, kSwizzle;
 // Weather.
 extern const FaultInfo kLoss, kDelay, kDuplicate, kReorder, kCorrupt, kBandwidth, kHold, kReplay;
+// Old messages and late timers.
+extern const FaultInfo kRedeliver, kDelayTimers;
 // Clocks.
 extern const FaultInfo kClockJump, kClockDrift, kClockFreeze;
 // Disks.

@@ -39,6 +39,9 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kBandwidth,
     &faults::kHold,
     &faults::kReplay,
+    // Old messages and late timers.
+    &faults::kRedeliver,
+    &faults::kDelayTimers,
     // Clocks.
     &faults::kClockJump,
     &faults::kClockDrift,

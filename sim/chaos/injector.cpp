@@ -15,7 +15,11 @@ Injector::Injector(std::shared_ptr<const ChaosPlan> plan, std::uint64_t seed)
       effective_(plan_->size(), false) {}
 
 void Injector::start(World& world) {
-  for (std::size_t i = 0; i < plan_->size(); ++i) schedule_next(world, i);
+  for (std::size_t i = 0; i < plan_->size(); ++i) {
+    const std::vector<Fault>& kinds = (*plan_)[i].one_of;
+    if (std::ranges::count(kinds, &faults::kRedeliver, &Fault::info) > 0) world.archive_messages();
+    schedule_next(world, i);
+  }
 }
 
 void Injector::extend(World& world, std::shared_ptr<const ChaosPlan> plan) {
@@ -180,7 +184,7 @@ void Injector::fire(World& world, std::size_t index) {
   rng.next();  // when
   const Fault& fault = entry.one_of[rng.below(entry.one_of.size())];
   const std::uint64_t length = rng.next();
-  ++firings_[index];
+  if (std::ranges::count(entry.skip, ++firings_[index]) > 0) leave_out(records_.size());
 
   const Fault aimed = aimed_at(fault, wait.subjects);
   Firing firing{.fault = aimed, .rng = rng, .record = {}, .under_way = {}};
@@ -274,7 +278,8 @@ void Injector::heal(World& world) {
     const FaultRecord& record = records_[i];
     if (record.entry == kUnplanned) continue;
     const bool missed = record.exact->only.empty() ? record.on.empty() : had_no_effect(record);
-    if (!missed || i == left_out_) effective_[record.entry] = true;
+    const bool is_omitted = i == left_out_ || !(*plan_)[record.entry].skip.empty();
+    if (!missed || is_omitted) effective_[record.entry] = true;
   }
 }
 

@@ -134,6 +134,7 @@ struct Fault {
   Duration grace;       // The time between SIGTERM and SIGKILL. Zero leaves it to the service.
   CommandLine command;  // An upgrade replaces the server's command with this one,
   TextMap env;          // and adds these variables to its environment.
+  Duration sent;        // `redeliver` takes the last message up to this time. Zero means now.
 };
 
 /// The role of a process that came back from a crash with nothing, and asks the others what it
@@ -166,6 +167,10 @@ struct ChaosEntry {
   /// If it is not 0, the entry is a step of that episode, and `at` counts from the previous step.
   std::uint32_t episode = 0;
   Duration wait = 5_s;  // How long such a step waits for `after`.
+  /// The firings that do nothing, counted from 1. All others stay as they are, because the stream
+  /// is then named by `text_without_skip`.
+  std::vector<std::uint32_t> skip;
+  std::string text_without_skip;
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

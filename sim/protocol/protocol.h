@@ -318,9 +318,12 @@ struct Protocol {
     };
     if (!admits(fault)) return false;
     if (&fault == &faults::kTerminate && excludes(faults::kCrash)) return false;
-    const bool is_late = &fault == &faults::kHold || &fault == &faults::kReplay;
+    if (&fault == &faults::kDelayTimers && excludes(faults::kPause)) return false;
+    const bool repeats = &fault == &faults::kReplay || &fault == &faults::kRedeliver;
+    const bool is_late = repeats || &fault == &faults::kHold;
     if (is_late && (excludes(faults::kDelay) || excludes(faults::kReorder))) return false;
-    return !excludes(fault) && !(&fault == &faults::kReplay && excludes(faults::kDuplicate));
+    if (&fault == &faults::kRedeliver && excludes(faults::kReplay)) return false;
+    return !excludes(fault) && !(repeats && excludes(faults::kDuplicate));
   }
   bool expects_traitors() const { return believes != nullptr || !traitors.empty(); }
   /// Whether it promises to serve on after the permanent loss of some servers.
@@ -355,7 +358,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 33;
+constexpr unsigned kPluginAbi = 34;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

@@ -53,6 +53,7 @@ void MessageLog::forget_settled() {
     for (std::size_t& message : copies) references.push_back(&message);
   }
   keep_referenced(messages_, references);
+  archived_.clear();
 
   references.clear();
   for (Message& message : messages_) references.push_back(&message.handler);
@@ -86,8 +87,9 @@ void MessageLog::on_send(const MessageKey& key, const PayloadHeader& message, co
                                      .number = sent_++});
   message.type->text(message.object(), m.text);
   m.text = world_.names().rewritten_content(std::move(m.text));
-  if (m.lost || m.cut) return;
   const Key place{key.from, key.to, payload.value};
+  if (world_.archive().is_on()) archived_[place] = messages_.size() - 1;
+  if (m.lost || m.cut) return;
   under_way_[place].emplace_back(key.sent + fate.delay, messages_.size() - 1);
   if (fate.replayed) under_way_[place].emplace_back(Time::never(), messages_.size() - 1);
   if (fate.duplicated) {
@@ -109,6 +111,14 @@ std::size_t MessageLog::cause_of(Payload payload) const {
 /// Matches the message that is due now, or the oldest one if it was delayed in a queue.
 std::size_t MessageLog::arrive(const Event& event, Time now) {
   last_ = {event.from, event.node, event.payload.value};
+  const auto old = archived_.find(last_);
+  if (old != archived_.end() && world_.archive().is_redelivery(now, event)) {
+    Message& m = messages_[old->second];
+    m.duplicated |= m.arrived.has_value();
+    m.arrived = m.arrived.value_or(now);
+    m.lost = m.cut = false;
+    return old->second;
+  }
   const auto sent = under_way_.find(last_);
   if (sent == under_way_.end()) return kNone;
   auto& due = sent->second;

@@ -97,6 +97,7 @@ class MessageLog : public Observer {
   std::vector<Message> messages_;
   std::map<Key, std::deque<std::pair<Time, std::size_t>>> under_way_;  // With their due times.
   std::map<Key, std::deque<std::size_t>> waiting_;  // Messages queued at a busy node.
+  std::map<Key, std::size_t> archived_;             // Messages that may arrive at any later time.
   std::map<std::uint32_t, std::size_t> causes_;     // The handler that created each payload.
   std::size_t sent_ = 0;                            // Messages sent in the window.
   std::uint64_t event_ = 0;

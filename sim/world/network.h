@@ -117,7 +117,9 @@ class Network {
     return id < touched_.size() ? touched_[id] : 0;
   }
   /// Some nodes deceive others: no message is merely one that arrives.
-  void expect_traitors() {
+  void expect_traitors() { handle_each_message(); }
+  /// From now on the network is not calm, so every message passes through the link layer.
+  void handle_each_message() {
     trusts_ = false;
     weather_changed();
   }

@@ -22,6 +22,7 @@
 #include "sim/world/config.h"
 #include "sim/world/disk.h"
 #include "sim/world/faults/fault_points.h"
+#include "sim/world/faults/late_events.h"
 #include "sim/world/history.h"
 #include "sim/world/network.h"
 #include "sim/world/node.h"
@@ -237,6 +238,15 @@ class World {
   std::uint64_t rot_bits(NodeId n, std::uint64_t count, Rng draws);
   /// Removes an overlay that holds or replays messages. Those that it kept set out now.
   void release_messages(std::uint32_t overlay) { links_.release(*this, overlay); }
+  /// From now on the archive keeps the messages, of which `redeliver` lets one arrive again.
+  void archive_messages() { archive_.turn_on(), network_.handle_each_message(); }
+  const detail::MessageArchive& archive() const { return archive_; }
+  void redeliver(const detail::MessageArchive::Message& m) { archive_.redeliver(*this, m); }
+  /// The pending timers of these nodes wait until the result is passed to `release_timers`.
+  std::uint32_t delay_timers(std::vector<NodeId> nodes) {
+    return timer_delays_.add_fault(*this, std::move(nodes));
+  }
+  void release_timers(std::uint32_t id) { timer_delays_.remove_fault(*this, id); }
   /// Begins the calm phase: from now on the configuration is `calmed`.
   void calm_down();
   /// From now on the configuration is `relieved` (relief.h).
@@ -284,6 +294,8 @@ class World {
   friend class LinkLayer;
   friend class Stepper;
   friend class Streams;
+  friend class detail::MessageArchive;
+  friend class detail::TimerDelays;
 
   Node& node(NodeId n) {
     SEEDBED_ASSERT(n.value - 1 < nodes_.size(), "there is no node {}", n.value);
@@ -393,6 +405,8 @@ class World {
   bool records_exchanges_ = false;
   ExchangeRecorder exchanges_;
   mutable std::uint64_t inspected_ = 0;
+  detail::MessageArchive archive_;
+  detail::TimerDelays timer_delays_;
 };
 
 }  // namespace seedbed

@@ -194,6 +194,7 @@ SEEDBED_HOT bool World::is_stale(const Event& event, const Node& n) {
   const bool up = n.state == Node::State::kUp;
   if (event.kind() != Event::Kind::kMessage) return !up || n.incarnation != event.incarnation;
   if (up && !network_.is_cut(event.from, event.node)) return false;
+  if (up && archive_.is_redelivery(now(), event)) return false;
   ++messages_.cut;
   return true;
 }
@@ -340,6 +341,10 @@ void LinkLayer::send_to_process(World& w, const Site& from, MessageKey key, Even
   if (fate.corrupted) arrival.payload = corrupt(w, key, arrival.payload, fate);
   const bool may_be_kept = w.network_.has_overlays() && !loopback && !cut && !fate.lost;
   if (may_be_kept) w.links_.keep(w, key, arrival, fate);
+  if (w.archive_.is_on() && !loopback) {
+    const bool is_lost = cut || fate.lost;
+    w.archive_.add(w, from, arrival, is_lost ? Time::never() : w.now() + queued + fate.delay);
+  }
   w.observers_.notify(&Observer::on_send, key, w.pool_.header(arrival.payload), fate, cut);
   if (cut) ++w.messages_.cut;
   if (fate.lost && !cut) ++w.messages_.lost;

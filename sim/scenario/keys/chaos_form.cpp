@@ -60,6 +60,7 @@ struct Timing {
   std::optional<Kept> keep;
   bool is_optional = false;
   bool persists = false;
+  std::vector<std::uint32_t> skip;
 };
 template <class F>
 void fields(F& f, Timing& timing) {
@@ -98,6 +99,9 @@ void fields(F& f, Timing& timing) {
   f("persists", timing.persists,
     "whether the fault continues after `duration`, or the action is repeated until it is done "
     "(default: false)");
+  f("skip", timing.skip,
+    "numbers of the entry's firings that do nothing, from 1; its other firings stay as they are",
+    ListForm<IntegerForm>{"a list of numbers", IntegerForm{1, 1'000'000'000}, 1});
 }
 
 /// Why the fault cannot persist, or "".
@@ -183,6 +187,11 @@ YamlNode without_actions(YamlNode entry, const Protocol* protocol) {
   return entry;
 }
 
+std::string line_without_skip(YamlNode entry) {
+  std::erase_if(entry.children, [](const YamlNode& child) { return child.key == "skip"; });
+  return to_line(entry);
+}
+
 struct EntryForm {
   const Who* who;
 
@@ -232,6 +241,8 @@ struct EntryForm {
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
     out.text = to_line(entry.node());
+    out.skip = timing.skip;
+    if (!out.skip.empty()) out.text_without_skip = line_without_skip(entry.node());
     if (timing.wait && (timing.episode == 0 || timing.after.empty()))
       at.nearest("wait").key_error("requires `episode` and `after`");
     if (timing.episode != 0) {
@@ -280,8 +291,8 @@ void check_ids(const Cursor& at, const ChaosPlan& plan) {
 void name_streams(ChaosPlan& plan) {
   std::map<std::string, std::uint64_t, std::less<>> seen;
   for (ChaosEntry& entry : plan) {
-    entry.stream =
-        entry.id.empty() ? hash_of(hash_text(entry.text), seen[entry.text]++) : hash_text(entry.id);
+    const std::string& text = entry.skip.empty() ? entry.text : entry.text_without_skip;
+    entry.stream = entry.id.empty() ? hash_of(hash_text(text), seen[text]++) : hash_text(entry.id);
   }
 }
 

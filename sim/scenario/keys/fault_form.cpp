@@ -16,7 +16,7 @@ namespace {
 // The keys of an entry that say when; a fault has none of these names.
 constexpr std::string_view kTiming[] = {"at",    "after", "every",  "gap",       "from",
                                         "until", "id",    "one_of", "ends_after", "occurrence",
-                                        "episode", "wait"};
+                                        "episode", "wait", "skip"};
 
 constexpr Choice<bool> kEverything[] = {{"all", true, "every active fault"}};
 
