@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
 #include <set>
@@ -53,6 +54,30 @@ seedbed::Fields leaves_after(const Record& record, std::size_t handler) {
   return leaves;
 }
 
+/// A role says nothing if every server has the same one all the time.
+bool tells_servers_apart(const Record& record) {
+  std::set<std::string> roles;
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    for (const Change& change : record.effects(h).changes) {
+      if (change.field == "role") roles.insert({change.before, change.after});
+    }
+  }
+  for (NodeId n{1}; record.is_server(n); ++n.value) {
+    for (const auto& [path, value] : record.last_leaves(n)) {
+      if (path == "role") roles.insert(value);
+    }
+  }
+  roles.erase("");
+  return roles.size() > 1;
+}
+
+/// The order of two hashes means nothing.
+bool is_hash(const std::string& path) {
+  const std::set<std::string> words = word_set(path);
+  return std::ranges::any_of(std::array{"checksum", "crc", "digest", "fingerprint", "hash"},
+                             [&](const char* word) { return words.contains(word); });
+}
+
 }  // namespace
 
 seedbed::Fields held_during(const Record& record, const Focus& focus, std::size_t handler) {
@@ -68,12 +93,13 @@ seedbed::Fields held_during(const Record& record, const Focus& focus, std::size_
            std::ranges::count(record.effects(handler).changes, leaf.first, &Change::field) > 0 ||
            (!key.empty() && !words.contains(key) && it.text.find(key) == it.text.npos);
   });
-  std::ranges::stable_sort(leaves, {}, [&](const auto& leaf) {
+  const bool has_roles = tells_servers_apart(record);
+  std::erase_if(leaves, [&](const auto& leaf) {
     const auto is_in_message = [&](const std::string& word) { return words.contains(word); };
-    const bool is_related =
-        focus.is_about(leaf.first) || std::ranges::any_of(word_set(leaf.first), is_in_message);
-    return std::pair(leaf.first != "role" && !is_related, leaf.second == "0");
+    if (leaf.first == "role") return !has_roles;
+    return !focus.is_about(leaf.first) && std::ranges::none_of(word_set(leaf.first), is_in_message);
   });
+  std::ranges::stable_sort(leaves, {}, [](const auto& leaf) { return leaf.second == "0"; });
   leaves.resize(std::min(leaves.size(), kMostLeaves));
   return leaves;
 }
@@ -88,7 +114,7 @@ std::map<std::size_t, std::vector<std::string>> reversals_in(const Record& recor
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
     for (const Change& change : record.effects(h).changes) {
       const auto before = whole_number(change.before), after = whole_number(change.after);
-      if (!before || !after) continue;
+      if (!before || !after || is_hash(change.field)) continue;
       std::string path = change.field;
       if (const std::size_t open = path.find('['); open != path.npos) {
         path.erase(open, key_in(path).size() + 2);

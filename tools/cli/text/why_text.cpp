@@ -219,12 +219,18 @@ std::string why_text(const WhyStory& story) {
                                  time_text(v->at), shown(v->message)));
     text += summary_text(found) + critical_text(found) + '\n';
   }
-  constexpr std::ptrdiff_t kMostRows = 40;
-  text += story_text(found.story, names, kMostRows) + legend(found.story);
-  text += states_text(found.states, names);
   if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
-  return text +
-         styled(Style::kDim, (story.shrunk.empty() ? "replay: " : "keep: ") + story.command) + '\n';
+  const std::string command = (story.shrunk.empty() ? "replay: " : "keep: ") + story.command;
+  // The states get their rows only if the story keeps enough of its own.
+  constexpr std::ptrdiff_t kMostRows = 40, kFewestOfStory = 10, kEnoughForStory = 24;
+  const auto rows_of = [](const std::string& lines) { return std::ranges::count(lines, '\n'); };
+  const auto command_rows = static_cast<std::ptrdiff_t>((command.size() - 1) / trace_width() + 1);
+  const std::ptrdiff_t room = kMostRows - rows_of(text + legend(found.story)) - command_rows;
+  std::string states = states_text(found.states, names);
+  const std::ptrdiff_t needed = std::min(rows_of(lines_text(found.story, names)), kEnoughForStory);
+  if (room - rows_of(states) < needed) states.clear();
+  text += story_text(found.story, names, std::max(room - rows_of(states), kFewestOfStory));
+  return text + legend(found.story) + states + styled(Style::kDim, command) + '\n';
 }
 
 std::string why_of_servers(const Why& found, const NodeNames& names) {
