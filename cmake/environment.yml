@@ -23,6 +23,7 @@ dependencies:
   - zlib
   - libarchive
   - libnghttp2
+  - libedit
   - mimalloc
   - gtest
   - gmock

@@ -82,7 +82,8 @@ class Seedbed:
         subprocess.run([self.program, *shlex.split(run["command"])[1:], "--logs", str(logs)],
                        capture_output=True)
         lines = [f"seed {run['seed']} {verb} {run['check']!r}: {run['message']}",
-                 f"replay: {run['command']}"]
+                 f"replay: {run['command']}",
+                 f"debug: {run['command'].replace(' run ', ' debug ', 1)}"]
         files = sorted(logs.glob("*.log"))
         if files:
             lines.append(f"logs: {logs}")

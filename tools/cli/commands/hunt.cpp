@@ -71,7 +71,8 @@ std::string hunt_screen(const SweepReport& report) {
     }
   }
   const std::string open = open_seeds_text(report);
-  return open.empty() ? text : text + '\n' + open.substr(0, open.size() - 1);
+  if (!open.empty()) text += '\n' + open.substr(0, open.size() - 1);
+  return text + debug_line(report);
 }
 
 int hunt(const HuntOptions& options) {

@@ -5,7 +5,9 @@
 #include "sim/base/command_line.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
+#include "sim/run/plugin.h"
 #include "sim/scenario/keys/shell_command.h"
+#include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
@@ -123,6 +125,15 @@ void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
     move_files(*network, folder_of(r.file), folder_of(out));
   }
   r.file = out;
+}
+
+std::string document_for(const std::string& out, const Scenario& origin, Reproduction r) {
+  move_to(out, origin, r);
+  if (const std::string plugin = plugin_of(*origin.protocol); !plugin.empty()) {
+    const std::string near = std::filesystem::proximate(plugin, folder_of(r.file)).string();
+    r.root = with(std::move(r.root), "plugin", text_to_line(near));
+  }
+  return document_of(r);
 }
 
 }  // namespace seedbed::cli

@@ -16,6 +16,9 @@ Reproduction reproduction_of(const host::ScenarioOptions& options);
 /// absolute. `origin` is the scenario as it was read.
 void move_to(const std::string& out, const Scenario& origin, Reproduction& r);
 
+/// Calls `move_to`, and returns the text of the file. It names the plugin, if there is one.
+std::string document_for(const std::string& out, const Scenario& origin, Reproduction r);
+
 std::filesystem::path folder_of(const std::string& file);
 
 }  // namespace seedbed::cli

@@ -45,8 +45,6 @@ void describe(Reproduction& r, const Scenario& origin, const RunRow& failure) {
   r.root = with(std::move(r.root), "about",
                 text_to_line(fmt::format("Shrunk from {}, seed {}: {}", origin.name,
                                          origin.world.seed, failure.message)));
-  const std::string plugin = plugin_of(*origin.protocol);
-  if (!plugin.empty()) r.root = with(std::move(r.root), "plugin", text_to_line(plugin));
 }
 
 /// The fingerprint of the file's run in a fresh process.
@@ -153,11 +151,7 @@ static int shrink(const ShrinkOptions& options) {
   s.shrunk = shrink_failure(s.start, s.failure, pool, budget_of(options, *origin), &console);
   Reproduction& found = s.shrunk.found;
   describe(found, *origin, s.shrunk.failure);
-  move_to(out.is_file() ? options.out : "", *origin, found);
-  if (YamlNode* plugin = found.root.find("plugin")) {
-    plugin->text = std::filesystem::proximate(plugin->text, folder_of(found.file)).string();
-  }
-  const std::string document = document_of(found);
+  const std::string document = document_for(out.is_file() ? options.out : "", *origin, found);
   if (out) out.write(document);
   if (out.is_file()) {
     const auto again = fingerprint_in_fresh_process(options.out, options, found.seed);

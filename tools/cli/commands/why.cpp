@@ -94,6 +94,8 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
   if (const Result result = has_ended ? judge(simulation) : Result{}; !result.servers.empty()) {
     const Violation violation = wanted_violation(result, options.check);
     print_needed_faults(simulation, violation, command, options.json, options.runs);
+    if (!options.json && shrunk.empty())
+      fmt::print("debug:  {}\n", repeat_command(options.scenario, result.seed, "debug"));
     return kAsExpected;
   }
   WhyStory story{.run = simulation, .command = command, .shrunk = shrunk};

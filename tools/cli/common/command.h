@@ -29,6 +29,7 @@ void add_bundle_command(CLI::App& app, int& exit_code);
 void add_merge_command(CLI::App& app, int& exit_code);
 void add_trace_command(CLI::App& app, int& exit_code);
 void add_why_command(CLI::App& app, int& exit_code);
+void add_debug_command(CLI::App& app, int& exit_code);
 void add_exhaust_command(CLI::App& app, int& exit_code);
 void add_crashes_command(CLI::App& app, int& exit_code);
 void add_diff_command(CLI::App& app, int& exit_code);

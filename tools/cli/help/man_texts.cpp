@@ -105,6 +105,18 @@ constexpr ManText kManTexts[] = {
      "critical event: the one after which the failure became much more likely.",
      {{{"Explain a failure", "why scenarios/regressions/raft-forgets-vote.yaml"},
        {"Explain any event", "why scenarios/raft/chaos.yaml --event 500"}}}},
+    {"debug",
+     "Replays a run to its failure, or to the moment of --at, and gives a prompt. There you can "
+     "run "
+     "commands on the nodes, read the logs, move in time, find the moment at which a result "
+     "changed, see stacks, and omit or add faults. Looking never changes the run. The command help "
+     "lists all others.\n"
+     "With --command, or with commands on stdin, there is no prompt. The exit code is then 1 if a "
+     "command on a node has failed.",
+     {{{"Show a model's state at its violation",
+        "debug scenarios/regressions/raft-forgets-vote.yaml -c 'state n1'"},
+       {"Find when a field got its value",
+        "debug scenarios/regressions/raft-forgets-vote.yaml -c 'when n1 current_term'"}}}},
     {"diff",
      "Compares two runs event by event, and prints the first event that differs together with its "
      "causes. Each run is either a trace file or a scenario with a seed.",

@@ -25,6 +25,7 @@
 #include "sim/run/run.h"
 #include "sim/trace/text_trace.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/common/core_files.h"
 #include "tools/cli/text/data_folders.h"
 #include "tools/cli/text/node_logs.h"
 #include "tools/cli/text/output_file.h"
@@ -166,7 +167,8 @@ int print_digest(const Run& run, const RunOptions& options) {
 }
 
 /// Returns the commands to run next. They are not wrapped, so that they can be pasted.
-std::string next_commands(const RunOptions& options, const Result& result, bool can_explain) {
+std::string next_commands(const RunOptions& options, const Run& run, const Result& result,
+                          bool can_explain) {
   const auto command = [&](const char* name) {
     return repeat_command(options.scenario, result.seed, name);
   };
@@ -178,7 +180,9 @@ std::string next_commands(const RunOptions& options, const Result& result, bool 
     text += fmt::format("logs:   {}\n", shell_quoted(options.logs.directory));
   }
   text += styled(Style::kDim, "replay: " + command("run")) + '\n';
-  if (loaded_plugins().empty() || !result.first_violation) return text;
+  if (!result.first_violation) return text;
+  if (run.scenario().protocol->real_programs) return text + "debug:  " + command("debug") + '\n';
+  if (loaded_plugins().empty()) return text;
   const std::uint64_t event = result.first_violation->event;
   const std::string debug = debug_command(options.scenario, result.seed, event);
   return text + styled(Style::kDim, "debug:  " + debug) + '\n';
@@ -212,9 +216,9 @@ void run_copying_data(const DataOptions& options, Run& run, RunCosts& costs) {
   costs.wall_s += before_copy;
 }
 
-/// Runs it to its end, and writes --trace or --spans meanwhile.
-void run_observed(const RunOptions& options, const RunFiles& files, Run& run, RunCosts& costs,
-                  bool repeated) {
+/// Runs it to its end, and writes --trace or --spans meanwhile. Returns the lines about core files.
+std::string run_observed(const RunOptions& options, const RunFiles& files, Run& run,
+                         RunCosts& costs, bool repeated) {
   const Output& to = files.trace;
   const bool may_crash = !loaded_plugins().empty() || options.break_at;
   const auto flush = may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull;
@@ -238,6 +242,8 @@ void run_observed(const RunOptions& options, const RunFiles& files, Run& run, Ru
   // The process that ran this before has printed all that there is, but may have lost the files.
   const LogOptions logged = repeated ? LogOptions{options.logs.directory} : options.logs;
   if (logged.any()) run.observers().add(logs.emplace(run.world(), logged));
+  std::optional<CrashCores> cores;
+  if (!logged.directory.empty()) cores.emplace(logged.directory);
   std::optional<SyscallLogs> syscalls;
   if (files.syscalls) {
     files.syscalls.create_folder();
@@ -250,6 +256,7 @@ void run_observed(const RunOptions& options, const RunFiles& files, Run& run, Ru
   if (syscalls) syscalls->close();
   if (spans) spans->close();
   if (file) file->close();
+  return cores ? cores->lines() : "";
 }
 
 struct LoadedRun {
@@ -259,13 +266,14 @@ struct LoadedRun {
 };
 
 void print_result(const RunOptions& options, const LoadedRun& loaded, const Run& run,
-                  const Result& result, const RunCosts& costs, bool repeated) {
+                  const Result& result, const RunCosts& costs, const std::string& cores,
+                  bool repeated) {
   // An explanation replays variations of the run, which might end this process too.
   const bool can_explain = result.first_violation && !repeated;
   const std::vector<std::string> explanations =
       can_explain ? explanations_of(run, *result.first_violation, options.verbose ? 5 : 2)
                   : std::vector<std::string>{};
-  const std::string commands = next_commands(options, result, can_explain);
+  const std::string commands = cores + next_commands(options, run, result, can_explain);
   if (options.verbose) {
     for (const std::string& line : loaded.drawn) fmt::print("--set {}\n", shell_quoted(line));
     print_wrapped(stdout, render(run, result, costs));
@@ -294,7 +302,7 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_all_states(simulation, *options.state_after);
   const std::vector<NodeId> nodes = nodes_of(options.nodes, simulation);
-  run_observed(options, files, simulation, costs, repeated);
+  const std::string cores = run_observed(options, files, simulation, costs, repeated);
   if (options.digest_only) return print_digest(simulation, options);
   const auto judging = std::chrono::steady_clock::now();
   Result result = judge(simulation);
@@ -322,7 +330,7 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   } else if (options.quiet) {
     fmt::print("{}\n", render_summary(simulation, result));
   } else {
-    print_result(options, loaded, simulation, result, costs, repeated);
+    print_result(options, loaded, simulation, result, costs, cores, repeated);
   }
   return exit_code_of(result);
 }

@@ -18,7 +18,8 @@ namespace {
 /// The name of the timer that carries a line of a program's standard error.
 constexpr std::string_view kSaid = "Said";
 
-/// Shows the events that are due at the present time to `see`, without letting them take effect.
+}  // namespace
+
 void peek_at_due_events(World world,
                         const std::function<void(const Event&, const PayloadHeader*)>& see) {
   struct Abandoned {};
@@ -40,8 +41,6 @@ void peek_at_due_events(World world,
     }
   }
 }
-
-}  // namespace
 
 NodeLogs::NodeLogs(const World& world, LogOptions options)
     : world_(world), options_(std::move(options)) {

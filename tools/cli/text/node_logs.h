@@ -8,12 +8,17 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <string>
 
 #include "sim/world/world.h"
 #include "tools/cli/text/output_file.h"
 
 namespace seedbed::cli {
+
+/// Shows the events that are due at the present time to `see`, without letting them take effect.
+void peek_at_due_events(World world,
+                        const std::function<void(const Event&, const PayloadHeader*)>& see);
 
 struct LogOptions {
   std::string directory = {};  // Empty for no files.

@@ -113,6 +113,7 @@ std::string sweep_screen(const SweepReport& report) {
     }
   }
   if (has_bug) lay_out_groups(report, layout);
+  layout.add(debug_line(report));
   return layout.fitted(kRowsForFailure);
 }
 

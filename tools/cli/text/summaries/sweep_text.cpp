@@ -122,6 +122,15 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
                      styled(Style::kDim, command_of(report, group.cheapest)));
 }
 
+std::string debug_line(const SweepReport& report) {
+  for (const FailureGroup* group : report.summary->groups()) {
+    const RunRow& row = group->cheapest;
+    if (group->unexpected == 0 || report.summary->servers(row.job.scenario).empty()) continue;
+    return fmt::format("debug:  {}\n", repeat_command(options_of(report, row), row.job.seed, "debug"));
+  }
+  return "";
+}
+
 std::string server_lines(const SweepSummary& summary) {
   std::string text;
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
@@ -183,7 +192,7 @@ std::string sweep_text(const SweepReport& report) {
   text += like_text(report) + open_seeds_text(report) + scenario_lines(report, true);
   text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
   text += server_lines(summary) + gap_section(summary.gaps()) + gaps_text(report);
-  return text + totals_text(report);
+  return text + debug_line(report) + totals_text(report);
 }
 
 }  // namespace seedbed::cli

@@ -10,6 +10,8 @@ namespace seedbed::cli {
 
 /// One failure signature, ending with the command that replays it.
 std::string group_text(const SweepReport& report, const FailureGroup& group);
+/// Offers `seedbed debug` for the first unexpected failure of real servers, or returns "".
+std::string debug_line(const SweepReport& report);
 /// The seeds that are undecided or did not finish, with a blank line after each entry.
 std::string open_seeds_text(const SweepReport& report);
 /// A line for each scenario, if there are several.
