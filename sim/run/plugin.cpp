@@ -5,6 +5,8 @@
 
 #include <exception>
 #include <filesystem>
+#include <utility>
+#include <vector>
 
 #include "sim/protocol/protocol.h"
 
@@ -15,12 +17,19 @@ static std::string canonical(const std::string& path) {
   return std::filesystem::weakly_canonical(path, failed).string();
 }
 
+/// A sweep asks for every seed, and `dladdr` searches all symbols of the program.
 std::string plugin_of(const Protocol& protocol) {
+  if (is_built_in(protocol)) return "";
+  thread_local std::vector<std::pair<const Protocol*, std::string>> answers;
+  for (const auto& [known, path] : answers) {
+    if (known == &protocol) return path;
+  }
   Dl_info its{};
   Dl_info ours{};
-  const bool known = !is_built_in(protocol) && dladdr(&protocol, &its) != 0 &&
-                     dladdr(reinterpret_cast<const void*>(&load_plugin), &ours) != 0;
-  return known && its.dli_fbase != ours.dli_fbase ? canonical(its.dli_fname) : "";
+  const bool is_loaded = dladdr(&protocol, &its) != 0 &&
+                         dladdr(reinterpret_cast<const void*>(&load_plugin), &ours) != 0 &&
+                         its.dli_fbase != ours.dli_fbase;
+  return answers.emplace_back(&protocol, is_loaded ? canonical(its.dli_fname) : "").second;
 }
 
 std::vector<std::string> loaded_plugins() {

@@ -3,10 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
+#include <tuple>
 
+#include "sim/protocol/protocol.h"
 #include "sim/scenario/forms/aliases.h"
-#include "sim/scenario/yaml/simple_flow.h"
 #include "sim/scenario/yaml/units.h"
 
 namespace seedbed {
@@ -62,6 +64,7 @@ std::string text_of(const std::vector<PathStep>& steps, std::size_t count) {
 }
 
 std::string canonical(const std::string& path) {
+  if (path.find_first_not_of("abcdefghijklmnopqrstuvwxyz_.") == path.npos) return path;
   const auto steps = parse_path(path);
   return steps ? text_of(*steps, steps->size()) : printable(path);
 }
@@ -102,7 +105,6 @@ std::string why_not(const YamlNode& node, const std::string& path, const PathSte
 /// YAML, but that nobody writes comments there: " #" is text where the rest is.
 std::optional<YamlNode> parse_setting(const std::string& value, int source, const std::string& path,
                                       Errors& errors) {
-  if (std::optional<YamlNode> simple = parse_simple_flow(value, source)) return simple;
   const std::size_t first = value.find_first_not_of(" \t\r\n");
   const std::string text = value.substr(first, value.find_last_not_of(" \t\r\n") - first + 1);
   const std::size_t comment = text.find(" #");
@@ -123,37 +125,55 @@ void keep_start_date(const YamlNode& old_clocks, YamlNode& clocks) {
   }
 }
 
-void apply(const Setting& setting, int source, const Aliases& aliases, YamlNode& root,
-           Errors& errors) {
+/// A setting as a value, whose keys have their released names.
+struct ParsedSetting {
+  std::string path;
+  std::vector<PathStep> steps, released;
+  YamlNode value;
+};
+
+std::optional<ParsedSetting> parse(const Setting& setting, int source, const Aliases& aliases,
+                                   Errors& errors) {
   const Place place{1, 1, source};
   const auto steps = parse_path(setting.path);
   if (!steps) {
-    return errors.add(
-        place, "", "invalid path: expected keys and indices, such as network.loss or chaos[0].for");
+    errors.add(place, "",
+               "invalid path: expected keys and indices, such as network.loss or chaos[0].for");
+    return std::nullopt;
   }
   const std::string path = text_of(*steps, steps->size());
   if (setting.value.find_first_not_of(" \t\r\n") == std::string::npos) {
-    return errors.add(place, path, "missing value: expected --set PATH=VALUE");
+    errors.add(place, path, "missing value: expected --set PATH=VALUE");
+    return std::nullopt;
   }
   std::optional<YamlNode> value = parse_setting(setting.value, source, path, errors);
-  if (!value) return;
+  if (!value) return std::nullopt;
   aliases.convert(*value, path, Spelling::kReleased, errors);
-  const std::vector<PathStep> released = *parse_path(aliases.path(path, Spelling::kReleased));
+  return ParsedSetting{path, *steps, *parse_path(aliases.path(path, Spelling::kReleased)), std::move(*value)};
+}
 
+void assign_source(YamlNode& node, int source) {
+  node.place.source = node.key_place.source = source;
+  for (YamlNode& child : node.children) assign_source(child, source);
+}
+
+void apply(const ParsedSetting& setting, int source, YamlNode& root, Errors& errors) {
+  const Place place{1, 1, source};
+  const auto& [path, steps, released, parsed] = setting;
   YamlNode* node = &root;
-  for (std::size_t i = 0; i < steps->size(); ++i) {
+  for (std::size_t i = 0; i < steps.size(); ++i) {
     YamlNode* child = descend(*node, released[i], place);
-    if (child == nullptr) {
-      return errors.add(place, "", why_not(*node, text_of(*steps, i), (*steps)[i]));
-    }
+    if (child == nullptr) return errors.add(place, "", why_not(*node, text_of(steps, i), steps[i]));
     node = child;
-    if (node->kind == YamlNode::Kind::kNull) node->written_key = (*steps)[i].key;
+    if (node->kind == YamlNode::Kind::kNull) node->written_key = steps[i].key;
   }
-  if (path == "clocks") keep_start_date(*node, *value);
-  value->key = node->key;
-  value->written_key = steps->back().key;
-  value->key_place = place;
-  *node = std::move(*value);
+  YamlNode value = parsed;
+  assign_source(value, source);
+  if (path == "clocks") keep_start_date(*node, value);
+  value.key = node->key;
+  value.written_key = steps.back().key;
+  value.key_place = place;
+  *node = std::move(value);
 }
 
 }  // namespace
@@ -178,10 +198,25 @@ std::vector<std::string> names_of_sources(const std::string& file,
 }
 
 void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& errors) {
-  const Aliases aliases(final_text("protocol", settings, root));
+  // A swarm draws the same few values for thousands of seeds, so each is parsed only once.
+  using Key = std::tuple<const Protocol*, std::string, std::string>;
+  constexpr std::size_t kMostKnown = 2'000, kLongestKnown = 400;
+  thread_local std::map<Key, ParsedSetting, std::less<>> known;
+  const std::string name = final_text("protocol", settings, root);
+  const Protocol* const protocol = find_protocol(name);
+  const Aliases aliases(name);
   aliases.convert(root, "", Spelling::kReleased, errors);
   for (std::size_t i = 0; i < settings.size(); ++i) {
-    apply(settings[i], static_cast<int>(i) + 1, aliases, root, errors);
+    const auto& [path, value] = settings[i];
+    const int source = static_cast<int>(i) + 1;
+    if (const auto found = known.find(std::tie(protocol, path, value)); found != known.end()) {
+      apply(found->second, source, root, errors);
+    } else if (auto parsed = parse(settings[i], source, aliases, errors)) {
+      apply(*parsed, source, root, errors);
+      if (known.size() == kMostKnown) known.clear();
+      if (errors.none() && protocol != nullptr && value.size() <= kLongestKnown)
+        known.emplace(Key{protocol, path, value}, std::move(*parsed));
+    }
   }
 }
 

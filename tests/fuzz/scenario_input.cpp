@@ -6,7 +6,6 @@
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
-#include "sim/scenario/yaml/simple_flow.h"
 
 namespace seedbed::fuzz {
 
@@ -22,30 +21,9 @@ bool is_small(const Scenario& s) {
          (!s.workload || (s.workload->clients <= kFew && s.workload->keys <= kFew));
 }
 
-bool is_same_place(Place a, Place b) {
-  return a.line == b.line && a.column == b.column && a.source == b.source;
-}
-
-bool is_same_tree(const YamlNode& a, const YamlNode& b) {
-  return a.kind == b.kind && a.quoted == b.quoted && a.key == b.key && a.text == b.text &&
-         is_same_place(a.place, b.place) && is_same_place(a.key_place, b.key_place) &&
-         std::ranges::equal(a.children, b.children, is_same_tree);
-}
-
 }  // namespace
 
-bool try_simple_flow(std::string_view bytes) {
-  const std::optional<YamlNode> simple = parse_simple_flow(bytes, 1);
-  if (!simple) return false;
-  Errors errors({"", ""});
-  const std::optional<YamlNode> full = parse_yaml(bytes, 1, "", errors);
-  expect(full && errors.none(), "the fast path accepts only valid YAML");
-  expect(is_same_tree(*simple, *full), "the fast path and yaml-cpp build the same tree");
-  return true;
-}
-
 void try_scenario(std::string_view bytes) {
-  try_simple_flow(bytes);
   const ReadResult read = read_scenario("fuzz.yaml", bytes, {});
   expect(read.scenario.has_value() == read.errors.empty(), "a scenario or errors, not both");
   for (const ScenarioError& error : read.errors) {

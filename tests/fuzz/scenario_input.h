@@ -9,7 +9,5 @@ namespace seedbed::fuzz {
 /// Throws std::logic_error where the reader broke a promise: an error without its place, neither
 /// errors nor a scenario. Everything else that is wrong is the sanitizers' to find.
 void try_scenario(std::string_view bytes);
-/// Throws if the fast path for simple YAML disagrees with yaml-cpp. Returns whether it applied.
-bool try_simple_flow(std::string_view bytes);
 
 }  // namespace seedbed::fuzz
