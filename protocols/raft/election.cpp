@@ -93,6 +93,11 @@ void Server::on(Context& ctx, const Envelope& from, const RequestVote& m) {
     voted_for_ = m.candidate;
     persist(ctx);
     restart_election_timer(ctx);
+  } else if (role_ == Role::kCandidate && !configuration().all_voters().contains(m.candidate) &&
+             !is_at_least_as_up_to_date(binding_end(), m.last)) {
+    // A better candidate that we do not know of never hears our terms, so we would keep outrunning
+    // it. It learns this one from the reply, and its next attempt comes before ours.
+    ctx.restart(election_timer_, parameters_.election_timeout.max * 2, ElectionTimeout{});
   }
   ctx.reply(from, RequestVoteReply{current_term_, granted, false});
 }
