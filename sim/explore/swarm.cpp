@@ -108,8 +108,15 @@ class SwarmBuilder {
   }
 
   SwarmDraw build() && {
-    is_episode_ = is_pinned("adversary") ? scenario_.adversary.has_value()
-                                         : !is_pinned("chaos") && draws_episode(scenario_, draws_);
+    // This key alone chooses one of the two searches, and leaves the rest to the swarm.
+    const bool has_search = std::erase(pinned_, "adversary.walk") > 0;
+    is_episode_ = has_search || is_pinned("adversary")
+                      ? scenario_.adversary.has_value()
+                      : !is_pinned("chaos") && draws_episode(scenario_, draws_);
+    is_walk_ = is_episode_ && (has_search || is_pinned("adversary")
+                                   ? scenario_.adversary->walks
+                                   : is_drawn("duration") && is_drawn("progress") &&
+                                         may_change_load() && draws_walk(scenario_, draws_));
     add_items();
     is_episode_ &= is_drawn("faults");
     add_weather();
@@ -229,6 +236,9 @@ class SwarmBuilder {
   void add_items() {
     for (std::size_t i = 0; i < scenario_.swarm.size(); ++i) {
       const SwarmItem& item = scenario_.swarm[i];
+      if (is_walk_ && !item.chaos.empty()) continue;  // Their times suit the usual duration.
+      const bool has_own_adversary = is_episode_ && scenario_.adversary;
+      if (has_own_adversary && std::ranges::count(item.without, "faults") > 0) continue;
       const Probability chance = is_episode_ ? chance_in_episodes(item) : item.chance;
       if (!draws_.of(fmt::format("item {}", i)).chance(chance)) continue;
       std::vector<Setting> settings;
@@ -390,15 +400,19 @@ class SwarmBuilder {
     return percent == 100 ? "" : rates_during_faults(usual, percent, duration_);
   }
 
+  bool may_change_load() const {
+    return is_drawn("workload.rate") && is_drawn("workload.mix") && is_drawn("workload.kind");
+  }
+
   /// Other entries of `chaos` have times within the scenario's own duration.
   void add_episode() {
-    const bool keeps_duration = !item_faults_.empty() || !scenario_.chaos.empty();
+    const bool keeps_duration = !is_walk_ && (!item_faults_.empty() || !scenario_.chaos.empty());
     const EpisodeLimits limits{
         .duration = duration_,
         .may_change_duration = !keeps_duration && is_drawn("duration") && is_drawn("progress"),
-        .may_change_load = is_drawn("workload.rate") && is_drawn("workload.mix") &&
-                           is_drawn("workload.kind"),
-        .without = without_};
+        .may_change_load = may_change_load(),
+        .without = without_,
+        .is_walk = is_walk_};
     std::vector<Setting> settings = draw_episode(scenario_, limits, draws_);
     std::erase_if(settings, [&](const Setting& s) { return !is_drawn(s.path); });
     add(settings);
@@ -421,9 +435,9 @@ class SwarmBuilder {
     if (std::ranges::count(without_, "faults") > 0) return entries;
     auto drawn = add_experiments();
     for (const ChaosEntry& entry : scenario_.chaos) {
-      if (!drawn && draws_.happens(entry.text, 50)) entries.push_back(entry.text);
+      if (!drawn && !is_walk_ && draws_.happens(entry.text, 50)) entries.push_back(entry.text);
     }
-    const SwarmShape shape{nodes_, duration_,
+    const SwarmShape shape{nodes_, is_walk_ ? scenario_.duration : duration_,
                            is_episode_ ? SwarmProfile::kEpisode : draw_profile(protocol(), draws_),
                            pilot_};
     if (!drawn) drawn = draw_faults(scenario_, shape, without_, draws_);
@@ -466,6 +480,7 @@ class SwarmBuilder {
   std::uint32_t nodes_;               // after the settings kept so far
   Duration duration_;                 // likewise
   bool is_episode_ = false;           // The adversary chooses the faults.
+  bool is_walk_ = false;              // It does so in a quorum walk.
   std::vector<Value> values_;         // of the protocol's parameters, likewise
   std::vector<std::string> pinned_;   // the paths that the user or an item has set
   std::vector<std::string> without_;  // the faults and paths that an item leaves out

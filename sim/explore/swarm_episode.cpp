@@ -34,6 +34,19 @@ bool draws_episode(const Scenario& scenario, const SwarmDraws& draws) {
   return draws.happens("episode", can_end_early(scenario) ? 96 : 80);
 }
 
+bool draws_walk(const Scenario& scenario, const SwarmDraws& draws) {
+  const Protocol& protocol = *scenario.protocol;
+  const auto& workload = scenario.workload;
+  if (!protocol.survives_losses() || !workload || !workload->listed.empty()) return false;
+  // A meter counts until the planned end of the faults, which a walk moves.
+  if (protocol.meter != nullptr || (protocol.roles.empty() && !can_end_early(scenario)))
+    return false;
+  // Quorums matter most where all servers follow one.
+  const bool has_leader =
+      !protocol.roles.empty() && list_contains("leader, primary", protocol.roles[0].name);
+  return draws.happens("walk", has_leader ? 50 : 10);
+}
+
 Probability chance_in_episodes(const SwarmItem& item) {
   constexpr Probability kCommon = Probability::percent(15);
   if (!item.chaos.empty() || item.chance >= kCommon) return item.chance;
@@ -73,7 +86,8 @@ std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits&
   const auto& workload = scenario.workload;
   const bool is_scripted = workload && !workload->listed.empty();
   if (limits.may_change_duration && !is_scripted && (!workload || workload->rates.empty())) {
-    const std::int64_t eighths = can_end_early(scenario)
+    const std::int64_t eighths = limits.is_walk ? 160  // It ends the phase when it is done.
+                                 : can_end_early(scenario)
                                      ? draw_among({2, 4, 4, 8, 8, 16}, draws.of("duration"))
                                      : draw_among({4, 8, 8}, draws.of("duration"));
     duration = whole_milliseconds(scenario.duration * eighths / 8);
@@ -81,9 +95,11 @@ std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits&
   }
   const bool may_change_load = limits.may_change_load && workload && !is_scripted;
   const bool sends_requests =
-      may_change_load && draws.happens("requests", can_end_early(scenario) ? 80 : 50);
+      may_change_load &&
+      (limits.is_walk || draws.happens("requests", can_end_early(scenario) ? 80 : 50));
   if (may_change_load && workload->rate_millihertz && workload->rates.empty()) {
-    const std::int64_t percent = sends_requests
+    const std::int64_t percent = limits.is_walk ? 0
+                                 : sends_requests
                                      ? draw_among({2, 2, 10, 25}, draws.of("load"))
                                      : draw_among({25, 50, 100, 100, 300}, draws.of("load"));
     if (percent != 100) {
@@ -92,6 +108,7 @@ std::vector<Setting> draw_episode(const Scenario& scenario, const EpisodeLimits&
     }
   }
   std::vector<std::string> keys = {"round: " + to_text(whole_milliseconds(scenario.duration / 24))};
+  if (limits.is_walk) keys.emplace_back("walk: true");
   if (!sends_requests) keys.emplace_back("requests: false");
   if (can_end_early(scenario) && draws.happens("ends early", 93))
     keys.emplace_back("ends_early: true");

@@ -17,6 +17,9 @@ namespace seedbed {
 /// Whether this seed of the scenario is an episode.
 bool draws_episode(const Scenario& scenario, const SwarmDraws& draws);
 
+/// Whether this episode is a quorum walk, provided that it may set the duration and the load.
+bool draws_walk(const Scenario& scenario, const SwarmDraws& draws);
+
 /// Settings that are rare must meet a rare sequence of faults, so they get a higher chance.
 Probability chance_in_episodes(const SwarmItem& item);
 
@@ -45,6 +48,7 @@ struct EpisodeLimits {
   bool may_change_duration = true;
   bool may_change_load = true;
   std::span<const std::string> without;  // Faults, actions and paths.
+  bool is_walk = false;
 };
 
 /// Returns the settings for `adversary`, `duration` and `workload.rate`.

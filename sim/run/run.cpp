@@ -330,6 +330,9 @@ void Run::act(std::uint32_t action) {
   runtime_->advance_phases(*this);  // It decides whether a fault must wait.
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
   if (action == kAdversaryActs) return adversary_->act(*this);
+  // Actions cannot be cancelled, so those of a fault phase that was shortened still come.
+  if (action == kHeal && world_.now() != Time{} + scenario_->duration) return;
+  if (action == kClientsStop && world_.now() != scenario_->clients_stop()) return;
   if (action == kHeal) chaos_.heal(world_);
   if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
     stop_or_extend_clients();

@@ -105,6 +105,9 @@ class Run {
   const std::map<OperationId, NodeId>& directed_operations() const { return directed_; }
   /// Calls Adversary::act at this time.
   void wake_adversary(Time at) { world_.schedule_action(at, kAdversaryActs); }
+  /// Moves the end of the fault phase, and all that follows it, forward to this time.
+  /// scenario() then has the shorter `duration`. It requires `can_extend`.
+  void shorten_fault_phase(Time end);
   /// Ends the run now if the latest operations show that the service has recovered, or if the
   /// protocol promises no recovery from this run's faults. Returns whether it did.
   bool end_if_recovered();

@@ -21,6 +21,25 @@ void Run::start_operation(std::uint32_t client, const ExtraOperation& operation)
   if (operation.server && world_.history().invocations() > id) directed_[id] = operation.server;
 }
 
+void Run::shorten_fault_phase(Time end) {
+  const Duration by = Time{} + scenario_->duration - end;
+  if (by <= Duration{}) return;
+  const auto shorter = std::make_shared<Scenario>(*scenario_);
+  shorter->duration = end - Time{};
+  scenario_ = shorter;
+  extension_.shortened += by;
+  for (NodeId client{world_.servers() + 1};
+       client.value <= world_.servers() + shorter->workload->clients; ++client.value) {
+    if (!world_.is_up(client)) continue;
+    world_.tell(client, detail::Extend{-by});
+    // Its next operation was planned for the rate of a phase that is now over.
+    if (!shorter->workload->rates.empty()) world_.inject(client, {}, NextOperation{});
+  }
+  world_.schedule_action(end, kHeal);
+  world_.schedule_action(scenario_->end(), kEnd);
+  if (scenario_->calm > Duration{}) world_.schedule_action(scenario_->clients_stop(), kClientsStop);
+}
+
 bool Run::end_if_recovered() {
   const bool has_bound = why_no_recovery(*this).empty();
   // Once the bound has passed, only the complete recovery phase can tell whether it was kept.

@@ -68,6 +68,7 @@ struct AdversaryConfig {
   /// If `clocks.drift` is large, the reader moves it here, and the adversary decides how the clocks
   /// drift within that bound.
   std::int64_t drift_ppb = 0;
+  bool walks = false;  // It makes a quorum walk instead of following tactics.
 };
 
 /// How a run took its process with it, as whoever outlived that knows.

@@ -23,6 +23,7 @@ struct Extension {
   std::optional<Time> unloaded_at = {};  // When the clients reduced their load.
   /// The servers that clients were sent to, in order and with repetitions.
   std::vector<NodeId> tried = {};
+  Duration shortened = {};  // How much earlier the adversary has ended the fault phase.
 };
 
 }  // namespace seedbed::detail

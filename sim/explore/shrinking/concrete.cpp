@@ -143,7 +143,7 @@ Concrete write_down(std::shared_ptr<const Scenario> scenario) {
   run.to_end();
   return {faults_of(run),    operations_of(run), fates.latency(),
           fates.decisions(), fates.cut(),        run.world().now(),
-          run.scenario().calm};
+          run.scenario().calm, run.scenario().duration};
 }
 
 }  // namespace seedbed

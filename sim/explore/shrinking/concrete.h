@@ -23,6 +23,7 @@ struct Concrete {
   std::vector<Decision> cut;        // the messages that were lost to a cut link
   Time ended;
   Duration calm;  // Including the time by which the run extended itself.
+  Duration duration = {};  // An adversary may have shortened it.
 };
 
 /// Runs it to its end, or its first violation.

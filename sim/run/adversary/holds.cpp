@@ -22,15 +22,6 @@ Faults Moves::keep_messages(const Occasion& occasion) {
   return {std::move(fault)};
 }
 
-Faults Moves::keep_one_type() {
-  const Nodes all = joined_servers(world_);
-  const FaultInfo& kind = random_.percent(75) ? faults::kHold : faults::kReplay;
-  Fault fault =
-      on_links(kind, {.link = link(all, all)}, random_.among<std::uint64_t>({1, 1, 2, 5}));
-  fault.only = message_type();
-  return {std::move(fault)};
-}
-
 Faults Moves::hold_effect_of_action() {
   const Nodes all = joined_servers(world_);
   Fault fault =
@@ -43,14 +34,6 @@ Faults Moves::hold_effect_of_action() {
   fault.only =
       (random_.percent(70) ? std::ranges::max(types, {}, first_seen) : random_.among(types))->name;
   return {std::move(fault)};
-}
-
-Faults Moves::hold_one_direction(bool incoming, const Occasion& occasion) {
-  const Nodes server = {occasion.subject};
-  const Nodes others = all_but(occasion.subject);
-  const bool holds = Random(occasion.pattern_seed).percent(85);
-  return {on_links(holds ? faults::kHold : faults::kReplay,
-                   {.link = incoming ? link(others, server) : link(server, others)}, kMostHeld)};
 }
 
 }  // namespace seedbed::adversary

@@ -8,15 +8,11 @@
 
 namespace seedbed::adversary {
 
-namespace {
-
-/// Only a trial can tell whether the fault voids the protocol's promise to recover.
+/// Only a trial can tell.
 bool keeps_promise(const Run& run, const Fault& fault) {
   Run trial = run;
   return trial.begin_fault(fault) && why_no_recovery(trial).empty();
 }
-
-}  // namespace
 
 Faults Moves::last_move() {
   const Protocol& protocol = *run_.scenario().protocol;

@@ -44,7 +44,8 @@ Nodes claimants(const Run& run) {
 }
 
 bool may_inject(const Scenario& scenario, const FaultInfo& kind) {
-  const bool reorders = &kind == &faults::kHold || &kind == &faults::kReplay;
+  const bool reorders =
+      &kind == &faults::kHold || &kind == &faults::kReplay || &kind == &faults::kRedeliver;
   return scenario.protocol->tolerates(kind) && !is_left_out(scenario, kind.name) &&
          !(reorders && scenario.world.network.streams);
 }
@@ -64,17 +65,10 @@ Faults Moves::choose(Move move, const Occasion& occasion) {
     case Move::kSplit:
       if (has_message && random_.percent(70)) return split_around_message(occasion);
       return split(subject, pattern_seed);
-    case Move::kResplit:
-      return has_message ? split_around_message(occasion) : depend_on(kNobody, false);
     case Move::kRotate:
       if (subject && !world_.is_up(subject)) return {};
       return depend_on(subject, /*with_leader=*/cause != Cue::kDamages);
-    case Move::kMute:
-      return {{.info = &faults::kOneWay, .link = link({subject}, all_but(subject))}};
     case Move::kLate: return keep_messages(occasion);
-    case Move::kLateType: return keep_one_type();
-    case Move::kHoldIncoming: return hold_one_direction(true, occasion);
-    case Move::kHoldOutgoing: return hold_one_direction(false, occasion);
     case Move::kRestart: return restart(subject);
     case Move::kOutage:
       return {against(random_.percent(65) ? faults::kCrash : faults::kPause, {subject})};
@@ -83,7 +77,6 @@ Faults Moves::choose(Move move, const Occasion& occasion) {
     case Move::kDrift: return drift(subject, pattern_seed);
     case Move::kFreezeOthers: return freeze_others();
     case Move::kAction: return act(subject, pattern_seed);
-    case Move::kQuickAction: return act_quickly(subject, pattern_seed);
     case Move::kLoseTail: return lose_tail(subject);
     case Move::kCorruptDisk: return corrupt_disk(subject, pattern_seed);
     case Move::kDisturb: return disturb(subject, pattern_seed);
@@ -146,20 +139,6 @@ Faults Moves::act(NodeId subject, std::uint64_t pattern_seed) {
               subject);
 }
 
-Faults Moves::act_quickly(NodeId subject, std::uint64_t pattern_seed) {
-  std::vector<const ProtocolAction*> actions;
-  for (const ProtocolAction& action : run_.scenario().protocol->actions) {
-    if (action.is_done == nullptr && !is_left_out(run_.scenario(), action.name))
-      actions.push_back(&action);
-  }
-  Nodes others = members();
-  std::erase(others, leader() ? leader() : subject);
-  if (actions.empty() || others.empty()) return act(subject, pattern_seed);
-  Fault fault = against(faults::kAction, {random_.among(others)});
-  fault.action = Random(pattern_seed).among(actions);
-  return {std::move(fault)};
-}
-
 Faults Moves::call(const ProtocolAction& action, NodeId subject) {
   if (is_left_out(run_.scenario(), action.name)) return {};
   Nodes who = joined_servers(world_);
@@ -196,7 +175,6 @@ Nodes Moves::all_but(NodeId server) const {
   return others;
 }
 
-/// The servers of the present configuration.
 Nodes Moves::members() const {
   Nodes nodes = joined_servers(world_);
   if (const auto members = run_.scenario().protocol->members) {

@@ -13,15 +13,10 @@ namespace seedbed::adversary {
 
 enum class Move : std::uint8_t {
   // splits.cpp
-  kSplit,    // Partitions the servers, usually so that a bare majority is left.
-  kResplit,  // Cuts off the leader, and splits again when a message is held or released.
-  kRotate,   // Keeps the damaged server in a bare majority, whose leader changes at damage.
-  kMute,     // Drops all messages from a server.
+  kSplit,   // Partitions the servers, usually so that a bare majority is left.
+  kRotate,  // Keeps the damaged server in a bare majority, whose leader changes at damage.
   // holds.cpp
-  kLate,          // Holds messages, or keeps copies of them, and delivers them at the end.
-  kLateType,      // The same for the first few messages of one type, on any link.
-  kHoldIncoming,  // Holds all messages to a server until a new leader has served clients.
-  kHoldOutgoing,  // The same for the messages from a server.
+  kLate,  // Holds messages, or keeps copies of them, and delivers them at the end.
   // moves.cpp
   kRestart,       // Crashes a server and restarts it at once.
   kOutage,        // Crashes or pauses a server.
@@ -30,20 +25,12 @@ enum class Move : std::uint8_t {
   kDrift,         // Drives the clocks to opposite ends of the drift that the scenario allows.
   kFreezeOthers,  // Stops the timers of bystanders, so that the former leader comes back.
   kAction,        // Calls one of the protocol's administrative actions.
-  kQuickAction,   // Calls one that takes effect at once, such as a handover, on a follower.
   kLoseTail,      // Restarts a server without the end of its log.
   kCorruptDisk,   // Flips bits on a server's disk and restarts it, or misdirects its writes.
   kDisturb,       // Injects one of the faults that have no move of their own (disturbances.cpp).
   kRequest,       // Sends requests, and injects no fault (requests.h).
 };
 
-inline bool holds_one_direction(Move move) {
-  return move == Move::kHoldIncoming || move == Move::kHoldOutgoing;
-}
-inline bool holds_messages(Move move) {
-  return move == Move::kLate || move == Move::kLateType || holds_one_direction(move);
-}
-inline bool calls_action(Move move) { return move == Move::kAction || move == Move::kQuickAction; }
 inline bool damages(Move move) { return move == Move::kLoseTail || move == Move::kCorruptDisk; }
 
 /// When and against which server a move is made.
@@ -69,6 +56,8 @@ Nodes joined_servers(const World& world);
 Nodes claimants(const Run& run);
 /// Whether the protocol tolerates the fault, and the scenario does not exclude it.
 bool may_inject(const Scenario& scenario, const FaultInfo& kind);
+/// Whether the protocol would still promise to recover after this fault.
+bool keeps_promise(const Run& run, const Fault& fault);
 
 /// A short-lived view of a run, for one decision.
 class Moves {
@@ -84,6 +73,8 @@ class Moves {
   NodeId leader() const;
   /// Returns the leader, or some other member.
   NodeId some_subject();
+  /// The servers of the present configuration.
+  Nodes members() const;
 
  private:
   Faults choose(Move move, const Occasion& occasion);
@@ -94,9 +85,7 @@ class Moves {
   Nodes last_minority() const;
 
   Faults keep_messages(const Occasion& occasion);
-  Faults keep_one_type();
   Faults hold_effect_of_action();
-  Faults hold_one_direction(bool incoming, const Occasion& occasion);
 
   Faults restart(NodeId subject);
   Faults filter(NodeId subject, std::uint64_t pattern_seed);
@@ -104,7 +93,6 @@ class Moves {
   Faults drift(NodeId subject, std::uint64_t pattern_seed);
   Faults freeze_others();
   Faults act(NodeId subject, std::uint64_t pattern_seed);
-  Faults act_quickly(NodeId subject, std::uint64_t pattern_seed);
   Faults call(const ProtocolAction& action, NodeId subject);
   Faults lose_tail(NodeId subject);
   Faults corrupt_disk(NodeId subject, std::uint64_t pattern_seed);
@@ -114,7 +102,6 @@ class Moves {
   Faults persistent_faults();
   Faults persistent_actions();
 
-  Nodes members() const;
   Nodes all_but(NodeId server) const;
   Scope links_of(NodeId subject);
   Scope links_of_clients();

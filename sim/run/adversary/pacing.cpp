@@ -11,11 +11,6 @@ Wait Pacing::until_start(const Tactic& tactic, NodeId damaged) {
     const Duration pace = round_ / weights_.requests_per_round;
     return within(pace / 2, pace * 3 / 2);
   }
-  if (tactic.move == Move::kResplit) {
-    return {.deadline = world_.now() + round_ * 3,
-            .conditions = {{Cue::kAcknowledged, once_or_twice()}},
-            .interrupts = {Cue::kHolds, Cue::kReleases}};
-  }
   // Now and then the protocol is left alone, so that its logs and counters grow.
   if (tactic.move == Move::kSplit && !follows_move(cue) && random_.percent(weights_.idle_percent)) {
     return within(max_wait() / 2, max_wait() * 2);
@@ -23,10 +18,6 @@ Wait Pacing::until_start(const Tactic& tactic, NodeId damaged) {
   Wait wait = until_cue(tactic, cue, follows_move(cue) ? 1 : once_or_twice());
   if (follows_move(cue)) wait.acknowledgements = 0;
   if (tactic.repeats) wait.deadline = world_.now() + random_.scaled(max_wait() / 20, 4);
-  if (tactic.awaits_delivery) {
-    wait.conditions = {{Cue::kLateMessage}, {Cue::kAcknowledged, random_.among({2, 4})}};
-    wait.deadline = world_.now() + random_.between({round_, max_wait() + round_ * 2});
-  }
   if (cue == Cue::kUnsynced) {
     // A fault at every write would prevent all progress, so an operation must succeed in between.
     wait.conditions[0] = {.cue = cue, .server = damaged, .spares_leader = random_.percent(80)};
@@ -36,24 +27,14 @@ Wait Pacing::until_start(const Tactic& tactic, NodeId damaged) {
   }
   std::uint32_t delays = weights_.delay_percent;
   if (tactic.move == Move::kRequest) delays = 50;
-  if (tactic.move == Move::kMute || cue == Cue::kActs || cue == Cue::kHolds) delays /= 4;
+  if (cue == Cue::kActs || cue == Cue::kHolds) delays /= 4;
   return delayed(std::move(wait), delays);
 }
 
 Wait Pacing::until_end(const Tactic& tactic, NodeId subject, Cue cause) {
   switch (tactic.move) {
-    case Move::kLate:
-    case Move::kLateType: return until_delivery(tactic, subject);
-    case Move::kHoldIncoming:
-    case Move::kHoldOutgoing: return until_overtaken(tactic, subject);
+    case Move::kLate: return until_delivery(tactic, subject);
     case Move::kFreezeOthers: return {world_.now() + round_ * 4, {{Cue::kLeads}}};
-    case Move::kResplit:
-      if (cause == Cue::kHolds)
-        return until_interrupt(random_.among({Cue::kReleases, Cue::kReleases, Cue::kLateMessage}),
-                               4);
-      if (!follows_move(cause)) return until_interrupt(Cue::kHolds, 2);
-      return {world_.now() + round_ * 2,
-              {{Cue::kLeads}, {Cue::kAcknowledged, random_.among({2, 3, 5})}}};
     case Move::kRotate:
       if (cause == Cue::kDamages)
         return {world_.now() + round_ * 2, {{Cue::kLeads}, {Cue::kAcknowledged}}};
@@ -96,7 +77,7 @@ Wait Pacing::until_delivery(const Tactic& tactic, NodeId subject) {
   if (weights_.watches_field && random_.percent(60)) cue = kField;
   if (returns) cue = kChanges;
   // Once clients are served again, the servers have moved on without the message.
-  const bool is_chained = tactic.move == Move::kLateType || tactic.start_cues[0] == kActs;
+  const bool is_chained = tactic.start_cues[0] == kActs;
   if (is_chained && random_.percent(60)) {
     return {world_.now() + max_wait() + round_, {{kAcknowledged, random_.among({1, 2, 3})}}};
   }
@@ -109,17 +90,6 @@ Wait Pacing::until_delivery(const Tactic& tactic, NodeId subject) {
     wait.conditions.push_back({kAcknowledged, random_.among({1, 2, 3})});
   }
   return delayed(std::move(wait), 70);
-}
-
-/// The messages wait until a new leader has served clients, and often until a client has also asked
-/// the server that knows nothing of that.
-Wait Pacing::until_overtaken(const Tactic& tactic, NodeId subject) {
-  Wait wait = until_cue(tactic, Cue::kLeads, once_or_twice());
-  if (random_.percent(15)) return delayed(std::move(wait), 70);
-  wait.conditions.push_back({Cue::kAcknowledged, random_.among({1, 1, 1, 2, 3})});
-  if (random_.percent(30)) return delayed(std::move(wait), 70);
-  wait.conditions.push_back({Cue::kRequested, once_or_twice(), subject});
-  return wait;
 }
 
 Wait Pacing::until_cue(const Tactic& tactic, Cue cue, int times) {
@@ -147,10 +117,6 @@ Wait Pacing::delayed(Wait wait, std::uint32_t percent) {
   const std::uint32_t most = wait.cue == Cue::kLateMessage ? 3 : random_.among({3U, 10U, 30U});
   wait.conditions.push_back({Cue::kHandles, 1 + static_cast<int>(random_.below(most))});
   return wait;
-}
-
-Wait Pacing::until_interrupt(Cue cue, std::int64_t rounds) const {
-  return {.deadline = world_.now() + round_ * rounds, .interrupts = {cue}};
 }
 
 Wait Pacing::within(Duration least, Duration most) {

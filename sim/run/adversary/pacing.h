@@ -26,10 +26,8 @@ class Pacing {
  private:
   Wait until_damage(const Tactic& tactic, NodeId damaged);
   Wait until_delivery(const Tactic& tactic, NodeId subject);
-  Wait until_overtaken(const Tactic& tactic, NodeId subject);
   Wait until_cue(const Tactic& tactic, Cue cue, int times);
   Wait delayed(Wait wait, std::uint32_t percent);
-  Wait until_interrupt(Cue cue, std::int64_t rounds) const;
   Wait within(Duration least, Duration most);
   int once_or_twice() { return random_.among({1, 1, 1, 1, 1, 2}); }
   Duration max_wait() const { return round_ * weights_.max_wait_rounds; }

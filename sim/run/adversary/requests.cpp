@@ -11,11 +11,6 @@ namespace {
 
 bool is_kv(const Scenario& scenario) { return scenario.workload->kind == &kKvWorkload; }
 
-/// Clients with `routing: near` stay with one server, and the protocol's guarantees may need that.
-NodeId unless_bound(const Scenario& scenario, NodeId server) {
-  return scenario.workload->asks == Asks::kNear ? kNobody : server;
-}
-
 }  // namespace
 
 bool sends_requests(const Scenario& scenario) {
@@ -25,6 +20,12 @@ bool sends_requests(const Scenario& scenario) {
 bool has_many_keys(const Scenario& scenario) {
   constexpr std::uint32_t kFewKeys = 4;
   return scenario.workload && is_kv(scenario) && scenario.workload->keys > kFewKeys;
+}
+
+/// Clients with `routing: near` stay with one server, and the protocol's guarantees may need that.
+ExtraOperation request_to(const Scenario& scenario, NodeId server, std::uint64_t key, bool writes) {
+  return {scenario.workload->asks == Asks::kNear ? kNobody : server, static_cast<kv::Key>(key),
+          writes && scenario.workload->mix.write};
 }
 
 Requests for_claimants(const Run& run, std::uint32_t reads, bool in_bursts, Random& random) {
@@ -41,7 +42,7 @@ Requests for_claimants(const Run& run, std::uint32_t reads, bool in_bursts, Rand
     for (int i = in_bursts ? random.among({1, 1, 1, 2, 4}) : 1; i > 0; --i) {
       const bool writes = scenario.workload->mix.write && !random.percent(reads);
       const std::uint64_t key = has_many_keys(scenario) ? random.below(scenario.workload->keys) : 0;
-      requests.push_back({unless_bound(scenario, server), static_cast<kv::Key>(key), writes});
+      requests.push_back(request_to(scenario, server, key, writes));
     }
   }
   return requests;
@@ -54,7 +55,7 @@ Requests after_write(const Run& run, kv::Key key, Random& random) {
   if (servers.size() < 2) servers = random.percent(5) ? joined_servers(run.world()) : Nodes{};
   servers.resize(std::min(servers.size(), kMostServers));
   Requests requests;
-  for (const NodeId n : servers) requests.push_back({unless_bound(run.scenario(), n), key});
+  for (const NodeId n : servers) requests.push_back(request_to(run.scenario(), n, key, false));
   return requests;
 }
 

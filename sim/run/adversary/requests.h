@@ -17,6 +17,8 @@ bool sends_requests(const Scenario& scenario);
 /// have the same key, where conflicts are likeliest.
 bool has_many_keys(const Scenario& scenario);
 
+/// A request for this server, as far as the workload allows that server and writes.
+ExtraOperation request_to(const Scenario& scenario, NodeId server, std::uint64_t key, bool writes);
 /// Requests for every server that claims to lead. `reads` is the percentage that only read.
 Requests for_claimants(const Run& run, std::uint32_t reads, bool in_bursts, Random& random);
 /// The reads that follow an acknowledged write. They expose a server that serves a stale value.

@@ -73,46 +73,13 @@ class StrategyDrawer {
         {kSplits});
   }
 
-  /// Some runs have a few tactics that follow each other's moves.
+  /// Some runs have a chain of tactics that follow each other's moves.
   void add_chain() {
     const Protocol& protocol = *scenario_.protocol;
     if (scenario_.nodes == 1) return;
-    // The chains replace the leader, so they achieve less in a protocol that has none.
+    // The chain replaces the leader, so it achieves less in a protocol that has none.
     const std::uint64_t which = random_.below(protocol.roles.empty() ? 300 : 100);
-    if (which < 12) {
-      if (protocol.survives_losses() || which == 0) add_damage();
-    } else if (which < 42 && may_inject(scenario_, faults::kHold)) {
-      which < 26 ? add_late_type() : add_overlap();
-    }
-  }
-
-  /// Messages stay in the network while something else happens, and a fault follows their arrival.
-  /// Without that fault, the confusion that they cause would heal within a round trip.
-  void add_overlap() {
-    const Move hold = random_.among({Move::kLate, Move::kLate, Move::kLate, Move::kHoldIncoming,
-                                     Move::kHoldIncoming, Move::kHoldOutgoing});
-    // The others notice nothing of held incoming messages, so something must replace the leader.
-    const bool mutes = hold == Move::kHoldIncoming && (!has_actions() || random_.percent(30));
-    acts_ = has_actions() && !mutes && random_.percent(hold == Move::kHoldOutgoing ? 50 : 100);
-    const bool follows_action = acts_ && hold == Move::kLate;
-    add(hold, 100, follows_action ? std::vector{kActs} : std::vector<Cue>{});
-    if (acts_) {
-      const Move action = random_.percent(75) ? Move::kQuickAction : Move::kAction;
-      add(action, 100, follows_action ? std::vector<Cue>{} : std::vector{kHolds});
-      strategy_.tactics.back().awaits_delivery = follows_action;
-    }
-    strategy_.weights.max_wait_rounds = random_.among({1, 2, 2, 3});
-    if (mutes) strategy_.tactics.push_back({Move::kMute, 0, {kHolds}, {kLateMessage}});
-    add(Move::kRequest, 60, {kHolds});
-    add(Move::kRequest, 40, {kLateMessage});
-    add(random_.among({Move::kSplit, Move::kSplit, Move::kSplit, Move::kOutage, Move::kRestart}),
-        80, {kLateMessage});
-  }
-
-  /// Splits make the protocol send its rarer messages, and change when one is held and released.
-  void add_late_type() {
-    add(Move::kLateType, 100, {kAcknowledged});
-    add(Move::kResplit, 100, {kAcknowledged});
+    if (which < 12 && (protocol.survives_losses() || which == 0)) add_damage();
   }
 
   /// Damage hides in one replica, unless a quorum then depends on that replica.
@@ -138,7 +105,7 @@ class StrategyDrawer {
     const bool follows = !tactic.start_cues.empty() && follows_move(tactic.start_cues[0]);
     if (tactic.start_cues.empty()) tactic.start_cues = some_cues(move);
     tactic.end_cues = follows && random_.percent(70) ? some_cues(move) : tactic.start_cues;
-    tactic.repeats = calls_action(move) && !follows && random_.percent(10);
+    tactic.repeats = move == Move::kAction && !follows && random_.percent(10);
     strategy_.tactics.push_back(std::move(tactic));
   }
 

@@ -16,8 +16,7 @@ struct Tactic {
   std::uint64_t pattern_seed = 0;  // It fixes some choices for the whole run.
   std::vector<Cue> start_cues = {};
   std::vector<Cue> end_cues = {};
-  bool repeats = false;          // It repeats its move at short intervals.
-  bool awaits_delivery = false;  // It does not move again while messages are held.
+  bool repeats = false;  // It repeats its move at short intervals.
 };
 
 /// What is the same for all tactics of a run.

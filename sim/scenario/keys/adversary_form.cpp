@@ -15,6 +15,9 @@ void fields(F& f, AdversaryConfig& config) {
     "first guess of the time that the servers need to replace a leader, which sets the pace of "
     "the faults (default: 300ms)",
     DurationForm{1_us});
+  f("walk", config.walks,
+    "whether it makes a quorum walk, which ends the fault phase when it is done, instead of "
+    "following tactics (default: false)");
   f("requests", config.sends_requests,
     "whether the adversary adds requests to the workload (default: true)");
   f("ends_early", config.ends_early,

@@ -1,0 +1,121 @@
+#include "sim/run/adversary/driver.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace seedbed::adversary {
+
+namespace {
+
+/// Each step of the adversary has an instant of its own, so that `at:` can reproduce their order.
+constexpr Duration kTick{7};
+constexpr Duration kTimeForLastSteps = kTick * 1000;
+
+}  // namespace
+
+Driver::Driver(Run& run)
+    : random_(hash_of(run.scenario().world.seed, hash_text("adversary"))),
+      detector_(run),
+      round_(run.scenario().adversary->round),
+      faults_end_(Time{} + run.scenario().duration - kTimeForLastSteps),
+      // A server that forgets everything in a crash counts as failed until it has recovered.
+      keeps_majority_(
+          std::ranges::count(run.scenario().protocol->roles, kRecovering, &RoleInfo::name) > 0) {
+  run.world().record_exchanges();
+  if (has_fault_phase()) run.wake_adversary(faults_end_);
+}
+
+void Driver::observe(Run& run, const Step& step) {
+  if (is_closing_ && !ending_) return;
+  const Time now = run.world().now();
+  const EventCues event = detector_.see(run.world(), step, random_);
+  if (ending_) {
+    if (const auto request = ending_->next_request(run, event)) enqueue(run, *request);
+    if (ending_->is_due(now, event)) enqueue(run, EndRun{});
+  } else if (now < faults_end_) {
+    react(run, step, event);
+  }
+}
+
+void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults faults) {
+  if (owner) {
+    owned_.resize(std::max(owned_.size(), *owner + 1));
+    owned_[*owner].open += faults.size();
+  }
+  for (Fault& fault : faults) enqueue(run, BeginFault{owner, std::move(fault)});
+}
+
+void Driver::end_faults(Run& run, Owner owner) {
+  for (; has_faults(owner); --owned_[owner].open) enqueue(run, EndFault{owner});
+}
+
+void Driver::send(Run& run, const std::vector<ExtraOperation>& requests) {
+  for (const ExtraOperation& request : requests) enqueue(run, request);
+}
+
+void Driver::close(Run& run, std::optional<Faults> last_move) {
+  is_closing_ = true;
+  for (Owner owner = 0; owner < owned_.size(); ++owner) end_faults(run, owner);
+  if (last_move) begin_faults(run, std::nullopt, std::move(*last_move));
+  else enqueue(run, LastMove{});
+  const Scenario& scenario = run.scenario();
+  if (scenario.adversary->ends_early && may_end_early(scenario)) {
+    ending_.emplace(faults_end_ + kTimeForLastSteps, round_);
+  }
+}
+
+void Driver::close_early(Run& run, std::optional<Faults> last_move) {
+  faults_end_ = std::min(faults_end_, run.world().now());
+  close(run, std::move(last_move));
+  enqueue(run, Shorten{faults_end_ + kTimeForLastSteps});
+}
+
+void Driver::enqueue(Run& run, Task task) {
+  if (tasks_.empty()) run.wake_adversary(next_task_at_ = run.world().now() + kTick);
+  tasks_.push(std::move(task));
+}
+
+void Driver::act(Run& run) {
+  const Time now = run.world().now();
+  if (!is_closing_ && now >= faults_end_) close(run);
+  if (tasks_.empty() || now < next_task_at_) return;
+  const Task task = tasks_.pop();
+  if (!tasks_.empty()) run.wake_adversary(next_task_at_ = now + kTick);
+  std::visit([&](const auto& each) { carry_out(run, each); }, task);
+}
+
+void Driver::carry_out(Run& run, const BeginFault& task) {
+  const Time now = run.world().now();
+  if (now >= Time{} + run.scenario().duration) return;
+  const auto record = run.begin_fault(task.fault, keeps_majority_);
+  if (task.fault.action != nullptr) detector_.expect_action(now);
+  if (record && task.owner) owned_[*task.owner].records.push_back(*record);
+}
+
+void Driver::carry_out(Run& run, const EndFault& task) {
+  std::vector<std::size_t>& records = owned_[task.owner].records;
+  if (records.empty()) return;  // The fault has affected no node.
+  const std::size_t record = records.back();
+  records.pop_back();
+  run.end_fault(record);
+  if (!is_closing_) on_fault_end(run, task.owner, run.chaos().records()[record]);
+}
+
+void Driver::carry_out(Run& run, const ExtraOperation& request) {
+  run.start_operation(requests_++ % run.scenario().workload->clients, request);
+}
+
+void Driver::carry_out(Run& run, LastMove /*task*/) {
+  if (run.world().now() >= Time{} + run.scenario().duration) return;
+  begin_faults(run, std::nullopt, moves(run).last_move());
+}
+
+}  // namespace seedbed::adversary
+
+namespace seedbed {
+
+std::unique_ptr<detail::Adversary> detail::Adversary::make(Run& run) {
+  return run.scenario().adversary->walks ? adversary::make_walk(run) : adversary::make_tactics(run);
+}
+
+}  // namespace seedbed
