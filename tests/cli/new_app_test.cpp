@@ -29,10 +29,31 @@ class NewApp : public ::testing::Test {
   TemporaryFolder folder_;
 };
 
-TEST_F(NewApp, ItsJobsSweepWithASwarm) {
-  for (const char* job : {"shop/.github/workflows/seedbed.yml", "shop/.gitlab-ci.yml"}) {
-    EXPECT_THAT(slurp(folder_ / job), HasSubstr("sweep scenario.yaml --swarm --seeds 1..10"));
-  }
+TEST_F(NewApp, ItsJobsLieAtTheRootOfTheRepositoryAndReplaceNone) {
+  const Outcome added = shell("cd " + folder_ / "shop" + " && git init -q && '" + binary() +
+                              "' new app second tests/second");
+  ASSERT_EQ(added.code, 0) << added.err;
+  for (const char* job : {".github/workflows/seedbed.yml", ".gitlab-ci.yml"})
+    EXPECT_THAT(slurp(folder_ / "shop/" + job), HasSubstr("python3 ci.py 10min"));
+  for (const char* job :
+       {".github/workflows/seedbed-second.yml", "tests/second/seedbed.gitlab-ci.yml"})
+    EXPECT_THAT(slurp(folder_ / "shop/" + job), HasSubstr("python3 tests/second/ci.py 10min"));
+  EXPECT_THAT(added.out, HasSubstr("under `include`"));
+}
+
+TEST_F(NewApp, TheFixtureLeavesTheOtherTestsOfAProjectAlone) {
+  if (shell("/usr/bin/python3 -c 'import pytest'").code != 0) GTEST_SKIP() << "no pytest";
+  ASSERT_EQ(seedbed("new app other " + folder_ / "other").code, 0);
+  std::ofstream(folder_ / "api.py") << "NAME = 'ours'\n";
+  std::ofstream(folder_ / "test_unit.py")
+      << "import api\ndef test_it(): assert api.NAME == 'ours'\n";
+  const auto run = [&](const std::string& variables) {
+    return shell("cd " + folder_ / "" + " && env -u SEEDBED PATH=/none " + variables +
+                 " /usr/bin/python3 -m pytest -q")
+        .out;
+  };
+  EXPECT_THAT(run(""), HasSubstr("1 passed, 2 skipped"));
+  EXPECT_THAT(run("SEEDBED=/none/seedbed"), HasSubstr("1 passed, 2 errors"));
 }
 
 TEST_F(NewApp, TheFixtureReportsTheSeedItsCommandAndTheLogs) {

@@ -28,13 +28,13 @@ TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
 
   ASSERT_EQ(seedbed("new server mydb '" + folder / "my db" + "'").code, 0);
   const Outcome job = in_project(
-      "sed -n '/apt-get/d; s/1[.][.]10/1..2/; s/^    - //p' .gitlab-ci.yml >job && . ./job");
+      "sed -n '/apt-get/d; s/10min/& 1..2/; s/^    - //p' .gitlab-ci.yml >job && . ./job");
   EXPECT_EQ(job.code, 0) << job.out << job.err;
-  EXPECT_THAT(slurp(folder / "my db/seedbed.xml"), HasSubstr("failures=\"0\""));
+  EXPECT_THAT(slurp(folder / "my db/seedbed-results/junit.xml"), HasSubstr("failures=\"0\""));
 
   const std::string run = "run scenarios/raft/chaos.yaml --digest";
   EXPECT_EQ(in_project(".seedbed/bin/seedbed " + run).out, seedbed(run).out);
-  EXPECT_EQ(in_project("ls .seedbed/share/seedbed/sim/concepts.md").code, 0);
+  EXPECT_EQ(in_project("ls .seedbed/share/seedbed/tools/guides/concepts.md").code, 0);
 
   const Outcome tried =
       shell("tests/install/try_release.sh '" + folder / "my db/.seedbed/bin" + "'");
@@ -52,8 +52,9 @@ TEST(Archive, AGeneratedProjectKeepsAnExistingJobAndInstallsWhatItNeeds) {
   ASSERT_EQ(shell("echo mine >'" + folder / ".gitlab-ci.yml" + "'").code, 0);
   ASSERT_EQ(seedbed("new server mydb '" + folder / "" + "' --like mnesia").code, 0);
   EXPECT_EQ(slurp(folder / ".gitlab-ci.yml"), "mine\n");
+  EXPECT_THAT(slurp(folder / "seedbed.gitlab-ci.yml"), HasSubstr("python3 ci.py 10min"));
   EXPECT_THAT(slurp(folder / ".github/workflows/seedbed.yml"),
-              HasSubstr("curl erlang-base erlang-mnesia python3\n"));
+              HasSubstr("curl erlang-base erlang-mnesia libnghttp2-14 python3\n"));
 }
 
 TEST(Version, NamesTheCommitAndChangesWithTheSources) {

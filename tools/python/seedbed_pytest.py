@@ -99,7 +99,7 @@ def pytest_addoption(parser: Any) -> None:
 def make_seedbed(request: Any, tmp_path: Path) -> Seedbed:
     """Sweeps Seedbed scenarios."""
     folder = Path(str(request.node.fspath)).parent
-    return Seedbed(folder, tmp_path, request.config.getoption("seedbed_seeds"))
+    return Seedbed(folder, tmp_path, request.config.getoption("seedbed_seeds", None))
 
 
 seedbed = pytest.fixture(make_seedbed, name="seedbed")

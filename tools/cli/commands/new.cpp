@@ -1,18 +1,16 @@
 // seedbed new node, new server and new app: create a starter program and its scenario.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <optional>
-#include <set>
 
-#include "sim/base/command_line.h"
 #include "sim/scenario/yaml/dates.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/new_compose.h"
 #include "tools/cli/commands/new_files.h"
+#include "tools/cli/commands/new_jobs.h"
 #include "tools/cli/commands/new_like.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
@@ -97,40 +95,10 @@ static int new_node(const NewNodeOptions& options) {
   return kAsExpected;
 }
 
-static void fill_in(std::string& text, std::string_view placeholder, const std::string& value) {
-  const std::size_t at = text.find(placeholder);
-  if (at != text.npos) text.replace(at, placeholder.size(), value);
-}
-
 /// A certificate that is made at any time today is valid when the next day begins.
 static std::string tomorrow() {
   const auto then = std::chrono::system_clock::now() + std::chrono::days(1);
   return date_text(std::chrono::system_clock::to_time_t(then));
-}
-
-/// Returns the Debian packages that the scenario's `needs` names.
-static std::set<std::string> packages_in(std::string_view scenario) {
-  constexpr std::string_view kInstall = "apt-get install ";
-  std::set<std::string> packages = {"python3"};
-  for (std::size_t at = 0; (at = scenario.find(kInstall, at)) != scenario.npos;) {
-    at += kInstall.size();
-    const std::string_view names = scenario.substr(at, scenario.find_first_of(",}#\n", at) - at);
-    for (std::string& name : split_command(names)) packages.insert(std::move(name));
-  }
-  return packages;
-}
-
-/// Adds the CI jobs that sweep the scenario, except where the folder already has such a file.
-static std::vector<NewFile> with_ci_jobs(const fs::path& folder, std::vector<NewFile> files) {
-  const auto scenario = std::ranges::find(files, fs::path(kSafeScenario), &NewFile::path);
-  const std::string packages = fmt::format("{}", fmt::join(packages_in(scenario->text), " "));
-  for (NewFile& job : templates_in("server_ci/")) {
-    std::error_code failed;
-    if (fs::exists(folder / job.path, failed)) continue;
-    fill_in(job.text, "@needs@", packages);
-    files.push_back(std::move(job));
-  }
-  return files;
 }
 
 static int copy_server(const fs::path& folder, const std::vector<NewFile>& files) {
@@ -138,7 +106,7 @@ static int copy_server(const fs::path& folder, const std::vector<NewFile>& files
     return fmt::format("  {} {} {}", shell_quoted(program_called()), verb,
                        shell_quoted((folder / scenario).string()));
   };
-  std::string text = write_new(folder, with_ci_jobs(folder, files));
+  std::string text = write_with_jobs(folder, files);
   text += fmt::format("\nThe scenario passes, or says which packages to install:\n{}\n",
                       command("run", kSafeScenario));
   if (std::ranges::any_of(files, [](const NewFile& f) { return f.path == kUnsafeScenario; })) {
@@ -171,13 +139,20 @@ static std::vector<NewFile> named_templates_in(std::string_view folder, const st
   return files;
 }
 
+static std::vector<NewFile> with_pytest_files(std::vector<NewFile> files) {
+  for (NewFile& file : templates_in("suite/")) files.push_back(std::move(file));
+  return files;
+}
+
 static int new_app_from(const fs::path& file, const std::string& given_folder) {
   const fs::path folder =
       given_folder.empty() ? file.parent_path() / "seedbed" : fs::path(given_folder);
   std::vector<NewFile> files = named_templates_in("compose/", "app");
-  const std::string notes = fill_in_services(file, folder, files);
+  JobNeeds needs;
+  const std::string notes = fill_in_services(file, folder, files, needs);
   print_wrapped(stdout,
-                write_new(folder, files) + (notes.empty() ? "" : "\nNotes:\n" + notes) +
+                write_with_jobs(folder, with_pytest_files(files), needs) +
+                    (notes.empty() ? "" : "\nNotes:\n" + notes) +
                     fmt::format("\nThe starter test checks that every port accepts connections "
                                 "again after the faults. Run it, and then add your own to tests/:\n"
                                 "  {0} run {1}\n"
@@ -191,20 +166,16 @@ static int new_app(const NewServerOptions& given) {
   if (const auto file = find_compose_file(given.name)) return new_app_from(*file, given.folder);
   const NewServerOptions options = {given.name.empty() ? "shop" : given.name, given.folder, {}};
   const fs::path folder = folder_for("app", options);
-  std::vector<NewFile> files = with_ci_jobs(folder, named_templates_in("app/", options.name));
-  for (NewFile& file : files) {
-    fill_in(file.text, "sweep scenario.yaml --seeds", "sweep scenario.yaml --swarm --seeds");
-  }
+  const std::vector<NewFile> files = with_pytest_files(named_templates_in("app/", options.name));
   print_wrapped(
-      stdout, write_new(folder, files) +
+      stdout, write_with_jobs(folder, files) +
                   fmt::format("\nThe shop passes as it is, and loses an order without its outbox:\n"
                               "  {0} run {1}\n"
                               "  {0} run {1} --set with.env.OUTBOX=off\n\n"
-                              "To test your own application:\n"
-                              "  1. Replace compose.yaml, and adjust `groups` in scenario.yaml.\n"
-                              "  2. In tests/, call it and check it, in any language.\n"
-                              "  3. Try many seeds, with random faults:\n"
-                              "  {0} sweep {1} --swarm --seeds 1..10\n",
+                              "Try many seeds, with random faults:\n"
+                              "  {0} sweep {1} --swarm --seeds 1..10\n\n"
+                              "To test your own application, run `{0} new app` in the folder of "
+                              "its Compose file.\n",
                               shell_quoted(program_called()),
                               shell_quoted((folder / "scenario.yaml").string())));
   return kAsExpected;
@@ -213,8 +184,7 @@ static int new_app(const NewServerOptions& given) {
 static int new_server(const NewServerOptions& options) {
   const fs::path folder = folder_for("server", options);
   if (options.like) return copy_server(folder, files_like(*options.like, options.name));
-  std::string text =
-      write_new(folder, with_ci_jobs(folder, named_templates_in("server/", options.name)));
+  std::string text = write_with_jobs(folder, named_templates_in("server/", options.name));
   text += fmt::format(
       "\nThe scenario passes as it is, and fails if the server does not sync its log:\n"
       "  {0} run {1}\n"

@@ -76,6 +76,12 @@ std::string repairs_text(const std::vector<compose::Project::Repair>& repairs,
 std::optional<fs::path> find_compose_file(const std::string& argument) {
   std::error_code missing;
   const bool is_file_name = argument.find_first_of("./") != argument.npos || argument == "Procfile";
+  if (is_file_name && !fs::exists(argument, missing)) {
+    throw BadInput(
+        fmt::format("{}: no such file; expected a Compose file, a Procfile, or a name such "
+                    "as shop for the example",
+                    shown(argument)));
+  }
   if (is_file_name && !fs::is_directory(argument, missing)) return argument;
   if (!is_file_name && !argument.empty()) return std::nullopt;
   std::vector<std::string> names(std::begin(compose::kDefaultNames),
@@ -92,7 +98,7 @@ std::optional<fs::path> find_compose_file(const std::string& argument) {
 }
 
 std::string fill_in_services(const fs::path& file, const fs::path& folder,
-                             std::vector<NewFile>& templates) {
+                             std::vector<NewFile>& templates, JobNeeds& needs) {
   const Protocol& protocol = *find_protocol("servers");
   detail::ComposeKey key = {{file}};
   const std::vector<compose::Project::Repair> repairs =
@@ -119,10 +125,13 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
                          named, groups_text(detail::groups_from(project.services), canonical(home)))
            : named}};
   for (NewFile& each : templates) {
-    for (const auto& [placeholder, value] : values) {
-      const std::size_t at = each.text.find(placeholder);
-      if (at != std::string::npos) each.text.replace(at, placeholder.size(), value);
-    }
+    for (const auto& [placeholder, value] : values) fill_in(each.text, placeholder, value);
+  }
+  const YamlNode groups = detail::groups_from(project.services);
+  for (const YamlNode& group : groups.children) {
+    const YamlNode *image = group.find("image"), *pull = group.find("pull");
+    needs.has_images |= image != nullptr && image->text != "host";
+    if (pull != nullptr && pull->text == "false") needs.compose_file_to_build = file;
   }
   std::set<std::string> changes;
   for (const auto& [service, name, reason] : repairs) {

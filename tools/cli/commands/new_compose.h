@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/commands/new_files.h"
+#include "tools/cli/commands/new_jobs.h"
 
 namespace seedbed::cli {
 
@@ -17,6 +17,6 @@ std::optional<std::filesystem::path> find_compose_file(const std::string& argume
 /// Fills the templates in for the file's services, and returns the notes of the translation. Their
 /// paths are relative to `folder`. Throws BadInput with the file's errors.
 std::string fill_in_services(const std::filesystem::path& file, const std::filesystem::path& folder,
-                             std::vector<NewFile>& templates);
+                             std::vector<NewFile>& templates, JobNeeds& needs);
 
 }  // namespace seedbed::cli

@@ -20,11 +20,22 @@ std::vector<NewFile> templates_in(std::string_view folder) {
   return files;
 }
 
+void fill_in(std::string& text, std::string_view placeholder, const std::string& value) {
+  for (std::size_t at = 0; (at = text.find(placeholder, at)) != text.npos; at += value.size()) {
+    text.replace(at, placeholder.size(), value);
+  }
+}
+
 std::string write_new(const fs::path& folder, const std::vector<NewFile>& files) {
   Outputs outputs;
   std::vector<std::pair<Output, Output>> opened;  // Each file with its folder.
   for (const NewFile& file : files) {
-    const fs::path path = folder / file.path;
+    const bool is_outside = *file.path.begin() == "..";
+    const fs::path path =
+        is_outside
+            ? fs::proximate(
+                  (fs::weakly_canonical(fs::absolute(folder)) / file.path).lexically_normal())
+            : folder / file.path;
     Output parent = outputs.open("", path.parent_path().string(), FileKind::kFolder);
     opened.emplace_back(std::move(parent), outputs.open("", path.string(), FileKind::kNew));
   }

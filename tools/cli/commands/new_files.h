@@ -16,6 +16,9 @@ struct NewFile {
 /// Returns the templates in this subfolder of tools/new, with paths relative to it.
 std::vector<NewFile> templates_in(std::string_view folder);
 
+/// Replaces each occurrence of the placeholder.
+void fill_in(std::string& text, std::string_view placeholder, const std::string& value);
+
 /// Writes all files under `folder`, or none if any exists. Returns a line for each file written.
 std::string write_new(const std::filesystem::path& folder, const std::vector<NewFile>& files);
 

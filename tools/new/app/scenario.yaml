@@ -17,6 +17,6 @@ duration: 10s
 clocks: { start: @start@ }    # The date that programs see. Certificates must be valid on it.
 workload: { kind: commands, folder: tests }
 chaos:
-  - { every: 2s..3s, after: logs "accepted order", terminate: it, for: 300ms }    # kill -9
+  - { every: 2s..3s, after: logs "accepted order", sigkill: it, for: 300ms }    # kill -9
   - { every: 2s..3s, after: logs "charged order", reset: it }    # The response is lost.
   - { at: 7s, rolling_restart: api }    # SIGTERM, as in a deployment

@@ -10,4 +10,4 @@ clocks: { start: @start@ }    # The date that programs see. Certificates must be
 workload: { kind: commands, folder: @tests@ }
 chaos:
   - { every: 4s..6s, crash: random, for: 1s }    # A power failure loses unsynced data.
-  - { every: 4s..6s, terminate: random, for: 1s }    # kill -9
+  - { every: 4s..6s, sigkill: random, for: 1s }    # kill -9

@@ -1,0 +1,131 @@
+#include "tools/cli/commands/new_jobs.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/command_line.h"
+#include "tools/cli/commands/new_like.h"
+#include "tools/cli/text/terminal.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+bool is_taken(const fs::path& path) {
+  std::error_code missing;
+  return fs::exists(fs::symlink_status(path, missing));
+}
+
+/// Outside a repository, and in Seedbed's own, the folder is taken for the root of a future one.
+fs::path repository_of(const fs::path& folder) {
+  for (fs::path root = folder; root != root.parent_path(); root = root.parent_path()) {
+    if (is_taken(root / "cmake/SeedbedProtocol.cmake")) break;
+    if (is_taken(root / ".git")) return root;
+  }
+  return folder;
+}
+
+/// Returns the packages that the scenario's `needs` install with this command.
+std::set<std::string> packages_in(std::string_view scenario, std::string_view install) {
+  std::set<std::string> packages;
+  for (std::size_t at = 0; (at = scenario.find(install, at)) != scenario.npos;) {
+    at += install.size();
+    const std::string_view names = scenario.substr(at, scenario.find_first_of(",}#\n", at) - at);
+    for (std::string& name : split_command(names)) packages.insert(std::move(name));
+  }
+  return packages;
+}
+
+class JobWriter {
+ public:
+  JobWriter(const fs::path& folder, std::string_view scenario, JobNeeds needs)
+      : folder_(fs::weakly_canonical(fs::absolute(folder) / "x").parent_path()),
+        root_(repository_of(folder_)),
+        needs_(std::move(needs)),
+        debian_(packages_in(scenario, "apt-get install ")),
+        conda_(packages_in(scenario, "micromamba install -c conda-forge ")) {
+    debian_.insert({"ca-certificates", "curl", "libnghttp2-14", "python3"});
+    if (needs_.has_images) debian_.insert({"libarchive13", "skopeo"});
+    if (is_taken(root_ / ".github/workflows/seedbed.yml"))
+      name_ += "-" + folder_.filename().string();
+    std::ranges::replace_if(
+        name_, [](unsigned char c) { return std::isalnum(c) == 0; }, '-');
+  }
+
+  /// Adds the files, with paths from the folder, and returns what the user must do.
+  std::string add_to(std::vector<NewFile>& files) const {
+    std::string notes =
+        "\nThe CI jobs run once you set the project variable SEEDBED_ARCHIVE to the URL of a "
+        "Seedbed archive.\n";
+    const auto add = [&](const fs::path& path, std::string text) {
+      if (is_taken(path))
+        notes += fmt::format("{} exists, and was not changed.\n", fs::proximate(path).string());
+      else files.push_back({path.lexically_relative(folder_), std::move(text)});
+    };
+    add(folder_ / "ci.py", templates_in("ci/ci.py").at(0).text);
+    add(root_ / ".github/workflows" / (name_ + ".yml"), job("github.yml"));
+    const bool has_gitlab_job = is_taken(root_ / ".gitlab-ci.yml");
+    const fs::path gitlab =
+        has_gitlab_job ? folder_ / "seedbed.gitlab-ci.yml" : root_ / ".gitlab-ci.yml";
+    add(gitlab, job("gitlab.yml"));
+    if (has_gitlab_job)
+      notes += fmt::format("In .gitlab-ci.yml, list {} under `include`.\n", from_root(gitlab));
+    if (needs_.compose_file_to_build) notes += "On GitLab, add the steps that build your images.\n";
+    return notes;
+  }
+
+ private:
+  std::string from_root(const fs::path& path) const { return fs::proximate(path, root_).string(); }
+
+  /// GitHub's own machines have Docker, and the packages that scenarios name are those of Debian.
+  std::string job(const std::string& file) const {
+    const bool is_github = file == "github.yml", is_on_host = is_github && needs_.has_images;
+    const std::string image = conda_.empty() ? "debian:bookworm" : "condaforge/miniforge3";
+    const std::string_view sudo = is_on_host ? "sudo " : "";
+    std::vector<std::string> steps = {
+        fmt::format("{}apt-get update", sudo),
+        fmt::format(
+            "{}DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {}", sudo,
+            fmt::join(debian_, " "))};
+    if (!conda_.empty())
+      steps.push_back(fmt::format("mamba install -y -c conda-forge {}", fmt::join(conda_, " ")));
+    if (is_on_host && needs_.compose_file_to_build) {
+      steps.push_back(fmt::format("docker compose -f {} build",
+                                  shell_quoted(from_root(*needs_.compose_file_to_build))));
+    }
+    std::string installation;
+    for (const std::string& step : steps)
+      installation += (is_github ? "      - run: " : "    - ") + step + '\n';
+    const std::pair<std::string_view, std::string> values[] = {
+        {"@job@", name_},
+        {"@image@", image},
+        {"@container@", is_on_host ? "" : "    container: " + image + '\n'},
+        {"@installation@", installation},
+        {"@script@", shell_quoted(from_root(folder_ / "ci.py"))}};
+    std::string text = templates_in("ci/" + file).at(0).text;
+    for (const auto& [placeholder, value] : values) fill_in(text, placeholder, value);
+    return text;
+  }
+
+  fs::path folder_, root_;
+  JobNeeds needs_;
+  std::set<std::string> debian_, conda_;
+  std::string name_ = "seedbed";
+};
+
+}  // namespace
+
+std::string write_with_jobs(const fs::path& folder, std::vector<NewFile> files,
+                            const JobNeeds& needs) {
+  const std::string scenario =
+      std::ranges::find(files, fs::path(kSafeScenario), &NewFile::path)->text;
+  const std::string notes = JobWriter(folder, scenario, needs).add_to(files);
+  return write_new(folder, files) + notes;
+}
+
+}  // namespace seedbed::cli

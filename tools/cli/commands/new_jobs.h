@@ -1,0 +1,23 @@
+// Writes a generated test together with its CI jobs, which go to the root of its repository.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/new_files.h"
+
+namespace seedbed::cli {
+
+/// What a job needs beyond the `needs` of its scenario.
+struct JobNeeds {
+  bool has_images = false;
+  std::optional<std::filesystem::path> compose_file_to_build = {};
+};
+
+/// Like `write_new`, for files among which is scenario.yaml. An existing job stays as it is.
+std::string write_with_jobs(const std::filesystem::path& folder, std::vector<NewFile> files,
+                            const JobNeeds& needs = {});
+
+}  // namespace seedbed::cli

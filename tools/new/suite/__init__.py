@@ -1,0 +1,1 @@
+"""This file keeps pytest from putting this folder on the import path of your other tests."""
