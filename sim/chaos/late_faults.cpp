@@ -61,8 +61,7 @@ constinit const FaultInfo faults::kRedeliver = {
     .name = "redeliver",
     .about =
         "An earlier message arrives now, whether it has arrived before or was lost, and even "
-        "across "
-        "a partition. It does not affect streams.",
+        "across a partition. It does not affect streams.",
     .source = kAsynchrony,
     .fields = kRedeliverFields,
     .begin = begin_redelivery,

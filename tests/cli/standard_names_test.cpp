@@ -18,10 +18,10 @@ using ::testing::Not;
 TEST(Schema, TheReferencePageIsCurrent) {
   const Outcome o = seedbed("schema --markdown");
   ASSERT_EQ(o.code, 0) << o.err;
-  const std::string page = source_dir() + "/scenarios/reference.md";
+  const std::string page = source_dir() + "/tools/guides/reference.md";
   if (std::getenv("SEEDBED_REWRITE") != nullptr) std::ofstream(page) << o.out;
   EXPECT_TRUE(o.out == slurp(page))
-      << "rewrite it: tools/seedbed schema --markdown > scenarios/reference.md";
+      << "rewrite it: tools/seedbed schema --markdown > tools/guides/reference.md";
 }
 
 TEST(StandardNames, ExplainAcceptsBothSpellings) {
@@ -39,6 +39,20 @@ TEST(StandardNames, ExplainAcceptsBothSpellings) {
 TEST(StandardNames, ListShowsThemAndJsonKeepsReleasedNames) {
   EXPECT_THAT(seedbed("list faults").out, AllOf(HasSubstr("byzantine"), Not(HasSubstr("betray"))));
   EXPECT_THAT(seedbed("list faults --json").out, HasSubstr(R"("name": "betray")"));
+}
+
+TEST(StandardNames, FaultsThatEndAProcessSayHow) {
+  const auto run = [](const std::string& fault, const std::string& options) {
+    return seedbed("run scenarios/raft/chaos.yaml --set duration=2s --set 'chaos=[{at: 1s, " +
+                   fault + "}]' " + options)
+        .out;
+  };
+  EXPECT_EQ(run("kill: n1", "--digest"), run("fail_permanently: n1", "--digest"));
+  EXPECT_EQ(run("terminate: n1", "--digest"), run("sigkill: n1", "--digest"));
+  EXPECT_NE(run("sigkill: n1", "--digest"), run("fail_permanently: n1", "--digest"));
+  EXPECT_THAT(run("terminate: n1", "--verbose"), HasSubstr("sigkill"));
+  EXPECT_THAT(run("sigkill: n1", "--json"), HasSubstr("\"terminate\""));
+  EXPECT_THAT(seedbed("explain stop").out, HasSubstr("sigterm: "));
 }
 
 TEST(StandardNames, BenchMatchesKeysInEitherSpelling) {

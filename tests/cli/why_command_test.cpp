@@ -24,15 +24,14 @@ using ::testing::StartsWith;
 
 class WhyCommand : public ::testing::Test {
  protected:
-  /// Returns the explanation, which must fit in 80 columns. Its story, from the first row with an
-  /// event to the legend, must fit in 40 rows.
+  /// Returns the explanation, which must fit in 40 rows of 80 columns.
   static std::string explain(const std::string& arguments) {
     const Outcome o = seedbed("why " + arguments);
     EXPECT_EQ(o.code, 0) << o.err;
     std::smatch story;
     const std::regex rows(R"(\n *[0-9.]+s +#.*(\n( +\S|[0-9.]+s ).*)*)");
     EXPECT_TRUE(std::regex_search(o.out, story, rows)) << o.out;
-    EXPECT_LE(std::ranges::count(story.str(), '\n'), 40) << o.out;
+    EXPECT_LE(std::ranges::count(o.out, '\n'), 40) << o.out;
     std::istringstream lines(o.out.substr(0, o.out.rfind('\n', o.out.size() - 2)));
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 80U) << line;
     return o.out;
@@ -48,6 +47,12 @@ class WhyCommand : public ::testing::Test {
 
   TemporaryFolder folder_;
 };
+
+TEST_F(WhyCommand, OmitsFieldsThatDoNotBearOnTheViolation) {
+  const std::string out = explain("scenarios/regressions/crdt-clears-tombstones-early.yaml");
+  EXPECT_THAT(out, Not(HasSubstr("has device")));
+  EXPECT_THAT(out, Not(HasSubstr("goes backwards: checksum")));
+}
 
 TEST_F(WhyCommand, FollowsAValueToAWriteThatWasReportedAsFailed) {
   const std::string text = explain(draft(R"(

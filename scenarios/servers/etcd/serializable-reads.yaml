@@ -16,5 +16,5 @@ disk: { sync: 1ms..3ms, torn: 50% }
 workload: { kind: kv, clients: 3, keys: 2, think: 30ms }
 chaos:
   - { at: 3s..4s, isolate: leader, for: 3s }
-  - { at: 8s..10s, one_of: [{ crash: leader, for: 1s }, { crash: all, for: 1s }, { terminate: random, for: 1s }] }
+  - { at: 8s..10s, one_of: [{ crash: leader, for: 1s }, { crash: all, for: 1s }, { sigkill: random, for: 1s }] }
 expect: { violates: linearizable }

@@ -18,5 +18,5 @@ disk: { sync: 1ms..3ms, torn: 50% }
 workload: { kind: set, clients: 2, think: 50ms }
 chaos:
   - { at: 2s..3s, crash: n1, for: 200ms }
-  - { at: 5s..6s, one_of: [{ crash: n1, for: 200ms }, { terminate: n1, for: 200ms }] }
+  - { at: 5s..6s, one_of: [{ crash: n1, for: 200ms }, { sigkill: n1, for: 200ms }] }
 expect: { violates: elements }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/forms/aliases.h"
 #include "sim/workload/client_timers.h"
 
 namespace seedbed {
@@ -137,7 +138,9 @@ StoryLine line_of_loss(const Record& record, std::size_t message) {
 
 StoryLine line_of_fault(const Record& record, std::size_t f) {
   const FaultRecord& fault = record.faults()[f];
-  StoryLine line{.event = record.event_of(f), .at = fault.at, .what = std::string(fault.name)};
+  StoryLine line{.event = record.event_of(f),
+                 .at = fault.at,
+                 .what = std::string(standard_fault_name(fault.name))};
   if (fault.on.size() == 1) {
     line.node = fault.on[0];
   } else if (fault.info != &faults::kPartition) {

@@ -8,6 +8,9 @@ namespace {
 
 constexpr KeyAlias kKeyAliases[] = {
     {"chaos", "betray", "byzantine"},
+    {"chaos", "kill", "fail_permanently"},
+    {"chaos", "stop", "sigterm"},
+    {"chaos", "terminate", "sigkill"},
     {"workload", "asks", "routing"},
     {"workload", "believes", "reply_quorum"},
     {"workload", "busiest", "hot_client_factor"},

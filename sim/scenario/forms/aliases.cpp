@@ -74,7 +74,7 @@ void Aliases::convert(YamlNode& node, const std::string& where, Spelling to, Err
 
 void Aliases::convert(YamlNode& node, const std::string& where, const std::string& scope,
                       Spelling to, Errors& errors) const {
-  if (node.is_scalar() && scope == "swarm.without") {
+  if (node.is_scalar() && (scope == "swarm.without" || scope == "adversary.without")) {
     node.text = path(name("chaos", node.text, to), to);
   }
   for (std::size_t i = 0; node.is_list() && i < node.children.size(); ++i) {

@@ -28,7 +28,7 @@ void fields(F& f, AdversaryConfig& config) {
 }
 
 static constexpr MapForm<AdversaryConfig> kAdversaryMap = {
-    "true, false, or a map such as { without: [kill] }"};
+    "true, false, or a map such as { without: [crash] }"};
 
 static void check_left_out(const Cursor& at, const std::string& name, const Protocol* protocol) {
   std::vector<std::string_view> known = fault_names(protocol);

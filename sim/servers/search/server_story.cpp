@@ -12,6 +12,7 @@
 #include "sim/interfaces/kv.h"
 #include "sim/programs/program_node.h"
 #include "sim/run/figures.h"
+#include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/search/identifier_story.h"
@@ -155,7 +156,7 @@ class ServerTeller {
   }
 
   void add_fault(const FaultRecord& fault, bool is_needed) {
-    std::string what(fault.name);
+    std::string what(standard_fault_name(fault.name));
     for (const NodeId n : fault.on) what += fault.on.size() > 1 ? " " + name(n) : "";
     if (!fault.detail.empty()) what += " " + fault.detail;
     if (fault.until) what += " for " + millisecond_text(*fault.until - fault.at);
