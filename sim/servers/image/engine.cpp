@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <vector>
 
 #include "sim/external/base/progress.h"
@@ -99,7 +100,16 @@ class Fetcher {
 std::string archive_of_image(std::string name, bool may_pull, const std::string& folder) {
   // Without a tag, `docker save` would write all versions of the image.
   if (name.find(':', name.rfind('/') + 1) == name.npos) name += ":latest";
-  return Fetcher(name, may_pull, folder + "/" + file_name_for(name)).fetch();
+  // A boot that fails is tried with other seeds, and a download may take long to fail.
+  thread_local std::map<std::pair<std::string, bool>, MissingImage> missing;
+  const std::pair key(folder + "/" + file_name_for(name), may_pull);
+  if (const auto known = missing.find(key); known != missing.end()) throw known->second;
+  try {
+    return Fetcher(name, may_pull, key.first).fetch();
+  } catch (const MissingImage& error) {
+    missing.emplace(key, error);
+    throw;
+  }
 }
 
 }  // namespace seedbed::external
