@@ -26,4 +26,10 @@ std::string installed_or_here(const std::string& name) {
   return fs::exists(installed, none) ? installed.string() : name;
 }
 
+std::string manual_page(const std::string& name) {
+  const std::string page = "tools/guides/" + name;
+  std::error_code none;
+  return fs::exists(installed_folder() / page, none) ? (installed_folder() / page).string() : page;
+}
+
 }  // namespace seedbed::host

@@ -1,4 +1,4 @@
-// The header to include when writing a protocol. sim/public/README.md lists the public API.
+// The header to include when writing a protocol. tools/guides/installation.md lists the public API.
 //
 //   #include "sim/public/protocol.h"
 //

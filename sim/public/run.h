@@ -1,5 +1,5 @@
-// The header to include in a program that runs scenarios. sim/public/README.md lists the public
-// API.
+// The header to include in a program that runs scenarios. tools/guides/installation.md lists the
+// public API.
 //
 //   seedbed::Run run(seedbed::open_scenario("raft.yaml"));
 //   run.to_end();

@@ -1,5 +1,5 @@
 // The header to include when a protocol has its own workload: typed operations, a client, and
-// checks of the history. protocols/workloads.md shows how to use it.
+// checks of the history. tools/guides/workloads.md shows how to use it.
 #pragma once
 
 #include "sim/protocol/sequential_model.h"

@@ -1,4 +1,4 @@
-// Writes scenarios/reference.md from the descriptions that also define the JSON Schema.
+// Writes tools/guides/reference.md from the descriptions that also define the JSON Schema.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -21,8 +21,8 @@ using KeyShapes = std::vector<FieldShape>;
 
 constexpr std::string_view kIntroduction = R"(# Scenario reference
 
-This page lists every key of a scenario file. `tools/seedbed schema --markdown` generates it.
-[The scenario guide](README.md) explains how the keys work together, and `seedbed explain KEY`
+This page lists the keys of a scenario file. `tools/seedbed schema --markdown` generates it.
+[The scenario guide](scenarios.md) explains how the keys work together, and `seedbed explain KEY`
 describes a single key. `seedbed explain PROTOCOL` lists parameters (`with`), variants, mutants and
 protocol-specific actions.
 
@@ -30,6 +30,9 @@ A dot marks a nested key and `[]` the items of a list. Some keys have an older n
 parentheses, which is still accepted. Values carry units: `150ms` (duration), `150ms..300ms`
 (range), `5%`, `200/s` (rate), `64KiB` (size), `1Gbps` (bandwidth).
 )";
+
+constexpr std::string_view kKindsOfModels[] = {"calls",    "documents", "lookup",  "membership",
+                                               "messages", "tables",    "workflow"};
 
 /// Returns the keys that may appear directly in a value of this shape, or in its items.
 KeyShapes fields_in(const Shape& shape) {
@@ -63,7 +66,7 @@ void add_types(const Shape& shape, std::vector<std::string>& types) {
   const auto add = [&](const std::string& type) {
     if (std::ranges::count(types, type) == 0) types.push_back(type);
   };
-  if (shape.definition == "selector") return add("[selector](README.md#node-selectors)");
+  if (shape.definition == "selector") return add("[selector](scenarios.md#node-selectors)");
   if (is_distribution(shape)) return add("[distribution](#distributions)");
   std::vector<std::string> items;
   switch (shape.kind) {
@@ -133,8 +136,8 @@ KeyShapes shared_keys(const std::vector<KeyShapes>& groups, std::ptrdiff_t least
 
 /// Returns the page that defines a workload's checks if they are consistency levels, or "".
 std::string_view page_of_levels(const Workload& workload) {
-  if (workload.name == "kv") return "../sim/check/orders/README.md";
-  if (workload.name == "txn") return "../sim/check/transactions/README.md#levels";
+  if (workload.name == "kv") return "consistency-models.md";
+  if (workload.name == "txn") return "isolation-levels.md#levels";
   return "";
 }
 
@@ -168,7 +171,6 @@ class ReferenceWriter {
             "explain always` describes conditions.");
     section("slo");
     section("compare");
-    published();
     section("swarm");
     section("decisions");
     return std::move(text_);
@@ -254,13 +256,15 @@ class ReferenceWriter {
   }
 
   void top_level() {
-    constexpr std::string_view kSections[] = {"network", "workload",  "chaos", "check",    "slo",
-                                              "compare", "published", "swarm", "decisions"};
+    constexpr std::string_view kSections[] = {"network", "workload", "chaos", "check",
+                                              "slo",     "compare",  "swarm", "decisions"};
     constexpr std::string_view kNodeKeys[] = {"clocks", "cpu", "disk", "fault_points"};
     heading("## Top-level keys");
     for (const FieldShape& field : scenario_.fields) {
       if (field.name == "protocol") {
         row("`protocol`", "name; required", field.about + "; see `seedbed list protocols`");
+      } else if (field.name == "published") {
+        row(field, "", "; see `seedbed explain published`");
       } else if (std::ranges::count(kSections, field.name) > 0) {
         row(field, "", fmt::format("; see [below](#{})", field.name));
       } else if (std::ranges::count(kNodeKeys, field.name) > 0) {
@@ -309,8 +313,12 @@ class ReferenceWriter {
         "the other keys and the checks of each `kind`. These checks are evaluated at the end of "
         "the run, and `seedbed explain CHECK` defines each of them.");
     for (const FieldShape& field : shared) rows(field);
+    text_ +=
+        fmt::format("\nOnly models have the kinds `{}`. `seedbed explain KIND` lists their keys.\n",
+                    fmt::join(kKindsOfModels, "`, `"));
     for (std::size_t i = 0; i < keys.size(); ++i) {
       const Workload& workload = *all_workloads()[i];
+      if (std::ranges::count(kKindsOfModels, workload.name) > 0) continue;
       KeyShapes own, others;
       for (const FieldShape& field : keys[i]) {
         if (!has_same(common, field)) (has_same(shared, field) ? others : own).push_back(field);
@@ -380,14 +388,6 @@ class ReferenceWriter {
       FieldShape name = keys[i].front();
       name.required = false;
       row(key_text(name), type_text(name), about);
-    }
-  }
-
-  void published() {
-    heading("## `published`");
-    for (const FieldShape& field : fields_in(key("published").shape)) {
-      const KeyShapes below = fields_in(field.shape);
-      row(field, "", below.empty() ? "" : "; keys: " + key_list(below));
     }
   }
 

@@ -84,8 +84,8 @@ std::vector<Rule> rules_of_recovery() {
 std::vector<Rule> rules_of_durability_and_serving() {
   return {
       {kDurability, "allowed loss", kNotChecked, allowed_loss,
-       "Writes were lost, but the promise allows that with these faults, or each gave way to a "
-       "write at another server without a crash. `lost_writes: forbid` turns this rule off."},
+       "Writes were lost, but the promise allows that with these faults, or each was overwritten "
+       "at another server, and no server crashed. `lost_writes: forbid` turns this rule off."},
       {kDurability, "lost write", kFail, lost_write,
        "An acknowledged write is missing at the end of the run."},
       {kDurability, "nothing verified", kNotChecked, no_verified_write,

@@ -107,9 +107,9 @@ TEST(ServerCatalogue, TheTestsInstallWhatEachScenarioNeeds) {
 }
 
 TEST(ServerCatalogue, TheManualLinksToEveryScenario) {
-  const std::string page = slurp(source_dir() + "/scenarios/servers/README.md");
+  const std::string page = slurp(source_dir() + "/tools/guides/servers.md");
   for (const std::string& scenario : catalogue_scenarios()) {
-    const std::string link = "](" + scenario.substr(scenario.find('/') + 1) + ")";
+    const std::string link = "](../../scenarios/" + scenario + ")";
     EXPECT_NE(page.find(link), page.npos) << scenario;
   }
 }

@@ -105,7 +105,7 @@ TEST(CustomWorkload, ASwarmVariesItsSettings) {
 TEST(CustomWorkload, ThePageQuotesTheExamples) {
   const std::string code = slurp(source_dir() + "/tests/plugin/lease_plugin.cpp") +
                            slurp(source_dir() + "/tests/plugin/tally_plugin.cpp");
-  std::istringstream page(slurp(source_dir() + "/protocols/workloads.md"));
+  std::istringstream page(slurp(source_dir() + "/tools/guides/workloads.md"));
   bool is_code = false;
   for (std::string line; std::getline(page, line);) {
     if (line.starts_with("```")) {

@@ -29,7 +29,7 @@ SEEDBED_PUBLIC_NAMES(SEEDBED_USING)
 }  // namespace names
 
 TEST(PublicNames, AreInTheReference) {
-  const std::string page = slurp(source_dir() + "/sim/public/api.md");
+  const std::string page = slurp(source_dir() + "/tools/guides/api.md");
 #define SEEDBED_EXPECT_LISTED(name) \
   EXPECT_TRUE(std::regex_search(page, std::regex("`[^`\\n]*\\b" #name "\\b[^`\\n]*`"))) << #name;
   SEEDBED_PUBLIC_NAMES(SEEDBED_EXPECT_LISTED)

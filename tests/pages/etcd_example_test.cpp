@@ -1,4 +1,4 @@
-// Runs the README's example, which needs etcd 3.4.16. `tools/test --servers` installs that release,
+// Runs the manual's example, which needs etcd 3.4.16. `tools/test --servers` installs that release,
 // because the test's name selects the group [conda/oldetcd] of cmake/packages.txt.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -40,7 +40,8 @@ class ReadmeOnDebianServers : public ::testing::TestWithParam<std::string> {
 
 TEST_P(ReadmeOnDebianServers, LoseTheWriteThatThePageShows) {
   std::vector<Command> commands = commands_of(slurp(source_dir() + "/" + GetParam()));
-  std::erase_if(commands, [](const Command& c) { return c.text.find("etcd") == c.text.npos; });
+  std::erase_if(commands,
+                [](const Command& c) { return !c.output || c.text.find("etcd") == c.text.npos; });
   ASSERT_EQ(commands.size(), 4U);
   const Outcome sweep = run(commands[0].text);
   ASSERT_EQ(sweep.code, 1) << sweep.out << sweep.err;
@@ -60,7 +61,8 @@ TEST_P(ReadmeOnDebianServers, LoseTheWriteThatThePageShows) {
   EXPECT_THAT(slurp(folder_ / "etcd.html"), ::testing::HasSubstr("not linearizable: key"));
 }
 
-INSTANTIATE_TEST_SUITE_P(Readme, ReadmeOnDebianServers, ::testing::Values("README.md"),
+INSTANTIATE_TEST_SUITE_P(Readme, ReadmeOnDebianServers,
+                         ::testing::Values("tools/guides/servers.md"),
                          [](const auto&) { return "servers_oldetcd_example"; });
 
 }  // namespace

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <regex>
 #include <set>
 #include <sstream>
 
 #include "sim/chaos/fault.h"
 #include "sim/protocol/protocol.h"
+#include "sim/verdict/rules.h"
 #include "sim/workload/workload.h"
 #include "tests/cli/command_line.h"
 #include "tests/pages/page.h"
@@ -159,6 +161,23 @@ TEST(ManualChecks, FindNonstandardTermsAndBrokenLinks) {
 
 TEST(Manual, IsSoundInTheCheckout) { expect_a_sound_manual(source_dir()); }
 
+TEST(Manual, ItsTableOfContentsListsEveryGuide) {
+  const std::string guides = source_dir() + "/tools/guides",
+                    contents = slurp(guides + "/README.md");
+  for (const std::string& page : pages_in(guides))
+    EXPECT_TRUE(page == "README.md" || contents.find("](" + page) != contents.npos) << page;
+}
+
+TEST(Manual, StaysShort) {
+  std::ptrdiff_t words = 0;
+  for (const std::string& page : pages_in(source_dir())) {
+    std::istringstream text(slurp(source_dir() + "/" + page));
+    words += std::distance(std::istream_iterator<std::string>(text), {});
+  }
+  EXPECT_LE(words, 80'000);
+  EXPECT_LE(split_lines(slurp(source_dir() + "/README.md")).size(), 120U);
+}
+
 TEST(Manual, IsSoundWhenInstalled) {
   const TemporaryFolder prefix;
   const std::string build = fs::path(binary()).parent_path().parent_path();
@@ -180,9 +199,10 @@ TEST(Manual, ScenarioDescriptionsUseStandardTerms) {
 
 TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   std::vector<std::string> commands = {"--help", "schema --markdown"};
-  for (const char* command : {"run", "bench", "sweep", "shrink", "merge", "trace", "why", "diff",
-                              "check", "new", "verify", "list", "explain", "validate",
-                              "maelstrom test", "exhaust", "hunt", "bundle", "crashes"}) {
+  for (const char* command : {"run",     "bench", "sweep",   "shrink",   "merge",
+                              "trace",   "why",   "diff",    "check",    "new",
+                              "verify",  "list",  "explain", "validate", "maelstrom test",
+                              "exhaust", "hunt",  "bundle",  "crashes",  "debug"}) {
     commands.push_back(fmt::format("{} --help", command));
   }
   for (const char* what : {"protocols", "mutants", "faults", "checks", "workloads", "topics"}) {
@@ -190,7 +210,8 @@ TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   }
   for (const char* term :
        {"seed", "digest", "swarm", "mutant", "invariant", "shrink", "recovery", "fencing token",
-        "consumer lag", "visibility timeout", "unclean election", "split brain"}) {
+        "consumer lag", "visibility timeout", "unclean election", "split brain", "adapter", "point",
+        "pilot", "audit", "walk"}) {
     commands.push_back(fmt::format("explain '{}'", term));
   }
   const auto explain = [&](std::string_view name) {
@@ -218,13 +239,25 @@ TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   }
 }
 
+TEST(Manual, ExplainPrintsEachRuleOfTheVerdict) {
+  const auto letters_of = [](std::string text) {
+    std::erase_if(text, [](unsigned char c) { return std::isalnum(c) == 0; });
+    return text;
+  };
+  for (const verdict::Rule& rule : verdict::rules()) {
+    EXPECT_THAT(letters_of(seedbed(fmt::format("explain {}", rule.check)).out),
+                ::testing::HasSubstr(letters_of(std::string(rule.text))));
+  }
+}
+
 TEST(Manual, ProtocolPagesHaveTheSameSections) {
   for (const Protocol* protocol : all_protocols()) {
+    if (protocol->real_programs) continue;  // Their pages are guides.
     const std::string page = fmt::format("{}/protocols/{}/README.md", source_dir(), protocol->name);
     std::vector<std::string> lines = prose_of(slurp(page));
     std::erase_if(lines, [](const std::string& line) { return !line.starts_with("## "); });
     std::vector<std::string> expected = {"## Try it", "## Guarantees and fault model"};
-    for (const char* optional : {"## Parameters", "## Code map", "## Mutants"}) {
+    for (const char* optional : {"## Parameters", "## Design", "## Mutants"}) {
       if (std::ranges::count(lines, optional) != 0) expected.emplace_back(optional);
     }
     expected.emplace_back("## Limitations");
@@ -239,11 +272,12 @@ TEST(Manual, TheTutorialQuotesItsFiles) {
   for (const auto& file : fs::directory_iterator(folder)) {
     if (file.path().extension() != ".md") files += slurp(file.path());
   }
-  std::vector<std::string> pages = pages_in(folder);
-  pages.emplace_back("../../README.md");
+  const fs::path guides = source_dir() + "/tools/guides";
+  std::vector<std::string> pages = pages_in(guides);
+  std::erase_if(pages, [](const std::string& name) { return !name.starts_with("model-"); });
   int excerpts = 0;
   for (const std::string& name : pages) {
-    const std::string page = slurp(folder / name);
+    const std::string page = slurp(guides / name);
     for (const std::string fence : {"```cpp\n", "```yaml\n"}) {
       for (auto at = page.find(fence); at != std::string::npos; at = page.find(fence, at)) {
         at += fence.size();

@@ -31,6 +31,7 @@ bool needs_a_server(const Command& command) {
   return command.text.find("scenarios/servers/") != std::string::npos ||
          command.text.starts_with("tools/seedbed hunt") ||
          command.text.find("etcd-small.yaml") != std::string::npos ||
+         command.text.find("crash.mjs") != std::string::npos ||
          command.text.find("myshop") != std::string::npos;
 }
 

@@ -14,7 +14,7 @@ using ::testing::HasSubstr;
 std::string protocols_page() { return slurp(source_dir() + "/protocols/README.md"); }
 
 TEST(EmbeddingPage, HasTheProgramsThatTheTestsBuild) {
-  const std::string page = slurp(source_dir() + "/sim/public/embedding.md");
+  const std::string page = slurp(source_dir() + "/tools/guides/embedding.md");
   for (const char* file : {"branch.cpp", "primary_test.cpp"}) {
     const std::string program = slurp(source_dir() + "/tests/embedding/" + file);
     ASSERT_FALSE(program.empty());

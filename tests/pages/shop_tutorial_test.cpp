@@ -12,15 +12,18 @@
 namespace seedbed::testing {
 namespace {
 
-std::string shop_tutorial() { return slurp(source_dir() + "/scenarios/applications/tutorial.md"); }
+std::string shop_tutorial() {
+  return slurp(source_dir() + "/tools/guides/application-tutorial.md");
+}
 
 TEST(ShopTutorial, ItsCommandsPrintWhatItShows) {
   SEEDBED_NEEDS("python3");
+  SEEDBED_NEEDS("sqlite3");
   const TemporaryFolder folder;
   std::filesystem::create_directory(folder / "tools");
   std::filesystem::create_symlink(binary(), folder / "tools/seedbed");
   const std::vector<Command> commands = commands_of(shop_tutorial());
-  ASSERT_EQ(commands.size(), 9U);
+  ASSERT_EQ(commands.size(), 8U);
   for (const Command& command : commands) {
     // The system's Python starts faster than one with many packages.
     const Outcome outcome =

@@ -420,19 +420,5 @@ TEST(NextStep, OnlyOverloadLengthensADeclaredRecoveryTime) {
   EXPECT_TRUE(w.next({"a backlog", true}).unloaded_at);
 }
 
-TEST(Rules, AreListedInTheManual) {
-  const std::string path = testing::source_dir() + "/sim/verdict/README.md";
-  std::ifstream file(path);
-  const std::string page(std::istreambuf_iterator<char>(file), {});
-  std::string expected = page.substr(0, page.find("| Check |"));
-  expected += "| Check | Rule | Result | Condition |\n|---|---|---|---|\n";
-  for (const Rule& rule : rules()) {
-    expected += fmt::format("| `{}` | {} | {} | {} |\n", rule.check, rule.name,
-                            name_of(rule.effect), rule.text);
-  }
-  if (std::getenv("SEEDBED_REWRITE") != nullptr) std::ofstream(path) << expected;
-  EXPECT_EQ(page, expected) << "set SEEDBED_REWRITE=1 to update it";
-}
-
 }  // namespace
 }  // namespace seedbed::verdict

@@ -83,6 +83,8 @@ void add_help_command(CLI::App& app) {
 int parse_and_run(const Commands& commands, int argc, char** argv) {
   CLI::App app{
       "A deterministic simulator for distributed systems.\n"
+      "  seedbed new app compose.yaml\n"
+      "  seedbed crashes --run 'sh save.sh' --check 'sh check.sh'\n"
       "  seedbed run scenarios/raft/isolated-leader.yaml"};
   app.name("seedbed");
   app.require_subcommand(0, 1);

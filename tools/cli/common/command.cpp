@@ -7,6 +7,7 @@
 #include <exception>
 #include <new>
 
+#include "sim/host/installed.h"
 #include "sim/explore/results/sqlite.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/process.h"
@@ -150,7 +151,8 @@ int exit_code_of(const std::function<int()>& body) {
     print_wrapped(stderr, std::string(e.what()) + '\n');
     return kBadInput;
   } catch (const CannotRun& e) {
-    print_wrapped(stderr, std::string(e.what()) + '\n');
+    print_wrapped(stderr, fmt::format("{}\nhelp:   {}\n", e.what(),
+                                      host::manual_page("troubleshooting.md")));
     return kBadInput;
   } catch (const StoreWriteError& e) {
     print_wrapped(stderr, std::string(e.what()) + '\n');

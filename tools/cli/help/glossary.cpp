@@ -70,7 +70,27 @@ constexpr GlossaryEntry kGlossary[] = {
      "one fixed mix of faults hides. Use `seedbed sweep SCENARIO --swarm`."},
     {"episode", "",
      "A short swarm run in which the adversary chooses the faults, and starts and ends them at the "
-     "protocol's own steps."},
+     "protocol's own steps. For real programs, it is one experiment of a run, after which the "
+     "service must work again."},
+    {"quorum walk", "walk",
+     "A swarm run that moves from one bare majority to the next, while old messages return and "
+     "timers are late. `--set adversary.walk=true` makes every seed one."},
+    {"application", "",
+     "A set of real services, such as an API, workers and a database, that your own test commands "
+     "call. `seedbed new app` starts such a test from a Compose file."},
+    {"adapter", "",
+     "The code that connects Seedbed to a system. That of a real server is a client program, which "
+     "turns each operation of the workload into a request. That of a library passes messages, "
+     "timers and disk writes between it and the simulator."},
+    {"point", "",
+     "A system call of a real server that has an effect outside its process, such as a write, a "
+     "sync or a send. The condition `reaches \"TEXT\"` makes a fault strike right before it."},
+    {"pilot", "pilot run",
+     "The run with which a swarm of real programs begins. It lists the points that the servers "
+     "reach and measures how long they take to recover, so that the seeds can aim their faults."},
+    {"audit", "final audit",
+     "The operations that a built-in workload makes after the faults have ended, to check that "
+     "the service works again. Runs of test commands have their own final commands instead."},
     {"shrink", "shrinking",
      "To minimize a failing run by removing faults, operations and nodes for as long as the "
      "failure signature stays the same. The result is an ordinary scenario that can serve as a "

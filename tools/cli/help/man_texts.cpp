@@ -13,8 +13,9 @@ constexpr ManText kManTexts[] = {
      "networks. It injects faults and checks invariants and client histories. A scenario file "
      "describes the simulation, and a seed determines every random choice, so each failure replays "
      "exactly.\n"
-     "The manual starts at share/seedbed/README.md under the installation prefix. A path that "
-     "begins with scenarios/ and does not exist in the current directory refers to the installed "
+     "The manual starts at share/seedbed/tools/guides/README.md under the installation prefix. A "
+     "path that begins with scenarios/ and does not exist in the current directory refers to the "
+     "installed "
      "scenarios.",
      {{{"Run a scenario", "run scenarios/raft/isolated-leader.yaml"},
        {"Search for a deliberate bug", "sweep scenarios/raft/chaos.yaml --mutant applies-twice"},
@@ -107,8 +108,7 @@ constexpr ManText kManTexts[] = {
        {"Explain any event", "why scenarios/raft/chaos.yaml --event 500"}}}},
     {"debug",
      "Replays a run to its failure, or to the moment of --at, and gives a prompt. There you can "
-     "run "
-     "commands on the nodes, read the logs, move in time, find the moment at which a result "
+     "run commands on the nodes, read the logs, move in time, find the moment at which a result "
      "changed, see stacks, and omit or add faults. Looking never changes the run. The command help "
      "lists all others.\n"
      "With --command, or with commands on stdin, there is no prompt. The exit code is then 1 if a "

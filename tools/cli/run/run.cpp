@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "sim/host/installed.h"
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
@@ -180,9 +181,12 @@ std::string next_commands(const RunOptions& options, const Run& run, const Resul
     text += fmt::format("logs:   {}\n", shell_quoted(options.logs.directory));
   }
   text += styled(Style::kDim, "replay: " + command("run")) + '\n';
-  if (!result.first_violation) return text;
-  if (run.scenario().protocol->real_programs) return text + "debug:  " + command("debug") + '\n';
-  if (loaded_plugins().empty()) return text;
+  if (run.scenario().protocol->real_programs) {
+    if (result.first_violation) return text + "debug:  " + command("debug") + '\n';
+    if (result.verdict != Verdict::kUnknown) return text;
+    return text + "help:   " + host::manual_page("troubleshooting.md") + '\n';
+  }
+  if (!result.first_violation || loaded_plugins().empty()) return text;
   const std::uint64_t event = result.first_violation->event;
   const std::string debug = debug_command(options.scenario, result.seed, event);
   return text + styled(Style::kDim, "debug:  " + debug) + '\n';
