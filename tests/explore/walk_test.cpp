@@ -105,16 +105,17 @@ TEST(LateFaults, DelayedTimersFireWhenTheLastFaultOnTheirNodeEnds) {
 }
 
 TEST(Walk, EndsItsFaultPhaseAndThenShowsARecovery) {
-  std::size_t recovered = 0;
+  // Raft promises no recovery after a removal without pre-vote, or after some kinds of damage.
+  const std::vector<Setting> promised = {{"variant", "stable"},
+                                         {"adversary.without", "[wipe, lose_tail, bit_rot]"}};
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    const Simulation run = walked(walking(seed));
+    const Simulation run = walked(walking(seed, promised));
     const Result result = judge(run);
     EXPECT_EQ(result.verdict, Verdict::kPass) << seed;
     EXPECT_LT(run.scenario().duration, 100_s) << seed;
     EXPECT_EQ(walked(initial_scenario(run)).world().digest(), result.digest) << seed;
-    recovered += std::ranges::count(result.checks, "recovery", &CheckResult::name) > 0 ? 1U : 0U;
+    EXPECT_EQ(std::ranges::count(result.checks, "recovery", &CheckResult::name), 1) << seed;
   }
-  EXPECT_GE(recovered, 18U);
 }
 
 TEST(Walk, ACopyInTheMiddleEndsLikeTheOriginal) {
@@ -130,7 +131,7 @@ TEST(Walk, ACopyInTheMiddleEndsLikeTheOriginal) {
 
 TEST(Walk, ItsFaultsCanBeWrittenDownExactly) {
   const Setting exact{"adversary.without", "[loss]"};
-  for (std::uint64_t seed = 1; seed <= testing::seeds(20); ++seed) {
+  for (std::uint64_t seed = 1; seed <= testing::seeds(40); ++seed) {
     const Concrete done = write_down(walking(seed, {exact}));
     const auto listed = walking(
         seed,

@@ -26,8 +26,11 @@ Driver::Driver(Run& run)
 }
 
 void Driver::observe(Run& run, const Step& step) {
-  if (is_closing_ && !ending_) return;
   const Time now = run.world().now();
+  // A fault that is written down precedes the other events of its instant, so it must do so here.
+  if (step.kind != Event::Kind::kAction && !tasks_.empty() && now == next_task_at_)
+    run.wake_adversary(next_task_at_ = now + Duration{1});
+  if (is_closing_ && !ending_) return;
   const EventCues event = detector_.see(run.world(), step, random_);
   if (ending_) {
     if (const auto request = ending_->next_request(run, event)) enqueue(run, *request);
