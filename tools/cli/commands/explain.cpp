@@ -206,6 +206,10 @@ void explain_all(std::string_view name, const ExplainOptions& options,
     add(fmt::format("{}: {}\n{}{}{}", styled(Style::kBold, c.name), c.about, c.source,
                     c.source.empty() ? "" : "\n", explain_rules(c.name)));
   }
+  const bool is_general = std::ranges::count(general_checks(), name, &CheckInfo::name) > 0;
+  if (const std::string rules = explain_rules(name); !is_general && !rules.empty()) {
+    add(fmt::format("{}: A check of real programs.{}", styled(Style::kBold, name), rules));
+  }
   if (const HistoryCheck* c = find_history_check(name)) add(explain_history_check(*c));
   for (const Workload* w : all_workloads()) {
     if (w->name == name) add(explain_workload(*w));
