@@ -10,6 +10,7 @@
 #include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
+#include "sim/explore/swarm_size.h"
 #include "sim/explore/swarm_weather.h"
 #include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
@@ -31,38 +32,6 @@ Setting* drawn(std::vector<Setting>& settings, std::string_view path) {
   const auto found = std::find_if(settings.begin(), settings.end(),
                                   [&](const Setting& s) { return s.path == path; });
   return found == settings.end() ? nullptr : &*found;
-}
-
-bool names_nodes(const Fault& fault) {
-  const auto names = [](const Link& link) {
-    return !link.from.nodes.empty() || !link.to.nodes.empty();
-  };
-  return !fault.who.nodes.empty() || !fault.on.who.nodes.empty() || names(fault.link) ||
-         (fault.on.link && names(*fault.on.link)) || !fault.partition.groups.empty();
-}
-
-/// Nothing in the scenario depends on how many servers there are.
-bool may_resize(const Scenario& scenario) {
-  const NetworkConfig& network = scenario.world.network;
-  const auto is_specific = [](const ChaosEntry& entry) {
-    return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
-  };
-  const Range<std::uint32_t> sizes = detail::runtime_of(scenario).sizes(scenario);
-  if (sizes.min == sizes.max) return false;
-  return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
-         network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
-         !(scenario.workload && scenario.workload->calls.services);
-}
-
-/// Small clusters need the fewest faults to break, and run fastest.
-std::uint32_t draw_nodes(const Protocol& protocol, bool is_episode, Rng rng) {
-  constexpr std::uint32_t kSizes[] = {1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7};
-  const std::uint32_t most = protocol.max_nodes == 0 ? ~0U : protocol.max_nodes;
-  const std::uint32_t size =
-      is_episode ? draw_episode_nodes(protocol, rng) : kSizes[rng.below(std::size(kSizes))];
-  const std::uint32_t least =
-      protocol.expects_traitors() ? std::max(protocol.min_nodes, 4U) : protocol.min_nodes;
-  return std::min(size < least ? least + static_cast<std::uint32_t>(rng.below(3)) : size, most);
 }
 
 /// Whether the scenario gives this key of its workload a share of 0%.
@@ -312,9 +281,9 @@ class SwarmBuilder {
   }
 
   void add_size() {
-    if (!may_resize(scenario_) || !is_drawn("nodes") || !is_drawn("groups")) return;
+    if (!detail::may_resize(scenario_) || !is_drawn("nodes") || !is_drawn("groups")) return;
     if (!scenario_.groups.empty()) return add_group_sizes();
-    const std::uint32_t nodes = draw_nodes(protocol(), is_episode_, draws_.of("nodes"));
+    const std::uint32_t nodes = detail::draw_nodes(protocol(), is_episode_, draws_.of("nodes"));
     if (is_valid({}, nodes)) add({{"nodes", fmt::format("{}", nodes)}});
   }
 

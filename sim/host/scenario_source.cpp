@@ -14,7 +14,7 @@
 #include "sim/host/partial_build.h"
 #include "sim/host/pilot_process.h"
 #include "sim/run/plugin.h"
-#include "sim/scenario/scenario_reader.h"
+#include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
@@ -87,7 +87,8 @@ ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_
   if (!with_items) std::erase_if(settings, sets_an_item);
   settings.insert(settings.end(), more.begin(), more.end());
   const auto& root = with_items ? parsed_ : without_items_;
-  if (root) return read_parsed_scenario(path_, *root, settings);
+  thread_local detail::SettingCache cache;
+  if (root) return cache.read_parsed_scenario(path_, *root, settings);
   return read_scenario(path_, text_, settings);
 }
 

@@ -1,4 +1,4 @@
-// Gaps in service, outages and availability. README.md in this folder defines them.
+// Gaps in service, outages and availability. tools/guides/metrics.md defines them.
 //
 //   c1   |---ok                   |--ok
 //   c2     |-------timeout

@@ -1,6 +1,6 @@
 // Decides whether a service keeps up with its clients as well as it did before a fault. The number
 // of requests in a window is random, so responses are compared with the load that was offered in
-// the same window. scenarios/compare/README.md has the definition.
+// the same window. tools/guides/comparisons.md has the definition.
 #pragma once
 
 #include <cstdint>

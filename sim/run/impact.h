@@ -1,5 +1,5 @@
 // The effect of faults and load on a run's clients, computed from its history.
-// sim/metrics/README.md and scenarios/compare/README.md define each metric.
+// tools/guides/metrics.md and comparisons.md define each metric.
 //
 //   for (const Impact::Incident& incident : impact_of(run).incidents) ... incident.recovery
 #pragma once

@@ -2,11 +2,11 @@
 
 #include <dlfcn.h>
 #include <fmt/format.h>
+#include <link.h>
 
 #include <exception>
 #include <filesystem>
-#include <utility>
-#include <vector>
+#include <span>
 
 #include "sim/protocol/protocol.h"
 
@@ -17,19 +17,30 @@ static std::string canonical(const std::string& path) {
   return std::filesystem::weakly_canonical(path, failed).string();
 }
 
-/// A sweep asks for every seed, and `dladdr` searches all symbols of the program.
+/// Returns the name of the loaded file that contains the address. A sweep asks for every seed, and
+/// `dladdr` would also search all symbols of that file.
+static const char* file_containing(const void* address) {
+  struct Search {
+    std::uintptr_t address;
+    const char* file;
+  } search{reinterpret_cast<std::uintptr_t>(address), nullptr};
+  const auto visit = [](dl_phdr_info* file, std::size_t, void* data) {
+    Search& wanted = *static_cast<Search*>(data);
+    for (const auto& part : std::span(file->dlpi_phdr, file->dlpi_phnum)) {
+      if (part.p_type == PT_LOAD && wanted.address - file->dlpi_addr - part.p_vaddr < part.p_memsz)
+        wanted.file = file->dlpi_name;
+    }
+    return wanted.file != nullptr ? 1 : 0;
+  };
+  dl_iterate_phdr(visit, &search);
+  return search.file;
+}
+
 std::string plugin_of(const Protocol& protocol) {
   if (is_built_in(protocol)) return "";
-  thread_local std::vector<std::pair<const Protocol*, std::string>> answers;
-  for (const auto& [known, path] : answers) {
-    if (known == &protocol) return path;
-  }
-  Dl_info its{};
-  Dl_info ours{};
-  const bool is_loaded = dladdr(&protocol, &its) != 0 &&
-                         dladdr(reinterpret_cast<const void*>(&load_plugin), &ours) != 0 &&
-                         its.dli_fbase != ours.dli_fbase;
-  return answers.emplace_back(&protocol, is_loaded ? canonical(its.dli_fname) : "").second;
+  const char* const file = file_containing(&protocol);
+  const char* const ours = file_containing(reinterpret_cast<const void*>(&load_plugin));
+  return file != nullptr && file != ours && *file != '\0' ? canonical(file) : "";
 }
 
 std::vector<std::string> loaded_plugins() {

@@ -8,6 +8,7 @@
 
 #include "sim/run/plugin.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
@@ -41,14 +42,14 @@ void load_plugin_early(const std::filesystem::path& folder, std::span<const Sett
 }
 
 ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<const Setting> settings,
-                     Errors& errors) {
+                     Errors& errors, detail::SettingCache& cache) {
   if (refuse_stranger(root, errors)) return {std::nullopt, errors.take()};
   Draft draft;
   draft.scenario.file = file_name;
   ReadContext context{errors, std::filesystem::path(file_name).parent_path().string()};
   if (root.is_map()) {
     load_plugin_early(context.directory, settings, root);
-    apply_settings(settings, root, errors);
+    cache.apply_settings(settings, root, errors);
   }
   if (const YamlNode* protocol = root.find("protocol")) context.protocol = protocol->text;
   context.project = context.directory;
@@ -75,13 +76,20 @@ ReadResult read_scenario(const std::string& file_name, std::string_view text,
     root.reset();
   }
   if (!root) return {std::nullopt, errors.take()};
-  return read_tree(file_name, std::move(*root), settings, errors);
+  detail::SettingCache cache;
+  return read_tree(file_name, std::move(*root), settings, errors, cache);
 }
 
 ReadResult read_parsed_scenario(const std::string& file_name, const YamlNode& root,
                                 std::span<const Setting> settings) {
+  return detail::SettingCache().read_parsed_scenario(file_name, root, settings);
+}
+
+ReadResult detail::SettingCache::read_parsed_scenario(const std::string& file_name,
+                                                      const YamlNode& root,
+                                                      std::span<const Setting> settings) {
   Errors errors(names_of_sources(file_name, settings));
-  return read_tree(file_name, root, settings, errors);
+  return read_tree(file_name, root, settings, errors, *this);
 }
 
 ReadResult read_scenario_file(const std::string& path, std::span<const Setting> settings) {

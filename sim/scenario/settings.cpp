@@ -9,16 +9,31 @@
 
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/forms/aliases.h"
+#include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/units.h"
 
 namespace seedbed {
 
-namespace {
+namespace detail {
 
 struct PathStep {
   std::string key;  // or:
   std::optional<std::size_t> index;
 };
+
+/// A setting as a value, whose keys have their released names.
+struct ParsedSetting {
+  std::string path;
+  std::vector<PathStep> steps, released;
+  YamlNode value;
+};
+
+}  // namespace detail
+
+namespace {
+
+using detail::ParsedSetting;
+using detail::PathStep;
 
 bool is_index(std::string_view s) {
   return !s.empty() && s.find_first_not_of("0123456789") == s.npos;
@@ -125,13 +140,6 @@ void keep_start_date(const YamlNode& old_clocks, YamlNode& clocks) {
   }
 }
 
-/// A setting as a value, whose keys have their released names.
-struct ParsedSetting {
-  std::string path;
-  std::vector<PathStep> steps, released;
-  YamlNode value;
-};
-
 std::optional<ParsedSetting> parse(const Setting& setting, int source, const Aliases& aliases,
                                    Errors& errors) {
   const Place place{1, 1, source};
@@ -149,7 +157,8 @@ std::optional<ParsedSetting> parse(const Setting& setting, int source, const Ali
   std::optional<YamlNode> value = parse_setting(setting.value, source, path, errors);
   if (!value) return std::nullopt;
   aliases.convert(*value, path, Spelling::kReleased, errors);
-  return ParsedSetting{path, *steps, *parse_path(aliases.path(path, Spelling::kReleased)), std::move(*value)};
+  return ParsedSetting{path, *steps, *parse_path(aliases.path(path, Spelling::kReleased)),
+                       std::move(*value)};
 }
 
 void assign_source(YamlNode& node, int source) {
@@ -197,11 +206,22 @@ std::vector<std::string> names_of_sources(const std::string& file,
   return names;
 }
 
-void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& errors) {
-  // A swarm draws the same few values for thousands of seeds, so each is parsed only once.
+struct detail::SettingCache::Entries {
   using Key = std::tuple<const Protocol*, std::string, std::string>;
+  std::map<Key, ParsedSetting, std::less<>> known;
+};
+
+detail::SettingCache::SettingCache() : entries_(std::make_unique<Entries>()) {}
+detail::SettingCache::~SettingCache() = default;
+
+void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& errors) {
+  detail::SettingCache().apply_settings(settings, root, errors);
+}
+
+void detail::SettingCache::apply_settings(std::span<const Setting> settings, YamlNode& root,
+                                          Errors& errors) {
   constexpr std::size_t kMostKnown = 2'000, kLongestKnown = 400;
-  thread_local std::map<Key, ParsedSetting, std::less<>> known;
+  auto& known = entries_->known;
   const std::string name = final_text("protocol", settings, root);
   const Protocol* const protocol = find_protocol(name);
   const Aliases aliases(name);
@@ -215,7 +235,7 @@ void apply_settings(std::span<const Setting> settings, YamlNode& root, Errors& e
       apply(*parsed, source, root, errors);
       if (known.size() == kMostKnown) known.clear();
       if (errors.none() && protocol != nullptr && value.size() <= kLongestKnown)
-        known.emplace(Key{protocol, path, value}, std::move(*parsed));
+        known.emplace(Entries::Key{protocol, path, value}, std::move(*parsed));
     }
   }
 }

@@ -1,5 +1,5 @@
 // The client of a custom workload, and the messages that it exchanges with servers. An operation is
-// a plain struct. protocols/workloads.md has a complete example.
+// a plain struct. tools/guides/workloads.md has a complete example.
 //
 //   struct Holder : ops::Client<Holder, Settings, Acquire, Write> {
 //     void next(Context& ctx) { call(ctx, Acquire{}); }

@@ -100,4 +100,13 @@ void ClockRates::ask_for_time(World& w, NodeId n, Pace& pace) {
   pace.slew_ppb = std::clamp(correction, -most - pace.frequency_ppb, most - pace.frequency_ppb);
 }
 
+std::optional<Time> World::timer_due(NodeId id, TimerId timer) const {
+  SEEDBED_ASSERT(records_exchanges_, "timer_due needs an invariant with kSeesMessages");
+  if (scheduler_.is_pending(timer)) return exchanges_.due(timer);
+  const Node& n = node(id);
+  const auto is_it = [&](const Scheduler<Event>::Due& due) { return due.id == timer; };
+  if (timer && n.has_mail() && n.inbox->contains(is_it)) return now();
+  return std::nullopt;
+}
+
 }  // namespace seedbed

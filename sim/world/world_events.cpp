@@ -411,15 +411,6 @@ bool World::put_off(const Site& at, TimerId timer, Duration local) {
   return true;
 }
 
-std::optional<Time> World::timer_due(NodeId id, TimerId timer) const {
-  SEEDBED_ASSERT(records_exchanges_, "timer_due needs an invariant with kSeesMessages");
-  if (scheduler_.is_pending(timer)) return exchanges_.due(timer);
-  const Node& n = node(id);
-  const auto is_it = [&](const Scheduler<Event>::Due& due) { return due.id == timer; };
-  if (timer && n.has_mail() && n.inbox->contains(is_it)) return now();
-  return std::nullopt;
-}
-
 bool World::disarm(Node& n, TimerId timer) {
   if (const std::optional<Payload> tag = scheduler_.cancel(timer)) {
     pool_.release(*tag);

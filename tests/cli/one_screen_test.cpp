@@ -53,14 +53,16 @@ void expect_a_short_pass(const std::string& arguments) {
   }
 }
 
-/// The sweep ends with the command that replays its failure, and that fits one screen too.
+/// The sweep ends with the command that replays or debugs its failure, and that fits one screen
+/// too.
 void expect_a_short_failure(const std::string& arguments) {
   const Screen sweep = at_80_columns("sweep " + arguments);
   ASSERT_EQ(sweep.code, 1) << sweep.words;
   EXPECT_LE(sweep.rows, 40U) << sweep.words;
   std::smatch replay;
-  ASSERT_TRUE(std::regex_search(sweep.last_line, replay, std::regex(" (run .* --seed \\d+)")));
-  const Screen run = at_80_columns(replay[1]);
+  ASSERT_TRUE(
+      std::regex_search(sweep.last_line, replay, std::regex(" (?:run|debug)( .* --seed \\d+)")));
+  const Screen run = at_80_columns("run" + replay.str(1));
   EXPECT_EQ(run.code, 1);
   EXPECT_LE(run.rows, 40U) << run.words;
   EXPECT_THAT(run.words, ::testing::ContainsRegex(" fail .* FAIL .* why: "));

@@ -1,10 +1,10 @@
 // What a protocol adds to the faults, as a scenario asks for it.
 #include <gtest/gtest.h>
 
-#include <regex>
 
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/keys/fault_form.h"
 #include "sim/scenario/yaml/errors.h"
 #include "tests/scenario/support.h"
@@ -41,6 +41,8 @@ TEST(Actions, AreFaultsOfOneKey) {
 }
 
 TEST(Actions, WhatIsWrongWithThemIsTold) {
+  auto standard_names = fault_names(&testing::kSleeper);
+  for (auto& name : standard_names) name = standard_fault_name(name);
   EXPECT_EQ(
       errors_of(sleeper("  - { at: 1s, wakee: n1 }\n"
                         "  - { at: 2s, wake: n9 }\n"
@@ -53,14 +55,13 @@ TEST(Actions, WhatIsWrongWithThemIsTold) {
       "test.yaml:5:21: chaos[1].wake: unknown node 'n9'; the scenario has n1 to n5\n"
       "test.yaml:6:25: chaos[2].for: wake does not accept 'for'; expected one of: at, every, "
       "gap, after, occurrence, ends_after, from, until, episode, wait, id, keep, optional, "
-            "persists, wake\n"
+            "persists, skip, wake\n"
       "test.yaml:7:26: chaos[3].shake: this entry already has the fault 'crash'; use a separate "
       "entry or `one_of`\n"
       "test.yaml:8:25: chaos[4].shake: this entry already has the fault 'wake'; use a separate "
       "entry or `one_of`\n"
       "test.yaml:9:5: chaos[5]: missing fault; expected one of: " +
-          std::regex_replace(listed(fault_names(&testing::kSleeper)), std::regex("betray"),
-                             "byzantine") +
+          listed(standard_names) +
           "\n"
           "test.yaml:10:27: chaos[6].one_of[0].shale: unknown fault 'shale'; did you mean "
           "'shake'?\n");

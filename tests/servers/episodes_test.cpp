@@ -51,7 +51,8 @@ TEST_F(Episodes, OneWhoseConditionDoesNotHoldIsPassedOver) {
   store(R"({ episode: 1, after: reaches "^write /data/lo$", wait: 1s, crash: it, optional: true },
            { episode: 1, kill: n1, optional: true },
            { episode: 2, after: reaches "after sync /data/log", terminate: it, for: 10ms })");
-  EXPECT_THAT(run(), AllOf(Ends(0, "PASS"), Not(Ends(0, "crash n1")), Not(Ends(0, "kill n1"))));
+  EXPECT_THAT(run(),
+              AllOf(Ends(0, "PASS"), Not(Ends(0, "crash n1")), Not(Ends(0, "permanently n1"))));
   EXPECT_NEAR(time_of("n1", "booting", true), 2.1, 0.1);
 }
 

@@ -120,7 +120,7 @@ TEST_F(EverydayFaults, OnlyAnEndThatSendsLearnsOfADroppedConnection) {
 
 TEST_F(EverydayFaults, AFaultStrikesRightAfterTheChosenLogLine) {
   write("steps.sh", "sleep 3; for i in 1 2 3; do echo charged $i; echo marked $i; done; sleep 99");
-  for (const std::string fault : {"terminate", "crash"}) {
+  for (const std::string fault : {"sigkill", "crash"}) {
     faults("  - { name: worker, command: sh steps.sh }",
            "{ after: logs \"charged\", occurrence: 2, " + fault + ": it }");
     EXPECT_THAT(run(), Ends(0, fault + " worker"));

@@ -74,7 +74,7 @@ TEST_F(Points, AKillBetweenTwoCallsShowsARewriteButNotARename) {
   EXPECT_THAT(run(), Ends(1, "lost"));
   const std::string small = folder_ / "small.yaml";
   EXPECT_THAT(call("shrink", "--seed 1 --runs 10 -o " + small), Ends(0, "reproduces the failure"));
-  EXPECT_THAT(slurp(small), AllOf(HasSubstr("reaches"), HasSubstr("terminate: n1")));
+  EXPECT_THAT(slurp(small), AllOf(HasSubstr("reaches"), HasSubstr("sigkill: n1")));
   store("rename", kill);
   EXPECT_THAT(run("--verify"), Ends(0, "PASS"));
   store("rewrite", R"({ after: reaches "write /data/other", terminate: it })");

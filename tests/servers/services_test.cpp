@@ -27,7 +27,7 @@ TEST_F(AppServices, EachHasItsOwnCommandEnvironmentAndNames) {
   - { name: api, count: 2, command: sh who.sh second, env: { A: 7 } })",
            "duration: 4s\nwith: { env: { A: common, B: common } }\n"
            "chaos: [{ at: 2.5s, terminate: api-2, for: 1s }]");
-  EXPECT_THAT(run(), Ends(0, "terminate api-2 for"));
+  EXPECT_THAT(run(), Ends(0, "sigkill api-2 for"));
   EXPECT_THAT(log("db"), HasSubstr("first db db common own of db"));
   EXPECT_THAT(log("api-2"), AllOf(HasSubstr("second api-2 api-2 7 common of api-1 api-2"),
                                   HasSubstr("127.0.1.1"), HasSubstr("127.0.1.3")));

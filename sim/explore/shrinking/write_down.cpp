@@ -70,7 +70,8 @@ std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing&
   if (as_drawn->adversary && as_drawn->adversary->drift_ppb > 0) {  // It is among the faults now.
     r.root = with(r.root, "clocks", to_line(with(*r.root.find("clocks"), "drift", "0ppm")));
   }
-  if (done.duration != as_drawn->duration) r.root = with(r.root, "duration", to_text(done.duration));
+  if (done.duration != as_drawn->duration)
+    r.root = with(r.root, "duration", to_text(done.duration));
   if (done.calm > Duration{}) r.root = with(r.root, "calm", to_text(done.calm));
   if (const YamlNode* workload = r.root.find("workload")) {
     r.root = with(r.root, "workload", to_line(without_draws(*workload, *as_drawn->workload->kind)));

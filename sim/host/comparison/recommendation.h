@@ -1,5 +1,5 @@
 // Chooses the best row in each case of a comparison, or says why there is none.
-// scenarios/compare/README.md states the rules.
+// tools/guides/comparisons.md states the rules.
 #pragma once
 
 #include <string>

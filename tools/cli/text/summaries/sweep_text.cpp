@@ -126,7 +126,8 @@ std::string debug_line(const SweepReport& report) {
   for (const FailureGroup* group : report.summary->groups()) {
     const RunRow& row = group->cheapest;
     if (group->unexpected == 0 || report.summary->servers(row.job.scenario).empty()) continue;
-    return fmt::format("debug:  {}\n", repeat_command(options_of(report, row), row.job.seed, "debug"));
+    return fmt::format("debug:  {}\n",
+                       repeat_command(options_of(report, row), row.job.seed, "debug"));
   }
   return "";
 }

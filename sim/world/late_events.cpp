@@ -1,4 +1,4 @@
-#include "sim/world/faults/late_events.h"
+#include "sim/world/late_events.h"
 
 #include <algorithm>
 #include <utility>
