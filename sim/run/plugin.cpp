@@ -21,9 +21,9 @@ static std::string canonical(const std::string& path) {
 /// `dladdr` would also search all symbols of that file.
 static const char* file_containing(const void* address) {
   struct Search {
-    std::uintptr_t address;
+    ElfW(Addr) address;
     const char* file;
-  } search{reinterpret_cast<std::uintptr_t>(address), nullptr};
+  } search{reinterpret_cast<ElfW(Addr)>(address), nullptr};
   const auto visit = [](dl_phdr_info* file, std::size_t, void* data) {
     Search& wanted = *static_cast<Search*>(data);
     for (const auto& part : std::span(file->dlpi_phdr, file->dlpi_phnum)) {

@@ -32,7 +32,7 @@ std::uint32_t TimerDelays::add_fault(World& w, std::vector<NodeId> nodes) {
   const std::size_t earlier = parked_.size();
   w.scheduler_.for_each([&](const Event& event, Time due, EventId id) {
     if (event.kind() != Event::Kind::kTimer || event.from_service() == Event::kCore) return;
-    if (due <= w.now() || std::ranges::count(nodes, event.node) == 0) return;
+    if (std::ranges::count(nodes, event.node) == 0) return;
     if (std::ranges::count(parked_, id, &Parked::id) > 0) return;
     const NodeClock& clock = w.clock(event.node);
     parked_.push_back({id, event.node, clock.monotonic(w.now()) + clock.left(w.now(), due)});
