@@ -28,7 +28,8 @@ def main() -> None:
     parser.add_argument("--first-seed", type=int, default=secrets.randbelow(10**6))
     parser.add_argument("--program", default=str(ROOT / "tools/seedbed"))
     options, others = parser.parse_known_args()
-    mutants = [(mutant["protocol"], mutant["name"]) for mutant in output_of(options.program, "list", "mutants")
+    listed = output_of(options.program, "list", "mutants")
+    mutants = [(mutant["protocol"], mutant["name"]) for mutant in listed
                if not options.protocols or mutant["protocol"] in options.protocols.split(",")]
 
     def is_found(mutant: tuple[str, str]) -> bool:

@@ -28,7 +28,7 @@ bool MessageArchive::is_redelivery(Time now, const Event& arrival) const {
 
 /// A parked timer stays in the queue, far in the future, so that its process can still cancel it.
 std::uint32_t TimerDelays::add_fault(World& w, std::vector<NodeId> nodes) {
-  constexpr Duration kParking = 3'600_s * (24 * 365);
+  constexpr Duration kParking = 3'600_s * 24 * 365;
   const std::size_t earlier = parked_.size();
   w.scheduler_.for_each([&](const Event& event, Time due, EventId id) {
     if (event.kind() != Event::Kind::kTimer || event.from_service() == Event::kCore) return;

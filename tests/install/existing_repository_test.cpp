@@ -51,7 +51,9 @@ class ExistingRepository : public ::testing::Test {
   TemporaryFolder folder_;
 };
 
-TEST_F(ExistingRepository, ItsJobIsRedWithAReportUntilTheBugIsFixed) {
+using ExistingRepositoryLong = ExistingRepository;
+
+TEST_F(ExistingRepositoryLong, ItsJobIsRedWithAReportUntilTheBugIsFixed) {
   if (!is_installed("patchelf")) GTEST_SKIP() << "patchelf is not installed";
   if (!binary().ends_with("/release/tools/seedbed")) GTEST_SKIP() << "this is another preset";
   const Outcome packed = shell("tools/package '" + folder_ / "dist" + "'");
