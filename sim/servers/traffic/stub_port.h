@@ -5,8 +5,7 @@
 
 namespace seedbed::detail {
 
-/// A stub sends its records to whoever connects to this port. That is not the application's
-/// traffic.
+/// A stub sends its records to each client of this port. That is not the application's traffic.
 inline constexpr std::uint16_t kStubControlPort = 7'357;
 
 }  // namespace seedbed::detail
