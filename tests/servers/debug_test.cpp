@@ -65,7 +65,7 @@ class Terminal {
   Terminal(const Terminal&) = delete;
   Terminal& operator=(const Terminal&) = delete;
   ~Terminal() {
-    if (child_ > 0) kill(child_, SIGKILL), exit_code();
+    if (child_ > 0) end();
     close(master_);
   }
 
@@ -74,26 +74,37 @@ class Terminal {
   }
   /// Returns the output up to this text, or all of it if the program ends or hangs first.
   std::string until(const std::string& text) {
-    constexpr int kMostMilliseconds = 100'000;
-    char bytes[4096];
-    for (pollfd input{master_, POLLIN, 0};
-         unread_.find(text) == std::string::npos && poll(&input, 1, kMostMilliseconds) > 0;) {
-      const ssize_t count = read(master_, bytes, sizeof bytes);
-      if (count <= 0) break;
-      unread_.append(bytes, static_cast<std::size_t>(count));
-    }
-    const std::size_t end = std::min(unread_.find(text), unread_.size()) + text.size();
-    std::string seen = unread_.substr(0, end);
-    unread_.erase(0, end);
+    while (unread_.find(text) == std::string::npos && read_more()) continue;
+    const std::size_t size = std::min(unread_.find(text), unread_.size()) + text.size();
+    std::string seen = unread_.substr(0, size);
+    unread_.erase(0, size);
     return seen;
   }
+  /// Returns -1 if the program hangs.
   int exit_code() {
+    while (read_more()) continue;
+    return end();
+  }
+
+ private:
+  bool read_more() {
+    constexpr int kMostMilliseconds = 100'000;
+    pollfd input{master_, POLLIN, 0};
+    if (poll(&input, 1, kMostMilliseconds) <= 0) return false;
+    char bytes[4096];
+    const ssize_t count = read(master_, bytes, sizeof bytes);
+    has_closed_ = count <= 0;
+    if (!has_closed_) unread_.append(bytes, static_cast<std::size_t>(count));
+    return !has_closed_;
+  }
+  int end() {
+    if (!has_closed_) kill(child_, SIGKILL);
     int status = 0;
     waitpid(std::exchange(child_, 0), &status, 0);
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   }
 
- private:
+  bool has_closed_ = false;
   int master_ = -1;
   pid_t child_ = 0;
   std::string unread_;
@@ -174,6 +185,19 @@ TEST_F(Debug, ThePromptSurvivesMistakesAndCtrlC) {
   terminal.type("\x1b[A\r");  // The arrow recalls the previous line.
   EXPECT_THAT(terminal.until("s) "), HasSubstr("counted 31 so far"));
   terminal.type("quit\r");
+  EXPECT_EQ(terminal.exit_code(), 0);
+}
+
+// Each change of the terminal's mode is delayed, as on a busy machine. A Ctrl-D that arrives in
+// canonical mode is read as a null byte afterwards.
+TEST_F(Debug, TheTerminalIsReadyWhenThePromptAppears) {
+  SEEDBED_NEEDS("strace");
+  Terminal terminal("strace -o /dev/null -e inject=ioctl:delay_enter=20ms " + binary() + " debug " +
+                    regression("raft-forgets-vote") + " --at 100ms");
+  terminal.until("(0.100000s) ");
+  terminal.type("nodes\r");
+  EXPECT_THAT(terminal.until("(0.100000s) "), HasSubstr("n3"));
+  terminal.type("\x04");
   EXPECT_EQ(terminal.exit_code(), 0);
 }
 
