@@ -75,6 +75,13 @@ class InRepository(unittest.TestCase):
         self.assertEqual(list(chosen.values()), ["user.cpp", *sources[:-2]])
         self.assertEqual(omitted, sources[-2:])
 
+    def test_a_unit_that_is_linked_without_sanitizers_is_never_chosen(self):
+        units = {"client.cpp": Unit("client", "c++ -fno-sanitize=all"), "core.cpp": Unit("core", "c++")}
+        self.commit("client.cpp", '#include "port.h"\n')
+        self.commit("core.cpp", '#include "port.h"\n')
+        chosen, _ = sanitize.choose_units(["port.h", "client.cpp"], sanitize.sanitizable(units))
+        self.assertEqual(chosen, {"core": "core.cpp"})
+
 
 class Groups(unittest.TestCase):
     def setUp(self):

@@ -23,9 +23,8 @@ MOST_UNITS = 6
 TEST_SECONDS = 60.0  # As measured without sanitizers.
 START_SECONDS = 0.04  # What the sanitizers add to the start of each test.
 
-# These are no part of the program or of a folder's tests, or run where a sanitizer cannot.
-UNSANITIZABLE = ("bench/", "scenarios/", "sim/external/preload/", "sim/external/ptrace/stub_code.",
-                 "tests/controls/", "tests/embedding/", "tests/external/testdata/", "tests/plugin/",
+# These are no part of the program or of a folder's tests, or replace the allocator.
+UNSANITIZABLE = ("bench/", "scenarios/", "tests/controls/", "tests/embedding/", "tests/plugin/",
                  "tools/cli/allocator/", "tools/cli/run_only/", "tools/new/")
 
 # The folders of tests that reach a folder of sources, nearest first, where no folder has its name.
@@ -53,6 +52,12 @@ def test_folders(path: str) -> list[str]:
     parts = Path(path.replace("sim/lib/", "sim/")).parts
     own = [parts[1]] if any(Path("tests", parts[1]).rglob("*_test.cpp")) else []
     return own if parts[0] == "tests" else own + ["run"]
+
+
+def sanitizable(units: dict[str, Unit]) -> dict[str, Unit]:
+    """The build itself turns the sanitizers off for code that runs inside a simulated machine."""
+    return {source: unit for source, unit in units.items()
+            if not source.startswith(UNSANITIZABLE) and "-fno-sanitize=all" not in unit.command}
 
 
 def choose_units(changed: list[str], units: dict[str, Unit]) -> tuple[dict[str, str], list[str]]:
@@ -141,8 +146,7 @@ def say(text: str) -> None:
 
 def main(base: str) -> int:
     changed = [path for path in changed_files(base) if path.endswith((".cpp", ".h")) and Path(path).exists()]
-    units = {source: unit for source, unit in units_by_source(RELEASE).items()
-             if not source.startswith(UNSANITIZABLE)}
+    units = sanitizable(units_by_source(RELEASE))
     chosen, omitted = choose_units(changed, units)
     if others := [path for path in changed if path.endswith(".cpp") and path not in units]:
         say("not sanitized, because they are in no unit that can be: " + ", ".join(others))
