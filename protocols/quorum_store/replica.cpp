@@ -166,6 +166,8 @@ void Server::on(Context& ctx, const TimeToCompare&) {
 
 void Server::on(Context& ctx, const Envelope& from, const Compare& m) {
   constexpr std::size_t kFew = 4;  // Up to this many keys are sent without descending.
+  // Otherwise two replicas would purge a tombstone and restore it from each other forever.
+  if (m.branch.depth == 0) purge_expired(ctx);
   const NodeId other = from.from.node;
   const Hashes ours = children_of(m.branch, other);
   for (std::uint32_t i = 0; i < Branch::kChildren; ++i) {
