@@ -80,6 +80,8 @@ void Cache::on(Context& ctx, const Flush&) {
     const kv::Request request{.id = {ctx.self(), index}, .lowest_open = lowest, .command = write};
     ctx.send(kDatabaseId, Write{request, ctx.self()});
   }
+  // After a lost fetch, a compare-and-set would wait for the next read of its key, however late.
+  for (const auto& [page, writes] : waiting_) fetch(ctx, page, writes.begin()->first);
 }
 
 void Cache::flushed(Context& ctx, const Written& m) {

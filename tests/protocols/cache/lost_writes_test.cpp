@@ -1,4 +1,4 @@
-// The number of acknowledged writes that a write-behind cache loses.
+// The writes that a write-behind cache loses or delays.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -44,6 +44,30 @@ TEST(WriteBehind, LosesUnflushedWritesOnlyWithoutItsDisk) {
   EXPECT_EQ(lost_before_flush("variant: behind\nchaos: [{ at: 1500ms, kill: n2 }]"), 3);
   EXPECT_EQ(lost_before_flush("variant: behind\nchaos: [{ at: 2500ms, kill: n2 }]"), 0);
   EXPECT_EQ(lost_before_flush("variant: through"), std::nullopt);
+}
+
+TEST(WriteBehind, DecidesACompareAndSetSoonAfterItsFetchWasLost) {
+  const ReadResult read = read_scenario("parked.yaml", R"(
+protocol: cache
+variant: behind
+nodes: 3
+duration: 12s
+workload:
+  kind: kv
+  clients: 1
+  timeout: 1s
+  operations:
+    - { at: 1s, client: c1, cas: 0, value: 41 }
+    - { at: 10s, client: c1, read: 0 }
+chaos: [{ at: 500ms, isolate: n1, for: 3s }]
+)",
+                                        {});
+  for (const ScenarioError& error : read.errors) FAIL() << error.text();
+  seedbed::Run run(std::make_shared<const Scenario>(read.scenario.value()));
+  while (run.step()) continue;
+  const auto operations = run.world().history().operations();
+  EXPECT_TRUE(operations[0].timed_out);
+  EXPECT_EQ(operations[1].result, 41);
 }
 
 }  // namespace
