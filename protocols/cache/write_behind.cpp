@@ -81,7 +81,9 @@ void Cache::on(Context& ctx, const Flush&) {
     ctx.send(kDatabaseId, Write{request, ctx.self()});
   }
   // After a lost fetch, a compare-and-set would wait for the next read of its key, however late.
-  for (const auto& [page, writes] : waiting_) fetch(ctx, page, writes.begin()->first);
+  for (const auto& [page, writes] : std::map(waiting_)) {
+    if (held(ctx, writes.begin()->second.request)) accept_waiting(ctx, page);
+  }
 }
 
 void Cache::flushed(Context& ctx, const Written& m) {
