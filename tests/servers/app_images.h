@@ -66,9 +66,11 @@ class AppImages : public ApplicationTest {
     std::filesystem::permissions(folder_ / ("bin/" + tool), std::filesystem::perms::owner_all);
   }
   /// The PATH leads to no real tool, so no registry can be contacted.
+  Outcome with_stand_ins(const std::string& arguments) const {
+    return shell("timeout 100 env PATH=" + folder_ / "bin '" + binary() + "' " + arguments);
+  }
   Outcome run_with_stand_ins() const {
-    return shell("timeout 100 env PATH=" + folder_ / "bin '" + binary() + "' run " +
-                 folder_ / "app.yaml --logs " + folder_ / "logs");
+    return with_stand_ins("run " + folder_ / "app.yaml --logs " + folder_ / "logs");
   }
 };
 

@@ -142,6 +142,20 @@ TEST_F(AppImages, SkopeoIsUsedWithoutAnEngineButNeverForAnImageThatIsBuiltLocall
                     Not(HasSubstr("docker://mine"))));
 }
 
+TEST_F(AppImages, ASweepDoesNotRepeatADownloadThatHasFailed) {
+  service("image: 'redis:7'");
+  stand_in("skopeo", R"([ "$1" = --version ] || { echo no such host; exit 1; })");
+  // A swarm's pilot run is a process of its own.
+  for (const auto& [options, downloads] : {std::pair("", "1\n"), std::pair(" --swarm", "2\n")}) {
+    write("calls", "");
+    const Outcome sweep =
+        with_stand_ins("sweep " + folder_ / "app.yaml" + " --seeds 1..20 --jobs 1" + options);
+    EXPECT_EQ(sweep.code, 2) << options;
+    EXPECT_THAT(sweep.out + sweep.err, HasSubstr("skopeo: no such host"));
+    EXPECT_EQ(shell("grep -c copy " + folder_ / "calls").out, downloads) << options;
+  }
+}
+
 TEST_F(AppImages, CommandsPrintTheWarningsOfAComposeFileOnce) {
   service("image: host, command: sleep 99$NO_SUCH");
   for (const std::string command : {"run", "sweep --seeds 1..2", "validate"}) {
