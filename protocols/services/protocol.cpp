@@ -81,6 +81,23 @@ std::string service_without_majority(const World& world) {
   return "";
 }
 
+/// A healthy instance that is still ejected can prevent the ejection of a lost one. A balancer that
+/// ignores load may then have to send half of its calls to lost instances, which opens its breaker.
+bool must_call_lost_instances(const World& world, const Instance& caller) {
+  const traffic::Balance balance = caller.parameters().balance;
+  if (balance != traffic::Balance::kRoundRobin && balance != traffic::Balance::kRandom)
+    return false;
+  return std::ranges::any_of(caller.callees(), [&](const Instance::Callee& callee) {
+    std::uint32_t callable = 0, lost = 0;
+    for (std::uint32_t i = 0; i < callee.instances; ++i) {
+      if (callee.ejection.is_ejected(world.now(), i)) continue;
+      ++callable;
+      lost += world.is_up({caller.graph().first_of(callee.service).value + i}) ? 0U : 1U;
+    }
+    return callee.policy.breaker && callee.connections.empty() && lost > 0 && 2 * lost >= callable;
+  });
+}
+
 /// Callers avoid a lost instance, unless a ring keeps sending them there. The autoscaler replaces
 /// it, but that takes longer than the recovery time.
 std::string cannot_recover(const World& world) {
@@ -97,6 +114,10 @@ std::string cannot_recover(const World& world) {
   const ServiceGraph& graph = first->graph();
   std::vector<std::uint32_t> lost(graph.size());
   for (NodeId n{1}; n.value <= graph.instances(); ++n.value) {
+    const Instance* const caller = Servers<Instance>(world)[n];
+    if (caller != nullptr && must_call_lost_instances(world, *caller)) {
+      return "a healthy instance is ejected instead of a lost one, which keeps a breaker open";
+    }
     if (world.is_up(n)) continue;
     const std::uint32_t service = graph.service_of(n);
     if (p.breaker && !p.eject) {
