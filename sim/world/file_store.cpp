@@ -89,7 +89,10 @@ std::string FileStore::apply_astray(Step step, std::uint64_t index, std::uint64_
   };
   std::vector<std::uint64_t> written;
   for (std::uint64_t s = 0; s < sectors(durable.size()); ++s) {
-    if (part(durable, s) != part(before, s)) written.push_back(s);
+    // A hole that the write leaves after the old end of the file is no part of it.
+    const std::string now = part(durable, s), was = part(before, s);
+    const bool is_hole = was.empty() && now.find_first_not_of('\0') == now.npos;
+    if (now != was && !is_hole) written.push_back(s);
   }
   if (written.empty()) return {};
   const std::uint64_t s = written[scale(bits, written.size())];
