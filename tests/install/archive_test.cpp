@@ -27,8 +27,9 @@ TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
   };
 
   ASSERT_EQ(seedbed("new server mydb '" + folder / "my db" + "'").code, 0);
-  const Outcome job = in_project(
-      "sed -n '/apt-get/d; s/10min/& 1..2/; s/^    - //p' .gitlab-ci.yml >job && . ./job");
+  const Outcome job =
+      in_project(R"(sed -n 's/^  variables: { \(.*\): \(.*\) }$/export \1=\2/p; /apt-get/d; )"
+                 "s/10min/& 1..2/; s/^    - //p' .gitlab-ci.yml >job && . ./job");
   EXPECT_EQ(job.code, 0) << job.out << job.err;
   EXPECT_THAT(slurp(folder / "my db/seedbed-results/junit.xml"), HasSubstr("failures=\"0\""));
 
