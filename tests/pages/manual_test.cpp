@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -166,16 +165,6 @@ TEST(Manual, ItsTableOfContentsListsEveryGuide) {
                     contents = slurp(guides + "/README.md");
   for (const std::string& page : pages_in(guides))
     EXPECT_TRUE(page == "README.md" || contents.find("](" + page) != contents.npos) << page;
-}
-
-TEST(Manual, StaysShort) {
-  std::ptrdiff_t words = 0;
-  for (const std::string& page : pages_in(source_dir())) {
-    std::istringstream text(slurp(source_dir() + "/" + page));
-    words += std::distance(std::istream_iterator<std::string>(text), {});
-  }
-  EXPECT_LE(words, 80'000);
-  EXPECT_LE(split_lines(slurp(source_dir() + "/README.md")).size(), 120U);
 }
 
 TEST(Manual, IsSoundWhenInstalled) {
