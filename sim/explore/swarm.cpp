@@ -7,12 +7,12 @@
 #include <array>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
 #include "sim/explore/swarm_size.h"
 #include "sim/explore/swarm_weather.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
@@ -111,7 +111,7 @@ class SwarmBuilder {
  private:
   const Protocol& protocol() const { return *scenario_.protocol; }
 
-  const detail::Runtime& runtime() const { return detail::runtime_of(scenario_); }
+  const detail::RuntimeSearch& runtime() const { return detail::runtime_search(scenario_); }
 
   /// Whether the file has a deadline or an availability, and the command line asks for no target.
   bool has_other_targets() const {

@@ -7,8 +7,8 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/run/adversary/moves.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/workload/workload.h"
 
@@ -41,7 +41,7 @@ class FaultDrawer {
         without_(without),
         draws_(draws) {
     for (const RoleInfo& role : protocol_.roles) {
-      if (detail::runtime_of(scenario).knows_role(scenario, role.name)) roles_.push_back(role);
+      if (detail::runtime_search(scenario).knows_role(scenario, role.name)) roles_.push_back(role);
     }
   }
 
@@ -381,8 +381,8 @@ std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape&
   const auto usual = [&](const std::vector<std::string>& omitted) {
     return FaultDrawer(scenario, shape, omitted, draws).draw();
   };
-  return detail::runtime_of(scenario).draw_faults(scenario, shape, {without.begin(), without.end()},
-                                                  draws, usual);
+  return detail::runtime_search(scenario).draw_faults(
+      scenario, shape, {without.begin(), without.end()}, draws, usual);
 }
 
 }  // namespace seedbed

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_episode.h"
-#include "sim/run/runtime.h"
 
 namespace seedbed::detail {
 
@@ -20,7 +20,7 @@ bool may_resize(const Scenario& scenario) {
   const auto is_specific = [](const ChaosEntry& entry) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
-  const Range<std::uint32_t> sizes = runtime_of(scenario).sizes(scenario);
+  const Range<std::uint32_t> sizes = runtime_search(scenario).sizes(scenario);
   if (sizes.min == sizes.max) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&

@@ -12,7 +12,7 @@
 #include "sim/host/installed.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
-#include "sim/run/runtime.h"
+#include "sim/scenario/keys/runtime_keys.h"
 
 namespace seedbed::host {
 
@@ -67,7 +67,7 @@ std::vector<std::string> paths_named_by(const Scenario& scenario) {
     if (holds(protocol.parameters[i], WordList::kHostPaths)) continue;  // These are outputs.
     add_files_in(CommandLine{scenario.parameters[i].lo}.words(), paths);
   }
-  for (const auto& words : detail::runtime_of(protocol).named_commands(scenario))
+  for (const auto& words : detail::runtime_keys(protocol).named_commands(scenario))
     add_files_in(words, paths);
   return paths;
 }

@@ -11,9 +11,9 @@
 #include <stdexcept>
 
 #include "sim/base/hash.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/external/base/cache_folder.h"
 #include "sim/host/limits.h"
-#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -45,7 +45,7 @@ void store_pilot(const std::string& bytes) {
 PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
                           const ScenarioOptions& options, Listener& listener) {
   constexpr int kCannotStart = 2;
-  const detail::Runtime& runtime = detail::runtime_of(*piloted);
+  const detail::RuntimeSearch& runtime = detail::runtime_search(*piloted);
   const auto on_stage = [&](std::string_view stage) {
     listener.prepare(fmt::format("the pilot run is recording {}", stage));
   };
@@ -77,7 +77,7 @@ PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
 
 PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options,
                       Listener& listener) {
-  const detail::Runtime& runtime = detail::runtime_of(scenario);
+  const detail::RuntimeSearch& runtime = detail::runtime_search(scenario);
   const std::shared_ptr<const Scenario> piloted = runtime.pilot_scenario(scenario);
   if (piloted == nullptr) return {};
   if (const auto bytes = options.pilot.empty() ? std::nullopt : stored_pilot(options.pilot))

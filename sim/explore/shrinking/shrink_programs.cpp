@@ -12,10 +12,10 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/delta_debugging.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/shrinking/concrete.h"
 #include "sim/explore/shrinking/shrink.h"
 #include "sim/run/result.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed {
@@ -176,7 +176,7 @@ class ProgramShrinker {
   }
 
   void fewer_nodes() {
-    const std::uint32_t least = detail::runtime_of(*scenario_).sizes(*scenario_).min;
+    const std::uint32_t least = detail::runtime_search(*scenario_).sizes(*scenario_).min;
     adopt(with_each_count(now_.root, "nodes", least, std::min(scenario_->nodes, 4U)));
   }
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/why/but_for.h"
 #include "sim/explore/why/confirmation.h"
-#include "sim/run/runtime.h"
 
 namespace seedbed {
 
@@ -131,7 +131,7 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget) {
   if (Why own; budget.story + budget.no_return > 0 &&
-               detail::runtime_of(*scenario).explain(scenario, violation, std::nullopt, own)) {
+               detail::runtime_search(*scenario).explain(scenario, violation, std::nullopt, own)) {
     return own;
   }
   Run whole(scenario);  // It owns the texts of the operations.

@@ -9,12 +9,12 @@
 
 #include "sim/base/hash.h"
 #include "sim/explore/results/exercised.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/host/drivers/boot_failure.h"
 #include "sim/host/limits.h"
 #include "sim/host/named_files.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
-#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -136,7 +136,7 @@ class Loaded {
     add_chaos_entries(row.details, run, result, swarm_);
     if (swarm_) {
       const Scenario& written = *scenarios_[job.scenario];
-      row.details.experiments = detail::runtime_of(written).tally_experiments(
+      row.details.experiments = detail::runtime_search(written).tally_experiments(
           written, sources_[job.scenario].pilot(written).pilot.get(), run);
     }
     add_later_failures(row.details, *scenario, result);

@@ -8,8 +8,8 @@
 
 #include "sim/base/text.h"
 #include "sim/chaos/fault.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/yaml/errors.h"
 #include "sim/workload/workload.h"
 #include "sim/world/world.h"
@@ -430,7 +430,7 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
 PropertyWords words_of_properties(const Protocol& protocol) {
   PropertyWords words;
   words.protocol = protocol.name;
-  detail::runtime_of(protocol).add_words(words);
+  detail::runtime_keys(protocol).add_words(words);
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   std::vector<Value> defaults;
   for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);

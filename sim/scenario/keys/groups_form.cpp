@@ -1,8 +1,8 @@
 #include "sim/scenario/keys/groups_form.h"
-#include "sim/run/runtime.h"
 
 #include <algorithm>
 
+#include "sim/scenario/keys/runtime_keys.h"
 namespace seedbed::detail {
 
 namespace {
@@ -44,7 +44,7 @@ void add_group(const Cursor& name, NodeGroup group, Draft& draft) {
 
 void read_groups(const Cursor& root, Draft& draft) {
   const Protocol* const protocol = draft.scenario.protocol;
-  if (protocol != nullptr && runtime_of(*protocol).read_groups(root, draft)) return;
+  if (protocol != nullptr && runtime_keys(*protocol).read_groups(root, draft)) return;
   if (protocol != nullptr && !draft.compose.empty())
     root.nearest("compose").key_error(kRequiresServers);
   if (root.node().find("groups") == nullptr) return;
@@ -60,7 +60,7 @@ Shape GroupsForm::shape() const {
   NodeGroup scratch;
   group_fields(writer, scratch.name, scratch.count);
   Shape group = {.kind = Shape::Kind::kMap, .fields = writer.take()};
-  for (const Runtime* runtime : all_runtimes()) runtime->describe_group(group);
+  for (const Runtime* runtime : all_runtimes()) runtime_keys(*runtime).describe_group(group);
   return Shape::list_of(std::move(group), 1);
 }
 

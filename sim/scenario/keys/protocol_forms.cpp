@@ -12,10 +12,10 @@
 #include "sim/run/run_measures.h"
 #include "sim/run/durability.h"
 #include "sim/run/own_names.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/property_form.h"
+#include "sim/scenario/keys/runtime_keys.h"
 
 namespace seedbed {
 
@@ -294,7 +294,7 @@ bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
   std::vector<std::string_view> known;
   for (const Word& word : check_words(judged, true)) known.push_back(word.name);
   return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&
-         runtime_of(*judged.protocol).may_name_test(judged.workload, name, known);
+         runtime_keys(*judged.protocol).may_name_test(judged.workload, name, known);
 }
 
 void PluginForm::read(const Cursor& at, std::string& out) const {

@@ -11,7 +11,6 @@
 #include "sim/run/durability.h"
 #include "sim/run/own_names.h"
 #include "sim/run/recovery.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"
@@ -19,6 +18,7 @@
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/keys/message_resolver.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/keys/swarm_names.h"
 #include "sim/scenario/keys/who.h"
 #include "sim/world/topology.h"
@@ -386,7 +386,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   count_nodes(root, draft);
   choose_parameters(root, draft);
   check_workload(root, draft);
-  if (draft.scenario.protocol) detail::runtime_of(draft.scenario).settle(root, draft);
+  if (draft.scenario.protocol) detail::runtime_keys(*draft.scenario.protocol).settle(root, draft);
   check_called_servers(root, draft.scenario);
   choose_for_maelstrom(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);

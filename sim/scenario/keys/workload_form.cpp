@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "sim/base/text.h"
-#include "sim/run/runtime.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/keys/workload_fields.h"
 
 namespace seedbed {
@@ -274,7 +274,9 @@ void WorkloadForm::read(const Cursor& at, WorkloadConfig& out) const {
   }
   workload_fields(reader, out, kind);
   if (kind == nullptr) return reader.finish();
-  for (const detail::Runtime* runtime : detail::all_runtimes()) runtime->settle_workload(at, out);
+  for (const detail::Runtime* runtime : detail::all_runtimes()) {
+    detail::runtime_keys(*runtime).settle_workload(at, out);
+  }
   const std::vector<std::string_view> known = reader.known();
   const auto is_known = [&](const YamlNode& n) { return std::ranges::count(known, n.key) > 0; };
   if (std::ranges::all_of(at.node().children, is_known)) return;

@@ -10,7 +10,7 @@ namespace seedbed::detail {
 
 /// As in Maelstrom, clients wait for 5 s, and the final reads come 10 s after the end, because some
 /// programs gossip only every 5 s.
-void ProgramRuntime::choose_defaults(const Cursor& root, Scenario& s) {
+void ProgramKeys::choose_defaults(const Cursor& root, Scenario& s) {
   if (root.node().find("settle") == nullptr) s.settle = 20_s;
   if (!s.workload) return;
   const Cursor workload = root.nearest("workload");
@@ -21,7 +21,7 @@ void ProgramRuntime::choose_defaults(const Cursor& root, Scenario& s) {
   }
 }
 
-void ProgramRuntime::settle(const Cursor& root, Draft& draft) const {
+void ProgramKeys::settle(const Cursor& root, Draft& draft) const {
   Scenario& s = draft.scenario;
   choose_defaults(root, s);
   if (!s.protocol->traits().opaque_messages || !s.workload || s.workload->kind->name != "bank")
@@ -31,21 +31,16 @@ void ProgramRuntime::settle(const Cursor& root, Draft& draft) const {
       .error("external programs do not support transfers; use `txn` for reads, writes and appends");
 }
 
-void ProgramRuntime::add_words(PropertyWords& words) const { words.has_logs = true; }
-
-void ProgramRuntime::add_checks(const Run& run, const std::vector<Operation>&,
-                                std::vector<CheckOutcome>& outcomes) const {
-  if (const auto containment = check_containment(run)) outcomes.emplace_back(*containment);
-}
+void ProgramKeys::add_words(PropertyWords& words) const { words.has_logs = true; }
 
 /// A model writes a few bytes where a real program writes whole pages.
-std::string_view ProgramRuntime::swarm_values(const Scenario&, std::string_view path,
-                                              std::string_view usual) const {
+std::string_view ProgramSearch::swarm_values(const Scenario&, std::string_view path,
+                                             std::string_view usual) const {
   return path == "disk.bandwidth" ? " | 100Mbps | 1Gbps" : usual;
 }
 
 /// A program may not support every shape of request, so a key that the scenario has changed stays.
-std::vector<std::pair<std::string_view, std::string>> ProgramRuntime::workload_values(
+std::vector<std::pair<std::string_view, std::string>> ProgramSearch::workload_values(
     const WorkloadConfig& workload, const SwarmDraws& draws) const {
   const WorkloadConfig usual;
   std::vector<std::pair<std::string_view, std::string>> keys;
@@ -71,6 +66,21 @@ std::vector<std::pair<std::string_view, std::string>> ProgramRuntime::workload_v
   vary("key_life", has_fresh_keys, "4 | 8 | 16");
   vary("shared_lifetime", has_fresh_keys, "true");
   return keys;
+}
+
+const RuntimeKeys* ProgramRuntime::keys() const {
+  static const ProgramKeys kKeys;
+  return &kKeys;
+}
+
+const RuntimeSearch* ProgramRuntime::search() const {
+  static const ProgramSearch kSearch;
+  return &kSearch;
+}
+
+void ProgramRuntime::add_checks(const Run& run, const std::vector<Operation>&,
+                                std::vector<CheckOutcome>& outcomes) const {
+  if (const auto containment = check_containment(run)) outcomes.emplace_back(*containment);
 }
 
 const Runtime& program_runtime() {

@@ -6,10 +6,10 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/why/needed_faults.h"
 #include "sim/host/worker.h"
 #include "sim/run/result.h"
-#include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
@@ -69,7 +69,7 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
       most_runs);
   begin_next_run();
   Why story;
-  detail::runtime_of(failed.scenario())
+  detail::runtime_search(failed.scenario())
       .explain(initial_scenario(failed), violation, found.needed, story);
   progress.end();
   const std::vector<ExplainedFault> faults = explained_faults(failed, found);

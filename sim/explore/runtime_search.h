@@ -1,0 +1,87 @@
+// What swarms, shrinkers and `why` ask a runtime (sim/run/runtime.h). This class answers for
+// models.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/run/experiment_tally.h"
+#include "sim/run/runtime.h"
+
+namespace seedbed {
+
+class SwarmDraws;
+struct SwarmExperiments;
+struct SwarmShape;
+struct Why;
+
+namespace detail {
+
+struct Pilot;
+
+class RuntimeSearch {
+ public:
+  using Words = std::vector<std::string>;
+  virtual ~RuntimeSearch() = default;
+
+  // --- Search
+
+  /// The numbers of nodes that a swarm or a shrinker may try.
+  virtual Range<std::uint32_t> sizes(const Scenario&) const { return {1, ~0U}; }
+  virtual bool knows_role(const Scenario&, std::string_view /*role*/) const { return true; }
+  /// Returns the values that a swarm tries at this path, as `Parameter::swarm` lists them.
+  virtual std::string_view swarm_values(const Scenario&, std::string_view /*path*/,
+                                        std::string_view usual) const {
+    return usual;
+  }
+  /// Returns keys of the workload with such values, for a protocol whose runs are costly.
+  virtual std::vector<std::pair<std::string_view, std::string>> workload_values(
+      const WorkloadConfig&, const SwarmDraws&) const {
+    return {};
+  }
+  /// Returns entries of `chaos`. `usual` draws the engine's, without the faults that it is given.
+  virtual Words draw_faults(const Scenario&, const SwarmShape&, Words without, const SwarmDraws&,
+                            const std::function<Words(const Words&)>& usual) const {
+    without.emplace_back(faults::kTerminate.name);  // Without connections, it is a mild crash.
+    return usual(without);
+  }
+  /// Fills in this seed's part of a systematic search, or returns false to draw a random schedule.
+  virtual bool draw_experiments(const Scenario&, const Pilot*, std::uint64_t /*seed*/,
+                                const Words& /*without*/, SwarmExperiments&) const {
+    return false;
+  }
+  /// The run is one that a swarm has drawn from the scenario.
+  virtual ExperimentTally tally_experiments(const Scenario&, const Pilot*, const Run&) const {
+    return {};
+  }
+  /// Returns the scenario of a run that measures the system before a swarm, or null. Its result is
+  /// bytes, because it comes from another process.
+  virtual std::shared_ptr<const Scenario> pilot_scenario(const Scenario&) const { return nullptr; }
+  virtual std::string run_pilot(Run&, const std::function<void(std::string_view)>&) const {
+    return "";
+  }
+  virtual std::shared_ptr<const Pilot> read_pilot(const std::string&) const { return nullptr; }
+
+  // --- Explanation
+
+  /// Explains a violation, or returns false to leave that to the engine. `needed` are indexes of
+  /// the fault records without which it does not occur.
+  virtual bool explain(const std::shared_ptr<const Scenario>&, const Violation&,
+                       const std::optional<std::vector<std::size_t>>& /*needed*/, Why&) const {
+    return false;
+  }
+};
+
+inline const RuntimeSearch& runtime_search(const Scenario& scenario) {
+  static const RuntimeSearch kOfModels;
+  const RuntimeSearch* const own = runtime_of(scenario).search();
+  return own != nullptr ? *own : kOfModels;
+}
+
+}  // namespace detail
+}  // namespace seedbed

@@ -1,0 +1,50 @@
+// What the scenario reader asks a runtime (sim/run/runtime.h). This class answers for models.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/run/runtime.h"
+
+namespace seedbed {
+
+class Cursor;
+struct Draft;
+struct PropertyWords;
+struct Shape;
+
+namespace detail {
+
+class RuntimeKeys {
+ public:
+  using Words = std::vector<std::string>;
+  virtual ~RuntimeKeys() = default;
+
+  /// Reads `compose` and `groups`, or returns false to leave them to the engine.
+  virtual bool read_groups(const Cursor& /*root*/, Draft&) const { return false; }
+  virtual void describe_group(Shape&) const {}
+  /// Completes one of its own workloads, before the clients are counted.
+  virtual void settle_workload(const Cursor& /*keys*/, WorkloadConfig&) const {}
+  /// Applies its defaults and its rules between keys.
+  virtual void settle(const Cursor& /*root*/, Draft&) const {}
+  virtual void add_words(PropertyWords&) const {}
+  /// Whether `expect` may name a check that is known only once the user's tests run.
+  virtual bool may_name_test(const Workload*, std::string_view /*name*/,
+                             const std::vector<std::string_view>& /*known*/) const {
+    return false;
+  }
+  /// Returns the commands and the paths, other than parameters, that may name files of the host.
+  virtual std::vector<Words> named_commands(const Scenario&) const { return {}; }
+};
+
+inline const RuntimeKeys& runtime_keys(const Runtime& runtime) {
+  static const RuntimeKeys kOfModels;
+  return runtime.keys() != nullptr ? *runtime.keys() : kOfModels;
+}
+inline const RuntimeKeys& runtime_keys(const Protocol& protocol) {
+  return runtime_keys(runtime_of(protocol));
+}
+
+}  // namespace detail
+}  // namespace seedbed

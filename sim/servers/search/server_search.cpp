@@ -1,0 +1,84 @@
+#include "sim/servers/search/server_search.h"
+
+#include "sim/base/list_text.h"
+#include "sim/explore/swarm_faults.h"
+#include "sim/servers/programs/program_runtime.h"
+#include "sim/servers/search/pilot.h"
+#include "sim/servers/search/server_story.h"
+#include "sim/servers/search/swarm_actions.h"
+#include "sim/servers/search/swarm_experiments.h"
+#include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+class SearchOfServers final : public ProgramSearch {
+  /// A server's start script configures quorums and replicas for its number of nodes.
+  Range<std::uint32_t> sizes(const Scenario& s) const override { return {s.nodes, s.nodes}; }
+  bool knows_role(const Scenario& s, std::string_view role) const override {
+    return s.protocol->network_servers->knows_role(s.parameters, role);
+  }
+  std::string_view swarm_values(const Scenario& s, std::string_view path,
+                                std::string_view usual) const override {
+    if (runs_commands(s.workload)) {
+      // The final commands replace the recovery phase. Losses would also hit the `first_` command.
+      if (list_contains("calm, network.loss, network.corrupt", path)) return "";
+      if (path == "workload.clients") return " | | 2 | 3";
+    }
+    // With fewer clients than servers, some servers would get hardly any request.
+    if (path == "workload.clients" && s.nodes > 1) return " | | | 3 | 10";
+    // The run extends this phase until the servers have recovered.
+    if (path == "calm" && s.workload && !s.workload->operations && s.promise.recovers) return "1s";
+    return ProgramSearch::swarm_values(s, path, usual);
+  }
+  Words draw_faults(const Scenario& s, const SwarmShape& shape, Words without,
+                    const SwarmDraws& draws,
+                    const std::function<Words(const Words&)>& usual) const override {
+    const Words actions = draw_action_names(s, without, draws);
+    // An application's own checks expect all of its services back, unless it promises more.
+    if (is_application(s) && s.promise.survives.value_or(0) == 0)
+      without.insert(without.end(), {"kill", "leave"});
+    if (shape.pilot != nullptr)
+      std::ranges::copy(faults_without_effect(s, *shape.pilot), std::back_inserter(without));
+    Words entries = usual(without);
+    for (const std::string& name : actions)
+      entries.push_back(draw_action_entry(s, shape.duration, name, draws));
+    return entries;
+  }
+  bool draw_experiments(const Scenario& s, const Pilot* pilot, std::uint64_t seed,
+                        const Words& without, SwarmExperiments& out) const override {
+    auto drawn = detail::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without);
+    if (drawn) out = std::move(*drawn);
+    return drawn.has_value();
+  }
+  ExperimentTally tally_experiments(const Scenario& s, const Pilot* pilot,
+                                    const Run& run) const override {
+    return pilot != nullptr ? detail::tally_experiments(s, *pilot, run) : ExperimentTally{};
+  }
+  std::shared_ptr<const Scenario> pilot_scenario(const Scenario& s) const override {
+    return detail::pilot_scenario(s);
+  }
+  std::string run_pilot(Run& run,
+                        const std::function<void(std::string_view)>& on_stage) const override {
+    return encode_pilot(detail::run_pilot(run, on_stage));
+  }
+  std::shared_ptr<const Pilot> read_pilot(const std::string& bytes) const override {
+    return std::make_shared<const Pilot>(decode_pilot(bytes));
+  }
+  bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,
+               const std::optional<std::vector<std::size_t>>& needed, Why& why) const override {
+    why = story_of_servers(s, violation, needed);
+    return true;
+  }
+};
+
+}  // namespace
+
+const RuntimeSearch& server_search() {
+  static const SearchOfServers kSearch;
+  return kSearch;
+}
+
+}  // namespace seedbed::detail
