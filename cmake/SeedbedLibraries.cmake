@@ -26,14 +26,17 @@ if(seedbed_missing)
                       "environment in cmake/environment.yml, which provides all of them.")
 endif()
 
+# The folders of headers that only Seedbed's own sources include.
+get_target_property(seedbed_private_headers nlohmann_json::nlohmann_json INTERFACE_INCLUDE_DIRECTORIES)
+list(APPEND seedbed_private_headers ${ZLIB_INCLUDE_DIRS})
+
 # The program loads these two libraries on demand, so it needs only their headers. A project that
 # only simulates protocols can do without them.
 find_path(SEEDBED_ARCHIVE_HEADERS archive_entry.h)
 find_path(SEEDBED_NGHTTP2_HEADERS nghttp2/nghttp2.h)
-set(seedbed_optional_headers)
 foreach(library ARCHIVE NGHTTP2)
   if(SEEDBED_${library}_HEADERS)
-    list(APPEND seedbed_optional_headers ${SEEDBED_${library}_HEADERS})
+    list(APPEND seedbed_private_headers ${SEEDBED_${library}_HEADERS})
   else()
     string(TOLOWER ${library} package)
     message(STATUS "Seedbed: without lib${package}-dev, some tests of real servers cannot run")

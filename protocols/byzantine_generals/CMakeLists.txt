@@ -1,1 +1,2 @@
-seedbed_protocol(byzantine_generals SOURCES battle.cpp general.cpp invariants.cpp protocol.cpp rule_invariants.cpp)
+seedbed_protocol(byzantine_generals CHECKS none
+  SOURCES battle.cpp general.cpp invariants.cpp protocol.cpp rule_invariants.cpp)

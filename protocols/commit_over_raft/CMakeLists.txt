@@ -1,2 +1,2 @@
-seedbed_protocol(commit_over_raft USES raft two_phase_commit
-                 SOURCES member.cpp protocol.cpp)
+seedbed_protocol(commit_over_raft USES raft two_phase_commit CHECKS domain transaction
+  SOURCES member.cpp protocol.cpp)

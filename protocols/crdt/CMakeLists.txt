@@ -1,2 +1,3 @@
-seedbed_protocol(crdt SOURCES device.cpp invariants.cpp ledger.cpp measures.cpp protocol.cpp ranked_list.cpp text.cpp
-                 text_invariants.cpp rule_invariants.cpp types.cpp)
+seedbed_protocol(crdt CHECKS domain
+  SOURCES device.cpp invariants.cpp ledger.cpp measures.cpp protocol.cpp ranked_list.cpp text.cpp
+          text_invariants.cpp rule_invariants.cpp types.cpp)

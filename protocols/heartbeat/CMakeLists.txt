@@ -1,1 +1,2 @@
-seedbed_protocol(heartbeat SOURCES protocol.cpp server.cpp)
+seedbed_protocol(heartbeat CHECKS domain
+  SOURCES protocol.cpp server.cpp)

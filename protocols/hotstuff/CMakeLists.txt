@@ -1,1 +1,2 @@
-seedbed_protocol(hotstuff SOURCES chain.cpp invariants.cpp pacemaker.cpp protocol.cpp replica.cpp rule_invariants.cpp)
+seedbed_protocol(hotstuff CHECKS register
+  SOURCES chain.cpp invariants.cpp pacemaker.cpp protocol.cpp replica.cpp rule_invariants.cpp)

@@ -1,3 +1,3 @@
-seedbed_protocol(kademlia SOURCES blocks.cpp deployment.cpp invariants.cpp lookup.cpp lookups.cpp
-                 node.cpp protocol.cpp republishing.cpp routing_table.cpp rpc.cpp
-                 rule_invariants.cpp)
+seedbed_protocol(kademlia CHECKS none
+  SOURCES blocks.cpp deployment.cpp invariants.cpp lookup.cpp lookups.cpp node.cpp protocol.cpp
+          republishing.cpp routing_table.cpp rpc.cpp rule_invariants.cpp)

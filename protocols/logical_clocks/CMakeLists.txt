@@ -1,1 +1,2 @@
-seedbed_protocol(logical_clocks SOURCES invariants.cpp measures.cpp protocol.cpp rule_invariants.cpp server.cpp)
+seedbed_protocol(logical_clocks CHECKS domain
+  SOURCES invariants.cpp measures.cpp protocol.cpp rule_invariants.cpp server.cpp)

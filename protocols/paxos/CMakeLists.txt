@@ -1,2 +1,3 @@
-seedbed_protocol(paxos SOURCES acceptor.cpp invariants.cpp learner.cpp membership.cpp message_invariants.cpp
-                 proposer.cpp protocol.cpp replica.cpp state_invariants.cpp)
+seedbed_protocol(paxos CHECKS register
+  SOURCES acceptor.cpp invariants.cpp learner.cpp membership.cpp message_invariants.cpp proposer.cpp
+          protocol.cpp replica.cpp state_invariants.cpp)

@@ -1,2 +1,2 @@
-seedbed_protocol(paxos_commit USES two_phase_commit
-                 SOURCES acceptor.cpp leader.cpp protocol.cpp site.cpp)
+seedbed_protocol(paxos_commit USES two_phase_commit CHECKS domain transaction
+  SOURCES acceptor.cpp leader.cpp protocol.cpp site.cpp)

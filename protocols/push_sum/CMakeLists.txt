@@ -1,1 +1,2 @@
-seedbed_protocol(push_sum SOURCES invariants.cpp measures.cpp protocol.cpp summer.cpp)
+seedbed_protocol(push_sum CHECKS none
+  SOURCES invariants.cpp measures.cpp protocol.cpp summer.cpp)

@@ -1,1 +1,3 @@
-seedbed_protocol(quorum_store SOURCES coordinator.cpp invariants.cpp measures.cpp protocol.cpp replica.cpp rule_invariants.cpp server.cpp)
+seedbed_protocol(quorum_store CHECKS register domain transaction
+  SOURCES coordinator.cpp invariants.cpp measures.cpp protocol.cpp replica.cpp rule_invariants.cpp
+          server.cpp)

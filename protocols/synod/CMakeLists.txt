@@ -1,2 +1,3 @@
-seedbed_protocol(synod SOURCES acceptor.cpp fast_round.cpp invariants.cpp learner.cpp membership.cpp proposer.cpp
-                 protocol.cpp replica.cpp rule_invariants.cpp)
+seedbed_protocol(synod CHECKS register
+  SOURCES acceptor.cpp fast_round.cpp invariants.cpp learner.cpp membership.cpp proposer.cpp
+          protocol.cpp replica.cpp rule_invariants.cpp)

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "sim/check/history/check_rows.h"
+#include "sim/check/history/families.h"
 
 namespace seedbed {
 
@@ -28,16 +29,20 @@ WitnessOp witness_of(const history::RecordedOp& op, std::string role) {
   return witness;
 }
 
-std::vector<const HistoryCheck*> history_checks() {
-  std::vector<const HistoryCheck*> checks;
-  for (const auto family : {linear_checks(), domain_checks(), transaction_checks(), run_checks()}) {
-    for (const HistoryCheck& check : family) checks.push_back(&check);
-  }
-  return checks;
+const detail::LinkedChecks& detail::linked_checks() {
+  static const LinkedChecks kLinked = [] {
+    LinkedChecks linked;
+    add_linked_families(linked);
+    linked.add(run_checks());
+    return linked;
+  }();
+  return kLinked;
 }
 
+std::vector<const HistoryCheck*> history_checks() { return detail::linked_checks().rows; }
+
 const HistoryCheck* find_history_check(std::string_view name) {
-  for (const HistoryCheck* check : history_checks()) {
+  for (const HistoryCheck* check : detail::linked_checks().rows) {
     if (check->name == name) return check;
   }
   return nullptr;

@@ -8,7 +8,6 @@
 
 #include "sim/base/list_text.h"
 #include "sim/check/history/check_report.h"
-#include "sim/check/orders/orders.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -29,7 +28,7 @@ std::string missing_for(const Workload& workload, const WorkloadCheck& check) {
       check.level_of != nullptr ? check.level_of(config, Time{}) : std::string(check.level);
   if (workload.judged_as == nullptr) {
     const std::string_view order = level.empty() ? check.name : level;
-    if (order == "linearizable" || orders::level_named(order)) return "";
+    if (order == "linearizable" || find_history_check("kv")->takes_level(order)) return "";
     return "set its `run`, or set `judged_as` to a history check (see `seedbed list checks`)";
   }
   const std::string_view name = workload.judged_as(config);

@@ -54,6 +54,9 @@ std::optional<RunSummary> summary_of(const Scenario& scenario,
   std::string_view name = workload.checks.empty() ? workload.name : is_custom ? "" : "kv";
   if (workload.judged_as != nullptr) name = workload.judged_as(config);
   const HistoryCheck* model = find_history_check(name);
+  // A program that was built without the check must not skip the audit of writes.
+  SEEDBED_ASSERT(model != nullptr || workload.checks.empty() || is_custom,
+                 "this program lacks the history check {}", name);
   if (model == nullptr) return std::nullopt;
   RunSummary summary{.model = std::string(name),
                      .levels = levels_checked(scenario, *model),

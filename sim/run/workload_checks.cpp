@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/base/list_text.h"
+#include "sim/check/history/families.h"
 #include "sim/check/linearizability/kv_linearizability.h"
 #include "sim/check/orders/kv_orders.h"
 #include "sim/run/lookups.h"
@@ -137,10 +138,12 @@ CheckResult WorkloadChecks::by_kv_order(std::string_view name, std::string_view 
     }
     return check;
   };
+  const detail::LinkedChecks& linked = detail::linked_checks();
+  SEEDBED_ASSERT(linked.kv_order != nullptr, "this program lacks the checks of registers");
   if (level == "linearizable") {
-    return result_of(check_kv_linearizable(history_.operations, {}, client));
+    return result_of(linked.kv_linearizable(history_.operations, {}, client));
   }
-  return result_of(check_kv_order(history_.operations, level, {}, client));
+  return result_of(linked.kv_order(history_.operations, level, {}, client));
 }
 
 std::string WorkloadChecks::lack_of(std::string_view functions) const {

@@ -33,5 +33,21 @@ TEST(Setup, WithoutAptAllMissingProgramsAreNamedAndTheCompilerIsThatOfCxx) {
   EXPECT_THAT(o.err, HasSubstr("missing programs: my-c++ cmake ninja\n"));
 }
 
+TEST(Setup, AFewEditedSourcesAreCompiledAloneButManyAreNot) {
+  TemporaryFolder folder;
+  const auto list_after_editing = [&](const std::string& files) {
+    return shell("(root='" + folder / "" +
+                 "' && . tools/setup.sh && cd \"$root\" && "
+                 "mkdir -p protocols sim tests tools/cli && touch edited-sources.txt && "
+                 "find sim -exec touch -d 2001-01-01 {} + && touch -d 2002-01-01 .last-build && "
+                 "(cd sim && touch " +
+                 files + ") && note_edits \"$root\" && cat edited-sources.txt)")
+        .out;
+  };
+  EXPECT_EQ(list_after_editing("a.cpp a.h"), "sim/a.cpp\n");
+  EXPECT_EQ(list_after_editing("a.cpp b.cpp"), "sim/a.cpp\nsim/b.cpp\n");
+  EXPECT_EQ(list_after_editing("c.cpp d.cpp e.cpp f.cpp g.cpp"), "sim/a.cpp\nsim/b.cpp\n");
+}
+
 }  // namespace
 }  // namespace seedbed::testing

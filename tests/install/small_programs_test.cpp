@@ -4,9 +4,13 @@
 
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <string>
+#include <vector>
 
+#include "sim/check/history/families.h"
 #include "sim/protocol/protocol.h"
+#include "sim/workload/workload.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/temporary_folder.h"
 
@@ -38,16 +42,26 @@ class SmallestProgram : public ::testing::Test {
 
 TEST_F(SmallestProgram, HasTheOnlyProtocolThatIsNamed) {
   EXPECT_EQ(chosen("protocol: raft\n", "run s.yaml --seed 3"), "run-raft");
-  EXPECT_EQ(chosen("protocol: paxos\n", "sweep s.yaml s.yaml"), "only-paxos");
+  EXPECT_EQ(chosen("protocol: paxos\n", "sweep s.yaml s.yaml"), "sweep-paxos");
+  EXPECT_EQ(chosen("protocol: 'vr'\n", "bench --seeds 1..2 s.yaml"), "bench-vr");
+  EXPECT_EQ(chosen("protocol: servers\n", "debug s.yaml"), "only-servers");
+  EXPECT_EQ(chosen("protocol: raft\n", "run s.yaml --trace -"), "run-raft");
   EXPECT_EQ(chosen("nodes: 3\r\nprotocol: raft\r\n", "run s.yaml"), "run-raft");
   EXPECT_EQ(chosen("# protocol: vr\nprotocol: raft  # or paxos\n", "run s.yaml"), "run-raft");
+}
+
+TEST_F(SmallestProgram, HasNoModelForApplicationsFilesAndHistories) {
+  EXPECT_EQ(chosen("", "new app"), "only-new");
+  EXPECT_EQ(chosen("", "crashes --run a --check b"), "only-crashes");
+  EXPECT_EQ(chosen("", "check history.edn"), "only-check");
 }
 
 TEST_F(SmallestProgram, IsTheCompleteOneInEveryOtherCase) {
   for (const char* arguments :
        {"run s.yaml --set protocol=paxos", "run s.yaml --set=protocol=paxos",
         "run s.yaml --plugin a.so", "run - <s.yaml", "run /dev/stdin <s.yaml", "run absent.yaml",
-        "sweep s.yaml .", "bench s.yaml", "list protocols", ""}) {
+        "sweep s.yaml .", "bench s.yaml --vary protocol=raft,vr", "new protocol a",
+        "list protocols", ""}) {
     EXPECT_EQ(chosen("protocol: raft\n", arguments), "seedbed") << arguments;
   }
   for (const char* scenario :
@@ -64,7 +78,13 @@ TEST(SmallPrograms, PrintWhatTheCompleteOnePrints) {
       {"run-raft", "run" + faults + " --swarm --seed 7 --digest"},
       {"run-raft", "run" + faults + " --set nodse=3"},
       {"run-raft", "run" + faults + " --help"},
-      {"only-raft", "why scenarios/regressions/raft-figure-8.yaml"},
+      {"sweep-raft", "why scenarios/regressions/raft-figure-8.yaml"},
+      {"bench-raft", "validate" + faults},
+      {"run-chord", "run scenarios/chord/swarm.yaml --quiet"},
+      {"run-gossip", "run scenarios/gossip/swarm.yaml --quiet"},
+      {"only-check", "check README.md --model nonsense"},
+      {"only-crashes", "crashes --run true --check false"},
+      {"only-new", "new server Invalid"},
       {"run-servers",
        "run tools/new/server/scenario.yaml --set name=a --set clocks={} "
        "--set duration=3s --set chaos=[] --digest"}};
@@ -92,17 +112,70 @@ TEST(SmallPrograms, TheCompleteOneResumesTheirSweeps) {
   TemporaryFolder folder;
   const std::string sweep =
       "sweep scenarios/tutorial/faults.yaml --seeds 1..2 --out '" + folder / "a.db" + "'";
-  ASSERT_EQ(run_program("only-raft", sweep).code, 0);
+  ASSERT_EQ(run_program("sweep-raft", sweep).code, 0);
   const Outcome resumed = run_program("seedbed", sweep + " --resume");
   EXPECT_EQ(resumed.code, 0) << resumed.err;
 }
 
-TEST(SmallProgramsLong, EveryProtocolLinksAlone) {
-  std::string targets;
-  for (const Protocol* protocol : all_protocols()) targets += " run-" + std::string(protocol->name);
-  const Outcome o =
-      shell("cmake --build '" + programs_folder().parent_path().string() + "' --target" + targets);
-  EXPECT_EQ(o.code, 0) << o.out << o.err;
+/// Returns the commands that a build of this target from nothing would run.
+std::string build_commands(const std::string& target) {
+  return shell("ninja -C '" + programs_folder().parent_path().string() + "' -t commands " + target)
+      .out;
+}
+
+TEST(SmallPrograms, BuildOnlyWhatTheyNeed) {
+  const std::string model = "together/protocols/paxos-", tracer = "together/sim/external/syscalls";
+  const std::string domain = "together/sim/check/domain", orders = "together/sim/check/orders";
+  const std::pair<std::string, std::vector<std::string>> omissions[] = {
+      {"bench-raft", {model, tracer, domain}},
+      {"bench-chord", {model, tracer, domain, orders, "together/sim/check/transactions"}},
+      {"only-check", {model, tracer}},
+      {"only-crashes", {model, domain, orders}},
+      {"only-new only-servers servers_test", {model}},
+      {"world_test", {model, tracer, domain, orders}}};
+  const std::string complete = build_commands("seedbed");
+  for (const auto& [target, units] : omissions) {
+    const std::string commands = build_commands(target);
+    ASSERT_NE(commands, "") << target;
+    for (const std::string& unit : units) {
+      EXPECT_NE(complete.find(unit), complete.npos) << unit;
+      EXPECT_EQ(commands.find(unit), commands.npos) << target << " builds " << unit;
+    }
+  }
+}
+
+TEST(SmallPrograms, HaveTheChecksOfEveryWorkloadOfTheirProtocol) {
+  std::map<std::string_view, std::string> adder_of_check;
+  for (const auto& [name, add] :
+       {std::pair("add_register_checks", &detail::add_register_checks),
+        std::pair("add_domain_checks", &detail::add_domain_checks),
+        std::pair("add_transaction_checks", &detail::add_transaction_checks)}) {
+    detail::LinkedChecks family;
+    add(family);
+    for (const HistoryCheck* check : family.rows) adder_of_check[check->name] = name;
+  }
+  for (const Protocol* protocol : all_protocols()) {
+    const std::string tables = slurp(fmt::format("{}/../programs/run-{}_tables.cpp",
+                                                 programs_folder().string(), protocol->name));
+    for (const Workload* workload : all_workloads()) {
+      if (!protocol->offers(workload->service)) continue;
+      std::string_view check = workload->checks.empty() ? workload->name : "kv";
+      if (workload->judged_as != nullptr) check = workload->judged_as({});
+      EXPECT_THAT(tables, HasSubstr(adder_of_check[check])) << protocol->name << " needs " << check;
+    }
+  }
+}
+
+TEST(SmallProgramsLong, EveryProtocolRunsAlone) {
+  for (const Protocol* protocol : all_protocols()) {
+    const std::string name(protocol->name);
+    const Outcome built = shell(
+        fmt::format("cd '{}/..' && flock .lock ninja run-{}", programs_folder().string(), name));
+    ASSERT_EQ(built.code, 0) << built.out << built.err;
+    if (protocol->real_programs) continue;
+    const Outcome ran = run_program("run-" + name, "run scenarios/" + name + "/swarm.yaml --quiet");
+    EXPECT_EQ(ran.out, "PASS\n") << name << "\n" << ran.err;
+  }
 }
 
 }  // namespace

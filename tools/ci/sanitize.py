@@ -25,7 +25,7 @@ START_SECONDS = 0.04  # What the sanitizers add to the start of each test.
 
 # These are no part of the program or of a folder's tests, or replace the allocator.
 UNSANITIZABLE = ("bench/", "scenarios/", "tests/controls/", "tests/embedding/", "tests/plugin/",
-                 "tools/cli/allocator/", "tools/cli/run_only/", "tools/new/")
+                 "tools/cli/allocator/", "tools/new/")
 
 # The folders of tests that reach a folder of sources, nearest first, where no folder has its name.
 TESTED_BY = {

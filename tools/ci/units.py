@@ -17,8 +17,6 @@ def units_by_source(build: Path) -> dict[str, Unit]:
     units = {}
     for entry in json.loads((build / "compile_commands.json").read_text()):
         file = Path(entry["file"])
-        if file.name.startswith("alone-"):  # Only the programs with one protocol use these.
-            continue
         sources = re.findall(r'"(.*\.cpp)"', file.read_text()) if "together" in file.parts else []
         for source in sources or [os.path.relpath(file)]:
             units[source] = Unit(str(file), entry["command"])

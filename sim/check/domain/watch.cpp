@@ -220,16 +220,16 @@ class WatchChecker {
   void check_compactions() {
     constexpr std::ptrdiff_t kEnoughChanges = 5;
     std::int64_t delivered = 0;
-    std::optional<std::int64_t> first_unseen;  // The oldest compaction that no event has followed.
+    std::int64_t first_unseen = 0;  // The oldest compaction that no event has followed, or 0.
     for (std::uint32_t i = 0; i < recorded_.operations.size(); ++i) {
       for (const WatchedChange& event : events_of(i))
         delivered = std::max(delivered, event.revision);
-      if (first_unseen && delivered >= *first_unseen) first_unseen.reset();
+      if (delivered >= first_unseen) first_unseen = 0;
       const RecordedOp& op = recorded_.operations[i];
       const history::Value* const oldest =
           op.is("watch") && op.ok() ? op.value.get("compacted") : nullptr;
       if (oldest == nullptr || !oldest->is_integer()) continue;
-      if (!first_unseen && oldest->integer() > delivered) first_unseen = oldest->integer();
+      if (first_unseen == 0 && oldest->integer() > delivered) first_unseen = oldest->integer();
       const history::Value* const after = op.value.get("after");
       if (after == nullptr || !after->is_integer()) continue;
       if (std::max<std::int64_t>(oldest->integer(), 1) - 1 > after->integer()) continue;
@@ -239,11 +239,11 @@ class WatchChecker {
                       after->integer(), oldest->integer()),
           {i});
     }
-    if (!first_unseen ||
-        std::distance(changes_.lower_bound(*first_unseen), changes_.end()) < kEnoughChanges)
+    if (first_unseen == 0 ||
+        std::distance(changes_.lower_bound(first_unseen), changes_.end()) < kEnoughChanges)
       return;
     findings_.undecided(
-        fmt::format("no watch delivered a change after the compaction at {}", *first_unseen));
+        fmt::format("no watch delivered a change after the compaction at {}", first_unseen));
   }
 
   const history::Recorded& recorded_;

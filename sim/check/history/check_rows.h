@@ -1,5 +1,4 @@
-// The families of history checks, each with a table of its own. A new family is a line here and one
-// in history_checks.cpp.
+// The tables of history checks. families.h says which of them a program has.
 //
 //   for (const HistoryCheck& check : linear_checks()) ...
 #pragma once

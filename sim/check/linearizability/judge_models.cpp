@@ -1,10 +1,8 @@
-// Instantiates the searches for all models. This compiles more slowly than the rest of the folder.
+// Instantiates the searches for all models except those of sim/check/register_checks.cpp.
 #include "sim/check/linearizability/judge_parts.h"
 
 namespace seedbed {
 
-template struct Searches<RegisterCells>;
-template struct Searches<TextCell>;
 template struct Searches<Registers>;
 template struct Searches<SetOfValues>;
 template struct Searches<FifoQueue>;

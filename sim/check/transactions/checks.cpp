@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/check/history/check_rows.h"
+#include "sim/check/history/families.h"
 #include "sim/check/transactions/asked.h"
 #include "sim/check/transactions/elle_models.h"
 #include "sim/check/transactions/judge.h"
@@ -187,5 +188,7 @@ constexpr HistoryCheck kChecks[] = {
 }  // namespace
 
 std::span<const HistoryCheck> transaction_checks() { return kChecks; }
+
+void detail::add_transaction_checks(LinkedChecks& linked) { linked.add(transaction_checks()); }
 
 }  // namespace seedbed
