@@ -31,7 +31,6 @@ bool needs_a_server(const Command& command) {
   return command.text.find("scenarios/servers/") != std::string::npos ||
          command.text.starts_with("tools/seedbed hunt") ||
          command.text.find("etcd-small.yaml") != std::string::npos ||
-         command.text.find("crash.mjs") != std::string::npos ||
          command.text.find("myshop") != std::string::npos;
 }
 
@@ -98,7 +97,13 @@ TEST_P(Pages, ShowWhatTheirCommandsPrint) {
   if (rewrite) std::ofstream(path, std::ios::binary) << page;
 }
 
-INSTANTIATE_TEST_SUITE_P(Manual, Pages, ::testing::ValuesIn(pages_in(source_dir())),
+std::vector<std::string> unabridged_pages() {
+  std::vector<std::string> pages = pages_in(source_dir());
+  std::erase(pages, "README.md");  // readme_test.cpp runs its commands.
+  return pages;
+}
+
+INSTANTIATE_TEST_SUITE_P(Manual, Pages, ::testing::ValuesIn(unabridged_pages()),
                          [](const auto& tested) { return test_name(tested.param); });
 
 TEST(Page, CommandsStandInFencedBlocks) {

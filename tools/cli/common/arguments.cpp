@@ -82,10 +82,13 @@ void add_help_command(CLI::App& app) {
 
 int parse_and_run(const Commands& commands, int argc, char** argv) {
   CLI::App app{
-      "A deterministic simulator for distributed systems.\n"
-      "  seedbed new app compose.yaml\n"
-      "  seedbed crashes --run 'sh save.sh' --check 'sh check.sh'\n"
-      "  seedbed run scenarios/raft/isolated-leader.yaml"};
+      "A deterministic simulator for distributed systems.\n\n"
+      "Run a scenario, search for a failure, and explain it:\n"
+      "  seedbed run scenarios/raft/under-faults.yaml\n"
+      "  seedbed sweep SCENARIO --swarm\n"
+      "  seedbed why SCENARIO --swarm --seed N\n"
+      "Write a scenario for your own application:\n"
+      "  seedbed new app\n"};
   app.name("seedbed");
   app.require_subcommand(0, 1);
   app.set_version_flag("--version", fmt::format("seedbed {} (sources {:016x})", build_id().version,

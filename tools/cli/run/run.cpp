@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "sim/base/list_text.h"
 #include "sim/host/installed.h"
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
@@ -393,6 +394,13 @@ static void add_log_options(CLI::App& command, RunOptions& options) {
   command.add_flag("--log-net-recv", options.logs.received, kLogReceiveHelp);
 }
 
+/// Gives the options in a comma-separated list a section of their own in the help.
+static void group_options(CLI::App& command, const char* title, std::string_view names) {
+  for (const std::string_view name : split_list(names)) {
+    command.get_option(std::string(name))->group(title);
+  }
+}
+
 void add_run_command(CLI::App& app, int& exit_code) {
   auto [command, options] =
       add_command(app, "run", "Run a scenario once and check the result", run, exit_code);
@@ -445,6 +453,13 @@ void add_run_command(CLI::App& app, int& exit_code) {
                       "break into the attached debugger at the start of this event");
   command->add_option("--state-after", options.state_after,
                       "print the digest and every node's state after this number of events");
+  group_options(*command, "Reports and traces",
+                "--report, --from, --until, --nodes, --history, --trace, --spans, --sampled");
+  group_options(*command, "Real programs",
+                "--pilot, --data, --data-at, --logs, --syscalls, --log-stderr, --log-net-send, "
+                "--log-net-recv");
+  group_options(*command, "Protocol models and plugins",
+                "--mutant, --plugin, --after, --in-process, --break-at, --state-after");
 }
 
 }  // namespace seedbed::cli
