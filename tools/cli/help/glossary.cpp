@@ -53,28 +53,31 @@ constexpr GlossaryEntry kGlossary[] = {
     {"counterexample", "",
      "A scenario and a seed whose run violates a check. It replays exactly. `seedbed shrink` "
      "minimizes it, and `seedbed why` explains it."},
-    {"failure signature", "fingerprint",
-     "The violated check together with the kind of violation, without details such as times, nodes "
-     "and values. Its hash is the fingerprint. A sweep groups failures by signature, and shrinking "
-     "preserves it. One bug can have several signatures."},
+    {"fingerprint", "failure signature",
+     "A hash of the violated check and the kind of violation, without details such as times, "
+     "nodes and values. A sweep groups failures by fingerprint, and shrinking preserves it. One "
+     "bug can have several fingerprints."},
     {"gap", "unsimulated",
      "A part of Linux that a real program has used and that Seedbed does not simulate: a refused "
      "system call, an ignored option or a missing system file. `run` and `sweep` list the gaps, "
      "because one may explain a failure or hide a bug. They do not change the verdict."},
     {"sweep", "",
      "Runs of one or more scenarios with many seeds, in parallel, with the failures grouped by "
-     "failure signature."},
+     "fingerprint."},
+    {"straggler", "stragglers",
+     "A run that is unfinished when its sweep stops, and has already taken ten times as long as "
+     "the average finished run and twice as long as the slowest. It may never end, so the sweep "
+     "names its seed and reports UNKNOWN until --resume has finished it."},
     {"swarm", "swarm testing",
      "A sweep in which each seed also chooses the configuration: which faults are enabled, their "
      "rates, the protocol's parameters and the sizes. Varying the configuration finds bugs that "
      "one fixed mix of faults hides. Use `seedbed sweep SCENARIO --swarm`."},
-    {"episode", "",
-     "A short swarm run in which the adversary chooses the faults, and starts and ends them at the "
-     "protocol's own steps. For real programs, it is one experiment of a run, after which the "
-     "service must work again."},
+    {"adversary run", "",
+     "A short swarm run of a model or plugin, in which an adversary starts and ends the faults "
+     "at the protocol's own steps, such as right after an election."},
     {"quorum walk", "walk",
-     "A swarm run that moves from one bare majority to the next, while old messages return and "
-     "timers are late. `--set adversary.walk=true` makes every seed one."},
+     "An adversary run that moves from one bare majority to the next, while old messages return "
+     "and timers are late. `--set adversary.walk=true` makes every seed one."},
     {"application", "",
      "A set of real services, such as an API, workers and a database, that your own test commands "
      "call. `seedbed new app` starts such a test from a Compose file."},
@@ -88,12 +91,24 @@ constexpr GlossaryEntry kGlossary[] = {
     {"pilot", "pilot run",
      "The run with which a swarm of real programs begins. It lists the points that the servers "
      "reach and measures how long they take to recover, so that the seeds can aim their faults."},
+    {"experiment", "experiments",
+     "A trigger combined with a fault, such as a power failure just before a server syncs its "
+     "log. A swarm of real servers derives a list of experiments from its pilot run. A seed runs "
+     "several of them, each as one episode, and the sweep reports how many were tried."},
+    {"episode", "",
+     "A sequence of faults on real servers, written as entries of `chaos` with the same "
+     "`episode` number. The next episode begins once the service works again."},
     {"audit", "final audit",
      "The operations that a built-in workload makes after the faults have ended, to check that "
      "the service works again. Runs of test commands have their own final commands instead."},
+    {"duty", "duties",
+     "Something that must be seen to work before a test passes. In the final audit, each kind of "
+     "operation must succeed again. In a sweep of real servers, each declared test command, "
+     "action and upgrade must complete in at least one run. Otherwise the sweep is UNKNOWN, and "
+     "its JSON lists what is missing under `unmet_duties`."},
     {"shrink", "shrinking",
      "To minimize a failing run by removing faults, operations and nodes for as long as the "
-     "failure signature stays the same. The result is an ordinary scenario that can serve as a "
+     "fingerprint stays the same. The result is an ordinary scenario that can serve as a "
      "regression test."},
     {"mutant", "",
      "A version of a protocol with one deliberate bug. A check kills a mutant by failing on it, "
