@@ -50,6 +50,20 @@ TEST_F(SmallestProgram, HasTheOnlyProtocolThatIsNamed) {
   EXPECT_EQ(chosen("# protocol: vr\nprotocol: raft  # or paxos\n", "run s.yaml"), "run-raft");
 }
 
+TEST_F(SmallestProgram, ReadsEachWayToNameAScenario) {
+  EXPECT_EQ(chosen(R"({"protocol":"vr","nodes":3})", "run s.yaml --spans -"), "run-vr");
+  EXPECT_EQ(chosen("about: Try protocol=raft.\nprotocol: vr\n", "sweep ."), "sweep-vr");
+  EXPECT_EQ(chosen("protocol: vr\n", "diff s.yaml@1 s.yaml@2"), "sweep-vr");
+  std::ofstream(folder_ / "other.yml") << "protocol: raft\n";
+  EXPECT_EQ(chosen("protocol: vr\n", "sweep ."), "seedbed");
+}
+
+TEST_F(SmallestProgram, IsASmallOneForHelpAndTypos) {
+  for (const char* arguments : {"run --help", "run absent.yaml", "run s.yaml"}) {
+    EXPECT_EQ(chosen("protocol: rfat\n", arguments), "run-raft") << arguments;
+  }
+}
+
 TEST_F(SmallestProgram, HasNoModelForApplicationsFilesAndHistories) {
   EXPECT_EQ(chosen("", "new app"), "only-new");
   EXPECT_EQ(chosen("", "crashes --run a --check b"), "only-crashes");
@@ -59,13 +73,13 @@ TEST_F(SmallestProgram, HasNoModelForApplicationsFilesAndHistories) {
 TEST_F(SmallestProgram, IsTheCompleteOneInEveryOtherCase) {
   for (const char* arguments :
        {"run s.yaml --set protocol=paxos", "run s.yaml --set=protocol=paxos",
-        "run s.yaml --plugin a.so", "run - <s.yaml", "run /dev/stdin <s.yaml", "run absent.yaml",
-        "sweep s.yaml .", "bench s.yaml --vary protocol=raft,vr", "new protocol a",
-        "list protocols", ""}) {
+        "run s.yaml --plugin a.so", "run - <s.yaml", "run /dev/stdin <s.yaml",
+        "merge a.db b.db --report a.html", "bench s.yaml --vary protocol=raft,vr", "new protocol a",
+        "list protocols", "--version"}) {
     EXPECT_EQ(chosen("protocol: raft\n", arguments), "seedbed") << arguments;
   }
   for (const char* scenario :
-       {"protocol: raft\nplugin: a.so\n", "{ protocol: raft, nodes: 3 }\n", "protocol: rfat\n",
+       {"protocol: raft\nplugin: a.so\n", "protocol:\n  vr\n",
         "protocol: raft\ncompare:\n  protocol: [raft, vr]\n", "protocol: ../sim\n", "nodes: 3\n"}) {
     EXPECT_EQ(chosen(scenario, "run s.yaml"), "seedbed") << scenario;
   }
@@ -115,6 +129,19 @@ TEST(SmallPrograms, TheCompleteOneResumesTheirSweeps) {
   ASSERT_EQ(run_program("sweep-raft", sweep).code, 0);
   const Outcome resumed = run_program("seedbed", sweep + " --resume");
   EXPECT_EQ(resumed.code, 0) << resumed.err;
+}
+
+TEST(SmallPrograms, MergeNeedsNoProtocol) {
+  for (const std::string options : {"--swarm", "--mutant votes-twice"}) {
+    TemporaryFolder folder;
+    const Outcome swept = seedbed("sweep scenarios/tutorial/faults.yaml --seeds 1..4 " + options +
+                                  " --out " + folder / "a.db");
+    const std::string merge = "merge -v " + folder / "all.db " + folder / "a.db";
+    const Outcome small = run_program("only-merge", merge);
+    std::filesystem::remove(folder / "all.db");
+    EXPECT_EQ(small.code, swept.code) << small.err;
+    EXPECT_EQ(small.out, run_program("seedbed", merge).out);
+  }
 }
 
 /// Returns the commands that a build of this target from nothing would run.
