@@ -1,4 +1,4 @@
-# Runs every check each night, and before each release. .ci/run alone omits some by what has changed.
+# Runs .ci/run --full each night, and before each release. weekly.yml has the remaining tests.
 name: full
 on:
   schedule:
@@ -18,4 +18,6 @@ jobs:
       - uses: actions/checkout@v4
         with: { fetch-depth: 0 }  # Some tests read earlier releases.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: .ci/run --full

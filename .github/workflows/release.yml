@@ -8,6 +8,9 @@ jobs:
   test:
     uses: ./.github/workflows/full.yml
 
+  weekly:
+    uses: ./.github/workflows/weekly.yml
+
   build:
     runs-on: ubuntu-24.04
     container: debian:bookworm  # Its glibc is the oldest that the archive supports.
@@ -44,7 +47,7 @@ jobs:
       - run: sh try_release.sh ${{ matrix.programs }} "${GITHUB_REF_NAME#v}"
 
   publish:
-    needs: [test, try]
+    needs: [test, try, weekly]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -17,6 +17,7 @@
 #include "sim/interfaces/kv.h"
 #include "sim/world/history.h"
 #include "tests/check/linearizability_support.h"
+#include "tests/support/soak.h"
 
 namespace seedbed {
 namespace {
@@ -146,7 +147,7 @@ void expect_first_failure(std::vector<Operation> operations, const KvLinearizabi
 }
 
 void compare_with_brute_force(std::uint64_t seed, int histories, const SmallWorld& world) {
-  Rng rng{hash_of(seed)};
+  Rng rng{hash_of(testing::soak_seed(seed))};
   int passed = 0;
   for (int i = 0; i < histories; ++i) {
     SCOPED_TRACE(i);
@@ -167,7 +168,7 @@ void compare_with_brute_force(std::uint64_t seed, int histories, const SmallWorl
       const auto found = Linearizer(KvRegister(), std::span(part.calls), meter).run();
       if (found.verdict == Verdict::kPass) expect_proof(part.calls, found.order);
     }
-    if (testing::Test::HasFatalFailure()) return;
+    if (::testing::Test::HasFatalFailure()) return;
   }
   // Both answers are well represented, or the comparison says little.
   EXPECT_GT(passed, histories / 2);
@@ -186,7 +187,7 @@ TEST(KvLinearizability, AgreesWithBruteForceOnManyValues) {
 
 /// Longer histories, where the search without what it knows of registers is the judge.
 void compare_with_plain_search(std::uint64_t seed, int histories, const SmallWorld& world) {
-  Rng rng{hash_of(seed)};
+  Rng rng{hash_of(testing::soak_seed(seed))};
   int passed = 0;
   for (int i = 0; i < histories; ++i) {
     SCOPED_TRACE(i);

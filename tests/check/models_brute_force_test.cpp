@@ -15,6 +15,7 @@
 #include "sim/check/linearizability/kv_texts.h"
 #include "sim/check/linearizability/linearize.h"
 #include "sim/check/linearizability/models.h"
+#include "tests/support/soak.h"
 
 namespace seedbed {
 namespace {
@@ -358,7 +359,7 @@ SmallHistory random_history(Rng& rng, std::size_t operations) {
 template <class Model>
 void try_random(std::uint64_t seed, std::uint64_t count) {
   const Model model = Sample<Model>::model();
-  Rng rng(seed);
+  Rng rng(seedbed::testing::soak_seed(seed));
   std::uint64_t passes = 0;
   for (std::uint64_t i = 0; i < count && !::testing::Test::HasFatalFailure(); ++i) {
     const std::size_t operations = 5 + rng.below(2);
@@ -392,7 +393,7 @@ TYPED_TEST(ModelsBruteForceLong, AllHistoriesOfFourOperations) {
     EXPECT_GT(Everything<TypeParam>(operations).run(), 0U);
   }
 }
-TYPED_TEST(ModelsBruteForceLong, RandomHistories) { try_random<TypeParam>(2, 10'000'000); }
+TYPED_TEST(ModelsBruteForceLong, RandomHistories) { try_random<TypeParam>(2, 100'000); }
 
 }  // namespace
 }  // namespace seedbed

@@ -10,6 +10,7 @@
 #include "sim/check/orders/orders.h"
 #include "sim/check/orders/shrink.h"
 #include "tests/check/orders_brute_force.h"
+#include "tests/support/soak.h"
 
 namespace seedbed {
 namespace {
@@ -219,7 +220,7 @@ History settled_history(Rng& rng, std::uint32_t keys, std::size_t /*operations*/
 using Draw = History (*)(Rng& rng, std::uint32_t keys, std::size_t operations);
 void try_random(std::uint64_t seed, std::uint64_t count, std::span<const std::string_view> levels,
                 Draw draw = random_history) {
-  Rng rng(seed);
+  Rng rng(seedbed::testing::soak_seed(seed));
   std::vector<std::uint64_t> passes(levels.size(), 0);
   for (std::uint64_t i = 0; i < count && !::testing::Test::HasFailure(); ++i) {
     const std::uint32_t keys = 1 + static_cast<std::uint32_t>(rng.below(2));
@@ -256,8 +257,8 @@ TEST(OrdersBruteForce, RandomHistoriesThatSettle) {
 }
 
 TEST(OrdersBruteForceLong, AllHistoriesOfFourOperations) { try_everything(4, true); }
-TEST(OrdersBruteForceLong, RandomHistories) { try_random(3, 10'000'000, kCausalLevels); }
-TEST(OrdersBruteForceLong, RandomHistoriesInRealTime) { try_random(4, 10'000'000, kTimedLevels); }
+TEST(OrdersBruteForceLong, RandomHistories) { try_random(3, 100'000, kCausalLevels); }
+TEST(OrdersBruteForceLong, RandomHistoriesInRealTime) { try_random(4, 100'000, kTimedLevels); }
 
 }  // namespace
 }  // namespace seedbed

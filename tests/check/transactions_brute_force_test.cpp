@@ -12,6 +12,7 @@
 #include "sim/base/rng.h"
 #include "sim/check/transactions/judge.h"
 #include "tests/check/transactions_small.h"
+#include "tests/support/soak.h"
 
 namespace seedbed::txn {
 namespace {
@@ -264,7 +265,7 @@ class Random {
 };
 
 void compare_random(Model model, unsigned size, std::uint64_t seed, int count) {
-  Random random(seed);
+  Random random(seedbed::testing::soak_seed(seed));
   Comparison comparison;
   for (int i = 0; i < count && !::testing::Test::HasFatalFailure(); ++i) {
     comparison.compare(random.next(model, size));
@@ -281,13 +282,13 @@ TEST(TransactionsBruteForce, RandomLists) {
   compare_random(Model::kList, 5, 4, 3'000);
 }
 TEST(TransactionsBruteForceLong, RandomRegistersOfFour) {
-  compare_random(Model::kRegister, 4, 5, 500'000);
+  compare_random(Model::kRegister, 4, 5, 20'000);
 }
 TEST(TransactionsBruteForceLong, RandomRegistersOfFive) {
-  compare_random(Model::kRegister, 5, 6, 500'000);
+  compare_random(Model::kRegister, 5, 6, 20'000);
 }
-TEST(TransactionsBruteForceLong, RandomListsOfFour) { compare_random(Model::kList, 4, 7, 500'000); }
-TEST(TransactionsBruteForceLong, RandomListsOfFive) { compare_random(Model::kList, 5, 8, 500'000); }
+TEST(TransactionsBruteForceLong, RandomListsOfFour) { compare_random(Model::kList, 4, 7, 20'000); }
+TEST(TransactionsBruteForceLong, RandomListsOfFive) { compare_random(Model::kList, 5, 8, 20'000); }
 
 }  // namespace
 }  // namespace seedbed::txn

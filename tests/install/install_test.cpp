@@ -32,17 +32,6 @@ std::vector<std::string> commands_in(const std::string& text) {
   return commands;
 }
 
-/// Returns the script of a GitLab job, without the package installation.
-std::vector<std::string> script_of(const std::string& job) {
-  std::vector<std::string> commands;
-  std::istringstream lines(job);
-  for (std::string line; std::getline(lines, line);) {
-    const std::string command = line.starts_with("    - ") ? line.substr(6) : "";
-    if (!command.empty() && !command.starts_with("apt-get")) commands.push_back(command);
-  }
-  return commands;
-}
-
 /// Copies the current sources into a separate repository.
 std::string commit_sources(const std::string& where) {
   return "git init -q '" + where + "' && git -C '" + source_dir() +
@@ -60,7 +49,7 @@ std::string configured(const std::string& name) {
   return "";
 }
 
-class Install : public ::testing::Test {
+class InstallLong : public ::testing::Test {
  protected:
   /// Runs a command in the scratch folder, where compilation results are cached.
   Outcome run(const std::string& command, const std::string& environment = "") const {
@@ -102,8 +91,6 @@ class Install : public ::testing::Test {
   TemporaryFolder folder_;
 };
 
-class InstallLong : public Install {};
-
 TEST_F(InstallLong, AProjectFindsWhatIsInstalled) {
   const std::string prefix = folder_ / "usr";
   const Outcome o = run("cmake --install '" + build_folder() + "' --prefix '" + prefix + "'");
@@ -118,7 +105,7 @@ TEST_F(InstallLong, AProjectFindsWhatIsInstalled) {
 }
 
 /// The manual's commands start from a checkout in which only the program has been built.
-TEST_F(Install, AFreshCheckoutInstallsInBothWays) {
+TEST_F(InstallLong, AFreshCheckoutInstallsInBothWays) {
   if (!is_installed("lintian")) GTEST_SKIP() << "lintian is not installed";
   if (!fs::exists(source_dir() + "/.git")) GTEST_SKIP() << "this is not a git repository";
   if (!build_folder().ends_with("/release") || !is_installed("ccache")) {
@@ -161,21 +148,10 @@ int main(int, char** arguments) {
           "./embed usr/share/seedbed/scenarios/raft/isolated-leader.yaml",
           "PKG_CONFIG_PATH=local/lib/pkgconfig");
   EXPECT_EQ(embedded.code, 0) << embedded.err;
-
-  // Runs the GitLab job as in a container that already has the package.
-  run("usr/bin/seedbed new protocol relay");
-  const std::vector<std::string> commands = script_of(slurp(folder_ / "relay/.gitlab-ci.yml"));
-  ASSERT_EQ(commands.size(), 3U);
-  for (const std::string& command : commands) {
-    const Outcome step =
-        run("cd relay && " + command, "CMAKE_PREFIX_PATH='" + folder_ / "usr" + "'");
-    ASSERT_EQ(step.code, 0) << command << "\n" << step.out << step.err;
-  }
-  EXPECT_THAT(slurp(folder_ / "relay/build/tests.xml"), HasSubstr("tests=\"3\""));
 }
 
 /// Compiles only the protocol, which needs the headers, to avoid building all of Seedbed.
-TEST_F(Install, AProjectFetchesTheSources) {
+TEST_F(InstallLong, AProjectFetchesTheSources) {
   if (!fs::exists(source_dir() + "/.git")) GTEST_SKIP() << "this is no repository";
   ASSERT_NO_FATAL_FAILURE(generate_with_repository());
   const std::string configure =

@@ -56,9 +56,11 @@ class Pages : public ::testing::TestWithParam<std::string> {
 
   /// In brackets of its own, for it may end in a comment; as if Seedbed were installed.
   Outcome run(const std::string& command) {
-    return shell("cd '" + (scratch_ / ".") + "' && unset CI && export PATH=\"$PWD/tools:$PATH\" " +
-                 "Seedbed_DIR='" + fs::path(binary()).parent_path().parent_path().string() +
-                 "' && (" + command + "\n)");
+    return shell(
+        "cd '" + (scratch_ / ".") + "' && unset CI && export PATH=\"$PWD/tools:$PATH\" " +
+        "CMAKE_BUILD_TYPE=None "  // The examples' plugins compile faster without optimisation.
+        "Seedbed_DIR='" +
+        fs::path(binary()).parent_path().parent_path().string() + "' && (" + command + "\n)");
   }
 
   TemporaryFolder scratch_;

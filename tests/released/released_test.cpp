@@ -75,6 +75,25 @@ std::map<std::string, int> accepted_differences(const std::string& release) {
   return codes;
 }
 
+std::vector<std::string> released_commits() {
+  std::vector<std::string> commits;
+  std::ifstream list(source_dir() + "/cmake/releases.txt");
+  for (std::string line; std::getline(list, line);) {
+    if (!line.starts_with('#')) commits.push_back(line.substr(line.find(' ') + 1));
+  }
+  return commits;
+}
+
+/// Whether a later release has the same file, so that its test runs it. `root` has the files of
+/// each release in a folder of that name.
+bool is_in_a_later_release(const fs::path& root, const std::string& release,
+                           const std::string& file) {
+  if (file.starts_with("maelstrom/")) return false;  // Its programs may have changed.
+  const std::vector<std::string> releases = released_commits();
+  const auto next = std::ranges::find(releases, release) + 1;
+  return next != releases.end() && slurp(root / *next / file) == slurp(root / release / file);
+}
+
 class ReleasedLong : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
@@ -84,12 +103,15 @@ TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
     GTEST_SKIP() << "the git history does not have " << release;
   }
   const TemporaryFolder folder;
-  const Outcome unpacked =
-      shell(fmt::format("git archive {} scenarios | tar -x -C '{}'", release, folder / ""));
-  ASSERT_EQ(unpacked.code, 0) << unpacked.err;
-  const fs::path root = folder / "scenarios";
+  for (const std::string& commit : released_commits()) {
+    const Outcome unpacked = shell(fmt::format(
+        "git archive --prefix {0}/ {0}:scenarios | tar -x -C '{1}'", commit, folder / ""));
+    ASSERT_EQ(unpacked.code, 0) << unpacked.err;
+  }
+  const fs::path root = folder / release;
   std::map<std::string, int> accepted = accepted_differences(release);
   for (const std::string& file : scenarios_in(root)) {
+    if (!accepted.contains(file) && is_in_a_later_release(folder / "", release, file)) continue;
     // These need gigabytes of memory, or servers that are not installed.
     const bool is_too_costly = file.starts_with("bench/") || file.starts_with("servers/") ||
                                file.starts_with("applications/");
@@ -99,15 +121,6 @@ TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
                                                                   << outcome.out << outcome.err;
   }
   for (const auto& [file, code] : accepted) ADD_FAILURE() << release << " has no file " << file;
-}
-
-std::vector<std::string> released_commits() {
-  std::vector<std::string> commits;
-  std::ifstream list(source_dir() + "/cmake/releases.txt");
-  for (std::string line; std::getline(list, line);) {
-    if (!line.starts_with('#')) commits.push_back(line.substr(line.find(' ') + 1));
-  }
-  return commits;
 }
 
 INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong, ::testing::ValuesIn(released_commits()),

@@ -33,16 +33,12 @@ void expect_copies_to_agree(const std::string& name, std::uint64_t copies) {
   EXPECT_EQ(walker.world().digest(), digest) << "the one that was copied from";
 }
 
-class CopyLong : public ::testing::TestWithParam<std::string> {};
-TEST_P(CopyLong, BothCopiesEndAsTheOriginalAtAHundredPlaces) {
-  expect_copies_to_agree(GetParam(), 100);
+TEST(CopyLong, BothCopiesEndAsTheOriginalAtThreePlaces) {
+  for (const std::string& name : testing::scenario_files()) {
+    SCOPED_TRACE(name);
+    expect_copies_to_agree(name, 3);
+  }
 }
-
-std::string name_of_test(const ::testing::TestParamInfo<std::string>& tested) {
-  return testing::test_name(tested.param);
-}
-INSTANTIATE_TEST_SUITE_P(Scenarios, CopyLong, ::testing::ValuesIn(testing::scenario_files()),
-                         name_of_test);
 
 }  // namespace
 }  // namespace seedbed

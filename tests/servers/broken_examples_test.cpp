@@ -92,7 +92,7 @@ TEST_F(BrokenExamples, PassIfNothingIsBroken) {
   Rng rng(1);
   break_shop(Breakage::kNone, rng);
   EXPECT_THAT(sweep(1), Ends(0, "PASS"));
-  if (shell("command -v redis-server").code != 0) return;
+  SEEDBED_NEEDS("redis-server");
   break_jobs(Breakage::kNone, rng);
   EXPECT_THAT(sweep(1), Ends(0, "PASS"));
 }

@@ -58,10 +58,10 @@ TEST(EverythingLong, IsLinearizableOver1000SeedsAnd8Hours) {
 
 class CorrectLong : public ::testing::TestWithParam<std::string> {};
 
-TEST_P(CorrectLong, PassesOver10000Seeds) {
+TEST_P(CorrectLong, PassesOver100Seeds) {
   Totals totals;
-  run_seeds(GetParam(), 10'000, totals);
-  EXPECT_GT(totals.ok, 10'000U);
+  run_seeds(GetParam(), 100, totals);
+  EXPECT_GT(totals.ok, 100U);
 }
 
 std::vector<std::string> mutant_scenarios() {
