@@ -100,10 +100,10 @@ TEST(OneScreenOfASweep, CountsTheSignaturesThatOnlyVerboseLists) {
   const std::string arguments = "sweep scenarios/raft/mutants/*.yaml --seeds 1..2";
   const Screen brief = at_80_columns(arguments);
   EXPECT_LE(brief.rows, 40U) << brief.words;
-  EXPECT_THAT(brief.words, HasSubstr("more failure signatures"));
+  EXPECT_THAT(brief.words, HasSubstr("more fingerprints"));
   const Screen verbose = at_80_columns(arguments + " --verbose");
   EXPECT_GT(verbose.rows, 40U);
-  EXPECT_THAT(verbose.words, Not(HasSubstr("more failure signatures")));
+  EXPECT_THAT(verbose.words, Not(HasSubstr("more fingerprints")));
 }
 
 }  // namespace

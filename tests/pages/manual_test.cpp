@@ -197,10 +197,27 @@ TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   for (const char* what : {"protocols", "mutants", "faults", "checks", "workloads", "topics"}) {
     commands.push_back(fmt::format("list {}", what));
   }
-  for (const char* term :
-       {"seed", "digest", "swarm", "mutant", "invariant", "shrink", "recovery", "fencing token",
-        "consumer lag", "visibility timeout", "unclean election", "split brain", "adapter", "point",
-        "pilot", "audit", "walk"}) {
+  for (const char* term : {"seed",
+                           "digest",
+                           "swarm",
+                           "mutant",
+                           "invariant",
+                           "shrink",
+                           "recovery",
+                           "fencing token",
+                           "consumer lag",
+                           "visibility timeout",
+                           "unclean election",
+                           "split brain",
+                           "adapter",
+                           "point",
+                           "pilot",
+                           "audit",
+                           "walk",
+                           "experiment",
+                           "duty",
+                           "straggler",
+                           "adversary run"}) {
     commands.push_back(fmt::format("explain '{}'", term));
   }
   const auto explain = [&](std::string_view name) {

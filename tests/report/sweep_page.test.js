@@ -35,7 +35,7 @@ test("each way of failing has its commands and the run of its cheapest seed", as
 
   const page = await browser.open(path);
   const text = await page.evaluate("document.querySelector('main').innerText");
-  assert.match(text, /^Passed 2 scenarios, 60 runs\n+30 of 60 runs failed as expected, with \d+ failure signatures?\./);
+  assert.match(text, /^Passed 2 scenarios, 60 runs\n+30 of 60 runs failed as expected, with \d+ fingerprints?\./);
   assert.match(text, /seedbed run scenarios\/saga\/mutants\/dual-write\.yaml --seed \d+/);
   assert.match(text, /seedbed shrink scenarios\/saga\/mutants\/dual-write\.yaml --seed \d+/);
   assert.match(await page.evaluate("document.querySelector('aside').innerText"), /^\S+ on n\d/);

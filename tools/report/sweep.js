@@ -22,7 +22,7 @@ function summary() {
       {},
       signatures === 0
         ? "No run failed."
-        : `${count(result.fail)} of ${plural(result.runs, "run")} failed${expected ? " as expected" : ""}, with ${plural(signatures, "failure signature")}.`,
+        : `${count(result.fail)} of ${plural(result.runs, "run")} failed${expected ? " as expected" : ""}, with ${plural(signatures, "fingerprint")}.`,
       result.unknown > 0 && ` ${plural(result.unknown, "run")} undecided.`,
       data.extent ? ` ${data.extent}.` : !result.complete && " Some runs are missing.",
     ),
@@ -125,7 +125,7 @@ function gaps() {
   return rows.length === 0 ? [] : [section("Not exercised", table(["protocol", "kind", "names"], rows))];
 }
 
-/** The swarm features that were enabled in runs with this failure signature, but not in passing runs. */
+/** The swarm features that were enabled in runs with this fingerprint, but not in passing runs. */
 function drawn({ failed, passed, features }) {
   if (features.length === 0) {
     return element("p", { class: "dim" }, "No swarm setting distinguishes these runs from the passing runs.");

@@ -168,7 +168,7 @@ static int shrink(const ShrinkOptions& options) {
     }
     if (!same) {
       throw std::runtime_error(
-          fmt::format("{}: has a different failure signature in a fresh process: {}", options.out,
+          fmt::format("{}: has a different fingerprint in a fresh process: {}", options.out,
                       again.value_or("none")));
     }
   }

@@ -110,7 +110,7 @@ void add_results(CLI::App& command, ResultOptions& options) {
       ->type_name("FILE");
   command
       .add_option("--report", options.report,
-                  "write an HTML report with the shortest failing run for each failure signature")
+                  "write an HTML report with the shortest failing run for each fingerprint")
       ->type_name("FILE");
 }
 

@@ -38,7 +38,7 @@ constexpr ManText kManTexts[] = {
        {"Run the comparison that a scenario defines",
         "bench scenarios/compare/consensus.yaml --report out.html"}}}},
     {"sweep",
-     "Runs scenarios with many seeds in parallel and groups the failures by failure signature. For "
+     "Runs scenarios with many seeds in parallel and groups the failures by fingerprint. For "
      "each group it prints the command that replays the shortest failing run. With --swarm, each "
      "seed also chooses the faults, parameters and sizes. With --out, results are stored in a "
      "database so that the sweep can be resumed or merged with other shards.",
@@ -57,7 +57,7 @@ constexpr ManText kManTexts[] = {
         "exhaust scenarios/raft/small-world.yaml --mutant forgets-vote -o bug.yaml"}}}},
     {"shrink",
      "Removes faults, operations, clients and nodes from a failing run, and shortens it, for as "
-     "long as the failure signature stays the same. The result is an ordinary scenario that can "
+     "long as the fingerprint stays the same. The result is an ordinary scenario that can "
      "serve as a regression test. For external programs and real servers, it tries 100 smaller "
      "scenarios unless --runs says otherwise.",
      {{{"Find a failing seed", "sweep scenarios/raft/chaos.yaml --mutant applies-twice"},
@@ -80,7 +80,7 @@ constexpr ManText kManTexts[] = {
         "xfs"}}}},
     {"hunt",
      "Sweeps the safe scenarios of the included real systems with --swarm, and lists the failures "
-     "of each system by signature. A system that is not installed is skipped, with the command "
+     "of each system by fingerprint. A system that is not installed is skipped, with the command "
      "that installs it. The time for the pilot runs comes on top of the budget.",
      {{{"Hunt in all installed systems for an hour", "hunt --budget 1h --out hunt.db"},
        {"Hunt in two of them", "hunt etcd redis --budget 5min"}}}},

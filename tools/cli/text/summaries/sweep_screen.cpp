@@ -67,7 +67,7 @@ void lay_out_coverage(const SweepReport& report, Layout& layout) {
                          count_of(unused, "feature")));
 }
 
-/// Shows as many failure signatures as there is room for, with the most important one last.
+/// Shows as many fingerprints as there is room for, with the most important one last.
 void lay_out_groups(const SweepReport& report, Layout& layout) {
   constexpr std::size_t kMostGroups = 8;
   constexpr std::size_t kMessageLines = 12;
@@ -84,7 +84,7 @@ void lay_out_groups(const SweepReport& report, Layout& layout) {
     text.insert(0, '\n' + group_text(report, group));
     const std::size_t rest = groups.size() - i - 1;
     const std::string omitted =
-        fmt::format("\n... {} (see --verbose)\n", count_of(rest, "more failure signature"));
+        fmt::format("\n... {} (see --verbose)\n", count_of(rest, "more fingerprint"));
     forms.push_back(
         {i == 0 ? Priority::kRequired : Priority::kMedium, rest == 0 ? text : omitted + text});
   }
