@@ -51,21 +51,14 @@ std::span<const seedbed::detail::CatalogueService> seedbed::detail::service_cata
   set(${out} ${source} PARENT_SCOPE)
 endfunction()
 
-# seedbed_templates(OUT): does the same with tools/new, for tools/cli/help/templates.h. In these
-# files, @packages@ expands to Seedbed's build dependencies. The systems of scenarios/servers are
-# added under servers/, for `new server --like`.
+# seedbed_templates(OUT): does the same with tools/new, for tools/cli/help/templates.h. The
+# systems of scenarios/servers are added under servers/, for `new server --like`.
 function(seedbed_templates out)
   set(new ${PROJECT_SOURCE_DIR}/tools/new)
   file(GLOB_RECURSE new_files RELATIVE ${new} ${new}/*)
   file(GLOB_RECURSE new_watched LIST_DIRECTORIES true ${new}/*)
   seedbed_watch("${new};${new_watched}")
   seedbed_embedded(new_entries ${new} ${new_files})
-  file(READ ${PROJECT_SOURCE_DIR}/cmake/packages.txt packages)
-  string(REGEX REPLACE "\n\\[.*" "" packages "${packages}")
-  string(REGEX MATCHALL "\n[a-z][^ ]*" packages "${packages}")
-  string(REPLACE "\n" "" packages "${packages}")
-  list(JOIN packages " " packages)
-  string(REPLACE "@packages@" "${packages}" new_entries "${new_entries}")
   set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
   file(GLOB system_files RELATIVE ${scenarios} ${scenarios}/servers/*/*)
   list(FILTER system_files INCLUDE REGEX "\\.(cnf|escript|py|sh|yaml)$")

@@ -13,6 +13,31 @@ namespace {
 
 using ::testing::HasSubstr;
 
+/// Runs the job in a clone, which has only what was committed.
+void expect_the_job_of_a_plugin_to_pass(const std::string& archive) {
+  TemporaryFolder folder;
+  const Outcome job =
+      shell("cd '" + folder / "" + "' && git init -q repo && cd repo && '" + binary() +
+            "' new protocol relay 'my relay' --archive '" + archive + R"(' &&
+      git add -A && git -c user.name=a -c user.email=a commit -qm a &&
+      git clone -q . ../fork && cd ../fork &&
+      sed -n '/apt-get/d; s/^ *- run: //p' .github/workflows/seedbed.yml >../steps &&
+      env -i PATH="$PATH" CMAKE_BUILD_TYPE=None sh -e ../steps)");
+  ASSERT_EQ(job.code, 0) << job.out << job.err;
+  EXPECT_THAT(slurp(folder / "fork/seedbed-results/junit.xml"), HasSubstr("tests=\"3\""));
+
+  const std::string in_build = "cd '" + folder / "fork/my relay/build" + "' && ";
+  const std::string inputs = shell(in_build + "ninja -t deps && ldd relay_test").out;
+  EXPECT_NE(inputs.find("cmake_pch"), inputs.npos);
+  for (const char* of_the_system :
+       {"/usr/include/fmt", "/usr/include/boost", "gnu/libfmt", "gnu/libyaml", "gnu/libsqlite"}) {
+    EXPECT_EQ(inputs.find(of_the_system), inputs.npos) << of_the_system;
+  }
+  const Outcome ran = shell(
+      in_build + "../../.seedbed/bin/seedbed run ../relay.yaml --plugin ./librelay.so --quiet");
+  EXPECT_EQ(ran.out, "PASS\n") << ran.err;
+}
+
 TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
   if (!is_installed("patchelf")) GTEST_SKIP() << "patchelf is not installed";
   if (!binary().ends_with("/release/tools/seedbed")) GTEST_SKIP() << "this is another preset";
@@ -22,11 +47,14 @@ TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
   ASSERT_EQ(packed.code, 0) << packed.err;
   const std::string archive = packed.out.substr(0, packed.out.find('\n'));
   const auto in_project = [&](const std::string& command) {
-    return shell("cd '" + folder / "my db" + "' && SEEDBED_ARCHIVE='file://" + archive + "' && " +
-                 command);
+    return shell("cd '" + folder / "my db" + "' && " + command);
   };
 
-  ASSERT_EQ(seedbed("new server mydb '" + folder / "my db" + "'").code, 0);
+  const std::string sum = shell("sha256sum '" + archive + "'").out.substr(0, 64);
+  ASSERT_EQ(seedbed("new server mydb '" + folder / "my db" + "' --archive 'file://" + archive +
+                    "' --sha256 " + sum)
+                .code,
+            0);
   const Outcome job =
       in_project(R"(sed -n 's/^  variables: { \(.*\): \(.*\) }$/export \1=\2/p; /apt-get/d; )"
                  "s/10min/& 1..2/; s/^    - //p' .gitlab-ci.yml >job && . ./job");
@@ -46,6 +74,13 @@ TEST(Archive, RunsFromAnyFolderAndInTheJobOfAGeneratedProject) {
       "for name in $(ldd .seedbed/bin/seedbed | awk '$2 == \"=>\" { print $1 }'); do "
       "ls .seedbed/lib/seedbed/*/$name >/dev/null 2>&1 || echo $name; done | sort");
   EXPECT_EQ(missing.out, "libc.so.6\nlibm.so.6\n");
+
+  const Outcome sharded = in_project(
+      ".seedbed/share/seedbed/tools/recipes/parallel.sh 2 a.db scenarios/tutorial/faults.yaml "
+      "--seeds 1..2");
+  EXPECT_EQ(sharded.code, is_installed("parallel") ? 0 : 4) << sharded.err;
+
+  expect_the_job_of_a_plugin_to_pass(archive);
 }
 
 TEST(Archive, AGeneratedProjectKeepsAnExistingJobAndInstallsWhatItNeeds) {

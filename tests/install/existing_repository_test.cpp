@@ -44,8 +44,7 @@ class ExistingRepository : public ::testing::Test {
         "rm -rf .seedbed seedbed-results && job=.github/workflows/seedbed.yml && "
         "sed -n '/apt-get/d; s/10min/& " +
         seeds + "/; s/^ *SEEDBED: /export SEEDBED=/p; s/^ *- run: //p' $job >../steps && " + user +
-        " env -i PATH=/usr/bin:/bin HOME=\"$PWD/..\" SEEDBED_ARCHIVE=\"file://$(ls "
-        "\"$PWD\"/../dist/*.tar.gz)\" sh -e ../steps");
+        " env -i PATH=/usr/bin:/bin HOME=\"$PWD/..\" sh -e ../steps");
   }
 
   TemporaryFolder folder_;
@@ -56,7 +55,7 @@ using ExistingRepositoryLong = ExistingRepository;
 TEST_F(ExistingRepositoryLong, ItsJobIsRedWithAReportUntilTheBugIsFixed) {
   if (!is_installed("patchelf")) GTEST_SKIP() << "patchelf is not installed";
   if (!binary().ends_with("/release/tools/seedbed")) GTEST_SKIP() << "this is another preset";
-  const Outcome packed = shell("tools/package '" + folder_ / "dist" + "'");
+  const Outcome packed = shell("tools/package '" + folder_ / "repo/seedbed" + "'");
   if (packed.err.find("build it on Debian 12") != std::string::npos) GTEST_SKIP() << packed.err;
   ASSERT_EQ(packed.code, 0) << packed.err;
 
@@ -83,7 +82,7 @@ TEST_F(ExistingRepository, ActionlintAcceptsItsJob) {
   SEEDBED_NEEDS("actionlint");
   const Outcome linted = in_repository("actionlint");
   EXPECT_EQ(linted.code, 0) << linted.out;
-  EXPECT_EQ(in_repository("sed -i s/vars[.]/var./ .github/workflows/* && actionlint").code, 1);
+  EXPECT_EQ(in_repository("sed -i s/runs-on/run-on/ .github/workflows/* && actionlint").code, 1);
 }
 
 }  // namespace

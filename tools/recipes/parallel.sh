@@ -8,13 +8,16 @@
 # with more seeds, and rebuilds OUT.db. With several hosts, the checkout and the databases must be
 # on a shared file system. --json, --junit, --summary and --report describe the
 # whole sweep.
+# The program is $SEEDBED, or else that of this checkout or installation, or else seedbed on the PATH.
 # Exit: the exit code of `seedbed merge`, which covers all seeds, or 4 if a shard did not run.
 set -eu
 
 [ $# -ge 3 ] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 shards=$1 out=$2
 shift 2
-seedbed=${SEEDBED:-$(dirname -- "$(readlink -f -- "$0")")/../seedbed}
+here=$(dirname -- "$(readlink -f -- "$0")")
+seedbed=${SEEDBED:-$(PATH=$here/..:$here/../../../../bin:$PATH command -v seedbed)} ||
+  { echo 'seedbed is not on the PATH; add it, or set SEEDBED to the program' >&2 && exit 4; }
 
 # OUT.db is replaced only if it still has the checksum that this script recorded for it.
 checksum=$out-cksum

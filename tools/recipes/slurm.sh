@@ -7,6 +7,7 @@
 # Build first (tools/seedbed --version), so that the tasks do not have to. To resume tasks that were
 # preempted or timed out, submit the same array again, or only those tasks with --array=7,12. Write to a
 # file system that supports locks; otherwise write to $TMPDIR and copy the database at the end.
+# The program is $SEEDBED, or else tools/seedbed in the current folder, or else seedbed on the PATH.
 #SBATCH --job-name=seedbed
 #SBATCH --cpus-per-task=4
 #SBATCH --signal=B:TERM@30
@@ -15,7 +16,9 @@ set -u
 out=$1
 shift
 mkdir -p -- "$(dirname -- "$out")" || exit
-"${SEEDBED:-tools/seedbed}" sweep "$@" --jobs "${SLURM_CPUS_PER_TASK:-1}" --resume \
+seedbed=${SEEDBED:-$(PATH=tools:$PATH command -v seedbed)} ||
+  { echo 'seedbed is not on the PATH; add it, or set SEEDBED to the program' >&2 && exit 4; }
+"$seedbed" sweep "$@" --jobs "${SLURM_CPUS_PER_TASK:-1}" --resume \
   --out "$out.$SLURM_ARRAY_TASK_ID.db" &
 sweep=$!
 trap 'kill $sweep' TERM # Slurm tells this shell alone

@@ -29,6 +29,7 @@ struct NewServerOptions {
   std::string name;
   std::string folder;  // "": the name
   std::optional<std::string> like;
+  ArchiveOptions archive = {};
 };
 
 namespace fs = std::filesystem;
@@ -101,12 +102,13 @@ static std::string tomorrow() {
   return date_text(std::chrono::system_clock::to_time_t(then));
 }
 
-static int copy_server(const fs::path& folder, const std::vector<NewFile>& files) {
+static int copy_server(const fs::path& folder, const std::vector<NewFile>& files,
+                       const ArchiveOptions& archive) {
   const auto command = [&](std::string_view verb, std::string_view scenario) {
     return fmt::format("  {} {} {}", shell_quoted(program_called()), verb,
                        shell_quoted((folder / scenario).string()));
   };
-  std::string text = write_with_jobs(folder, files);
+  std::string text = write_with_jobs(folder, files, archive);
   text += fmt::format("\nThe scenario passes, or says which packages to install:\n{}\n",
                       command("run", kSafeScenario));
   if (std::ranges::any_of(files, [](const NewFile& f) { return f.path == kUnsafeScenario; })) {
@@ -144,14 +146,14 @@ static std::vector<NewFile> with_pytest_files(std::vector<NewFile> files) {
   return files;
 }
 
-static int new_app_from(const fs::path& file, const std::string& given_folder) {
+static int new_app_from(const fs::path& file, const NewServerOptions& given) {
   const fs::path folder =
-      given_folder.empty() ? file.parent_path() / "seedbed" : fs::path(given_folder);
+      given.folder.empty() ? file.parent_path() / "seedbed" : fs::path(given.folder);
   std::vector<NewFile> files = named_templates_in("compose/", "app");
   JobNeeds needs;
   const std::string notes = fill_in_services(file, folder, files, needs);
   print_wrapped(stdout,
-                write_with_jobs(folder, with_pytest_files(files), needs) +
+                write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
                     (notes.empty() ? "" : "\nNotes:\n" + notes) +
                     fmt::format("\nThe starter test checks that every port accepts connections "
                                 "again after the faults. Run it, and then add your own to tests/:\n"
@@ -163,12 +165,12 @@ static int new_app_from(const fs::path& file, const std::string& given_folder) {
 }
 
 static int new_app(const NewServerOptions& given) {
-  if (const auto file = find_compose_file(given.name)) return new_app_from(*file, given.folder);
+  if (const auto file = find_compose_file(given.name)) return new_app_from(*file, given);
   const NewServerOptions options = {given.name.empty() ? "shop" : given.name, given.folder, {}};
   const fs::path folder = folder_for("app", options);
   const std::vector<NewFile> files = with_pytest_files(named_templates_in("app/", options.name));
   print_wrapped(
-      stdout, write_with_jobs(folder, files) +
+      stdout, write_with_jobs(folder, files, given.archive) +
                   fmt::format("\nThe shop passes as it is, and loses an order without its outbox:\n"
                               "  {0} run {1}\n"
                               "  {0} run {1} --set with.env.OUTBOX=off\n\n"
@@ -183,8 +185,11 @@ static int new_app(const NewServerOptions& given) {
 
 static int new_server(const NewServerOptions& options) {
   const fs::path folder = folder_for("server", options);
-  if (options.like) return copy_server(folder, files_like(*options.like, options.name));
-  std::string text = write_with_jobs(folder, named_templates_in("server/", options.name));
+  if (options.like) {
+    return copy_server(folder, files_like(*options.like, options.name), options.archive);
+  }
+  std::string text =
+      write_with_jobs(folder, named_templates_in("server/", options.name), options.archive);
   text += fmt::format(
       "\nThe scenario passes as it is, and fails if the server does not sync its log:\n"
       "  {0} run {1}\n"
@@ -225,6 +230,7 @@ void add_new_command(CLI::App& app, int& exit_code) {
       ->add_option("--like", server_options.like,
                    "copy the test of an included system, such as etcd, postgres or zookeeper")
       ->type_name("SYSTEM");
+  add_archive_options(*server, server_options.archive);
   auto [application, app_options] =
       add_command(*command, "app", "Create the test of a Compose file, or an example application",
                   new_app, exit_code);
@@ -233,6 +239,7 @@ void add_new_command(CLI::App& app, int& exit_code) {
                           "current folder's file, or else shop)");
   application->add_option("folder", app_options.folder,
                           "output directory (default: seedbed beside the file, or the name)");
+  add_archive_options(*application, app_options.archive);
 }
 
 }  // namespace seedbed::cli

@@ -7,6 +7,9 @@
 #include <set>
 
 #include "sim/base/command_line.h"
+#include "sim/scenario/yaml/text_file.h"
+#include "sim/scenario/yaml/yaml_line.h"
+#include "sim/scenario/yaml/yaml_tree.h"
 #include "tools/cli/commands/new_like.h"
 #include "tools/cli/text/terminal.h"
 
@@ -41,15 +44,36 @@ std::set<std::string> packages_in(std::string_view scenario, std::string_view in
   return packages;
 }
 
+/// Returns a stage that the pipeline has, preferably one for tests. GitLab rejects any other.
+std::string gitlab_stage(const fs::path& pipeline) {
+  constexpr const char* kInEveryPipeline = ".post";
+  if (!is_taken(pipeline)) return "test";
+  Errors ignored({pipeline.string()});  // GitLab has tags that scenarios lack.
+  const auto root = parse_yaml(read_text_file(pipeline, kMostBytes).text, 0, "", ignored);
+  if (!root || !root->is_map() || root->find("spec") != nullptr) return kInEveryPipeline;
+  const YamlNode* const stages = root->find("stages");
+  if (stages == nullptr) return root->find("include") == nullptr ? "test" : kInEveryPipeline;
+  for (const std::string_view part : {"test", "unit", "check", "verif", ""}) {
+    for (const YamlNode& stage : stages->children) {
+      if (stage.is_scalar() && stage.text.find(part) != part.npos) return stage.text;
+    }
+  }
+  return kInEveryPipeline;
+}
+
 class JobWriter {
  public:
-  JobWriter(const fs::path& folder, std::string_view scenario, JobNeeds needs)
+  /// Without a scenario, the jobs build and test a plugin.
+  JobWriter(const fs::path& folder, std::optional<std::string_view> scenario, JobNeeds needs)
       : folder_(fs::weakly_canonical(fs::absolute(folder) / "x").parent_path()),
         root_(repository_of(folder_)),
         needs_(std::move(needs)),
-        debian_(packages_in(scenario, "apt-get install ")),
-        conda_(packages_in(scenario, "micromamba install -c conda-forge ")) {
-    debian_.insert({"ca-certificates", "curl", "libnghttp2-14", "python3"});
+        is_plugin_(!scenario),
+        debian_(packages_in(scenario.value_or(""), "apt-get install ")),
+        conda_(packages_in(scenario.value_or(""), "micromamba install -c conda-forge ")) {
+    debian_.insert({"ca-certificates", "curl"});
+    if (is_plugin_) debian_.insert({"cmake", "g++", "libgmock-dev", "libgtest-dev", "ninja-build"});
+    else debian_.insert({"libnghttp2-14", "python3"});
     if (needs_.has_images) debian_.insert({"libarchive13", "skopeo"});
     if (is_taken(root_ / ".github/workflows/seedbed.yml"))
       name_ += "-" + folder_.filename().string();
@@ -58,16 +82,16 @@ class JobWriter {
   }
 
   /// Adds the files, with paths from the folder, and returns what the user must do.
-  std::string add_to(std::vector<NewFile>& files) const {
-    std::string notes =
-        "\nThe CI jobs run once you set the project variable SEEDBED_ARCHIVE to the URL of a "
-        "Seedbed archive.\n";
+  std::string add_to(std::vector<NewFile>& files, const ArchiveOptions& archive) const {
+    std::vector<NewFile> scripts;
+    std::string notes = add_archive_files(archive, root_, folder_, scripts);
     const auto add = [&](const fs::path& path, std::string text) {
       if (is_taken(path))
         notes += fmt::format("{} exists, and was not changed.\n", fs::proximate(path).string());
       else files.push_back({path.lexically_relative(folder_), std::move(text)});
     };
-    add(folder_ / "ci.py", templates_in("ci/ci.py").at(0).text);
+    if (!is_plugin_) scripts.push_back({"ci.py", templates_in("ci/ci.py").at(0).text});
+    for (NewFile& script : scripts) add(folder_ / script.path, std::move(script.text));
     add(root_ / ".github/workflows" / (name_ + ".yml"), job("github.yml"));
     const bool has_gitlab_job = is_taken(root_ / ".gitlab-ci.yml");
     const fs::path gitlab =
@@ -76,11 +100,25 @@ class JobWriter {
     if (has_gitlab_job)
       notes += fmt::format("In .gitlab-ci.yml, list {} under `include`.\n", from_root(gitlab));
     if (needs_.compose_file_to_build) notes += "On GitLab, add the steps that build your images.\n";
-    return notes;
+    return notes.empty() ? "" : '\n' + notes;
   }
 
  private:
   std::string from_root(const fs::path& path) const { return fs::proximate(path, root_).string(); }
+
+  std::vector<std::string> test_steps() const {
+    const auto word = [&](const fs::path& path) { return shell_quoted(from_root(path)); };
+    const std::string unpack = "sh " + word(folder_ / kArchiveScript);
+    if (!is_plugin_) return {unpack, fmt::format("python3 {} 10min", word(folder_ / "ci.py"))};
+    const std::string build = word(folder_ / "build");
+    return {unpack,
+            fmt::format(R"(cmake -S {} -B {} -G Ninja -D Seedbed_ROOT="$PWD/.seedbed")",
+                        word(folder_), build),
+            "cmake --build " + build,
+            fmt::format("ctest --test-dir {} --no-tests=error --output-on-failure "
+                        R"(--output-junit "$PWD/seedbed-results/junit.xml")",
+                        build)};
+  }
 
   /// GitHub's own machines have Docker, and the packages that scenarios name are those of Debian.
   std::string job(const std::string& file) const {
@@ -98,15 +136,23 @@ class JobWriter {
       steps.push_back(fmt::format("docker compose -f {} build",
                                   shell_quoted(from_root(*needs_.compose_file_to_build))));
     }
-    std::string installation;
-    for (const std::string& step : steps)
-      installation += (is_github ? "      - run: " : "    - ") + step + '\n';
+    const auto listed_steps = [&](const std::vector<std::string>& commands) {
+      std::string text;
+      for (const std::string& command : commands) {
+        const bool is_plain =
+            command.find(": ") == command.npos && command.find(" #") == command.npos;
+        text += fmt::format("{}{}\n", is_github ? "      - run: " : "    - ",
+                            is_plain ? command : text_to_line(command));
+      }
+      return text;
+    };
     const std::pair<std::string_view, std::string> values[] = {
         {"@job@", name_},
         {"@image@", image},
         {"@container@", is_on_host ? "" : "    container: " + image + '\n'},
-        {"@installation@", installation},
-        {"@script@", shell_quoted(from_root(folder_ / "ci.py"))}};
+        {"@stage@", text_to_line(gitlab_stage(root_ / ".gitlab-ci.yml"))},
+        {"@installation@", listed_steps(steps)},
+        {"@tests@", listed_steps(test_steps())}};
     std::string text = templates_in("ci/" + file).at(0).text;
     for (const auto& [placeholder, value] : values) fill_in(text, placeholder, value);
     return text;
@@ -114,6 +160,7 @@ class JobWriter {
 
   fs::path folder_, root_;
   JobNeeds needs_;
+  bool is_plugin_;
   std::set<std::string> debian_, conda_;
   std::string name_ = "seedbed";
 };
@@ -121,10 +168,16 @@ class JobWriter {
 }  // namespace
 
 std::string write_with_jobs(const fs::path& folder, std::vector<NewFile> files,
-                            const JobNeeds& needs) {
+                            const ArchiveOptions& archive, const JobNeeds& needs) {
   const std::string scenario =
       std::ranges::find(files, fs::path(kSafeScenario), &NewFile::path)->text;
-  const std::string notes = JobWriter(folder, scenario, needs).add_to(files);
+  const std::string notes = JobWriter(folder, scenario, needs).add_to(files, archive);
+  return write_new(folder, files) + notes;
+}
+
+std::string write_plugin_with_jobs(const fs::path& folder, std::vector<NewFile> files,
+                                   const ArchiveOptions& archive) {
+  const std::string notes = JobWriter(folder, std::nullopt, {}).add_to(files, archive);
   return write_new(folder, files) + notes;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/cli/commands/new_archive.h"
 #include "tools/cli/commands/new_files.h"
 
 namespace seedbed::cli {
@@ -18,6 +19,10 @@ struct JobNeeds {
 
 /// Like `write_new`, for files among which is scenario.yaml. An existing job stays as it is.
 std::string write_with_jobs(const std::filesystem::path& folder, std::vector<NewFile> files,
-                            const JobNeeds& needs = {});
+                            const ArchiveOptions& archive, const JobNeeds& needs = {});
+
+/// Does the same for a CMake project with a plugin.
+std::string write_plugin_with_jobs(const std::filesystem::path& folder, std::vector<NewFile> files,
+                                   const ArchiveOptions& archive);
 
 }  // namespace seedbed::cli

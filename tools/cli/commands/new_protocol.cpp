@@ -6,11 +6,13 @@
 #include <filesystem>
 #include <optional>
 
+#include "sim/external/base/platform.h"
 #include "sim/host/version.h"
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/new_files.h"
+#include "tools/cli/commands/new_jobs.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
@@ -23,6 +25,7 @@ namespace {
 struct NewProtocolOptions {
   std::string name;
   std::string folder;  // "": Seedbed's tree, if this is in it; else one of the protocol's name
+  ArchiveOptions archive;
 };
 
 namespace fs = std::filesystem;
@@ -148,8 +151,12 @@ std::string write_into_tree(const fs::path& root, const std::string& name) {
 }
 
 /// `next` are further commands, in which {0} is the program and {1} its arguments for the project.
-std::string write_project(const fs::path& folder, const std::string& name,
-                          const std::vector<NewFile>& files, std::string_view next) {
+std::string write_project(const NewProtocolOptions& options, const std::vector<NewFile>& files,
+                          std::string_view next) {
+  const std::string& name = options.name;
+  const fs::path folder = options.folder.empty() ? name : options.folder;
+  // An installation, an unpacked archive and a build folder all have a CMake package below this.
+  const fs::path prefix = external::program_path().parent_path().parent_path();
   const std::string program = shell_quoted(program_called());
   const std::string where = shell_quoted(folder.string());
   const auto in_folder = [&](const std::string& file) {
@@ -157,14 +164,14 @@ std::string write_project(const fs::path& folder, const std::string& name,
   };
   const std::string with = fmt::format("{} --plugin {}", in_folder(name + ".yaml"),
                                        in_folder("build/lib" + name + ".so"));
-  return write_new(folder, files) +
+  return write_plugin_with_jobs(folder, files, options.archive) +
          fmt::format(
              "\nBuild, test and run it:\n"
-             "  cmake -S {0} -B {1}\n"
+             "  cmake -S {0} -B {1} -D Seedbed_ROOT={4}\n"
              "  cmake --build {1}\n"
              "  ctest --test-dir {1}\n"
              "  {2} run {3}\n\n",
-             where, in_folder("build"), program, with) +
+             where, in_folder("build"), program, with, shell_quoted(prefix.string())) +
          fmt::format(fmt::runtime(next), program, with);
 }
 
@@ -185,11 +192,13 @@ constexpr std::string_view kNextForLibrary =
 static int new_protocol(const NewProtocolOptions& options) {
   check_name("protocol", options.name);
   const auto root = options.folder.empty() ? tree_around() : std::nullopt;
-  const fs::path folder = options.folder.empty() ? options.name : options.folder;
+  if (root && !options.archive.location.empty()) {
+    throw BadInput("--archive: a protocol in Seedbed's own tree gets no CI job; name a folder");
+  }
   const std::string& name = options.name;
-  print_wrapped(stdout, root ? write_into_tree(*root, name)
-                             : write_project(folder, name, files_of("protocol/project/", name),
-                                             kNextForProtocol));
+  print_wrapped(
+      stdout, root ? write_into_tree(*root, name)
+                   : write_project(options, files_of("protocol/project/", name), kNextForProtocol));
   return kAsExpected;
 }
 
@@ -197,11 +206,10 @@ static int new_library(const NewProtocolOptions& options) {
   const std::string& name = options.name;
   check_name("library", name);
   std::vector<NewFile> files = files_of("library/", name);
-  for (NewFile& file : files_of("protocol/project/", name)) {  // The CI jobs are the same.
+  for (NewFile& file : files_of("protocol/project/", name)) {  // It has the .gitignore.
     if (file.path.string().starts_with('.')) files.push_back(std::move(file));
   }
-  print_wrapped(stdout, write_project(options.folder.empty() ? name : options.folder, name, files,
-                                      kNextForLibrary));
+  print_wrapped(stdout, write_project(options, files, kNextForLibrary));
   return kAsExpected;
 }
 
@@ -213,12 +221,14 @@ void add_new_protocol_command(CLI::App& app, int& exit_code) {
   command->add_option(
       "folder", options.folder,
       "output directory (default: ./NAME; inside a Seedbed checkout, the source tree itself)");
+  add_archive_options(*command, options.archive);
   auto [library, library_options] =
       add_command(app, "library", "Create an adapter that tests a C or C++ library in process",
                   new_library, exit_code);
   library->add_option("name", library_options.name, "name of the project, such as myraft")
       ->required();
   library->add_option("folder", library_options.folder, "output directory (default: ./NAME)");
+  add_archive_options(*library, library_options.archive);
 }
 
 }  // namespace seedbed::cli

@@ -7,8 +7,8 @@ endif()
 find_package(Seedbed @version@ QUIET)
 if(NOT Seedbed_FOUND)  # Build it from source instead, at the commit that wrote this file.
   if("$ENV{SEEDBED_GIT}" STREQUAL "")
-    message(FATAL_ERROR "Seedbed is not installed with its headers, which the archive lacks. Install "
-                        "@version@ or later, or set SEEDBED_GIT to its git URL. "
+    message(FATAL_ERROR "Seedbed is not installed. Install @version@ or later, pass its unpacked archive "
+                        "with -D Seedbed_ROOT=FOLDER, or set SEEDBED_GIT to its git URL. "
                         "${Seedbed_NOT_FOUND_MESSAGE}")
   endif()
   include(FetchContent)
