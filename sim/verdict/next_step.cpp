@@ -10,6 +10,14 @@ namespace {
 
 using detail::Extension;
 
+/// Whether an operation that began after the faults has been in flight for longer than this.
+bool has_operation_older_than(const Case& c, Duration age) {
+  return std::ranges::any_of(c.evidence.operations, [&](const Operation& op) {
+    return op.returned_at == Time::never() && op.invoked_at > c.evidence.faults.end &&
+           op.invoked_at < c.evidence.now - age && is_owed(c.promise, c.evidence, op);
+  });
+}
+
 /// Whether an operation in flight has taken so much longer than the others that it may well fail.
 bool has_overdue_operation(const Case& c) {
   const Operations ended = c.since(c.evidence.faults.end);
@@ -17,11 +25,7 @@ bool has_overdue_operation(const Case& c) {
   for (std::size_t i = ended.size() - std::min(ended.size(), kMany); i < ended.size(); ++i) {
     if (metrics::is_served(*ended[i])) usual = std::max(usual, metrics::latency_of(*ended[i]));
   }
-  const Time overdue = c.evidence.now - std::min(usual * 2, c.promise.timeout / 2);
-  return std::ranges::any_of(c.evidence.operations, [&](const Operation& op) {
-    return op.returned_at == Time::never() && op.invoked_at > c.evidence.faults.end &&
-           op.invoked_at < overdue && is_owed(c.promise, c.evidence, op);
-  });
+  return has_operation_older_than(c, std::min(usual * 2, c.promise.timeout / 2));
 }
 
 /// Clients that fail over stay with a server that works, so they may never notice a broken one.
@@ -105,7 +109,11 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const std::size_t sample = next.calm > Duration{} ? kMany : kEnough;
   const bool is_shown =
       (!is_lossy && c.late.size() >= sample) || (may_end_early && works_again(c, sample));
-  const bool may_fail = (is_overdue && c.overtime() < c.promise.timeout * 2) || open_action(c);
+  // If an operation timed out after the clients had stopped, no overload could be diagnosed.
+  const bool nears_timeout = !is_lossy && c.promise.retry_after && !evidence.faults.lost_a_node &&
+                             has_operation_older_than(c, c.promise.timeout / 2);
+  const bool may_fail =
+      (is_overdue && c.overtime() < c.promise.timeout * 2) || nears_timeout || open_action(c);
   if (is_shown && !may_fail && servers.empty() && std::ranges::none_of(c.duties, is_open)) {
     return next;
   }

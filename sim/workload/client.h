@@ -47,6 +47,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   void on(Context& ctx, const NextOperation&) {
     if ((Derived::kStopsAtReadBack && reading_back_) || !may_start(ctx)) return;
     if (plan_->is_listed() && scripted()->server) preferring().prefer(scripted()->server);
+    // A response to an earlier operation may have changed the preference since the audit set it.
+    if (audited_server_) preferring().prefer(std::exchange(audited_server_, kNobody));
     derived().issue(ctx);
     if (plan_->open_loop()) await_arrival(ctx);
   }
@@ -64,7 +66,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   void on(Context& ctx, const detail::Extend& extension) {
     plan_ = plan_->extended(extension);
     if (ctx.cancel(read_back_)) await_read_back(ctx);
-    if (extension.try_server) preferring().prefer(extension.try_server);
+    audited_server_ = extension.try_server;
+    if (audited_server_) preferring().prefer(audited_server_);
   }
 
   // A client may hide these defaults with its own members.
@@ -176,6 +179,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
 
  private:
   mutable TimerId read_back_;
+  NodeId audited_server_;  // The next operation goes there, if it is set.
 
   Derived& derived() { return static_cast<Derived&>(*this); }
   auto& preferring() { return static_cast<typename Derived::PreferringClass&>(*this); }
