@@ -60,6 +60,7 @@ verdict::Promise promise_of(const Run& run) {
       .timeout = workload.timeout,
       .recovery_time = recovery_time(run).value_or(Duration{}),
       .declares_recovery_time = protocol.recovery != nullptr || scenario.promise.recovery_time,
+      .is_recovery_time_own = scenario.promise.recovery_time.has_value(),
       .is_audited = is_audited(scenario),
       .sheds_load = protocol.promise.sheds_load,
       .serving = scenario.promise.serving.value_or(protocol.promise.serving),

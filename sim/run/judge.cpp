@@ -95,7 +95,7 @@ Result judge(const Run& run) {
   result.fault_points = fault_points_of(run);
   detail::runtime_of(scenario).add_results(run, result);
   if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);
-  if (&planned != &run) operations = world.history().operations();
+  if (&planned != &run) operations = workload_operations(run);
   add_checks(run, operations, result);
   name_gaps_if_nothing_succeeded(result);
   return result;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/run/measured.h"
 #include "sim/run/persistent_faults.h"
 #include "sim/run/recovery.h"
 #include "sim/run/server_traffic.h"
@@ -74,9 +75,10 @@ Duration surplus_of_peaks(const Scenario& scenario) {
   return surplus;
 }
 
-/// The client library of a real server has timeouts of its own.
-bool was_abandoned(const Operation& op) {
-  return op.completion == Completion::kInfo && op.returned_at != Time::never();
+/// The client library of a real server has timeouts of its own, but only adapters use one.
+bool was_abandoned(const Workload& workload, const Operation& op) {
+  return !workload.runs_commands && op.completion == Completion::kInfo &&
+         op.returned_at != Time::never();
 }
 
 /// Whether requests time out even without faults, at the load of clients that retry as often as
@@ -103,24 +105,29 @@ bool lacks_capacity(const Run& run) {
   const auto is_slow = [&](const Operation& op) {
     const Time ended = std::min(op.returned_at, loaded.world().now());
     return op.invoked_at >= Time{} + twin.duration &&
-           (ended - op.invoked_at > workload.timeout / 2 || (is_real && was_abandoned(op)));
+           (ended - op.invoked_at > workload.timeout / 2 ||
+            (is_real && was_abandoned(*workload.kind, op)));
   };
   const History& history = loaded.world().history();
   // The requests to a real server may delay each other so much that not even the first succeeds.
   const bool may_work = history.count(Completion::kOk) > 0 || is_real;
-  return may_work && std::ranges::any_of(history.operations(), is_slow);
+  return may_work && std::ranges::any_of(workload_operations(loaded), is_slow);
 }
 
 /// A second run of real programs is made only if requests may have been slow before any fault.
 bool may_be_slow_without_faults(const verdict::Case& c) {
   const Time first_fault = c.evidence.faults.first.value_or(c.evidence.now);
+  const auto is_slow = [&](const Operation& op) {
+    return was_abandoned(*c.promise.workload, op) ||
+           std::min(op.returned_at, c.evidence.now) - op.invoked_at > c.promise.timeout / 2;
+  };
   std::size_t quick = 0;
   for (const Operation& op : c.evidence.operations) {
     if (op.returned_at >= first_fault) continue;
-    if (was_abandoned(op) || op.returned_at - op.invoked_at > c.promise.timeout / 2) return true;
+    if (is_slow(op)) return true;
     ++quick;
   }
-  return quick < verdict::kEnough;
+  return quick < verdict::kEnough && std::ranges::any_of(c.evidence.operations, is_slow);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "sim/run/evidence.h"
 #include "sim/run/extension.h"
 #include "sim/run/liveness.h"
+#include "sim/run/measured.h"
 #include "sim/run/overload.h"
 #include "sim/run/own_names.h"
 #include "sim/run/recovery.h"
@@ -52,7 +53,7 @@ bool can_extend(const Run& run) {
 
 void Run::stop_or_extend_clients() {
   if (!can_extend(*this) || !violations_.empty()) return;
-  const std::vector<Operation> operations = world_.history().operations();
+  const std::vector<Operation> operations = workload_operations(*this);
   const verdict::Promise promise = promise_of(*this);
   verdict::Evidence evidence = evidence_of(*this, operations);
   evidence.conditions.longest_drain = longest_drain(*this);

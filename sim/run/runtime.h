@@ -64,6 +64,8 @@ class Runtime {
   virtual Time end_of_faults(const Run&) const { return {}; }
   /// Whether the node's program has exited since then, and has not served again.
   virtual bool has_stopped_since(const Run&, NodeId, Time) const { return false; }
+  /// Removes the entries of a history that are no operations of the workload.
+  virtual void keep_workload_operations(const Scenario&, std::vector<Operation>&) const {}
   virtual void complete_promise(const Run&, verdict::Promise&) const {}
   virtual void complete_evidence(const Run&, verdict::Evidence&) const {}
   /// Adds to the outcomes of the engine's checks, and may revise them.

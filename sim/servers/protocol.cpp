@@ -51,6 +51,9 @@ std::string_view validate(std::span<const Value> values, std::uint32_t) {
       return "expected the keys of `env` to be names of variables, without '='";
     }
   }
+  for (const std::string& path : parameters.routes.words()) {
+    if (!path.starts_with('/')) return "expected paths without a method in `routes`: /users/{name}";
+  }
   if (programs::only_word(parameters.user) == "root") {
     return "`user` cannot be root, because programs run without privileges";
   }

@@ -5,10 +5,12 @@
 #include "sim/base/text.h"
 #include "sim/run/evidence.h"
 #include "sim/run/figures.h"
+#include "sim/run/recovery.h"
 #include "sim/servers/checks/duties.h"
 #include "sim/servers/checks/lost_history.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/phases.h"
+#include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/faults/server_faults.h"
@@ -25,6 +27,12 @@ namespace seedbed::detail {
 namespace {
 
 constexpr const Workload* kServerWorkloads[] = {&kCommandsWorkload, &kHttpWorkload};
+
+bool needs_one_server(const Run& run) {
+  const std::optional<PromisedServers> promised = run.scenario().promise.serving;
+  return promised ? promised == PromisedServers::kAny
+                  : !server_journal(run.world()).needs_all_to_serve;
+}
 
 class ServerRuntime final : public ProgramRuntime {
   const RuntimeKeys* keys() const override { return &server_keys(); }
@@ -58,7 +66,8 @@ class ServerRuntime final : public ProgramRuntime {
 
   /// A server may take its grace period after the end of a fault that stops it.
   Time end_of_faults(const Run& run) const override {
-    return server_journal(run.world()).stops_ended_at;
+    const ServerJournal journal = server_journal(run.world());
+    return std::max(journal.stops_ended_at, journal.request_struck_at);
   }
   bool has_stopped_since(const Run& run, NodeId node, Time since) const override {
     if (node.value > run.world().servers()) return false;
@@ -66,17 +75,33 @@ class ServerRuntime final : public ProgramRuntime {
     if (record.exits.empty() || record.exits.back().at < since) return false;
     return record.has_exited() || record.last_response < record.exits.back().at;
   }
+  void keep_workload_operations(const Scenario& s, std::vector<Operation>& all) const override {
+    if (!sends_rounds(s)) return;
+    std::erase_if(
+        all, [&](const Operation& op) { return !s.workload->suite->find(op.asked)->is_round(); });
+  }
   void complete_promise(const Run& run, verdict::Promise& promise) const override {
-    if (runs_commands(run.scenario().workload))
+    const Scenario& s = run.as_planned().scenario();
+    if (s.workload->kind == &kCommandsWorkload)
       promise = {.longest_silence = promise.longest_silence};
+    if (sends_rounds(s) && s.workload->suite->patience) {
+      // As for `last-request`, the time begins when the services are available after `duration`.
+      const Time back = server_journal(run.world()).phases.back_at.value_or(run.world().now());
+      const Duration wait = std::max(back, s.clients_stop()) - seedbed::end_of_faults(run);
+      promise.recovery_time = std::max(wait, 0_s) + *s.workload->suite->patience;
+    }
     // A failover that loses a write looks like a conflict, so that is no excuse.
     promise.writes.forbids_losses |= promise.writes.may_lose.empty();
-    if (run.scenario().promise.serving) return;
-    promise.has_read_only_replicas = true;
-    if (!server_journal(run.world()).needs_all_to_serve) promise.serving = PromisedServers::kAny;
+    if (s.promise.serving) return;
+    promise.has_read_only_replicas = !sends_rounds(s);  // Rounds call all instances by one name.
+    if (needs_one_server(run)) promise.serving = PromisedServers::kAny;
   }
   void complete_evidence(const Run& run, verdict::Evidence& evidence) const override {
-    evidence.conditions.ends_early = server_journal(run.world()).ends_early;
+    const ServerJournal journal = server_journal(run.world());
+    evidence.conditions.ends_early = journal.ends_early || sends_rounds(run.scenario());
+    if (!sends_rounds(run.scenario())) return;
+    evidence.application.commands.has_passed_final_check = journal.tests.has_passed_final_check;
+    add_rounds(run, needs_one_server(run), evidence);
   }
   void add_checks(const Run& run, const std::vector<Operation>& operations,
                   std::vector<CheckOutcome>& outcomes) const override {

@@ -71,14 +71,16 @@ bool is_owed(const Promise& promise, const Evidence& evidence, const Operation& 
   if (std::max(op.server, addressee).value > evidence.servers.size()) return false;
   if (addressee) return evidence.server(addressee).is_up;
   if (!op.server || promise.retry_after || metrics::succeeded(op)) return true;
+  if (evidence.server(op.server).is_redundant) return false;
   return evidence.server(op.server).is_up || !evidence.server(op.server).is_harmed;
 }
 
-std::vector<Duty> audit(const Promise& promise, const Evidence& evidence) {
+static std::vector<Duty> duties_from(const Promise& promise, const Evidence& evidence,
+                                     std::span<const Operation> operations) {
   const Workload& workload = *promise.workload;
   using BySubject = std::array<std::map<std::uint32_t, Duty>, 4>;
   std::map<std::pair<std::string_view, bool>, BySubject> kinds;
-  for (const Operation& op : evidence.operations) {
+  for (const Operation& op : operations) {
     if (std::ranges::count(promise.unsupported, op.function) > 0) continue;
     if (!is_owed(promise, evidence, op)) continue;
     // A rejection on request says nothing about the operations that are meant to succeed.
@@ -108,6 +110,29 @@ std::vector<Duty> audit(const Promise& promise, const Evidence& evidence) {
       for (auto& entry : of_subject) duties.push_back(std::move(entry.second));
     }
   }
+  return duties;
+}
+
+/// Only single requests show what each server has done.
+static void use_requests(const Promise& promise, const Evidence& evidence,
+                         std::vector<Duty>& duties) {
+  const auto is_of_server = [](const Duty& duty) { return duty.subject == Subject::kServer; };
+  std::erase_if(duties, is_of_server);
+  std::ranges::copy_if(duties_from(promise, evidence, evidence.requests),
+                       std::back_inserter(duties), is_of_server);
+  for (NodeId n{1}; n.value <= evidence.servers.size(); ++n.value) {
+    const Server& server = evidence.server(n);
+    if (!server.is_addressed || server.is_harmed || !has_duties(promise, Subject::kServer))
+      continue;
+    if (std::ranges::count(evidence.requests, n, &Operation::server) > 0) continue;
+    duties.push_back(
+        {Subject::kServer, n.value, "", false, /*has_worked=*/true});  // It is untried.
+  }
+}
+
+std::vector<Duty> audit(const Promise& promise, const Evidence& evidence) {
+  std::vector<Duty> duties = duties_from(promise, evidence, evidence.operations);
+  if (!evidence.requests.empty()) use_requests(promise, evidence, duties);
   std::ranges::stable_sort(duties, {}, [](const Duty& d) { return std::pair(d.subject, d.id); });
   if (promise.clients_fail_over && promise.serving != PromisedServers::kAll) {
     excuse_passive_servers(evidence.servers.size(), duties);

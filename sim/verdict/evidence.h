@@ -24,6 +24,8 @@ struct Server {
   bool is_spare = false;
   bool is_harmed = false;  // A fault removed it, or damaged or erased its disk.
   bool has_restarted = false;
+  bool is_addressed = false;  // Clients call a name that it shares, so they meet it by chance.
+  bool is_redundant = false;  // With `serving: any`, another instance serves in its place.
 };
 
 struct Program {
@@ -66,6 +68,8 @@ struct Evidence {
   std::uint64_t events = 0;
   NodeNames names = {};
   std::span<const Operation> operations = {};
+  /// If an operation may call several servers, these are its single requests, in order of time.
+  std::vector<Operation> requests = {};
   std::map<std::string_view, History::SideRequests> side_requests = {};
   std::map<std::string_view, History::Malformed> malformed = {};
   std::optional<Silence> longest_silence = {};
@@ -83,6 +87,8 @@ struct Evidence {
   /// run had neither. It takes a second run, so it is present only if it can change the verdict.
   std::optional<std::size_t> undisturbed_successes = {};
 
+  /// The operations or requests that each went to one server.
+  std::span<const Operation> attempts() const { return requests.empty() ? operations : requests; }
   Time clients_stop() const { return conditions.audit_begins + extension.calm; }
   bool still_loses_messages() const {
     return conditions.is_lossy && !conditions.has_recovery_phase && !extension.reliable_at;

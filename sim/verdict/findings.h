@@ -74,6 +74,10 @@ bool is_in_breach(const Case& c, const Duty& duty);
 /// Returns "`write` request of c3", for example.
 std::string describe(const Case& c, const Duty& duty);
 
+// streaks.cpp
+Found late_recovery(const Case& c);
+Found failing_service(const Case& c);
+
 // durability.cpp
 Found allowed_loss(const Case& c);
 Found lost_write(const Case& c);

@@ -90,7 +90,7 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const bool is_lossy = evidence.still_loses_messages();
   const bool has_waited = c.overtime() >= kWaitForSuccess;
   const bool is_overdue = has_overdue_operation(c);
-  const bool fails = !is_lossy && (unanswered_operation(c) || collapse(c) ||
+  const bool fails = !is_lossy && (unanswered_operation(c) || collapse(c) || late_recovery(c) ||
                                    (c.overtime() >= kWaitForAttempt && broken_duty(c)));
   if (fails && next.overload.empty()) {
     Overload overload = diagnose();

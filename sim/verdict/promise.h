@@ -21,6 +21,7 @@ struct Promise {
 
   Duration recovery_time = {};
   bool declares_recovery_time = true;  // If not, `recovery_time` is a first guess.
+  bool is_recovery_time_own = false;   // The scenario itself states it.
   /// The final audit applies. It does not if the scenario is about a different violation.
   bool is_audited = true;
   bool sheds_load = false;

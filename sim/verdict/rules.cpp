@@ -37,6 +37,14 @@ std::vector<Rule> rules_of_progress() {
   };
 }
 
+Rule rule_of_late_recovery(std::string_view check) {
+  return {check, "late recovery", kFail, late_recovery,
+          fmt::format("A kind of request that was reliable before the faults failed {} times in a "
+                      "row, until after the time in `promise.recovery`: at every server, or with "
+                      "`serving: all` at one.",
+                      kFew)};
+}
+
 std::vector<Rule> rules_of_recovery() {
   return {
       {kRecovery, "no promise", kNotChecked, no_recovery_promised,
@@ -58,6 +66,7 @@ std::vector<Rule> rules_of_recovery() {
        fmt::format("In the final audit, a kind of operation failed {} times in a row, or at least "
                    "{} times and for {}: for all clients, for one key, or for one client.",
                    kMany, kFew, to_text(kWaitForSuccess))},
+      rule_of_late_recovery(kRecovery),
       {kRecovery, "ineffective action", kFail, ineffective_action,
        fmt::format("A persistent action is not done {} after the recovery time.",
                    to_text(kWaitForSuccess))},
@@ -130,9 +139,15 @@ std::vector<Rule> rules_of_applications() {
        "this rule off, except in a swarm."},
       {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
        "`running` or `healthy` already reports a service."},
+      rule_of_late_recovery(kRecoveryOfCommands),
       {kRecoveryOfCommands, "silent service", kUnknown, silent_service,
        fmt::format("After the last fault, a service has left the requests of its last 2 "
                    "connections unanswered, or of {} if it has a health check.",
+                   kFew)},
+      {kRecoveryOfCommands, "failing service", kUnknown, failing_service,
+       fmt::format("A server's last {} requests of a route failed after the faults. Also, its "
+                   "recovery time has passed, no request of a final command was served, or the "
+                   "promise is `serving: all`.",
                    kFew)},
       {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
        "With `serving: all`, commands have reached a server only before the last fault."},

@@ -94,6 +94,13 @@ void TxnClient::on(Context& ctx, const Envelope& from, const tx::Reply& m) {
   }
 }
 
+void TxnClient::on(Context& ctx, const detail::Unreached& m) {
+  const Open* const open = open_.find(m.sequence);
+  if (open == nullptr) return;
+  ctx.history().note_refusal(open->operation);
+  complete(ctx, m.sequence, Completion::kFail);
+}
+
 /// What no server was asked for under its session was not done.
 void TxnClient::on(Context& ctx, const GiveUp& m) {
   const Open& open = open_.at(m.sequence);

@@ -45,7 +45,15 @@ struct TxnAttempt {
   tx::SessionId session = tx::kNoSession;  // under which it was asked; none: nobody executes it
 };
 
-class TxnClient : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain, ReadBack> {
+namespace detail {
+/// A transaction had no effect because no server was reached. Unlike an abort, that is no service.
+struct Unreached {
+  std::uint64_t sequence = 0;
+};
+}  // namespace detail
+
+class TxnClient
+    : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain, ReadBack, detail::Unreached> {
  public:
   /// `number` counts the clients from 0.
   TxnClient(std::shared_ptr<const ClientPlan> plan, std::uint32_t number, const TxnDialect& dialect)
@@ -59,6 +67,7 @@ class TxnClient : public ClientDriver<TxnClient, TxnAttempt, tx::Reply, AskAgain
   void on(Context& ctx, const AskAgain& m);
   void on(Context& ctx, const GiveUp& m);
   void on(Context& ctx, const ReadBack&);
+  void on(Context& ctx, const detail::Unreached& m);
   void identity(auto& h) const { ClientDriver::identity(h), h(server_, sessions_); }
 
  private:

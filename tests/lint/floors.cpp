@@ -130,7 +130,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
         "sim/base/identity.h", "sim/explore/exhaust/model.h", "sim/servers/traffic/http.cpp",
         "tools/http/connection.cpp"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
-      {"zlib.h", {"sim/host/input/"}},
+      {"zlib.h", {"sim/host/input/", "tools/http/"}},
       {"sys/prctl.h", {"sim/external/"}},
       {"gtest/", {"tests/", "sim/public/"}},
       {"gmock/", {"tests/"}},

@@ -85,6 +85,54 @@ TEST_F(HttpWorkload, TheStubKeepsItsRecordsThroughAPowerFailure) {
   EXPECT_THAT(run(), Ends(0, "pass exactly-once"));
 }
 
+TEST_F(HttpWorkload, TheStubReadsRequestsAsAnApiWould) {
+  write("api.py", R"py(
+import _socket as S, os, zlib
+def call(route, body="", head=""):
+    body, peer = body if isinstance(body, bytes) else body.encode(), S.socket()
+    peer.connect((b"pay", 80))
+    peer.sendall(f"{route} HTTP/1.1\r\n{head}Content-Length: {len(body)}\r\n\r\n".encode())
+    if "Expect" in head: peer.recv(99)
+    peer.sendall(body), peer.recv(99)
+def post(body, head=""): call("POST /charges", body, head and head + "\r\n")
+listener = S.socket(); listener.bind(("", 80)); listener.listen()
+while True:
+    peer, request = S.socket(fileno=listener._accept()[0]), ""
+    while not request.endswith("}"): request += peer.recv(999).decode()
+    n = request[-11:-2]; order = '{"order": %s}' % n
+    exec(open("/project/charge.py").read())
+    peer.sendall(b"HTTP/1.1 201 X\r\n\r\n"), peer.close()
+)py");
+  const auto outcome_of = [&](const std::string& charge, const std::string& method = "POST") {
+    write("charge.py", charge);
+    shop("x", "operations: 1\n  exactly_once: pay " + method + " /charges");
+    return run();
+  };
+  for (const char* once :
+       {"post(order), call(f'POST /charges/{n}/capture')", "call(f'POST /charges/{n}/', order)",
+        "post('note=Order%20' + n)", "post('note=%2523' + n)", "post('ref=2024' + n)",
+        R"(post('"\\u0023%s"' % n))", "post(order, 'Expect: 100-continue')",
+        "post(zlib.compress(order.encode() * 9, wbits=31), 'Content-Encoding: gzip')",
+        "post(zlib.compress(order.encode(), wbits=-15), 'Content-Encoding: deflate')",
+        R"(post('{"a": %s, "lines": [[%s, 1], [%s, 2]]}' % (n, n, n)))"})
+    EXPECT_THAT(outcome_of(once), Ends(0, "pass exactly-once")) << once;
+  for (const char* twice : {"post(f'[{order}, {order}]')", R"(post(f'{order}\n{order}\n'))",
+                            R"(post('{"ids": [%s, %s]}' % (n, n)))", "post(f'id={n}&id={n}')"})
+    EXPECT_THAT(outcome_of(twice), Ends(1, "duplicate: ")) << twice;
+  EXPECT_THAT(outcome_of("for _ in 1, 2: call('GET /charges?id=' + n)", "GET"), Ends(1, "twice"));
+  EXPECT_THAT(outcome_of("call('POST /charges/preview', order)"),
+              Ends(1, "it came with POST /charges/preview"));
+  EXPECT_THAT(outcome_of("post(hex(int(n)))"), Ends(1, "had no readable identifier"));
+}
+
+TEST_F(HttpWorkload, AnErrorPageIsShownAsOneLine) {
+  scenario(R"(
+groups: [{ name: api, like: stub, command: [--status, "422", --body, "{\n  no name\n}"] }]
+duration: 3s
+workload: { kind: http, requests: GET api/, within: 1s })");
+  EXPECT_THAT(run(), Ends(1, "got 422 { no name }"));
+}
+
 TEST_F(HttpWorkload, OwnCommandsRunBesideIt) {
   command("eventually_count.sh", "echo $(wc -l <$SHARED/accepted) orders; exit 1");
   shop("plain", "folder: tests\n  operations: 3");

@@ -192,6 +192,11 @@ constexpr Example kExamples[] = {
      "doubtful duty"},
     {kRecovery, "doubtful duty", 30, 29,
      [](Written& w, int n) { w.fail_writes_of_a_client(n, Reply::kRejected); }},
+    {kRecovery, "late recovery", 5, 4,
+     [](Written& w, int n) {
+       w.promise.is_recovery_time_own = true;
+       w.add(n, 26_s, "read", Reply::kRefused);
+     }},
     {kRecovery, "ineffective action", 40, 39,
      [](Written& w, int n) {
        w.evidence.faults.open_actions = "`remove_server` of n3";
@@ -296,10 +301,17 @@ constexpr Example kExamples[] = {
      [](Written& w, int n) {
        if (n > 0) w.fail_health_check();
      }},
+    {kRecoveryOfCommands, "late recovery", 26, 25,
+     [](Written& w, int n) {
+       w.promise.is_recovery_time_own = true;
+       w.add(5, 1_s * n, "read", Reply::kRefused);
+     }},
     {kRecoveryOfCommands, "silent service", 20, 19,
      [](Written& w, int n) {
        w.service().unanswered = {Time{} + 1_s * n, Time{} + 40_s};
      }},
+    {kRecoveryOfCommands, "failing service", 5, 4,
+     [](Written& w, int n) { w.add(n, 31_s, "read", Reply::kRefused); }},
     {kRecoveryOfCommands, "not reached again", 19, 20,
      [](Written& w, int n) {
        w.promise.serving = PromisedServers::kAll;

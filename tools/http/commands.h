@@ -11,17 +11,23 @@ namespace seedbed::http {
 
 using Arguments = std::span<const std::string>;
 
-/// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: sends the requests with a fresh identifier, and
-/// records whether all were accepted. With patience, it tries other identifiers until one is.
+/// TIMEOUT (HOST PORT HEAD BODY)...: sends the requests with a fresh identifier, and records
+/// whether all were accepted. It reports to Seedbed as sim/servers/traffic/round_report.h
+/// describes.
+int run_round(Arguments arguments);
+/// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats that, without the reports, until it succeeds.
 int send_requests(Arguments arguments);
 /// WITHIN LINGER MOST (STUB ROUTE)...: checks that each accepted identifier reaches each stub, and
 /// that none does so more than MOST times, unless that is 0.
 int check_arrivals(Arguments arguments);
 /// OPTION...: answers every request, and records it.
 int run_stub(Arguments arguments);
-/// Returns a stub's records, which are lines of the form "IDENTITY<tab>METHOD TARGET KEY BODY".
-/// Calls with the same identity take effect once, unless it is empty.
-std::vector<std::string> calls_of(const std::string& stub);
+
+/// A request that a stub has recorded, with its body decompressed.
+struct Call {
+  std::string method, target, idempotency_key, body;
+};
+std::vector<Call> calls_of(const std::string& stub);
 
 inline std::chrono::milliseconds milliseconds_in(const std::string& text) {
   return std::chrono::milliseconds(std::stoll(text));

@@ -25,7 +25,8 @@ std::string text_of(beast::string_view view) { return {view.data(), view.size()}
 
 }  // namespace
 
-Connection::Connection(const std::string& host, const std::string& port, Clock::time_point deadline)
+Connection::Connection(const std::string& host, const std::string& port, Clock::time_point deadline,
+                       const std::function<void(std::uint32_t)>& on_try)
     : Connection(-1, deadline) {
   addrinfo wanted = {}, *found = nullptr;
   wanted.ai_socktype = SOCK_STREAM;
@@ -34,6 +35,8 @@ Connection::Connection(const std::string& host, const std::string& port, Clock::
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner(found, freeaddrinfo);
   int error = 0;
   for (const addrinfo* address = found; address != nullptr; address = address->ai_next) {
+    const auto* const ip4 = reinterpret_cast<const sockaddr_in*>(address->ai_addr);
+    if (on_try) on_try(address->ai_family == AF_INET ? ntohl(ip4->sin_addr.s_addr) : 0);
     if (descriptor_ >= 0) close(descriptor_);
     descriptor_ = socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK, 0);
     error = connect(descriptor_, address->ai_addr, address->ai_addrlen) == 0 ? 0 : errno;
@@ -78,10 +81,10 @@ bool Connection::read_more() {
 }
 
 template <class Parser>
-bool Connection::parse(Parser& parser) {
+bool Connection::parse(Parser& parser, bool only_head) {
   parser.header_limit(64 << 10);
-  parser.body_limit(64 << 20);
-  while (!parser.is_done()) {
+  parser.body_limit(kLongestBody);
+  while (only_head ? !parser.is_header_done() : !parser.is_done()) {
     beast::error_code error = beast::http::error::need_more;
     if (!unread_.empty())
       unread_.erase(0, parser.put(boost::asio::buffer(unread_.data(), unread_.size()), error));
@@ -97,11 +100,15 @@ bool Connection::parse(Parser& parser) {
 
 std::optional<Request> Connection::read_request() {
   beast::http::request_parser<beast::http::string_body> parser;
-  if (!parse(parser)) return std::nullopt;
+  if (!parse(parser, /*only_head=*/true)) return std::nullopt;
   auto& message = parser.get();
-  return Request{text_of(message.method_string()), text_of(message.target()),
-                 text_of(message["Idempotency-Key"]), std::move(message.body()),
-                 message.keep_alive()};
+  // RFC 9110, section 10.1.1.
+  if (beast::iequals(message["Expect"], "100-continue") && message.version() >= 11)
+    write("HTTP/1.1 100 Continue\r\n\r\n");
+  parse(parser);
+  return Request{text_of(message.method_string()),    text_of(message.target()),
+                 text_of(message["Idempotency-Key"]), text_of(message["Content-Encoding"]),
+                 std::move(message.body()),           message.keep_alive()};
 }
 
 Response Connection::read_response(bool is_to_head) {

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,8 +12,10 @@ namespace seedbed::http {
 
 using Clock = std::chrono::steady_clock;
 
+inline constexpr std::size_t kLongestBody = 64 << 20;
+
 struct Request {
-  std::string method, target, idempotency_key, body;
+  std::string method, target, idempotency_key, content_encoding, body;
   bool keeps_alive = false;
 };
 
@@ -24,8 +28,9 @@ class Connection {
  public:
   explicit Connection(int descriptor, Clock::time_point deadline = Clock::time_point::max())
       : descriptor_(descriptor), deadline_(deadline) {}
-  /// Tries the host's addresses in turn.
-  Connection(const std::string& host, const std::string& port, Clock::time_point deadline);
+  /// Tries the host's addresses in turn, and calls `on_try` before each. One of IPv6 is given as 0.
+  Connection(const std::string& host, const std::string& port, Clock::time_point deadline,
+             const std::function<void(std::uint32_t address)>& on_try = {});
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
   ~Connection();
@@ -41,7 +46,7 @@ class Connection {
   /// Returns false at the end of the stream.
   bool read_more();
   template <class Parser>
-  bool parse(Parser& parser);
+  bool parse(Parser& parser, bool only_head = false);
 
   int descriptor_ = -1;
   Clock::time_point deadline_;

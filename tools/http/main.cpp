@@ -9,6 +9,7 @@ int main(int count, char** words) try {
   const std::string command = count > 1 ? words[1] : "";
   const std::vector<std::string> arguments(words + (count > 1 ? 2 : count), words + count);
   if (command == "send") return send_requests(arguments);
+  if (command == "round") return run_round(arguments);
   if (command == "check") return check_arrivals(arguments);
   if (command == "stub") return run_stub(arguments);
   if (command == "probe") return calls_of("localhost"), 0;

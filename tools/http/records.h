@@ -1,4 +1,4 @@
-// Files of lines that survive a power failure, and the identifiers in them.
+// Files of lines that survive a power failure.
 #pragma once
 
 #include <fcntl.h>
@@ -6,7 +6,6 @@
 
 #include <fstream>
 #include <functional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,17 +14,9 @@ namespace seedbed::http {
 
 /// An identifier has nine digits, so that it fits a column of 32 bits.
 inline constexpr std::size_t kIdentifierDigits = 9;
-
-inline std::set<std::string> identifiers_in(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789";
-  std::set<std::string> found;
-  for (std::size_t from = text.find_first_of(kDigits); from != text.npos;) {
-    const std::string_view number = text.substr(from, text.find_first_not_of(kDigits, from) - from);
-    if (number.size() == kIdentifierDigits) found.emplace(number);
-    from = text.find_first_of(kDigits, from + number.size());
-  }
-  return found;
-}
+/// The client's records: a line for each accepted identifier, and an empty file for each sent one.
+inline constexpr const char *kRecords = "/data", *kAccepted = "/data/accepted";
+inline constexpr std::string_view kSentPrefix = "sent-";
 
 inline std::vector<std::string> lines_of(const std::string& file) {
   std::vector<std::string> lines;

@@ -1,7 +1,9 @@
 // A stand-in for an outside API.
 #include <sys/socket.h>
+#include <zlib.h>
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <mutex>
 #include <sstream>
@@ -56,6 +58,28 @@ std::string one_line(std::string text) {
   return text;
 }
 
+/// Returns the body as it is unless it is gzip, or deflate with or without zlib's header.
+std::string decompressed(std::string body) {
+  constexpr int kGzipOrZlib = MAX_WBITS + 32, kRaw = -MAX_WBITS;
+  for (const int format : {kGzipOrZlib, kRaw}) {
+    z_stream stream = {};
+    stream.next_in = reinterpret_cast<Bytef*>(body.data());
+    stream.avail_in = static_cast<uInt>(body.size());
+    std::string text;
+    int status = inflateInit2(&stream, format);
+    for (std::array<char, 16'384> buffer = {}; status == Z_OK && text.size() < kLongestBody;) {
+      stream.next_out = reinterpret_cast<Bytef*>(buffer.data());
+      stream.avail_out = buffer.size();
+      status = inflate(&stream, Z_NO_FLUSH);
+      text.append(buffer.data(), buffer.size() - stream.avail_out);
+      if (status == Z_STREAM_END && stream.avail_in > 0) status = inflateReset(&stream);
+    }
+    inflateEnd(&stream);
+    if (status == Z_STREAM_END) return text;
+  }
+  return body;
+}
+
 class Stub {
  public:
   explicit Stub(StubOptions options) : options_(std::move(options)) {}
@@ -82,12 +106,11 @@ class Stub {
   /// A call that the stub refuses has no effect.
   bool record(const Request& r) {
     if (options_.status >= 300) return true;
-    const std::string route = r.method + " " + r.target;
-    const std::string call = one_line(route + " " + r.idempotency_key + " " + r.body);
-    std::string identity = r.method == "POST" || r.method == "PATCH" ? "" : call;
-    if (!r.idempotency_key.empty()) identity = one_line(route + " " + r.idempotency_key);
+    const bool is_compressed = !r.content_encoding.empty() || r.body.starts_with("\x1f\x8b");
+    const std::string body = one_line(is_compressed ? decompressed(r.body) : r.body);
     const std::lock_guard lock(mutex_);
-    return journal_.append(identity + "\t" + call);
+    return journal_.append(r.method + "\t" + r.target + "\t" + one_line(r.idempotency_key) + "\t" +
+                           body);
   }
 
   StubOptions options_;
@@ -124,16 +147,18 @@ int run_stub(Arguments arguments) {
   serve(control, stub, &Stub::report);
 }
 
-std::vector<std::string> calls_of(const std::string& stub) {
+std::vector<Call> calls_of(const std::string& stub) {
   Connection connection(stub, std::to_string(detail::kStubControlPort),
                         Clock::now() + std::chrono::seconds(5));
   std::istringstream text(connection.read_all());
-  std::vector<std::string> lines;
-  for (std::string line; std::getline(text, line);) lines.push_back(line);
-  if (lines.empty() || lines.back() != kEndOfRecords)
-    throw std::runtime_error("the stub's records are incomplete");
-  lines.pop_back();
-  return lines;
+  std::vector<Call> calls;
+  for (Call call; std::getline(text, call.method, '\t'); calls.push_back(call)) {
+    if (text.eof() && call.method == kEndOfRecords) return calls;
+    std::getline(text, call.target, '\t');
+    std::getline(text, call.idempotency_key, '\t');
+    std::getline(text, call.body);
+  }
+  throw std::runtime_error("the stub's records are incomplete");
 }
 
 }  // namespace seedbed::http

@@ -293,7 +293,9 @@ bool detail::may_name_own_test(const Judged& judged, std::string_view name) {
   if (judged.protocol == nullptr) return false;
   std::vector<std::string_view> known;
   for (const Word& word : check_words(judged, true)) known.push_back(word.name);
-  return !is_of_workloads(name) && std::ranges::count(known, name) == 0 &&
+  // The checks of test commands may have the names of another workload's checks.
+  const bool has_commands = judged.workload != nullptr && judged.workload->runs_commands;
+  return (has_commands || !is_of_workloads(name)) && std::ranges::count(known, name) == 0 &&
          runtime_keys(*judged.protocol).may_name_test(judged.workload, name, known);
 }
 

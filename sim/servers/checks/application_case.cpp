@@ -7,9 +7,11 @@
 
 #include "sim/base/text.h"
 #include "sim/run/recovery.h"
+#include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
@@ -17,7 +19,7 @@ namespace {
 
 Time end_of_last_fault(const Run& run, const ServerJournal& journal) {
   const Time healed = journal.phases.faults_end.value_or(Time{} + run.scenario().duration);
-  Time end = journal.stops_ended_at;
+  Time end = std::max(journal.stops_ended_at, journal.request_struck_at);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (!fault.on.empty()) end = std::max(end, std::min(fault.until.value_or(fault.at), healed));
   }
@@ -157,8 +159,13 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
   const Scenario& scenario = run.scenario();
   const ServerJournal journal = server_journal(run.world());
   promise_.recovery_time = recovery_time(run).value_or(Duration{});
-  promise_.serving = scenario.promise.serving.value_or(PromisedServers::kAsBefore);
-  if (scenario.workload) promise_.timeout = scenario.workload->timeout;
+  promise_.is_recovery_time_own = scenario.promise.recovery_time.has_value();
+  promise_.serving = scenario.promise.serving.value_or(
+      journal.needs_all_to_serve ? PromisedServers::kAsBefore : PromisedServers::kAny);
+  if (runs_commands(scenario.workload)) {
+    promise_.timeout = scenario.workload->suite->timeout;
+    evidence_.requests = requests_of_commands(run);
+  }
   evidence_.extension = {};
   evidence_.faults.end = end_of_last_fault(run, journal);
 

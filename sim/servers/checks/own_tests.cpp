@@ -5,9 +5,10 @@
 #include <algorithm>
 
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/command_targets.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 
 namespace seedbed::detail {
 
@@ -73,6 +74,10 @@ void adapt_to_commands(const Run& run, const ApplicationCase& application,
   const auto is_check = [](const CheckOutcome& outcome, std::string_view name) {
     return std::visit([&](const auto& o) { return o.kind == "run" && o.name == name; }, outcome);
   };
+  const auto is_open = [](const CheckOutcome& outcome) {
+    const auto* const result = std::get_if<CheckResult>(&outcome);
+    return result != nullptr && result->verdict != Verdict::kPass;
+  };
   const Scenario& scenario = run.scenario();
   std::erase_if(outcomes, [&](const auto& o) { return is_check(o, verdict::kDurability); });
   if (scenario.promise.keeps_writes || scenario.names(verdict::kDurability)) {
@@ -84,13 +89,20 @@ void adapt_to_commands(const Run& run, const ApplicationCase& application,
         {}});
   }
   for (CheckOutcome& outcome : outcomes) {
-    if (is_check(outcome, verdict::kRecovery)) outcome = recovery_of_commands(run, application);
-    const auto* const result = std::get_if<CheckResult>(&outcome);
-    const bool is_open = result != nullptr && result->verdict != Verdict::kPass;
-    if (is_check(outcome, verdict::kProgress) && scenario.progress && !is_open) {
+    if (is_check(outcome, verdict::kRecovery) && !is_open(outcome)) {
+      // Rounds have had the engine's audit, but the user's commands may call further services.
+      CheckOutcome own = recovery_of_commands(run, application);
+      const bool is_audited =
+          sends_rounds(scenario) &&
+          (std::holds_alternative<CheckResult>(outcome) || scenario.promise.recovery_time);
+      if (!is_audited || (is_open(own) && scenario.workload->suite_folder))
+        outcome = std::move(own);
+    }
+    if (is_check(outcome, verdict::kProgress) && scenario.progress && !is_open(outcome)) {
       outcome = CheckResult{std::string(verdict::kProgress), "run", Verdict::kPass, "", {}};
     }
   }
+  if (!sends_rounds(scenario)) doubt_targets_of_commands(run, outcomes);
 }
 
 std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCase& application) {

@@ -54,6 +54,7 @@ class Phases {
     if (run_.over()) return;
     while (is_over()) begin(static_cast<Phase>(static_cast<int>(state_.phase) + 1));
     check_health_again();
+    note_return();
     tell_commands();
     hold_faults();
     wake_while_waiting();
@@ -62,6 +63,7 @@ class Phases {
   }
 
   void begin(Phase phase) {
+    if (state_.phase == Phase::kSetUp) state_.faults_began_at = world_.now();
     state_.phase = phase;
     if (phase == Phase::kSetUp) end_boot();
     if (phase == Phase::kFaults) state_.health_checked_at.reset();
@@ -147,9 +149,17 @@ class Phases {
     }
   }
 
+  void note_return() {
+    if (state_.phase != Phase::kRecover || state_.back_at || !has_commands_) return;
+    if (is_wait_over(faults_end())) state_.back_at = world_.now();
+  }
+
   bool have_servers_recovered() const {
-    if (!state_.health_checked_at) return false;
-    const Time since = std::max(*state_.health_checked_at, journal_.stops_ended_at);
+    return state_.health_checked_at && is_wait_over(*state_.health_checked_at);
+  }
+
+  bool is_wait_over(Time since) const {
+    since = std::max(since, journal_.stops_ended_at);
     return are_servers_available(world_, kTimeToStart) ||
            world_.now() >= since + recovery_time(run_).value_or(Duration{}) + start_period();
   }

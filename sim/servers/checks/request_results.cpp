@@ -7,53 +7,27 @@
 #include <map>
 #include <tuple>
 
-#include "sim/metrics/percentile.h"
 #include "sim/run/figures.h"
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/request_operations.h"
+#include "sim/servers/checks/route_tallies.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
 namespace {
 
-std::string service_at(const Run& run, NodeId node) {
-  const auto& application = run.scenario().application;
-  const ServiceSpec* const service =
-      application && node.value <= run.world().servers() ? application->of(node) : nullptr;
-  return service != nullptr ? service->name : run.world().names()(node);
-}
+/// The table keeps a service's real routes apart. A duty can be merged sooner, because each name
+/// that a fault has met would otherwise leave a sweep unknown.
+constexpr std::size_t kSiblingsInTable = 20, kSiblingsInDuty = 4;
 
-std::vector<RouteTally> route_tallies(const Run& run) {
+std::vector<const traffic::Exchange*> exchanges_of(const Run& run) {
+  std::vector<const traffic::Exchange*> all;
   const auto traffic = server_journal(run.world()).shared_traffic;
-  std::vector<std::string> services;
-  for (NodeId n{1}; n.value <= run.world().nodes(); ++n.value)
-    services.push_back(service_at(run, n));
-  std::map<std::tuple<std::string_view, std::string_view, std::string_view>,
-           std::pair<RouteTally, std::vector<std::int64_t>>>
-      routes;
-  for (const traffic::Exchange& exchange : traffic->exchanges()) {
-    auto& [tally, latencies] =
-        routes[{services.at(exchange.callee.value - 1), exchange.protocol, exchange.route}];
-    ++tally.count;
-    ++tally.statuses[exchange.received_at ? exchange.status : "no reply"];
-    if (exchange.is_served())
-      latencies.push_back((*exchange.received_at - exchange.sent_at).count());
-  }
-  std::vector<RouteTally> tallies;
-  for (auto& [key, found] : routes) {
-    auto& [tally, latencies] = found;
-    std::tie(tally.service, tally.protocol, tally.route) = key;
-    tally.served = latencies.size();
-    if (!latencies.empty()) {
-      tally.p50 = Duration(metrics::percentile(latencies, metrics::permille(500)));
-      tally.p99 = Duration(metrics::percentile(latencies, metrics::permille(990)));
-    }
-    tallies.push_back(std::move(tally));
-  }
-  return tallies;
+  for (const traffic::Exchange& exchange : traffic->exchanges()) all.push_back(&exchange);
+  return all;
 }
 
 std::string statuses_text(const RouteTally& tally) {
@@ -78,10 +52,28 @@ bool has_http_success(const RouteTally& tally) {
   return is_http(tally) && tally.statuses.begin()->first < "400";
 }
 
+void add_route_duties(const Run& run, std::map<std::string, std::string>& duties) {
+  std::vector<const traffic::Exchange*> exchanges = exchanges_of(run);
+  // A request without a reply may be a long poll.
+  std::erase_if(exchanges, [](const auto* e) { return !e->is_http() || !e->received_at; });
+  const std::vector<RouteTally> tallies = route_tallies(run, exchanges, kSiblingsInDuty);
+  const bool has_success = std::ranges::any_of(tallies, has_http_success);
+  const auto is_met = [&](const RouteTally& tally) { return tally.served > 0 && has_success; };
+  const auto add = [&](const RouteTally& tally) {
+    duties[fmt::format("served {} to {}", tally.route, tally.service)] =
+        is_met(tally) ? "" : statuses_text(tally);
+  };
+  std::ranges::for_each(tallies, add);
+  // Another run of a sweep may have kept one of the merged routes apart.
+  for (const RouteTally& tally : route_tallies(run, exchanges, SIZE_MAX)) {
+    if (is_met(tally)) add(tally);
+  }
+}
+
 }  // namespace
 
 void add_request_tallies(const Run& run, Result& result) {
-  result.requests = route_tallies(run);
+  result.requests = route_tallies(run, exchanges_of(run), kSiblingsInTable);
   const auto traffic = server_journal(run.world()).shared_traffic;
   std::map<std::tuple<std::string, std::uint16_t, std::string>, std::uint64_t> undecoded;
   for (const auto& [key, bytes] : traffic->undecoded)
@@ -96,23 +88,6 @@ void add_request_tallies(const Run& run, Result& result) {
   const auto refused = std::ranges::find_if(result.requests, is_refused);
   if (refused != result.requests.end() && runs_commands(run.scenario().workload))
     result.notes.push_back(statuses_text(*refused));
-}
-
-std::vector<Operation> requests_as_operations(const Run& run, std::string_view route) {
-  std::vector<Operation> operations;
-  const auto traffic = server_journal(run.world()).shared_traffic;
-  for (const traffic::Exchange& exchange : traffic->exchanges()) {
-    if (route.empty() || exchange.sent_at < clients_start(run.scenario()) ||
-        exchange.sent_at >= Time{} + run.scenario().duration ||
-        !traffic::matches_route(route, exchange.route))
-      continue;
-    Operation& operation = operations.emplace_back();
-    operation.id = operations.size() - 1, operation.client = exchange.caller;
-    operation.invoked_at = exchange.sent_at;
-    operation.returned_at = exchange.received_at.value_or(Time::never());
-    operation.completion = exchange.is_served() ? Completion::kOk : Completion::kInfo;
-  }
-  return operations;
 }
 
 void trace_requests(const Run& run, const SpanTrace::Sink& sink) {
@@ -154,15 +129,7 @@ std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
                                        record.name, fault.pattern));
     if (fault.has_struck) duty.first->second.clear();
   }
-  const std::vector<RouteTally> tallies =
-      must_reach_a_service(run) ? route_tallies(run) : std::vector<RouteTally>();
-  const bool has_success = std::ranges::any_of(tallies, has_http_success);
-  for (const RouteTally& tally : tallies) {
-    // A route without any reply may be a long poll.
-    if (!is_http(tally) || tally.statuses.begin()->first == "no reply") continue;
-    duties[fmt::format("served {} to {}", tally.route, tally.service)] =
-        tally.served > 0 && has_success ? "" : statuses_text(tally);
-  }
+  if (must_reach_a_service(run)) add_route_duties(run, duties);
   std::vector<verdict::DeclaredDuty> all;
   all.reserve(duties.size());
   for (const auto& [what, why_unmet] : duties)

@@ -12,8 +12,6 @@
 namespace seedbed::detail {
 
 void add_request_tallies(const Run& run, Result& result);
-/// Returns the requests of a route from the start of the clients on, as operations.
-std::vector<Operation> requests_as_operations(const Run& run, std::string_view route);
 
 /// Each HTTP route of an application must succeed once, and each fault must meet its request.
 std::vector<verdict::DeclaredDuty> request_duties(const Run& run);

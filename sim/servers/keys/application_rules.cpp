@@ -153,10 +153,12 @@ void settle_application(const Cursor& root, Draft& draft) {
   const YamlNode& keys = root.nearest("workload").node();
   if (keys.find("think") == nullptr) s.workload->think = 1_s;
   if (keys.find("timeout") == nullptr) s.workload->timeout = 120_s;
-  if (s.workload->kind == &kHttpWorkload) settle_http_workload(root.nearest("workload"), s);
-  // The engine's final audit needs a history of requests.
-  TestSuite suite = *s.workload->suite;
-  suite.must_recover = std::exchange(s.promise.recovers, false);
+  TestSuite suite = s.workload->suite ? *s.workload->suite : TestSuite{"", {{}}};
+  suite.timeout = s.workload->timeout;
+  suite.must_recover = s.promise.recovers;
+  // The engine's final audit needs clients whose requests it can continue.
+  if (s.workload->kind == &kHttpWorkload) settle_http_workload(root.nearest("workload"), s, suite);
+  else s.promise.recovers = false;
   if (!suite.ignored.empty()) s.warnings.push_back(ignored_files_text(root, suite.ignored));
   s.workload->suite = std::make_shared<const TestSuite>(std::move(suite));
   if (root.node().find("settle") == nullptr) s.settle = 5_s;  // Final commands extend it.

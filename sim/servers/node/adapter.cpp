@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "sim/servers/node/adapter_calls.h"
+#include "sim/workload/txn_client.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed::servers {
@@ -94,6 +95,7 @@ void Adapter::on(Context& ctx, const NextRequest&) {
   current_ = std::move(waiting_.front());
   waiting_.pop_front();
   was_asked_ = true;
+  current_->sent_at = ctx.true_now();
   if (!std::exchange(current_->was_sent, true)) record_request(ctx, *current_);
   stuck_ = ctx.after(current_->timeout, AdapterStuck{});
   ProgramNode(ctx)->write_stdin(current_->line + '\n');
@@ -162,9 +164,16 @@ void Adapter::on_response(Context& ctx, const history::Value& body) {
     ctx.after(kBetweenFinalReads, NextRequest{});
     return;
   }
+  // Adapters report a conflict and a refused connection with the same code.
+  const auto* const transaction = std::get_if<tx::Reply>(&answer);
+  const bool is_unreached = transaction != nullptr &&
+                            transaction->outcome == tx::Outcome::kAborted &&
+                            last_data_at_ <= request.sent_at;
   std::visit(
       [&]<class Reply>(Reply& reply) {
-        if constexpr (std::same_as<Reply, std::monostate>) {
+        if (is_unreached) {
+          tell_client(ctx, detail::Unreached{request.sequence});
+        } else if constexpr (std::same_as<Reply, std::monostate>) {
           tell_client(ctx, Indeterminate{request.sequence});
         } else {
           tell_client(ctx, std::move(reply));

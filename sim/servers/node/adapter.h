@@ -46,6 +46,7 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
     bool is_final = false;
     NodeId server;
     bool was_sent = false;
+    Time sent_at = {};
   };
 
   void launch_adapter(Context& ctx) {

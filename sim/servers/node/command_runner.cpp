@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/servers/traffic/round_report.h"
+
 namespace seedbed::servers {
 
 namespace {
@@ -78,7 +80,8 @@ void CommandRunner::on(Context& ctx, const NextCommand&) {
 
 void CommandRunner::on(Context& ctx, const detail::BeginPhase& m) {
   phase_ = m.phase;
-  stops_at_ = m.drivers_stop;
+  // At that very time, the run decides whether rounds go on.
+  stops_at_ = m.drivers_stop + (config_->suite->round.empty() ? 0_ns : 1_ns);
   if (const std::vector<const Command*> first = commands_of(Kind::kFirst);
       phase_ == Phase::kSetUp && !first.empty()) {
     invoke(ctx, {drawn_from(first, ctx.draw("first", 0))});
@@ -89,7 +92,10 @@ void CommandRunner::on(Context& ctx, const detail::BeginPhase& m) {
 }
 
 void CommandRunner::advance(Context& ctx) {
-  if (phase_ == Phase::kFaults && ctx.true_now() >= stops_at_) begin_draining(ctx);
+  if (phase_ == Phase::kFaults && ctx.true_now() >= stops_at_) {
+    phase_ = Phase::kRecover;
+    stop_own_commands(ctx);
+  }
   if (phase_ == Phase::kFaults) enqueue_due_commands(ctx);
   // A command can end in the turn in which it starts, and the run must learn of a failure first.
   if (!queued_.empty() && may_start(*queued_.front().command) &&
@@ -150,13 +156,16 @@ bool CommandRunner::may_start(const Command& command) const {
 }
 
 /// An `eventually_` command kills the others. They may finish if a `finally_` command requires
-/// that, or if the run would otherwise have no finished driver.
-void CommandRunner::begin_draining(Context& ctx) {
-  phase_ = Phase::kRecover;
+/// that, or if the run would otherwise have no finished driver. A round ends by itself.
+void CommandRunner::stop_own_commands(Context& ctx) {
   queued_.clear();
   if (commands_of(Kind::kEventually).empty() || !commands_of(Kind::kFinally).empty()) return;
   if (!server_journal(ctx).tests.has_finished_a_driver) return;
-  while (!running_.empty()) cancel(ctx, running_.begin()->first);
+  std::vector<int> jobs;
+  for (const auto& [job, invocation] : running_) {
+    if (!invocation.command->is_round()) jobs.push_back(job);
+  }
+  for (const int job : jobs) cancel(ctx, job);
 }
 
 void CommandRunner::begin_checking(Context& ctx) {
@@ -175,8 +184,9 @@ void CommandRunner::begin_checking(Context& ctx) {
     }
   }
   if (tests.only_final_command.empty()) return;
-  std::erase_if(queued_,
-                [&](const Invocation& i) { return i.command->name != tests.only_final_command; });
+  std::erase_if(queued_, [&](const Invocation& i) {
+    return !i.command->is_built_in && i.command->name != tests.only_final_command;
+  });
 }
 
 Time CommandRunner::next_step_at() const {
@@ -190,7 +200,7 @@ Time CommandRunner::next_step_at() const {
 /// A command takes no time unless it waits, so a loop needs some pause.
 Duration CommandRunner::pause(Context& ctx, std::size_t loop) const {
   Rng rng(ctx.draw("pause", hash_of(loop, loops_[loop].count)));
-  return std::max(rng.between({{}, config_->think * 2}), 1_ms);
+  return std::max(rng.between({{}, config_->think * 2 * slowdown_}), 1_ms);
 }
 
 // --- Invocations
@@ -212,11 +222,13 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
           ? detail::kRunFunction
           : detail::kCommandPrefixes[static_cast<std::size_t>(command.kind)];
   invocation.operation = ctx.history().invoke(now, ctx.self(), function, history_value(command));
-  invocation.deadline = now + config_->timeout;
+  invocation.deadline = now + config_->suite->timeout;
   detail::TestRecord& tests = server_journal(ctx).tests;
   ++tests.commands[command.name].started;
-  const bool is_later = std::exchange(has_begun_audit_, phase_ == Phase::kAudit);
-  tests.later_final_command = is_later && phase_ == Phase::kAudit ? command.name : "";
+  invocation.attempt.ended_at = now;
+  const bool is_own_final = phase_ == Phase::kAudit && !command.is_built_in;
+  const bool is_later = std::exchange(has_begun_audit_, is_own_final);
+  tests.later_final_command = is_later && is_own_final ? command.name : "";
   remark(ctx, fmt::format("starting {} #{}", command.name, job.number));
   running_.emplace(job.number, std::move(invocation));
   start_job(ctx, job);
@@ -233,7 +245,10 @@ void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
   Invocation& invocation = running_.at(report.number);
   const std::string label = fmt::format("{} #{}", invocation.command->name, report.number);
   for (const std::string& line : invocation.output.add(report)) {
-    if (is_sdk_banner(line)) continue;
+    const bool is_attempt =
+        invocation.command->is_round() && line.starts_with(detail::kAttemptMark);
+    if (is_attempt) on_attempt(ctx, invocation, line);
+    if (is_attempt || is_sdk_banner(line)) continue;
     ctx.after({}, programs::Said{label + ": " + programs::printable(line, kLongestLogLine)});
   }
   if (invocation.output.is_endless() && invocation.deadline > ctx.true_now()) {
@@ -256,7 +271,10 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   const Completion completion = invocation.is_killed ? Completion::kInfo
                                 : status == 0        ? Completion::kOk
                                                      : Completion::kFail;
-  ctx.history().complete(now, invocation.operation, completion, history_value(command));
+  const bool has_outcome = command.is_round() && completion == Completion::kOk;
+  ctx.history().complete(now, invocation.operation,
+                         has_outcome ? end_round(ctx, invocation) : completion,
+                         history_value(command));
   const bool may_hang =
       invocation.is_killed && command.runs_under_faults() && !invocation.output.is_endless();
   if (may_hang && now < invocation.deadline) return;  // An `eventually_` command has killed it.
@@ -269,10 +287,10 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   if (completion == Completion::kOk) return;
   std::string how = programs::exit_text(status);
   if (invocation.is_killed) {
-    how =
-        invocation.output.is_endless()
-            ? fmt::format("printed more than {} MiB", JobOutput::kMostBytes >> 20)
-            : fmt::format("did not end within `workload.timeout` ({})", to_text(config_->timeout));
+    how = invocation.output.is_endless()
+              ? fmt::format("printed more than {} MiB", JobOutput::kMostBytes >> 20)
+              : fmt::format("did not end within `workload.timeout` ({})",
+                            to_text(config_->suite->timeout));
   }
   std::vector<std::string> output = invocation.output.excerpt();
   std::erase_if(output, is_sdk_banner);
@@ -283,7 +301,7 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
        ctx.self(),
        {},
        tests.later_final_command});
-  if (may_hang) tests.failures.back().hangs_since = invocation.deadline - config_->timeout;
+  if (may_hang) tests.failures.back().hangs_since = invocation.deadline - config_->suite->timeout;
 }
 
 }  // namespace seedbed::servers

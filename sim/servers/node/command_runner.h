@@ -14,14 +14,17 @@
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/job_output.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/servers/traffic/traffic.h"
+#include "sim/workload/client_timers.h"
 
 namespace seedbed::servers {
 
 /// A command may be due to start or to be killed.
 struct NextCommand {};
 
-class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase>,
-                            public Host {
+class CommandRunner final
+    : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase, detail::Extend>,
+      public Host {
  public:
   void deploy(const Deployment& deployment);
 
@@ -29,6 +32,8 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
   using Host::on;
   void on(Context& ctx, const NextCommand&);
   void on(Context& ctx, const detail::BeginPhase& m);
+  /// The final audit continues with the rounds of the workload `http` alone.
+  void on(Context& ctx, const detail::Extend& m);
 
  private:
   using Command = detail::TestCommand;
@@ -49,6 +54,7 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
     Time deadline = {};
     bool is_killed = false;
     JobOutput output = {};
+    traffic::Attempt attempt = {};  // The latest one of a round.
   };
 
   std::vector<const Command*> commands_of(Kind kind) const;
@@ -56,7 +62,7 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
   void begin_driving(Context& ctx);
   void enqueue_due_commands(Context& ctx);
   bool may_start(const Command& command) const;
-  void begin_draining(Context& ctx);
+  void stop_own_commands(Context& ctx);
   void begin_checking(Context& ctx);
   void invoke(Context& ctx, Invocation invocation);
   void cancel(Context& ctx, int job);
@@ -64,6 +70,11 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
   Duration pause(Context& ctx, std::size_t loop) const;
 
   void on_job(Context& ctx, const external::JobReport& report) override;
+  // rounds.cpp
+  void on_attempt(Context& ctx, Invocation& round, const std::string& line) const;
+  /// Records its server and its refusal, if any, and returns its outcome.
+  Completion end_round(Context& ctx, const Invocation& round) const;
+
   void on_end(Context& ctx, const Invocation& invocation, int status);
   bool has_exited(Context&) const override { return false; }
   void on_exit(Context&, int) override {}
@@ -82,7 +93,9 @@ class CommandRunner final : public HostProcess<CommandRunner, NextCommand, detai
   int last_job_ = 0;
   std::uint64_t drawn_ = 0;  // The starts so far, for `workload.operations`.
   bool has_killed_ = false;
-  bool has_begun_audit_ = false;  // The latest command to start was a final one.
+  bool has_begun_audit_ = false;  // The latest command to start was a final one of the user.
+  bool is_extended_ = false;
+  std::int64_t slowdown_ = 1;  // It multiplies the pauses.
   TimerId timer_;
 };
 

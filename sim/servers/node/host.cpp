@@ -120,11 +120,13 @@ void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
   if (action != kForward || (peer && !lets_pass(ctx, segment, *peer, false))) return;
   if (peer && peer->node.value > cluster_.servers && !segment.bytes.empty())
     on_request(ctx, segment);
+  if (!segment.bytes.empty()) last_data_at_ = ctx.true_now();
   ProgramNode(ctx)->deliver(segment);
   process_input(ctx);
 }
 
 void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
+  if (!datagram.bytes.empty()) last_data_at_ = ctx.true_now();
   ProgramNode(ctx)->deliver(datagram);
   process_input(ctx);
 }

@@ -64,6 +64,7 @@ class Host : public programs::Host, public detail::Supervisor {
 
   Parameters parameters_;
   Cluster cluster_;
+  Time last_data_at_;        // When another node's data last arrived.
   std::string image_error_;  // It is raised at the boot, where every command expects a refusal.
 
  private:

@@ -55,6 +55,7 @@ struct Parameters {
   Duration processing;
   bool ends_early = false;
   Duration setup_timeout;
+  CommandLine routes;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -112,6 +113,9 @@ struct Parameters {
       "if set, an application's faults and tests wait until a service reports Antithesis's "
       "`setup_complete`, which must happen within this time; the wait is not part of `duration`",
       Duration{}, 3'600_s, kNotDrawn);
+    declare_words(p, "routes", routes, WordList::kTexts,
+                  "paths of HTTP requests, such as /users/{name}; the first that matches a request "
+                  "is its route");
   }
 
   constexpr void setup_parameters(auto& p) {

@@ -42,11 +42,13 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
   if (!ip::is_numbered(segment) && segment.kind != Kind::kReset) return true;
   ServerJournal& journal = server_journal(ctx);
   traffic::Traffic& traffic = journal.own_traffic();
+  traffic.declared_routes = parameters_.routes.words();
   const std::vector<traffic::Exchange*> exchanges =
       is_outgoing ? traffic.on_departure(segment, ctx.self(), peer.node, ctx.true_now())
                   : traffic.on_arrival(segment, ctx.true_now());
   if (is_outgoing && segment.from_opener && cluster_.watches_points) {
     for (const traffic::Exchange* exchange : exchanges) {
+      if (!exchange->is_point) continue;
       ctx.after({}, programs::Reached{fmt::format("request {} to {}{}", exchange->route,
                                                   service_name(cluster_, peer.node),
                                                   exchange->circumstance)});
@@ -56,6 +58,7 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
   if (exchanges.empty() || !is_callee || journal.phases.phase > detail::Phase::kFaults) return true;
   const RequestFault* const fault = take_fault(traffic, exchanges, is_outgoing);
   if (fault == nullptr) return true;
+  journal.request_struck_at = ctx.true_now();
   if (fault->kind == RequestFault::Kind::kDelayReply) {
     connections_.silence(segment.connection, fault->record);
     ctx.after(fault->delay, detail::EndOfDrop{fault->record});

@@ -95,7 +95,10 @@ struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
   std::optional<Time> faults_end;       // It replaces `duration` in a later round.
   Time wakes_at;
+  Time faults_began_at;                   // The end of the set-up.
   std::optional<Time> health_checked_at;  // When this round began to run the health checks again.
+  /// When the servers were available after the faults, or the wait for that was over.
+  std::optional<Time> back_at;
   std::uint64_t digest_at_audit = 0;
   bool is_control = false;  // The run is one of sim/servers/checks/control_runs.h.
 };
@@ -115,6 +118,7 @@ struct ServerJournal {
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.
+  Time request_struck_at;                  // When a fault last met its request.
   std::string shared_volumes;              // Their real folder.
   bool has_spared_shared_volume = false;   // A node with one has lost its power.
 

@@ -30,7 +30,9 @@ struct TestCommand {
   std::string name;  // Its path in the suite's folder.
   Kind kind = Kind::kSingletonDriver;
   std::vector<std::string> words;
+  bool is_built_in = false;  // It belongs to the workload `http`, and destroys nothing.
 
+  bool is_round() const { return is_built_in && is_driver(); }
   bool is_driver() const { return kind >= Kind::kParallelDriver && kind <= Kind::kSingletonDriver; }
   /// Whether it runs while faults are injected. A scenario can list the starts of only these.
   bool runs_under_faults() const { return is_driver() || kind == Kind::kAnytime; }
@@ -54,6 +56,15 @@ struct TestSuite {
   std::vector<std::string> ignored = {};  // The files that are neither commands nor helpers.
   bool must_recover = true;  // The scenario does not say `promise: { recovery: none }`.
   std::string service = {};  // The commands run in a container like this service's, if it is set.
+  Duration timeout = {};     // A command is killed after this time.
+  /// With `http`: the route and the servers of each request of a round.
+  struct Request {
+    std::string route;
+    std::vector<NodeId> servers;
+  };
+  std::vector<Request> round = {};
+  /// With `http`, it is `within` unless the scenario states a recovery time.
+  std::optional<Duration> patience = {};
 
   /// Returns the command that a history or a scenario calls `value`, or null.
   const TestCommand* find(std::string_view value) const;

@@ -49,16 +49,16 @@ Cursor entry_of(const Cursor& list, std::size_t i) {
   return list.node().is_list() ? list.item(i) : list;
 }
 
-bool is_host(const Scenario& scenario, const std::string& name) {
-  if (name.find_first_not_of("0123456789.") == name.npos) return !name.empty();
+std::vector<NodeId> servers_named(const Scenario& scenario, const std::string& name) {
+  std::vector<NodeId> servers;
   for (NodeId n{1}; n.value <= scenario.servers(); ++n.value) {
     const ServiceSpec* const service = scenario.application ? scenario.application->of(n) : nullptr;
-    if (scenario.node_names()(n) == name) return true;
-    if (service != nullptr && (service->name == name || service->own_host_name == name ||
-                               std::ranges::count(service->aliases, name) > 0))
-      return true;
+    if (scenario.node_names()(n) == name ||
+        (service != nullptr && (service->name == name || service->own_host_name == name ||
+                                std::ranges::count(service->aliases, name) > 0)))
+      servers.push_back(n);
   }
-  return false;
+  return servers;
 }
 
 std::string header_lines(const Cursor& at, TextMap given, const std::string& authority,
@@ -82,8 +82,9 @@ std::string header_lines(const Cursor& at, TextMap given, const std::string& aut
   return text;
 }
 
-/// Returns the host, port, head and body of each request.
-Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scenario& scenario) {
+/// Returns the host, port, head and body of each request, and adds it to the suite's round.
+Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scenario& scenario,
+                    TestSuite& suite) {
   Texts words;
   for (const std::string& text : settings.requests.words()) {
     const Cursor at = entry_of(keys.nearest("requests"), words.size() / 4);
@@ -96,11 +97,15 @@ Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scen
     const std::size_t colon = authority.find(':');
     const std::string host = authority.substr(0, colon),
                       port = colon == url.npos ? "80" : authority.substr(colon + 1);
+    const std::string path = url.substr(slash, url.find('?') - slash);
+    suite.round.push_back({with_case(method, 'a', 'A') + " " + (path.empty() ? "/" : path),
+                           servers_named(scenario, host)});
     if (url.starts_with("https://")) {
       at.error("expected http://, because the workload has no TLS");
     } else if (host.empty() || !parse_integer(port, 1, 65'535).value) {
       at.error("expected a request such as POST http://api:8080/orders/{id}");
-    } else if (!is_host(scenario, host)) {
+    } else if (suite.round.back().servers.empty() &&
+               host.find_first_not_of("0123456789.") != host.npos) {
       at.error(in_quotes(host) + " is not the name of a service or an instance");
     }
     const std::string head =
@@ -125,9 +130,8 @@ Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenar
     if (stub == nullptr || stub->like != "stub" || stub->count != 1)
       at.error(in_quotes(name) + " is not a service with `like: stub` and one instance");
     if (path.ends_with("/*")) path.pop_back();
-    if (!rest.empty() || method.starts_with('/') || (!path.empty() && !path.starts_with('/')) ||
-        path.find_first_of("*{") != path.npos)
-      at.error("expected a stub, a method and the start of a path: payments POST /charges");
+    if (!rest.empty() || method.starts_with('/') || (!path.empty() && !path.starts_with('/')))
+      at.error("expected a stub, a method and a path: payments POST /charges");
     words.insert(words.end(),
                  {name, with_case(method, 'a', 'A') + (path.empty() ? "" : " " + path)});
   }
@@ -141,22 +145,22 @@ constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
 
 }  // namespace
 
-void settle_http_workload(const Cursor& keys, Scenario& scenario) {
+void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& suite) {
   using enum TestCommand::Kind;
   WorkloadConfig& config = *scenario.workload;
   const auto settings = bind_parameters<HttpSettings>(settings_of(config));
-  const Texts requests = request_words(keys, settings, scenario);
+  const Texts requests = request_words(keys, settings, scenario, suite);
   if (requests.empty()) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
   const Duration timeout = keys.node().find("timeout") != nullptr ? config.timeout : 5_s;
   TestTemplate added;
   const auto add = [&](const char* name, TestCommand::Kind kind, Texts words, const Texts& more) {
     words.insert(words.begin(), external::kHttpProgram);
     words.insert(words.end(), more.begin(), more.end());
-    added.push_back({name, kind, std::move(words)});
+    added.push_back({name, kind, std::move(words), /*is_built_in=*/true});
   };
   const std::string each = in_milliseconds(timeout), within = in_milliseconds(settings.within);
   add("first-request", kFirst, {"send", each, within}, requests);
-  add("request", kParallelDriver, {"send", each, "0"}, requests);
+  add("request", kParallelDriver, {"round", each}, requests);
   add("last-request", kEventually, {"send", each, within}, requests);
   const auto add_check = [&](const char* key, const char* name, CommandLine stubs,
                              const char* most) {
@@ -172,14 +176,14 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario) {
   add_check("exactly_once", "exactly-once", settings.exactly_once, "1");
   add_check("at_least_once", "at-least-once", settings.at_least_once, "0");
 
-  TestSuite suite = config.suite ? *config.suite : TestSuite{"", {{}}};
   for (TestTemplate& commands : suite.templates) {
     // A run has only one `first_` command, and the user's may prepare the requests.
     const bool has_first = std::ranges::count(commands, kFirst, &TestCommand::kind) > 0;
     commands.insert(commands.begin(), added.begin() + (has_first ? 1 : 0), added.end());
   }
-  config.suite = std::make_shared<const TestSuite>(std::move(suite));
-  config.timeout = 120_s + settings.within + settings.linger + timeout * std::ssize(requests);
+  suite.timeout = 120_s + settings.within + settings.linger + timeout * std::ssize(requests);
+  if (!scenario.promise.recovery_time) suite.patience = settings.within;
+  config.timeout = timeout * std::ssize(suite.round);  // An operation is a whole round.
   if (keys.node().find("think") == nullptr) config.think = 400_ms;
 }
 

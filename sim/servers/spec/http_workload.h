@@ -9,6 +9,10 @@ namespace seedbed::detail {
 
 extern const Workload kHttpWorkload;
 /// Adds its commands to the workload's suite, once the services are known.
-void settle_http_workload(const Cursor& workload, Scenario& scenario);
+void settle_http_workload(const Cursor& workload, Scenario& scenario, TestSuite& suite);
+
+inline bool sends_rounds(const Scenario& scenario) {
+  return scenario.workload && scenario.workload->kind == &kHttpWorkload;
+}
 
 }  // namespace seedbed::detail

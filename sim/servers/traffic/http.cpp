@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "sim/servers/traffic/decoder.h"
+#include "sim/servers/traffic/paths.h"
 
 namespace seedbed::traffic {
 
@@ -27,23 +28,8 @@ bool parse_head(Parser& parser, std::string_view head) {
 
 }  // namespace
 
-/// A segment with a digit is an identifier, unless it is a version such as `v1`.
 std::string http_route(const std::string& method, std::string_view target) {
-  constexpr std::string_view kDigits = "0123456789";
-  if (const std::size_t scheme = target.find("://");
-      !target.starts_with('/') && scheme != target.npos)
-    target.remove_prefix(std::min(target.find('/', scheme + 3), target.size()));
-  target = target.substr(0, target.find_first_of("?#"));
-  std::string route = method + " ";
-  for (std::size_t from = 0, end = 0; end != target.npos; from = end + 1) {
-    end = target.find('/', from);
-    const std::string_view segment = target.substr(from, end - from);
-    const bool is_version =
-        segment.starts_with('v') && segment.find_first_not_of(kDigits, 1) == segment.npos;
-    route += segment.find_first_of(kDigits) == segment.npos || is_version ? segment : "*";
-    if (end != target.npos) route += '/';
-  }
-  return route;
+  return method + " " + with_wildcards(path_in(target), is_identifier);
 }
 
 bool HttpDecoder::feed(bool is_from_client, std::string_view bytes, Parts& parts) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/programs/log.h"
+#include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/stub_port.h"
 
 namespace seedbed::traffic {
@@ -72,8 +73,23 @@ std::string error_bytes(const Exchange& exchange) {
 }  // namespace
 
 bool matches_route(std::string_view pattern, std::string_view route) {
-  const std::string wanted = in_upper_case(pattern), given = in_upper_case(route);
-  return (given + " ").starts_with(wanted + " ") || given == wanted + "/*";
+  std::string wanted = in_upper_case(pattern), given = in_upper_case(route);
+  if ((given + " ").starts_with(wanted + " ")) return true;
+  const std::size_t space = wanted.find(' ');
+  if (space == wanted.npos || wanted.find('/') == wanted.npos) return false;
+  wanted = wanted.substr(0, space + 1) +
+           with_wildcards(path_in(std::string_view(wanted).substr(space + 1)), is_placeholder);
+  const auto matches = [&](const std::string& text) {
+    for (const char* end : {"", "/", "/*", "/*/"}) {
+      if (text == wanted + end) return true;
+    }
+    return wanted.ends_with('/') && (text + "/" == wanted || text == wanted + "*");
+  };
+  // A `*` also stands for a word with a digit, such as `oauth2`.
+  const auto is_word = [](std::string_view s) {
+    return has_digit(s) && (!s.starts_with('V') || s.find_first_not_of("0123456789", 1) != s.npos);
+  };
+  return matches(given) || matches(with_wildcards(given, is_word));
 }
 
 std::string masked_text(std::string_view text) {
@@ -101,6 +117,9 @@ std::string masked_text(std::string_view text) {
 std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId from, NodeId to,
                                              Time now) {
   using Kind = ip::Segment::Kind;
+  if (segment.kind == Kind::kOpen && segment.to.port != detail::kStubControlPort &&
+      connects.size() < kMostExchanges)
+    connects.try_emplace(segment.connection, Connect{from, to, segment.to.port, now});
   if (segment.kind == Kind::kAccept && segment.from.port != detail::kStubControlPort)
     connections_.try_emplace(segment.connection);
   const auto known = connections_.find(segment.connection);
@@ -132,8 +151,11 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
     return {};
   }
   Parts parts;
-  Exchange blank = {
-      .caller = from, .callee = to, .sent_at = now, .request_segment = segment.number};
+  Exchange blank = {.caller = from,
+                    .callee = to,
+                    .sent_at = now,
+                    .request_segment = segment.number,
+                    .port = (segment.from_opener ? segment.to : segment.from).port};
   std::visit(
       [&](auto& decoder) {
         blank.protocol = decoder.kName;
@@ -147,10 +169,25 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   return carried;
 }
 
+/// An HTTP request begins with its method and its target.
+void Traffic::name_route(Exchange& exchange, std::string name, std::string_view request) {
+  constexpr std::size_t kMostPoints = 100;
+  const std::size_t from = request.find(' ') + 1;
+  const std::string_view path = path_in(request.substr(from, request.find(' ', from) - from));
+  const auto declared = std::ranges::find_if(
+      declared_routes, [&](const std::string& pattern) { return fits_pattern(pattern, path); });
+  if (exchange.is_http() && declared != declared_routes.end())
+    name = name.substr(0, from) + with_wildcards(*declared, is_placeholder);
+  std::set<std::string>& points = point_routes_[exchange.callee];
+  if (points.size() < kMostPoints) points.insert(name);
+  exchange.is_point = points.contains(name);
+  exchange.route = std::move(name);
+}
+
 /// `blank` has the time and the number of the segment.
 void Traffic::add(Connection& connection, Part part, const Exchange& blank,
                   std::vector<Exchange*>& carried) {
-  constexpr std::size_t kMostRoutes = 100, kLongestName = 80;
+  constexpr std::size_t kLongestName = 80;
   const auto extend = [&](std::string& text) {
     text += part.text.substr(0, kLongestText - text.size());
   };
@@ -164,16 +201,14 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     return;
   }
   if (part.kind == Part::Kind::kRequest) {
-    std::set<std::string>& routes = routes_[blank.callee];
-    if (routes.size() >= kMostRoutes && !routes.contains(name)) name = "others";
-    routes.insert(name);
     connection.last_request = exchanges_.size();
     connection.unarrived.push_back(exchanges_.size());
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));
     carried.back()->circumstance = follow_transaction(name, connection.last_change);
     if (part.is_grpc) carried.back()->protocol = Http2Decoder::kGrpc;
-    carried.back()->route = std::move(name), carried.back()->stream = part.stream;
+    carried.back()->stream = part.stream;
+    name_route(*carried.back(), std::move(name), part.text);
   } else if (part.kind == Part::Kind::kResponse) {
     if (waiting == connection.unanswered.end()) return;
     connection.last_response = connection.unreceived.emplace_back(*waiting);
@@ -191,6 +226,11 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
 
 std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now) {
   using Kind = ip::Segment::Kind;
+  if (!segment.from_opener && (segment.kind == Kind::kAccept || segment.kind == Kind::kReset)) {
+    const auto open = connects.find(segment.connection);
+    if (open != connects.end() && open->second.ended_at == Time::never())
+      open->second.ended_at = now, open->second.is_accepted = segment.kind == Kind::kAccept;
+  }
   const auto known = connections_.find(segment.connection);
   if (known == connections_.end()) return {};
   Connection& connection = known->second;

@@ -7,12 +7,14 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <tuple>
 #include <vector>
 
 #include "sim/base/ids.h"
+#include "sim/base/list_text.h"
 #include "sim/base/time.h"
 #include "sim/interfaces/packets.h"
 #include "sim/servers/traffic/decoder.h"
@@ -26,6 +28,12 @@ struct Exchange {
   bool is_served() const {
     return received_at && (status == "ok" || (is_http() && status < "500"));
   }
+  /// Whether a status of HTTP or gRPC blames the server.
+  bool is_server_error() const {
+    if (protocol != Http2Decoder::kGrpc) return is_http() && status >= "500";
+    return status.starts_with('5') ||
+           list_contains("UNKNOWN, INTERNAL, UNAVAILABLE, DATA_LOSS, DEADLINE_EXCEEDED", status);
+  }
 
   NodeId caller = {}, callee = {};
   std::string_view protocol = {};
@@ -37,6 +45,25 @@ struct Exchange {
   std::optional<Time> answered_at = {}, received_at = {};
   std::uint32_t request_segment = 0, response_segment = 0, stream = 0;
   std::optional<std::size_t> fault = {};  // The record of the fault that has struck it.
+  std::uint16_t port = 0;                 // The callee's.
+  bool is_point = true;                   // Only a server's first routes are.
+};
+
+/// An attempt to open a connection.
+struct Connect {
+  NodeId caller, callee;
+  std::uint16_t port = 0;
+  Time sent_at, ended_at = Time::never();
+  bool is_accepted = false;
+};
+
+/// One request of a round of the workload `http`, as its client saw it. See round_report.h.
+struct Attempt {
+  std::uint64_t round = 0;  // The id of its operation.
+  std::size_t request = 0;
+  NodeId server;
+  unsigned status = 0;
+  Time began_at, ended_at;
 };
 
 /// A fault that waits for the next request of a route.
@@ -51,7 +78,7 @@ struct RequestFault {
 };
 
 /// A pattern is a route, or its first words: "POST" and "INSERT" match those of any path or table.
-/// A last identifier may be omitted.
+/// A last identifier may be omitted, and the path may be a URL with placeholders.
 bool matches_route(std::string_view pattern, std::string_view route);
 /// Returns a request or a response as one line of text, without the values of passwords and tokens.
 std::string masked_text(std::string_view text);
@@ -72,6 +99,9 @@ class Traffic {
   /// The bytes that were not decoded, by callee, port and the reason.
   std::map<std::tuple<NodeId, std::uint16_t, std::string_view>, std::uint64_t> undecoded;
   std::vector<RequestFault> faults;
+  std::vector<Attempt> attempts;
+  std::map<std::uint64_t, Connect> connects;  // By connection, up to kMostExchanges.
+  std::span<const std::string> declared_routes;
 
  private:
   struct Connection {
@@ -86,12 +116,13 @@ class Traffic {
     int closes = 0;
   };
 
+  void name_route(Exchange& exchange, std::string name, std::string_view request);
   void add(Connection& connection, Part part, const Exchange& blank,
            std::vector<Exchange*>& carried);
 
   std::map<std::uint64_t, Connection> connections_;
   std::deque<Exchange> exchanges_;
-  std::map<NodeId, std::set<std::string>> routes_;
+  std::map<NodeId, std::set<std::string>> point_routes_;
 };
 
 }  // namespace seedbed::traffic

@@ -1,0 +1,89 @@
+#include "sim/servers/checks/command_targets.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/metrics/percentile.h"
+#include "sim/run/figures.h"
+#include "sim/run/measured.h"
+#include "sim/servers/checks/request_operations.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Each function returns how the requests miss a target, or "".
+class RequestsOfCommands {
+ public:
+  explicit RequestsOfCommands(const Run& run) : run_(run), requests_(requests_of_commands(run)) {
+    // The end of the faults kills the drivers, with their requests.
+    std::erase_if(requests_, [end = Time{} + run.scenario().duration](const Operation& op) {
+      return op.invoked_at >= (op.returned_at == Time::never() ? end - 1_s : end);
+    });
+    served_ = std::ranges::count_if(requests_, metrics::succeeded);
+  }
+
+  std::string below(std::int64_t part, std::int64_t whole = Probability::kOne) const {
+    if (Int128{served_} * whole >= Int128{part} * std::ssize(requests_)) return "";
+    return fmt::format("only {} of their {} requests were served", served_, requests_.size());
+  }
+
+  std::string outage_beyond(Duration limit, Time from = {}) const {
+    const std::optional<Gap> gap = longest_gap(run_, requests_, from);
+    if (!gap || gap->length <= limit) return "";
+    return fmt::format("none of their requests was served for {}, starting at {}",
+                       to_text(gap->length), to_text(gap->from));
+  }
+
+  std::string miss_of(const Objective& objective) const {
+    using enum Objective::Metric;
+    if (!objective.route.empty()) return "";
+    if (objective.metric == kP50 || objective.metric == kP99) return slower_than(objective);
+    if (objective.metric == kSuccessRate) return below(objective.target);
+    if (objective.metric != kThroughput) return outage_beyond(Duration(objective.target));
+    const std::uint64_t millihertz = throughput_of(run_, measured_operations(run_));
+    return below(objective.target, static_cast<std::int64_t>(millihertz) * 1'000'000);
+  }
+
+ private:
+  /// A command that meets a refusal ends quickly, which flatters the latency.
+  std::string slower_than(const Objective& objective) const {
+    std::vector<std::int64_t> latencies = latencies_after_startup(requests_);
+    if (latencies.empty() || served_ == std::ssize(requests_)) return "";
+    const std::int64_t latency = metrics::percentile(
+        latencies, metrics::permille(objective.metric == Objective::Metric::kP50 ? 500 : 990));
+    if (objective.is_met_by(latency)) return "";
+    return fmt::format("the {} of their served requests is {}", objective.name(),
+                       objective.text_of(latency));
+  }
+
+  const Run& run_;
+  std::vector<Operation> requests_;
+  std::int64_t served_ = 0;
+};
+
+}  // namespace
+
+void doubt_targets_of_commands(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const Scenario& s = run.scenario();
+  if (s.slo.empty() && !s.availability && !s.steady) return;
+  const auto doubt = [&](std::string_view name, const std::string& miss) {
+    for (CheckOutcome& outcome : outcomes) {
+      auto* const check = std::get_if<CheckResult>(&outcome);
+      if (miss.empty() || check == nullptr || check->name != name) continue;
+      if (check->verdict != Verdict::kPass) continue;
+      check->verdict = Verdict::kUnknown;
+      check->note = fmt::format(
+          "the test commands meet the target, but {}; use `slo.route` to measure requests", miss);
+    }
+  };
+  const RequestsOfCommands requests(run);
+  for (const Objective& objective : s.slo) doubt(kSloCheck, requests.miss_of(objective));
+  if (s.availability) doubt("availability", requests.below(s.availability->ppb));
+  if (s.steady)
+    doubt("progress", requests.outage_beyond(s.steady->within, Time{} + s.steady->from));
+}
+
+}  // namespace seedbed::detail

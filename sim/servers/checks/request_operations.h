@@ -1,0 +1,25 @@
+// Presents requests as operations, so that the engine's objectives and rules apply to them.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/run/run.h"
+#include "sim/verdict/evidence.h"
+
+namespace seedbed::detail {
+
+/// Returns the name of the node's service, or else its own.
+std::string service_at(const Run& run, NodeId node);
+
+/// Returns the requests of a route during `duration`, including those that got no connection.
+std::vector<Operation> requests_as_operations(const Run& run, std::string_view route);
+/// Returns all requests of the test commands. Only a server's failure counts as one, and not an
+/// error that a test may provoke, such as a duplicate key.
+std::vector<Operation> requests_of_commands(const Run& run);
+/// Adds the single requests of the rounds of the workload `http`, and what they show of each
+/// server.
+void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& evidence);
+
+}  // namespace seedbed::detail

@@ -1,0 +1,53 @@
+// Makes each round of the workload `http` an operation, with its true outcome and server.
+#include <sstream>
+#include <utility>
+
+#include "sim/servers/node/command_runner.h"
+#include "sim/servers/traffic/round_report.h"
+
+namespace seedbed::servers {
+
+void CommandRunner::on_attempt(Context& ctx, Invocation& round, const std::string& line) const {
+  traffic::Attempt& attempt = round.attempt;
+  std::uint32_t address = 0;
+  std::istringstream fields(line.substr(detail::kAttemptMark.size()));
+  fields >> attempt.request >> address >> attempt.status;
+  SEEDBED_ASSERT(fields && attempt.request < config_->suite->round.size(), "malformed attempt");
+  const std::optional<Address> peer = cluster_.find(address);
+  attempt.server = peer && peer->node.value <= cluster_.servers ? peer->node : kNobody;
+  attempt.round = round.operation;
+  attempt.began_at = std::exchange(attempt.ended_at, ctx.true_now());
+  server_journal(ctx).own_traffic().attempts.push_back(attempt);
+}
+
+/// A round ends at its first request that is not accepted.
+Completion CommandRunner::end_round(Context& ctx, const Invocation& round) const {
+  const traffic::Attempt& last = round.attempt;
+  if (last.server) ctx.history().note_request(round.operation, last.server);
+  if (detail::is_accepted_status(last.status)) return Completion::kOk;
+  if (last.status == detail::kNoResponse) return Completion::kInfo;
+  ctx.history().note_refusal(round.operation);
+  const bool is_definite = last.status == detail::kNotConnected || last.status / 100 == 4;
+  return is_definite && last.request == 0 ? Completion::kFail : Completion::kInfo;
+}
+
+void CommandRunner::on(Context& ctx, const detail::Extend& m) {
+  if (phase_ != Phase::kFaults) return;  // A later BeginPhase has the new time.
+  stops_at_ = stops_at_ + m.by;
+  if (m.reduces_load) slowdown_ = 10;
+  if (!std::exchange(is_extended_, true)) {
+    stop_own_commands(ctx);
+    const auto round = std::ranges::find_if(*template_, &Command::is_round);
+    SEEDBED_ASSERT(round != template_->end(), "only the workload `http` is extended");
+    loops_.assign(config_->concurrency, {{&*round}, {}});
+    for (std::size_t i = 0; i < loops_.size(); ++i) loops_[i].due = ctx.true_now() + pause(ctx, i);
+    // A loop whose round is in flight waits for it, so no more than `clients` run at once.
+    for (auto& [job, invocation] : running_) {
+      if (!invocation.command->is_round()) invocation.loop.reset();
+      if (invocation.loop) loops_.at(*invocation.loop).due = Time::never();
+    }
+  }
+  on(ctx, NextCommand{});
+}
+
+}  // namespace seedbed::servers

@@ -1,0 +1,16 @@
+// How a round of the workload `http` tells Seedbed what became of each of its requests. It prints
+// one line for each address that it tries: the mark, the request's index, the IPv4 address as a
+// number, and the status.
+#pragma once
+
+#include <string_view>
+
+namespace seedbed::detail {
+
+inline constexpr std::string_view kAttemptMark = "\x1e";
+/// These stand in for a status. After the first, the request goes to another address.
+inline constexpr unsigned kFailedOver = 0, kNotConnected = 1, kNoResponse = 2;
+
+constexpr bool is_accepted_status(unsigned status) { return status / 100 == 2; }
+
+}  // namespace seedbed::detail

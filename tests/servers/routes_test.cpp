@@ -1,0 +1,65 @@
+// Names in paths, and the patterns that select routes.
+#include "sim/servers/traffic/traffic.h"
+#include "tests/servers/application.h"
+
+namespace seedbed::testing {
+namespace {
+
+class NamesInPaths : public ApplicationTest {
+ protected:
+  /// The driver asks for this many users, and then for `last`.
+  void visit(int users, const std::string& last, const std::string& keys = "") const {
+    write("web.py", R"py(
+import socket
+listener = socket.create_server(("", 80))
+while True:
+    with listener.accept()[0] as peer:
+        try: peer.sendall(b"HTTP/1.1 %d X\r\n\r\n" % (500 if b"checkout" in peer.recv(99) else 200))
+        except OSError: pass
+)py");
+    write("tests/singleton_driver_visit.py",
+          "#!/usr/bin/env python3\nusers, last = " + std::to_string(users) + ", '" + last + R"py('
+import socket, time
+for path in ["/users/" + chr(97 + i // 26) + chr(97 + i % 26) for i in range(users)] + [last]:
+    with socket.create_connection(("web", 80)) as peer:
+        peer.sendall(f"GET {path} HTTP/1.1\r\n\r\n".encode()), peer.recv(99), time.sleep(0.1)
+)py");
+    scenario(
+        "groups: [{ name: web, command: python3 -S web.py }]\nduration: 20s\n"
+        "network: { latency: 1ms }\nworkload: { kind: commands, folder: tests }\n" +
+        keys);
+  }
+};
+
+TEST_F(NamesInPaths, AFaultAtOneNameLeavesNoDutyUnmet) {
+  visit(6, "/", "with: { split: 0% }\nchaos: [{ at: 2250ms, fail_request: GET }]");
+  EXPECT_THAT(run(), Ends(0, "503: 1"));
+}
+
+TEST_F(NamesInPaths, ManyNamesHideNoBrokenRoute) {
+  for (const char* broken : {"/checkout", "/users/checkout"}) {
+    visit(110, broken, "with: { split: 0% }");
+    EXPECT_THAT(run(), ::testing::AllOf(Ends(3, "GET /users/* 2ms 2ms 200: 110"),
+                                        Ends(3, std::string("no GET ") + broken + " to web")));
+  }
+}
+
+TEST_F(NamesInPaths, ADeclaredRouteCanBeStruck) {
+  visit(3, "/",
+        "with: { split: 0%, routes: '/users/{name}' }\nchaos: [{ at: 2050ms, fail_request: GET "
+        "/users }]");
+  EXPECT_THAT(run(), Ends(0, "GET /users/* 2ms 2ms 200: 2, 503: 1"));
+}
+
+TEST(RoutePatterns, MayBeSpelledAsRequestsAre) {
+  for (const char* pattern : {"PUT /charges/{id}", "put /charges/", "PUT /charges/:id",
+                              "PUT http://pay:80/charges/{id}?a=b", "PUT /charges", "PUT"})
+    EXPECT_TRUE(traffic::matches_route(pattern, "PUT /charges/*")) << pattern;
+  for (const char* route : {"PUT /charges/preview", "PUT /charges/*/capture", "GET /charges"})
+    EXPECT_FALSE(traffic::matches_route("PUT /charges", route)) << route;
+  EXPECT_EQ(traffic::http_route("POST", "/v1beta2/oauth2/user7"), "POST /v1beta2/oauth2/*");
+  EXPECT_TRUE(traffic::matches_route("POST /*/token", "POST /oauth2/token"));
+}
+
+}  // namespace
+}  // namespace seedbed::testing

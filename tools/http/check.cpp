@@ -1,0 +1,128 @@
+// The checks `exactly-once` and `at-least-once`.
+#include <cstdio>
+#include <filesystem>
+#include <thread>
+
+#include "sim/servers/traffic/paths.h"
+#include "tools/http/connection.h"
+#include "tools/http/mentions.h"
+#include "tools/http/records.h"
+
+namespace seedbed::http {
+
+namespace {
+
+constexpr std::chrono::seconds kPause{1};
+
+Identifiers sent_identifiers() {
+  Identifiers sent;
+  for (const auto& entry : std::filesystem::directory_iterator(kRecords)) {
+    const std::string name = entry.path().filename();
+    if (name.starts_with(kSentPrefix)) sent.insert(name.substr(kSentPrefix.size()));
+  }
+  return sent;
+}
+
+/// Without a route, all calls count that may change something. A path may omit a last identifier,
+/// and one that ends with a slash stands for all below it.
+bool has_route(const Call& call, std::string_view route) {
+  if (route.empty()) return call.method != "GET" && call.method != "HEAD";
+  const std::string request = call.method + " " + call.target;
+  if (route == call.method || (route.find('?') != route.npos && request.starts_with(route)))
+    return true;
+  std::string path = call.method + " " + std::string(traffic::path_in(call.target));
+  if (route.ends_with('/')) {
+    while (std::ranges::count(path, '/') > std::ranges::count(route, '/'))
+      path.erase(path.rfind('/'));
+    return traffic::fits_pattern(route, path.erase(path.rfind('/') + 1));
+  }
+  if (path.ends_with('/')) path.pop_back();
+  const std::size_t last = path.rfind('/');
+  return traffic::fits_pattern(route, path) || (traffic::is_identifier(path.substr(last + 1)) &&
+                                                traffic::fits_pattern(route, path.substr(0, last)));
+}
+
+/// Calls with the same identity take effect once, unless it is empty.
+std::string identity_of(const Call& call) {
+  const std::string request = call.method + " " + call.target + " ";
+  if (!call.idempotency_key.empty()) return request + call.idempotency_key;
+  return call.method == "PUT" || call.method == "DELETE" ? request + "\t" + call.body : "";
+}
+
+struct Arrivals {
+  Arrivals(const std::string& stub, const std::string& route, const Identifiers& sent) {
+    std::set<std::string> identities;
+    for (const Call& call : calls_of(stub)) {
+      const std::string identity = identity_of(call);
+      if (!identity.empty() && !identities.insert(identity).second) continue;
+      const Mentions mentions = mentions_in(call, sent);
+      const bool is_wanted = has_route(call, route);
+      anonymous += is_wanted && mentions.empty();
+      for (const auto& [identifier, count] : mentions) {
+        if (is_wanted) counts[identifier] += count;
+        else elsewhere[identifier] = call.method + " " + std::string(traffic::path_in(call.target));
+      }
+    }
+  }
+
+  std::string hint_about(const std::string& lost) const {
+    if (elsewhere.contains(lost)) return "; it came with " + elsewhere.at(lost);
+    if (anonymous == 0) return "";
+    return "; " + std::to_string(anonymous) + " of the requests there had no readable identifier";
+  }
+
+  Mentions counts;
+  std::map<std::string, std::string> elsewhere;  // A request of another route, by identifier.
+  int anonymous = 0;
+};
+
+struct Findings {
+  std::string missing, duplicate;
+};
+
+Findings examine(Arguments targets, int most) {
+  Findings found;
+  const std::vector<std::string> accepted = lines_of(kAccepted);
+  Identifiers sent = sent_identifiers();
+  const Identifiers own = sent;
+  sent.insert(accepted.begin(), accepted.end());  // The user's commands may add to that file.
+  for (; !targets.empty(); targets = targets.subspan(2)) {
+    const std::string name = targets[1].empty() ? targets[0] : targets[0] + " " + targets[1];
+    const Arrivals arrivals(targets[0], targets[1], sent);
+    for (const std::string& identifier : accepted) {
+      if (!found.missing.empty() || arrivals.counts.contains(identifier)) continue;
+      found.missing = "lost: " + identifier;
+      found.missing.append(" was accepted, but has not reached ").append(name);
+      found.missing += arrivals.hint_about(identifier);
+    }
+    for (const auto& [identifier, count] : arrivals.counts) {
+      if (most == 0 || count <= most || !own.contains(identifier)) continue;
+      found.duplicate = "duplicate: " + identifier;
+      found.duplicate.append(" has reached ").append(name);
+      found.duplicate += count == 2 ? " twice" : " " + std::to_string(count) + " times";
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+int check_arrivals(Arguments arguments) {
+  const auto look = [&] { return examine(arguments.subspan(3), std::stoi(arguments[2])); };
+  const auto end = Clock::now() + milliseconds_in(arguments[0]);
+  Findings found = look();
+  for (auto pause = kPause; !found.missing.empty() && found.duplicate.empty() && Clock::now() < end;
+       pause *= 2) {
+    std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
+    found = look();
+  }
+  if (found.missing.empty() && found.duplicate.empty() && arguments[2] != "0") {
+    std::this_thread::sleep_for(milliseconds_in(arguments[1]));
+    found = look();
+  }
+  const std::string& message = found.duplicate.empty() ? found.missing : found.duplicate;
+  if (!message.empty()) std::puts(message.c_str());
+  return message.empty() ? 0 : 1;
+}
+
+}  // namespace seedbed::http
