@@ -41,8 +41,8 @@ def output_of(*arguments: str) -> str:
 def workloads_of(host: str) -> list[str]:
     """Asks the program's registries, so that a new workload fails the test until it has a control."""
     workloads = [entry["name"] for entry in json.loads(output_of("list", "workloads", "--json"))]
-    workloads.remove("commands")  # The user writes its checks, so it has no default ones to control.
-    workloads.remove("http")  # It needs a stub. Its controls are in tests/servers/http_workload_test.cpp.
+    # No plugin can serve these two. The conformance suite holds them to the same verdict as the others.
+    workloads = [name for name in workloads if name not in ("commands", "http")]
     if missing := sorted(set(workloads) ^ SERVICES.keys()):
         sys.exit(f"The workloads and the SERVICES in tests/controls/cells.py differ in: {', '.join(missing)}")
     if host == "plugin":

@@ -1,0 +1,140 @@
+"""The tables of the conformance suite. A row is a list of settings for `--set`."""
+
+WORKLOADS = {
+    **{name: {} for name in ("bank", "broadcast", "counter", "echo", "log", "queue", "set", "txn",
+                             "unique-ids", "watch")},
+    "commands": {"folder": "tests", "timeout": "3s"},
+    "http": {"requests": "POST http://api:7000/orders/{id}", "exactly_once": "pay", "within": "8s",
+             "linger": "0s"},
+    "kv": {"keys": 2},
+    "lock": {"lease": "60s"},
+}
+#: One workload for each kind of client. All others use adapters, as `set` does.
+CLIENTS = ("set", "http", "commands")
+
+
+def scenario_of(workload):
+    groups = [{"name": "api", "count": 2, "command": f"python3 -BS system.py {workload}"}]
+    parameters = {"env": {"FLAW": "none"}, "warmup": "300ms", "restart": "100ms", "recovery": "8s"}
+    if workload == "http":
+        groups.append({"name": "pay", "like": "stub"})
+    elif workload != "commands":
+        parameters["client"] = "python3 -BS adapter.py"
+    return {"protocol": "servers", "with": parameters, "groups": groups, "duration": "6s", "settle": "3s",
+            "workload": {"kind": workload, "clients": 2, "think": "250ms", "timeout": "1s",
+                         **WORKLOADS[workload]}}
+
+
+def flaw(name):
+    return f"with.env.FLAW={name}"
+
+
+RESTART = "chaos=[{at: 1500ms, sigkill: api, for: 100ms}]"
+OUTAGE = "chaos=[{at: 2s, sigkill: api, for: 2500ms}]"
+
+# --- Systems. The first must pass, and no other may.
+
+SYSTEMS = {
+    "correct": [RESTART, "promise={recovery: 1s, serving: all}"],
+    "dead": [RESTART, flaw("dead")],
+    "one-broken": [RESTART, flaw("one-broken"), "promise.serving=all"],
+    "slow-recovery": [RESTART, flaw("slow-recovery"), "promise.recovery=1s"],
+    "loses-last-write": [flaw("loses-last-write")],
+    "never-reached": [flaw("never-reached")],
+}
+
+
+def is_correct(workload, system):
+    """An echo stores nothing, so that flaw leaves its system intact."""
+    return system == "correct" or (workload, system) == ("echo", "loses-last-write")
+
+# --- Keys. Each has settings under which the system keeps it, and a change with which it does not.
+
+
+TOLERATED = [OUTAGE, "progress={within: 1200ms, from: 5s}", "availability=20%",
+             "slo={success_rate: 20%, throughput: 1/s, p50: 100ms, p99: 100ms, outage: 4s}"]
+KEYS = {
+    "availability": (TOLERATED, ["availability=90%"]),
+    "progress.from": (TOLERATED, ["progress.from=1s"]),
+    "progress.within": ([OUTAGE, "progress.within=4s"], ["progress.within=1s"]),
+    "slo.outage": (TOLERATED, ["slo.outage=1s"]),
+    "slo.p50": (TOLERATED, [flaw("sluggish"), "slo={p50: 100ms}"]),
+    "slo.p99": (TOLERATED, [flaw("sluggish"), "slo={p99: 100ms}"]),
+    "slo.recovery": (["workload.think=20ms", "duration=14s", "chaos=[{at: 3s, sigkill: api, for: 1s}]",
+                      "slo.recovery=3s"], ["slo.recovery=500ms"]),
+    "slo.route": ([OUTAGE, "slo={route: POST /orders, success_rate: 20%}"], ["slo.success_rate=90%"]),
+    "slo.success_rate": (TOLERATED, ["slo.success_rate=90%"]),
+    "slo.throughput": (TOLERATED, ["slo.throughput=6/s"]),
+    "promise.recovery": ([RESTART, flaw("slow-recovery"), "duration=16s", "promise.recovery=7s"],
+                         ["promise.recovery=3s"]),
+    "promise.serving": ([RESTART, flaw("one-broken"), "promise.serving=any"], ["promise.serving=all"]),
+    "promise.survives": (["promise={survives: 1, recovery: 1s}", "duration=12s",
+                          "chaos=[{at: 2s, kill: api-2}]"], ["chaos[0].kill=api-1"]),
+    "promise.serves_through": (["promise={survives: 1, recovery: 1s, serves_through: [isolate]}",
+                                "chaos=[{at: 2s, isolate: api-2, persists: true}]"],
+                               ["chaos[0].isolate=api-1"]),
+}
+#: These keys steer a swarm. Each has its settings, and a condition on the names of the injected faults.
+SWARM_KEYS = {
+    "promise.faults": (["promise.faults=deployments"], lambda names: names == {"stop", "rolling_restart"}),
+    "promise.repair": (["promise.repair=mend", "with.actions.mend=echo"], lambda names: "action" in names),
+}
+
+# --- Checks. Each row has a workload, the checks that it fails or leaves unknown, and its settings.
+
+SHORT = "duration=3s"
+HISTORY_CHECKS = [
+    ("bank", "bank", [flaw("invents")]),
+    ("broadcast", "delivery no_duplication no_creation", [flaw("invents")]),
+    ("broadcast", "agreement", [flaw("diverges")]),
+    ("counter", "sum", [flaw("invents")]),
+    ("echo", "echoed", [flaw("invents")]),
+    ("kv", "linearizable sequential causal causal-convergence weak-causal pram eventual read-your-writes "
+           "monotonic-reads monotonic-writes writes-follow-reads", [flaw("invents")]),
+    ("lock", "fencing mutual-exclusion", [flaw("diverges")]),
+    ("log", "log", [flaw("invents")]),
+    ("queue", "exactly-once at-least-once total-queue fifo", [flaw("invents")]),
+    ("set", "elements", [flaw("invents")]),
+    ("txn", "serializable strict-serializable snapshot-isolation read-atomic read-committed read-uncommitted "
+            "monotonic-atomic-view monotonic-snapshot-read monotonic-view cursor-stability consistent-view "
+            "forward-consistent-view update-serializable update-atomic causal-cerone prefix "
+            "parallel-snapshot-isolation repeatable-read conflict-serializable strong-serializable "
+            "strong-session-read-uncommitted strong-session-read-committed strong-session-snapshot-isolation "
+            "strong-session-serializable strong-read-uncommitted strong-read-committed "
+            "strong-snapshot-isolation", [flaw("invents")]),
+    ("unique-ids", "unique", [flaw("invents")]),
+    ("watch", "events", [flaw("invents")]),
+]
+#: Only the order of `last-request` follows the restart, and is lost.
+LAST_ORDER_IS_LOST = [RESTART, flaw("forgets"), "workload.operations=2"]
+RUN_CHECKS = [
+    ("http", "first-request", [flaw("never-reached"), "workload.within=1s"]),
+    ("http", "request", ["workload.folder=spoiled"]),
+    ("http", "last-request", [RESTART, flaw("dead"), "workload.within=1s"]),
+    ("http", "exactly-once", LAST_ORDER_IS_LOST),
+    ("http", "at-least-once", [*LAST_ORDER_IS_LOST, "workload.exactly_once=[]",
+                               "workload.at_least_once=pay"]),
+    ("http", "recovery", SYSTEMS["slow-recovery"]),
+    ("http", "progress", [OUTAGE, "progress.within=300ms"]),
+    ("http", "slo", [OUTAGE, "slo.success_rate=99%"]),
+    ("http", "availability", [OUTAGE, "availability=99%"]),
+    ("commands", "eventually_kept.sh", [RESTART, flaw("forgets")]),
+    ("commands", "no_crash", [RESTART, flaw("aborts"), "groups[0].restart=no"]),
+    ("commands", "running", [RESTART, flaw("exits"), "groups[0].restart=no"]),
+    ("commands", "healthy", [RESTART, "with.recovery=1s",
+                             "groups[0].healthcheck=test $(grep -c null /data/log) = 1"]),
+    ("set", "durability", [RESTART, flaw("forgets"), "check=[durability]"]),
+    ("set", "serving", [RESTART, flaw("one-hangs"), "duration=8s", "with.recovery=1s",
+                        "promise.recovery=none"]),
+    ("set", "assert", ["with.client=sed -u s/.*/nonsense/"]),
+]
+#: These checks never fail.
+DOUBTS = [
+    ("broadcast", "no_resurrection", ["check=[no_resurrection]"]),  # Adapters cannot retract a value.
+    ("commands", "commands", [flaw("never-reached")]),
+    ("commands", "requests", ["chaos=[{at: 1s, lose_reply: PUT}]"]),
+    ("commands", "actions", ["with.actions.a=test -z a", "chaos=[{at: 1s, action: a, on: api}]"]),
+    ("commands", "upgrades", ["chaos=[{at: 2990ms, rolling_restart: api, env: {A: b}}]"]),
+    ("commands", "assertions", ["groups[0].install=echo no >$ANTITHESIS_SDK_LOCAL_OUTPUT"]),
+    ("commands", "containment", ["groups[0].install=touch /project/outside"]),
+]
