@@ -98,7 +98,12 @@ void Injector::reschedule(World& world) {
 /// A nanosecond after the event, so that the same fault written down with `at` also follows it.
 constexpr Duration kRightAfter{1};
 
+static bool is_within(std::pair<Time, Time> period, Time at) {
+  return period.first <= at && at < period.second;
+}
+
 void Injector::trigger(World& world, std::size_t entry, std::vector<NodeId> subjects) {
+  if (is_within(held_back_, world.now())) return;  // A later fault would miss its condition.
   const ChaosEntry& planned = (*plan_)[entry];
   Wait& wait = waits_[entry];
   if (wait.is_armed && planned.occurrence.max > 1) {
@@ -175,7 +180,8 @@ void Injector::fire(World& world, std::size_t index) {
   Wait& wait = waits_[index];
   if (entry.episode != 0 && index != step_) return;
   if (rescheduled_ && !wait.is_triggered && wait.due != world.now()) return;
-  if (held_back_.first <= world.now() && world.now() < held_back_.second) {
+  if (is_within(held_back_, world.now())) {
+    if (std::exchange(wait.is_triggered, false)) return void(wait.is_armed = true);
     constexpr Duration kPollInterval = 10_ms;  // The end of the hold may not be known yet.
     return schedule(world, index, world.now() + kPollInterval);
   }

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "sim/base/text.h"
+#include "sim/chaos/fault_effects.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_episode.h"
 #include "sim/explore/swarm_faults.h"
@@ -229,6 +230,7 @@ class SwarmBuilder {
                                  is_pinned("progress") ? " optional: true," : "", entry.substr(1)));
       }
     }
+    detail::add_inherited_exclusions(without_);
     if (std::ranges::count(without_, "parameters") > 0)
       without_.insert(without_.end(), {"with", "variant"});
   }

@@ -13,6 +13,8 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/unstruck.h"
+#include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/keys/server_keys.h"
 #include "sim/servers/node/server_journal.h"
@@ -109,11 +111,15 @@ class ServerRuntime final : public ProgramRuntime {
     add_server_outcomes(run, operations, outcomes);
     add_request_outcome(run, outcomes);
     doubt_lost_history(run, operations, outcomes);
+    yield_names_to_assertions(run, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {
     result.servers = server_statuses(run);
     result.goals = goals_of(run);
     add_request_tallies(run, result);
+    std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
+    for (const std::string& name : waived_duties(run.scenario()))
+      result.notes.push_back(fmt::format("`with.waive` waives the duty '{}'", name));
     const std::optional<Time> at = server_journal(run.world()).available_at;
     if (!run.scenario().application || !at || *at < clients_start(run.scenario()) + 100_ms) return;
     result.notes.push_back(fmt::format(

@@ -135,7 +135,8 @@ std::vector<Rule> rules_of_applications() {
       {kCommands, "before the faults", kUnknown, commands_before_faults,
        "All commands had ended before the scenario's first fault."},
       {kCommands, "nothing reached", kUnknown, no_service_reached,
-       "No service accepted a connection of a command, or sent data to one. `progress: off` turns "
+       "No service accepted a connection of a command, read its datagram, or sent data to it. "
+       "`progress: off` turns "
        "this rule off, except in a swarm."},
       {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
        "`running` or `healthy` already reports a service."},

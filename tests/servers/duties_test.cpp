@@ -131,7 +131,7 @@ TEST_F(AppDuties, EachCommandMustCompleteInSomeRun) {
   command("finally_kept", "false");
   const std::string junit = folder_ / "junit.xml";
   EXPECT_THAT(sweep("--junit " + junit), AllOf(Ends(3, "no run has completed finally_kept"),
-                                               Ends(3, "no run has completed anytime_watch")));
+                                               Not(Ends(3, "no run has completed anytime_watch"))));
   EXPECT_THAT(slurp(junit), HasSubstr("no run has completed finally_kept"));
   for (const std::string part : {"1", "2"}) {
     EXPECT_THAT(sweep("--shard " + part + "/2 --out " + folder_ / (part + ".db")), Ends(0, "PASS"));

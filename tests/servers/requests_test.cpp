@@ -103,10 +103,11 @@ TEST_F(Requests, OnlyALostOrLateReplyChargesTwice) {
 
 TEST_F(Requests, ASwarmLosesTheReplyUnasked) {
   shop(
-      "swarm: [{ chance: 100%, without: [crash, torn_write, terminate, stop, reset, drop, pause, "
+      "swarm: [{ chance: 100%, without: [crash, torn_write, terminate, stop, drop, pause, "
       "isolate] }]\npromise: { faults: minority }");
   EXPECT_THAT(call("sweep", "--swarm --seeds 701..704 --until-failure"),
               Ends(1, "was charged twice"));
+  EXPECT_THAT(run("--swarm --seed 701").out, ::testing::HasSubstr("s lose_reply "));
 }
 
 TEST_F(Requests, WhyFollowsTheIdentifier) {

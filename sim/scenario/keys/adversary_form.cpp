@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/chaos/fault_effects.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/fault_form.h"
@@ -57,6 +58,7 @@ void AdversaryForm::read(const Cursor& at, Scenario& out) const {
   for (std::size_t i = 0; i < config.without.size(); ++i) {
     check_left_out(at.nearest("without").item(i), config.without[i], out.protocol);
   }
+  detail::add_inherited_exclusions(config.without);
   if (out.protocol != nullptr) take_over_drift(out, config);
   out.adversary = std::move(config);
 }

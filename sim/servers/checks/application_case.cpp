@@ -9,6 +9,7 @@
 #include "sim/run/recovery.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
@@ -74,15 +75,13 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
 verdict::TestCommands test_commands_of(const Run& run, const ServerJournal& journal) {
   const ChaosPlan& plan = run.scenario().chaos;
   const TestRecord& tests = journal.tests;
-  // A swarm turns `progress` off by itself, which does not excuse the tests.
-  verdict::TestCommands commands{
-      .has_finished_a_driver = tests.has_finished_a_driver,
-      .are_over = journal.phases.phase == Phase::kDone,
-      .has_passed_final_check = tests.has_passed_final_check,
-      .must_reach_a_service =
-          run.scenario().progress || std::ranges::any_of(plan, &ChaosEntry::is_generated),
-      .missing_final_check = tests.missing_final_check,
-      .last_end = tests.last_command_end};
+  verdict::TestCommands commands{.has_finished_a_driver = tests.has_finished_a_driver,
+                                 .are_over = journal.phases.phase == Phase::kDone,
+                                 .has_passed_final_check = tests.has_passed_final_check,
+                                 .must_reach_a_service = must_be_served(run.scenario()) &&
+                                                         !is_waived(run.scenario(), kDutyToReach),
+                                 .missing_final_check = tests.missing_final_check,
+                                 .last_end = tests.last_command_end};
   const std::vector<FaultRecord>& faults = run.chaos().records();
   const auto first = std::ranges::find_if(faults, [](const auto& f) { return !f.on.empty(); });
   if (first != faults.end() && first->entry < plan.size() && !plan[first->entry].is_generated) {
@@ -177,14 +176,15 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
   }
   application.survives_its_losses = harmed <= scenario.promise.survives.value_or(0);
   application.commands = test_commands_of(run, journal);
-  application.actions = action_duties(scenario, journal.tests);
-  application.upgrades = upgrade_duties(run, journal);
+  application.actions = unless_waived(scenario, action_duties(scenario, journal.tests));
+  application.upgrades = unless_waived(scenario, upgrade_duties(run, journal));
 }
 
 CheckOutcome ApplicationCase::outcome_of(std::string_view check) const {
   // The run itself reports a service that does not start.
   const auto found = std::ranges::find(run_.violations(), check, &Violation::check);
-  if (found != run_.violations().end())
+  if (found != run_.violations().end() &&
+      !server_journal(run_.world()).tests.assertions.contains(found->check))
     return CheckResult{std::string(check), "run", Verdict::kFail, "", {*found}};
   if (run_.stopped_early() || run_.measured())
     return NotChecked{std::string(check), "run", std::string(kStoppedEarly)};

@@ -31,4 +31,10 @@ bool has_damaged_data(const Run& run, NodeId node, Time until = Time::never());
 /// What is said about a check that needs the end of the run.
 inline constexpr std::string_view kStoppedEarly = "the run stopped before its end";
 
+/// Whether test commands must get some service. `progress: off` lifts that, except in a swarm,
+/// which sets it by itself.
+inline bool must_be_served(const Scenario& scenario) {
+  return scenario.progress || std::ranges::any_of(scenario.chaos, &ChaosEntry::is_generated);
+}
+
 }  // namespace seedbed::detail

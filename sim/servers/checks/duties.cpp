@@ -8,6 +8,8 @@
 #include "sim/run/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/request_results.h"
+#include "sim/servers/checks/unstruck.h"
+#include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/commands.h"
 
@@ -61,10 +63,12 @@ verdict::DeclaredDuty duty_of_rule(const ApplicationCase& c, std::string_view ch
   return {std::move(what), std::get<CheckResult>(outcome).note, std::string(check)};
 }
 
-}  // namespace
+/// Such a swarm is meant to vary only the settings.
+bool excludes_all_faults(const SwarmItem& item) {
+  return item.chance == Probability::percent(100) && std::ranges::count(item.without, "faults") > 0;
+}
 
-DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
-  if (run.stopped_early() || run.measured()) return {};
+DeclaredDuties all_duties(const Run& run, bool is_swarm) {
   const Scenario& scenario = run.scenario();
   const ApplicationCase c(run);
   const verdict::ApplicationEvidence& application = c.evidence().application;
@@ -73,6 +77,8 @@ DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
   duties.insert(duties.end(), application.upgrades.begin(), application.upgrades.end());
   std::ranges::copy(request_duties(run), std::back_inserter(duties));
   if (is_swarm) add_undrawn_actions(scenario, tests, duties);
+  if (is_swarm && std::ranges::none_of(scenario.swarm, excludes_all_faults))
+    duties.push_back({"injected a fault", has_any_fault_struck(run) ? "" : "none struck"});
   // With `survives`, the scenario has said which losses excuse its services.
   if (std::ranges::any_of(application.services, &verdict::Service::has_health_check) &&
       !scenario.promise.survives) {
@@ -90,12 +96,20 @@ DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
                                   "shown a recovery"));
   }
   if (is_swarm || application.commands.must_reach_a_service) {
-    verdict::DeclaredDuty& duty = duties.emplace_back(duty_of_rule(
-        c, verdict::kCommands, verdict::no_service_reached, "reached a service with a driver"));
+    verdict::DeclaredDuty& duty = duties.emplace_back(
+        duty_of_rule(c, verdict::kCommands, verdict::no_service_reached, kDutyToReach));
     if (!tests.has_driver_reached_a_service)
-      duty.why_unmet = "none accepted a connection or sent data while the drivers ran";
+      duty.why_unmet =
+          "none accepted a connection, read a datagram or sent data while the drivers ran";
   }
   return duties;
+}
+
+}  // namespace
+
+DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
+  if (run.stopped_early() || run.measured()) return {};
+  return unless_waived(run.scenario(), all_duties(run, is_swarm));
 }
 
 }  // namespace seedbed::detail

@@ -101,7 +101,9 @@ class Episodes {
       state_.successes += op.completion == Completion::kOk && op.invoked_at >= state_.since;
     }
     if (has_recovered()) return begin_next_episode();
-    if (now_ < state_.wakes_at) return;
+    // With test commands, no audit would report a late recovery unless the promise bounds it.
+    const Scenario& s = run_.scenario();
+    if (now_ < state_.wakes_at || (runs_commands(s.workload) && !s.promise.recovery_time)) return;
     if (now_ - state_.since > recovery_time(run_).value_or(Duration{})) state_.stage = Stage::kOver;
   }
 

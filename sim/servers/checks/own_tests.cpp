@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/run/own_names.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/command_targets.h"
 #include "sim/servers/checks/server_checks.h"
@@ -110,7 +111,7 @@ std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCas
   const ServerJournal journal = server_journal(run.world());
   for (const auto& [name, record] : journal.tests.assertions) {
     if (!journal.tests.commands.contains(name)) {
-      outcomes.push_back(assertion_outcome(run, name, record));
+      outcomes.push_back(assertion_outcome(run, expected_name(run.scenario(), name), record));
     }
   }
   if (const std::string why = why_assertions_are_in_doubt(run, journal.tests); !why.empty()) {
@@ -120,7 +121,8 @@ std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCas
                                       "cannot read the output of an SDK: " + why,
                                       {}});
   }
-  if (!journal.tests.actions.empty()) outcomes.push_back(application.outcome_of(verdict::kActions));
+  if (!application.evidence().application.actions.empty())
+    outcomes.push_back(application.outcome_of(verdict::kActions));
   if (!application.evidence().application.upgrades.empty())
     outcomes.push_back(application.outcome_of(verdict::kUpgrades));
   if (!runs_commands(run.scenario().workload)) return outcomes;
@@ -141,6 +143,20 @@ void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
     return std::visit([](const auto& o) { return o.name == "assert"; }, outcome);
   });
   outcomes.insert(assertions + 1, own.begin(), own.end());
+}
+
+std::string expected_name(const Scenario& scenario, const std::string& assertion) {
+  const std::string prefixed = "assertion " + assertion;
+  return scenario.expects_violation_of(prefixed) ? prefixed : assertion;
+}
+
+void yield_names_to_assertions(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const ServerJournal journal = server_journal(run.world());
+  const auto yield = [&](auto& check) {
+    if (check.kind == "run" && journal.tests.assertions.contains(check.name))
+      check.name.insert(0, kBuiltInPrefix);
+  };
+  for (CheckOutcome& outcome : outcomes) std::visit(yield, outcome);
 }
 
 std::vector<std::pair<std::string, bool>> goals_of(const Run& run) {

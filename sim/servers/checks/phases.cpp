@@ -10,6 +10,7 @@
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"
 #include "sim/servers/checks/episodes.h"
+#include "sim/servers/checks/own_tests.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 
@@ -47,8 +48,10 @@ class Phases {
   void advance() {
     for (TestFailure& failure : std::exchange(journal_.tests.failures, {})) {
       if (is_excused(failure)) continue;
-      run_.report(
-          {failure.check, std::move(failure.message), std::move(failure.shape), {failure.node}});
+      run_.report({expected_name(scenario_, failure.check),
+                   std::move(failure.message),
+                   std::move(failure.shape),
+                   {failure.node}});
     }
     if (scenario_.application) judge_boot(run_, journal_);
     if (run_.over()) return;

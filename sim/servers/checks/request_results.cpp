@@ -12,6 +12,7 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/route_tallies.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/waivers.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 
@@ -38,18 +39,24 @@ std::string statuses_text(const RouteTally& tally) {
                      fmt::join(parts, ", "));
 }
 
-/// `progress: off` lifts this duty too.
-bool must_reach_a_service(const Run& run) {
-  return runs_commands(run.scenario().workload) &&
-         ApplicationCase(run).evidence().application.commands.must_reach_a_service;
-}
-
 bool is_http(const RouteTally& tally) {
   return tally.protocol.starts_with(traffic::HttpDecoder::kName);
 }
 
 bool has_http_success(const RouteTally& tally) {
   return is_http(tally) && tally.statuses.begin()->first < "400";
+}
+
+/// Adapters count their own.
+void count_requests_of_commands(const Run& run, std::vector<ServerStatus>& servers) {
+  for (const Operation& request : requests_of_commands(run)) {
+    ServerStatus& server = servers.at(request.server.value - 1);
+    ++server.requests;
+    if (!metrics::succeeded(request)) continue;
+    ++server.served;
+    server.first_served = server.first_served.value_or(request.returned_at);
+    server.last_served = request.returned_at;
+  }
 }
 
 void add_route_duties(const Run& run, std::map<std::string, std::string>& duties) {
@@ -73,6 +80,7 @@ void add_route_duties(const Run& run, std::map<std::string, std::string>& duties
 }  // namespace
 
 void add_request_tallies(const Run& run, Result& result) {
+  if (runs_commands(run.scenario().workload)) count_requests_of_commands(run, result.servers);
   result.requests = route_tallies(run, exchanges_of(run), kSiblingsInTable);
   const auto traffic = server_journal(run.world()).shared_traffic;
   std::map<std::tuple<std::string, std::uint16_t, std::string>, std::uint64_t> undecoded;
@@ -129,12 +137,13 @@ std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
                                        record.name, fault.pattern));
     if (fault.has_struck) duty.first->second.clear();
   }
-  if (must_reach_a_service(run)) add_route_duties(run, duties);
+  if (runs_commands(run.scenario().workload) && must_be_served(run.scenario()))
+    add_route_duties(run, duties);
   std::vector<verdict::DeclaredDuty> all;
   all.reserve(duties.size());
   for (const auto& [what, why_unmet] : duties)
     all.push_back({what, why_unmet, std::string(kRequestsCheck.name)});
-  return all;
+  return unless_waived(run.scenario(), std::move(all));
 }
 
 void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/external/base/progress.h"
+#include "sim/servers/compose/variables.h"
 #include "sim/servers/image/archive.h"
 #include "sim/servers/image/tool.h"
 
@@ -97,7 +98,10 @@ class Fetcher {
 
 }  // namespace
 
+bool is_pulling_forbidden() { return compose::shell_variable("SEEDBED_PULL") == "never"; }
+
 std::string archive_of_image(std::string name, bool may_pull, const std::string& folder) {
+  may_pull &= !is_pulling_forbidden();
   // Without a tag, `docker save` would write all versions of the image.
   if (name.find(':', name.rfind('/') + 1) == name.npos) name += ":latest";
   // A boot that fails is tried with other seeds, and a download may take long to fail.

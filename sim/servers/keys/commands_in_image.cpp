@@ -4,6 +4,7 @@
 
 #include "sim/external/base/rooted_path.h"
 #include "sim/servers/image/container.h"
+#include "sim/servers/image/engine.h"
 #include "sim/servers/spec/test_folder.h"
 
 namespace seedbed::detail {
@@ -57,7 +58,11 @@ void settle_commands_in_image(const Cursor& workload, Scenario& scenario) {
     suite.service = name;
     config.suite = std::make_shared<const TestSuite>(std::move(suite));
   } catch (const CannotRun& error) {
-    at.error(error.what());
+    if (!external::is_pulling_forbidden() || service->container->image.starts_with('/'))
+      return at.error(error.what());
+    // A run reports the missing image at its boot.
+    scenario.warnings.push_back(
+        at.path() + ": the test commands were not read, because this machine lacks the image");
   }
 }
 

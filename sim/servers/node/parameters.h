@@ -55,7 +55,7 @@ struct Parameters {
   Duration processing;
   bool ends_early = false;
   Duration setup_timeout;
-  CommandLine routes;
+  CommandLine routes, waive;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -116,6 +116,9 @@ struct Parameters {
     declare_words(p, "routes", routes, WordList::kTexts,
                   "paths of HTTP requests, such as /users/{name}; the first that matches a request "
                   "is its route");
+    declare_words(p, "waive", waive, WordList::kTexts,
+                  "duties that no run needs to meet, each named by the words after \"no run has\", "
+                  "such as `completed anytime_watch.sh`");
   }
 
   constexpr void setup_parameters(auto& p) {

@@ -99,11 +99,13 @@ void add_records(const history::Value& object, std::vector<SdkRecord>& records) 
   }
 }
 
+/// This list must not grow, because that would rename the assertions of users. Newer checks give up
+/// their own names instead.
 bool is_built_in_check(std::string_view name) {
   constexpr std::string_view kOfEveryRun =
       "pass, fail, unknown, crash, timeout, memory, simulation, assert, progress, recovery, "
       "availability, slo, no_crash, running, serving, durability, containment, healthy, commands, "
-      "assertions, actions, upgrades";
+      "assertions";
   return list_contains(kOfEveryRun, name) ||
          std::ranges::any_of(all_workloads(), [&](const Workload* workload) {
            return std::ranges::count(workload->checks, name, &WorkloadCheck::name) > 0;

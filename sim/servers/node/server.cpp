@@ -89,6 +89,12 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   record.longest_timeout = std::max(record.longest_timeout, Duration(incidents.longest_timeout));
+  if (cluster_.runs_commands &&
+      incidents.datagram_senders.contains(cluster_.ip_of({cluster_.servers + 1}))) {
+    ServerJournal& journal = server_journal(ctx);
+    record.last_accept = ctx.true_now();
+    journal.tests.has_driver_reached_a_service |= journal.phases.told == detail::Phase::kFaults;
+  }
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
     const std::string how =
         signal == 0 ? "ended with a report of its sanitizer" : programs::death_by(signal);

@@ -40,7 +40,7 @@ struct ServerRecord {
   std::uint64_t served = 0;
   std::optional<Time> first_served, last_served;
   std::optional<Time> last_response;  // When it last sent any data to a client.
-  std::optional<Time> last_accept;    // When it last accepted a client's connection.
+  std::optional<Time> last_accept;    // When it last took a client's connection or datagram.
   /// By connection, when a test command first sent data to which it has not responded.
   std::map<std::uint64_t, Time> unanswered;
   bool has_accepted = false;         // It has accepted a connection from another node.

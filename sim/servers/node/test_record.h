@@ -39,7 +39,9 @@ struct CommandRecord {
   /// Returns "" if it has finished.
   std::string why_unfinished() const {
     if (finished > 0) return "";
-    return started > 0 ? "it was killed before it finished" : why_not_run;
+    return started > 0 ? "it was killed before it finished; if it is meant to run until then, list "
+                         "it under `with.waive`"
+                       : why_not_run;
   }
 };
 

@@ -55,6 +55,12 @@ void add_service_faults(Table& t, const NodeGroup& group) {
     if (group.count > 1) add_outage(t, kOutage, group.name, "stop", one, 1_s);
     return;
   }
+  // For a single instance, a deployment is a graceful stop that also replaces the container.
+  const std::optional<Container>& container = t.scenario.application->find(group.name)->container;
+  if (group.count == 1 && container && container->image != Container::kHost) {
+    add_deployment(t, group.name, group.name, 1);
+    t.rows.back().resembles = "stop";
+  }
   add_everyday_faults(t, group.name, one);
   add_outage(t, kOutage, group.name, "crash", one, 1_s);
   if (const Duration length = t.pilot.timeout + 1_s; length > t.failover * 3 / 2) {

@@ -32,7 +32,8 @@ struct Experiment {
   std::string trigger;  // With its context, for people: "recovering: sync /data/wal".
   std::string fault;    // For people: "failed sync".
   std::vector<Step> steps;
-  Duration length;  // An estimate of the whole episode.
+  Duration length;                  // An estimate of the whole episode.
+  std::string_view resembles = {};  // A further fault whose exclusion applies to it.
 };
 
 std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot);

@@ -58,6 +58,7 @@ class SearchOfServers final : public ProgramSearch {
     return pilot != nullptr ? detail::tally_experiments(s, *pilot, run) : ExperimentTally{};
   }
   std::shared_ptr<const Scenario> pilot_scenario(const Scenario& s) const override {
+    require_faults(s);
     return detail::pilot_scenario(s);
   }
   std::string run_pilot(Run& run,

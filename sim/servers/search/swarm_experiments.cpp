@@ -7,7 +7,10 @@
 #include <set>
 
 #include "sim/base/hash.h"
+#include "sim/chaos/fault_effects.h"
+#include "sim/protocol/declared_actions.h"
 #include "sim/run/figures.h"
+#include "sim/servers/checks/unstruck.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/spec/application.h"
@@ -28,8 +31,10 @@ std::string id_prefix_of(const Experiment& row) {
 }
 
 bool has_fault_of(const Experiment& row, std::span<const std::string> names) {
-  return std::ranges::any_of(
-      row.steps, [&](const auto& step) { return std::ranges::count(names, step.fault) > 0; });
+  return std::ranges::count(names, row.resembles) > 0 ||
+         std::ranges::any_of(row.steps, [&](const auto& step) {
+           return std::ranges::count(names, step.fault) > 0;
+         });
 }
 
 bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
@@ -40,6 +45,11 @@ bool may_choose_file_system(const Scenario& scenario, std::span<const std::strin
   return disk.file_system == FileSystem::kGeneric && !disk.strict_names &&
          std::ranges::count(without, "torn_write") == 0 &&
          !(scenario.application && std::ranges::any_of(scenario.application->services, has_image));
+}
+
+bool has_other_faults(const Scenario& s) {
+  return !action_names(s.protocol->parameters, s.parameters).empty() ||
+         std::ranges::any_of(s.swarm, [](const SwarmItem& item) { return !item.chaos.empty(); });
 }
 
 class Dealer {
@@ -110,6 +120,13 @@ class Dealer {
 
 }  // namespace
 
+void require_faults(const Scenario& scenario) {
+  if (!experiments_of(scenario, {}).empty() || has_other_faults(scenario)) return;
+  throw CannotRun(
+      "the swarm has no fault to inject: `promise: { faults: deployments }` restarts only services "
+      "that have several instances");
+}
+
 std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const Pilot& pilot,
                                                  std::uint64_t seed,
                                                  std::span<const std::string> without) {
@@ -150,13 +167,14 @@ ExperimentTally tally_experiments(const Scenario& scenario, const Pilot& pilot, 
   for (std::size_t i = 0; i < plan.size(); ++i) {
     const std::string& id = plan[i].id;
     if (plan[i].episode != 0)
-      (run.chaos().took_effect(i) ? struck : missed).insert(id.substr(0, id.rfind('-') + 1));
+      (has_struck(run, i) ? struck : missed).insert(id.substr(0, id.rfind('-') + 1));
   }
   std::vector<std::string> excluded;
   for (const SwarmItem& item : scenario.swarm) {
     if (item.chance == Probability::percent(100))
       excluded.insert(excluded.end(), item.without.begin(), item.without.end());
   }
+  add_inherited_exclusions(excluded);
   ExperimentTally tally;
   if (std::ranges::count(excluded, "faults") > 0) return tally;
   for (const Experiment& row : experiments_of(scenario, pilot)) {

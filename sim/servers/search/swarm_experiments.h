@@ -24,5 +24,7 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
 ExperimentTally tally_experiments(const Scenario& scenario, const Pilot& pilot, const Run& run);
 /// Returns the faults of a random schedule that could not affect these servers.
 std::vector<std::string> faults_without_effect(const Scenario& scenario, const Pilot& pilot);
+/// Throws CannotRun if the promise leaves a swarm nothing to do.
+void require_faults(const Scenario& scenario);
 
 }  // namespace seedbed::detail

@@ -1,6 +1,8 @@
 // seedbed validate SCENARIO...: reads and checks scenarios without running them.
 #include <fmt/format.h>
 
+#include <cstdlib>
+
 #include "sim/host/comparison/variations.h"
 #include "sim/host/installed.h"
 #include "sim/scenario/scenario_reader.h"
@@ -20,6 +22,7 @@ struct ValidateOptions {
 
 static int validate(const ValidateOptions& options) {
   const auto& [files, plugins] = options;
+  setenv("SEEDBED_PULL", "never", 1);
   load_plugins(plugins);
   std::size_t bad = 0;
   for (const std::string& file : files) {

@@ -1,0 +1,58 @@
+#include "sim/servers/checks/unstruck.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/scenario/forms/aliases.h"
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::detail {
+
+bool has_struck(const Run& run, std::size_t entry) {
+  if (!run.chaos().took_effect(entry)) return false;
+  const std::vector<FaultRecord>& records = run.chaos().records();
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  const auto missed = std::ranges::count_if(traffic->faults, [&](const auto& fault) {
+    return !fault.has_struck && records.at(fault.record).entry == entry;
+  });
+  return missed < std::ranges::count(records, entry, &FaultRecord::entry);
+}
+
+bool has_any_fault_struck(const Run& run) {
+  for (std::size_t i = 0; i < run.scenario().chaos.size(); ++i) {
+    if (has_struck(run, i)) return true;
+  }
+  return false;
+}
+
+std::vector<std::string> notes_on_unstruck(const Run& run) {
+  const ServerJournal journal = server_journal(run.world());
+  if (journal.phases.phase <= Phase::kFaults) return {};  // The run has stopped at a violation.
+  const ChaosPlan& plan = run.scenario().chaos;
+  std::map<std::string_view, std::vector<std::string>> groups;
+  std::set<std::uint32_t> named;
+  for (std::size_t i = 0; i < plan.size(); ++i) {
+    const ChaosEntry& entry = plan[i];
+    if (has_struck(run, i) || (run.scenario().progress && !entry.is_generated)) continue;
+    const std::string fault(standard_fault_name(name_of(entry.one_of.front())));
+    if (entry.episode == 0) {
+      groups["faults that never struck"].push_back(entry.is_generated ? fault : entry.text);
+    } else if (named.insert(entry.episode).second) {
+      groups[entry.episode > journal.episodes.number
+                 ? "episodes that never began, because the earlier ones took too long"
+                 : "episodes with a fault that never struck"]
+          .push_back(fmt::format("{} ({})", entry.episode, fault));
+    }
+  }
+  std::vector<std::string> notes;
+  notes.reserve(groups.size());
+  for (const auto& [title, names] : groups)
+    notes.push_back(fmt::format("{}: {}", title, fmt::join(names, ", ")));
+  return notes;
+}
+
+}  // namespace seedbed::detail

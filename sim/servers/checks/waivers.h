@@ -1,0 +1,33 @@
+// The duties that a scenario waives by their names, with `with.waive`.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "sim/run/scenario.h"
+#include "sim/servers/node/parameters.h"
+#include "sim/verdict/application.h"
+
+namespace seedbed::detail {
+
+inline constexpr const char* kDutyToReach = "reached a service with a driver";
+
+inline std::vector<std::string> waived_duties(const Scenario& scenario) {
+  return bind_parameters<servers::Parameters>(scenario.parameters).waive.words();
+}
+
+/// A duty's name is its `what`, with or without the verb.
+inline bool is_waived(const Scenario& scenario, std::string_view what) {
+  return std::ranges::any_of(waived_duties(scenario), [&](const std::string& name) {
+    return name == what || name == what.substr(what.find(' ') + 1);
+  });
+}
+
+inline std::vector<verdict::DeclaredDuty> unless_waived(const Scenario& scenario,
+                                                        std::vector<verdict::DeclaredDuty> duties) {
+  std::erase_if(duties, [&](const auto& duty) { return is_waived(scenario, duty.what); });
+  return duties;
+}
+
+}  // namespace seedbed::detail
