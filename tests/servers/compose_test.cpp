@@ -91,6 +91,14 @@ class ComposeFile : public ::testing::Test {
     const std::string path = std::filesystem::path(folder_ / "").parent_path();
     for (std::size_t at = 0; (at = result.find(path)) != result.npos;)
       result.replace(at, path.size(), "~");
+    // The names of the containers come from the random name of that folder.
+    for (std::size_t at = 0; (at = result.find("seedbed-")) != result.npos;) {
+      const std::size_t from = result[at - 1] == ' ' ? at - 2 : at;
+      result.erase(from, result.find_first_of(",]", at) - from);
+    }
+    constexpr std::string_view kNoAliases = "aliases: [], ";
+    for (std::size_t at = 0; (at = result.find(kNoAliases)) != result.npos;)
+      result.erase(at, kNoAliases.size());
     return result;
   }
   std::string service(const std::string& keys, const std::string& rest = "") {
@@ -100,6 +108,37 @@ class ComposeFile : public ::testing::Test {
   TemporaryFolder folder_;
   compose::Project project_;
 };
+
+// The expected values are those of `docker compose config`.
+TEST_F(ComposeFile, VariablesAndDocumentsAreReadAsComposeDoes) {
+  write(".env", "V=dot\nBOTH=dot\nCOMPOSE_PROFILES=p, q");
+  write("ci.env", "V=ci\nCOMPOSE_PROFILES=z,*");
+  write("a.env", "X=$OWN\nY=$BOTH");
+  write("compose.override.yaml", "# An old Mac.\rname: over\r");
+  std::filesystem::create_directory(folder_ / "sub");
+  write("sub/.env", "K=value");
+  write("sub/c.yaml",
+        "services: { s: { image: i, secrets: [k] } }\nsecrets: { k: { environment: K } }");
+  const std::string text = R"(---
+include: [sub/c.yaml]
+services:
+  a:
+    image: x${COMPOSE_PROJECT_NAME}
+    env_file: a.env
+    environment: { OWN: own, BOTH: own, FROM: "${V:-none}" }
+  q: { image: i, profiles: [q] }
+--- # The second document.
+services: { a: { hostname: second } })";
+  for (const char* part :
+       {"image: xover", "X: own, Y: dot", "FROM: dot", "name: q", "second", "k: value"})
+    EXPECT_THAT(translated(text), HasSubstr(part));
+  EXPECT_THAT(translated(text + "\nvolume: {}"), HasSubstr("compose.yaml:11:"));
+  setenv("COMPOSE_DISABLE_ENV_FILE", "1", 1);
+  EXPECT_THAT(translated(text), HasSubstr("FROM: none"));
+  setenv("COMPOSE_ENV_FILES", "ci.env", 1);
+  EXPECT_THAT(translated(text), ::testing::AllOf(HasSubstr("FROM: ci"), HasSubstr("name: q")));
+  unsetenv("COMPOSE_ENV_FILES"), unsetenv("COMPOSE_DISABLE_ENV_FILE");
+}
 
 TEST_F(ComposeFile, BothSpellingsOfEachKeyAgree) {
   write("one.env", "X=1");
@@ -157,9 +196,10 @@ services:
              links: ["a.b:db"] }
   a.b: { image: i }
   debug: { image: i, profiles: [debug], privileged: true })"),
-            "[{ name: service-replica, image: myshop-replica, pull: false, aliases: [replica], "
+            "[{ name: service-replica, image: myshop-replica, pull: false, aliases: "
+            "[myshop-replica-1, replica], "
             "depends_on: { a-b: service_started }, restart: no }, "
-            "{ name: a-b, image: i, aliases: [a.b, db], restart: no }]");
+            "{ name: a-b, image: i, aliases: [a.b, db, myshop-a.b-1], restart: no }]");
   EXPECT_EQ(project_.ports,
             (decltype(project_.ports){{"service-replica", 8080}, {"service-replica", 90}}));
   EXPECT_THAT(project_.notes, Contains("`mem_limit` has no effect."));

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "sim/base/hash.h"
+#include "sim/servers/traffic/sql.h"
 #include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::traffic {
@@ -143,6 +144,59 @@ TEST(Decoders, Http2AnswersInAnyOrderAndCarriesGrpc) {
                    frame(1, 5, 1, header("grpc-status", "0"))}),
       ElementsAre("v3.KV/Put | ok | v3.KV/Put key | done", "v3.KV/Put | UNAVAILABLE | v3.KV/Put | ",
                   "GET /a/* | 404 | GET /a/17 | none"));
+}
+
+/// The turns follow the start-up of a session.
+std::vector<std::string> decoded_sql(Dialogue turns) {
+  turns.insert(turns.begin(), {"\0\0\0\x09\0\3\0\0\0"s, message('Z', "I")});
+  return decoded(turns);
+}
+
+TEST(Decoders, PostgresMayFailOutsideAnExecute) {
+  const std::string ready = message('Z', "I"), sync = message('S', ""),
+                    parse = message('P', "\0DELETE FROM t\0\0\0"s),
+                    error = message('E', "C23503\0Mno\0\0"s),
+                    execute = message('B', "\0\0\0\0\0\0\0\0"s) + message('E', "\0\0\0\0\0"s);
+  const std::string failed = "DELETE t | 23503 | DELETE FROM t | ";
+  EXPECT_THAT(
+      decoded_sql({parse + execute + sync,
+                   message('1', "") + message('C', "DELETE 1\0"s) + error + ready,
+                   parse + message('H', ""), error, sync, ready, parse + execute + sync,
+                   error + ready, message('Q', "commit\0"s), message('C', "ROLLBACK\0"s) + ready}),
+      ElementsAre(failed + "DELETE 1 no", failed + "no", failed + "no",
+                  "COMMIT | rolled back | commit | ROLLBACK"));
+}
+
+TEST(Decoders, AStatementIsNamedByItsTable) {
+  for (const auto& [sql, route] :
+       {std::pair{"UPDATE ONLY t SET a = 1", "UPDATE t"},
+        {"select extract(year from now())", "SELECT"},
+        {"select trim(both from a), b is distinct from c from only t", "SELECT t"},
+        {"select exists(select 1 from t)", "SELECT t"},
+        {"select $x$ from a $x$, E'\\' from b' from (select 1 from t) s", "SELECT t"}})
+    EXPECT_EQ(route_of_sql(sql), route) << sql;
+}
+
+TEST(Decoders, ATransactionOfRedisFailsWithItsCommands) {
+  const std::string exec = "*1\r\n$4\r\nEXEC\r\n";
+  EXPECT_THAT(decoded({exec + exec + exec, "*-1\r\n_\r\n*2\r\n+OK\r\n-OOM x\r\n"}),
+              ElementsAre("EXEC | aborted | EXEC | ", "EXEC | aborted | EXEC | ",
+                          "EXEC | OOM | EXEC | OK OOM x"));
+}
+
+TEST(Decoders, AResponseThatItsServerBreaksOffIsNotServed) {
+  const auto is_served = [](const std::string& rest, bool does_client_close) {
+    Traffic traffic = traffic_of({"GET / HTTP/1.1\r\n\r\n", "HTTP/1.1 200 OK\r\n" + rest}, 5);
+    ip::Segment close;
+    close.kind = ip::Segment::Kind::kClose, close.from_opener = does_client_close;
+    traffic.on_departure(close, {}, {}, {});
+    return traffic.exchanges().at(0).is_served();
+  };
+  EXPECT_FALSE(is_served("Content-Length: 3\r\n\r\nab", false));
+  EXPECT_FALSE(is_served("Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n", false));
+  EXPECT_TRUE(is_served("Content-Length: 3\r\n\r\nab", true));
+  EXPECT_TRUE(is_served("Content-Length: 2\r\n\r\nab", false));
+  EXPECT_TRUE(is_served("\r\nab", false));
 }
 
 TEST(Decoders, OtherTrafficStaysBytes) {

@@ -146,6 +146,12 @@ TEST_F(HttpWorkload, MistakesAreNamed) {
         {"requests=GET http://web/{id}", "'web' is not the name of a service"},
         {"requests=/orders", "expected a request such as"},
         {"requests=GET api/health", "requires {id} or {uuid}"},
+        {"requests=POST api/{{id}}", "single braces"},
+        {"requests=POST api/{id}/{order_id}", "only placeholders"},
+        {"requests=POST api/{id} HTTP/1.1", "no HTTP version"},
+        {"requests=POST api/{id} -d a=1", "options of curl"},
+        {R"(requests="POST api/{id}\nAccept: a\n\nb")", "headers belong under"},
+        {"requests=GET api/{id}?q=a b", "ends at a space"},
         {"exactly_once=api", "'api' is not a service with `like: stub`"},
         {"exactly_once=pay /charges", "expected a stub, a method"},
         {"headers.Content-Length=1", "cannot be sent as a header"}}) {

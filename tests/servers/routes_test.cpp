@@ -51,6 +51,31 @@ TEST_F(NamesInPaths, ADeclaredRouteCanBeStruck) {
   EXPECT_THAT(run(), Ends(0, "GET /users/* 2ms 2ms 200: 2, 503: 1"));
 }
 
+TEST_F(NamesInPaths, AMethodOfGrpcThatAlwaysFailsIsADuty) {
+  write("rpc.py", R"py(
+import socket, sys
+def headers(*pairs):
+    block = b"".join(bytes([0, len(name), *name, len(value), *value]) for name, value in pairs)
+    return bytes([0, 0, len(block), 1, 5, 0, 0, 0, 1]) + block
+for path in sys.argv[2:]:
+    peer = socket.create_connection(("rpc", 80))
+    peer.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" +
+                 headers((b":path", path.encode()), (b"content-type", b"application/grpc")))
+    peer.recv(99)
+listener = sys.argv[1] == "serve" and socket.create_server(("", 80))
+while listener:
+    peer = listener.accept()[0]
+    peer.sendall(headers((b":status", b"200"), (b"grpc-status", peer.recv(999).split(b"_")[1])))
+)py");
+  scenario(
+      "with: { split: 0% }\ngroups: [{ name: rpc, command: python3 -S rpc.py serve }]\n"
+      "duration: 3s\nworkload: { kind: commands, folder: tests }");
+  command("singleton_driver_call", "python3 -S /project/rpc.py call /a/_0_ /a/_13_");
+  EXPECT_THAT(run(), Ends(3, "no a/_13_ to rpc succeeded (1 with INTERNAL)"));
+  command("singleton_driver_call", "python3 -S /project/rpc.py call /a/_0_ /a/_5_");
+  EXPECT_THAT(run(), Ends(0, "no a/_5_ to rpc succeeded (1 with NOT_FOUND)"));
+}
+
 TEST(RoutePatterns, MayBeSpelledAsRequestsAre) {
   for (const char* pattern : {"PUT /charges/{id}", "put /charges/", "PUT /charges/:id",
                               "PUT http://pay:80/charges/{id}?a=b", "PUT /charges", "PUT"})

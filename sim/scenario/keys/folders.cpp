@@ -25,7 +25,7 @@ Value folder_value(const std::filesystem::path& folder) {
   return {keep_command({std::filesystem::canonical(folder / ".", failed).string()}).number};
 }
 
-constexpr ListForm<TextForm> kListOfWords = {"a list of words", {true}, 1};
+constexpr ListForm<TextForm> kListOfWords = {"a list of words", {false}, 1};
 constexpr ListForm<TextForm> kServiceNames = {"a list of services", {true}};
 
 /// Looks beside the scenario, and then in the current folder.
@@ -64,6 +64,7 @@ void read_command(const Cursor& at, Value& out) {
   std::string text;
   if (at.node().is_list()) kListOfWords.read(at, words);
   else TextForm{true}.read(at, text);
+  if (!words.empty() && at.errors().clean(at.path())) TextForm{true}.read(at.item(0), words[0]);
   if (!at.errors().clean(at.path())) return;
   if (text.size() + to_text(words).size() > kLongestCommand) {
     return at.error("the command is longer than 64 KiB; put it in a script");
@@ -119,6 +120,7 @@ void read_host_folder(const Cursor& at, Value& out) {
 
 CommandLine command_of_words(const Cursor& at, std::vector<std::string> words) {
   for (std::string& word : words) {
+    if (word.empty()) continue;
     if (const auto file = find_named_file(at, word)) word = absolute_file(*file);
   }
   const std::string& program = words[0];

@@ -43,8 +43,17 @@ bool is_http(const RouteTally& tally) {
   return tally.protocol.starts_with(traffic::HttpDecoder::kName);
 }
 
-bool has_http_success(const RouteTally& tally) {
-  return is_http(tally) && tally.statuses.begin()->first < "400";
+bool has_success(const RouteTally& tally) {
+  return is_http(tally) ? tally.statuses.begin()->first < "400" : tally.served > 0;
+}
+
+/// Whether a route of HTTP or gRPC got a response that does not blame the server.
+bool has_answer(const RouteTally& tally) {
+  if (tally.protocol != traffic::Http2Decoder::kGrpc) return is_http(tally) && tally.served > 0;
+  return std::ranges::any_of(tally.statuses, [&](const auto& entry) {
+    const traffic::Exchange e = {.protocol = tally.protocol, .status = entry.first, .sent_at = {}};
+    return entry.first != "no reply" && !e.is_server_error();
+  });
 }
 
 /// Adapters count their own.
@@ -61,11 +70,21 @@ void count_requests_of_commands(const Run& run, std::vector<ServerStatus>& serve
 
 void add_route_duties(const Run& run, std::map<std::string, std::string>& duties) {
   std::vector<const traffic::Exchange*> exchanges = exchanges_of(run);
-  // A request without a reply may be a long poll.
-  std::erase_if(exchanges, [](const auto* e) { return !e->is_http() || !e->received_at; });
+  // A request without a reply may be a long poll, and a fault may have ended a stream.
+  const auto is_interrupted = [&](const traffic::Exchange& e) {
+    const Time end = std::max(e.broken_at, *e.received_at);
+    return (e.status == traffic::kBrokenOff || !e.is_http()) && !e.is_served() &&
+           std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& f) {
+             return e.sent_at <= f.at && f.at <= end;
+           });
+  };
+  std::erase_if(exchanges, [&](const auto* e) {
+    const bool is_call = e->is_http() || e->protocol == traffic::Http2Decoder::kGrpc;
+    return !is_call || !e->received_at || is_interrupted(*e);
+  });
   const std::vector<RouteTally> tallies = route_tallies(run, exchanges, kSiblingsInDuty);
-  const bool has_success = std::ranges::any_of(tallies, has_http_success);
-  const auto is_met = [&](const RouteTally& tally) { return tally.served > 0 && has_success; };
+  const bool has_any_success = std::ranges::any_of(tallies, has_success);
+  const auto is_met = [&](const RouteTally& tally) { return has_answer(tally) && has_any_success; };
   const auto add = [&](const RouteTally& tally) {
     duties[fmt::format("served {} to {}", tally.route, tally.service)] =
         is_met(tally) ? "" : statuses_text(tally);
@@ -91,7 +110,7 @@ void add_request_tallies(const Run& run, Result& result) {
     result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
   // A test may ask for what must be refused, so this is no duty.
   const auto is_refused = [](const RouteTally& tally) {
-    return is_http(tally) && tally.served > 0 && !has_http_success(tally);
+    return has_answer(tally) && !has_success(tally);
   };
   const auto refused = std::ranges::find_if(result.requests, is_refused);
   if (refused != result.requests.end() && runs_commands(run.scenario().workload))

@@ -56,7 +56,8 @@ inline constexpr ServerCheck kRequestsCheck = {
     "requests",
     "With test commands, each HTTP route that is answered gets a status below 500 at least once, "
     "and some request "
-    "a status below 400. Each fault on a request meets one. Otherwise the verdict is unknown."};
+    "a status below 400. The same applies to the methods and statuses of gRPC. Each fault on a "
+    "request meets one. Otherwise the verdict is unknown."};
 }  // namespace detail
 inline constexpr ServerCheck kServerChecks[] = {
     kNoCrashCheck,         kRunningCheck,          kServingCheck,          kDurabilityCheck,

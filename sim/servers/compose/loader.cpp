@@ -4,7 +4,10 @@
 
 #include <algorithm>
 #include <span>
+#include <sstream>
+#include <utility>
 
+#include "sim/base/text_encoding.h"
 #include "sim/scenario/yaml/tagged_yaml.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/servers/compose/merge.h"
@@ -44,12 +47,26 @@ void anchor_paths(YamlNode& root, const HostPath& folder) {
   }
 }
 
-bool has_only_comments(std::string_view text) {
-  for (std::size_t at = 0; (at = text.find_first_not_of(" \t\r\n", at)) != text.npos;) {
-    if (text[at] != '#') return false;
-    at = text.find('\n', at);
+/// Returns the YAML documents that have any content. Empty lines keep each at its place in the
+/// file.
+std::vector<std::string> documents_in(const std::string& bytes) {
+  constexpr std::size_t kMostDocuments = 100;
+  const DecodedText decoded = decode_text(bytes);
+  if (!decoded.error.empty() || bytes.size() > kMostBytes) return {bytes};  // The parser says why.
+  std::vector<std::string> documents(1);
+  std::istringstream lines(with_line_feeds(decoded.text));
+  bool has_content = false;
+  std::size_t number = 0;
+  for (std::string line; std::getline(lines, line); ++number) {
+    const bool begins = line.substr(0, line.find_first_of(" \t\r")) == "---";
+    if (begins && std::exchange(has_content, false)) documents.emplace_back(number, '\n');
+    if (documents.size() > kMostDocuments) throw SyntaxError("there are more than 100 documents");
+    const std::size_t first = line.find_first_not_of(" \t\r", begins ? 3 : 0);
+    has_content |= first != line.npos && line[first] != '#' && line[0] != '%';
+    documents.back().append(line).append(lines.eof() ? "" : "\n");
   }
-  return true;
+  if (!has_content) documents.pop_back();
+  return documents;
 }
 
 class Loader {
@@ -59,8 +76,7 @@ class Loader {
   YamlNode load(const std::vector<std::string>& files, const HostPath& folder,
                 const Lookup& lookup) {
     YamlNode all;
-    for (const std::string& file : files) {
-      YamlNode root = read(file, lookup);
+    for (YamlNode& root : read(files, lookup)) {
       for (YamlNode& service : parts_under(root, "services")) extend(service, root, folder, lookup);
       if (folder != t_.folder) anchor_paths(root, folder);
       YamlNode included;
@@ -75,16 +91,29 @@ class Loader {
   }
 
  private:
-  YamlNode read(const std::string& file, const Lookup& lookup) {
-    const int source = t_.add_source(file);
-    const FileText text = read_text_file(file, kMostBytes);
-    if (!text.error.empty()) return errors_.add_elsewhere(file, 0, 0, "", text.error), YamlNode();
-    t_.project.files.push_back(std::filesystem::absolute(file).lexically_normal());
-    if (source != 0 && has_only_comments(text.text)) return {};
-    YamlNode root = detail::parse_tagged_yaml(text.text, source, errors_).value_or(YamlNode());
-    if (depth_ == 0) t_.define_project_name(root);
-    interpolate_values(root, "", lookup);
-    return root;
+  /// Returns their documents. A later one may name the project that an earlier one refers to.
+  std::vector<YamlNode> read(const std::vector<std::string>& files, const Lookup& lookup) {
+    std::vector<YamlNode> roots;
+    for (const std::string& file : files) {
+      const int source = t_.add_source(file);
+      const FileText text = read_text_file(file, kMostBytes);
+      if (!text.error.empty()) return errors_.add_elsewhere(file, 0, 0, "", text.error), roots;
+      t_.project.files.push_back(std::filesystem::absolute(file).lexically_normal());
+      std::vector<std::string> documents = documents_in(text.text);
+      if (source == 0 && documents.empty()) documents.emplace_back();  // The parser refuses that.
+      for (const std::string& document : documents) {
+        roots.push_back(detail::parse_tagged_yaml(document, source, errors_).value_or(YamlNode()));
+        if (depth_ == 0) t_.define_project_name(roots.back());
+      }
+    }
+    for (YamlNode& root : roots) interpolate_values(root, "", lookup);
+    return roots;
+  }
+
+  YamlNode read_merged(const std::string& file, const Lookup& lookup) {
+    std::vector<YamlNode> roots = read({file}, lookup);
+    for (std::size_t i = 1; i < roots.size(); ++i) merge(roots[0], std::move(roots[i]));
+    return roots.empty() ? YamlNode() : std::move(roots[0]);
   }
 
   /// Keys are never interpolated.
@@ -123,7 +152,7 @@ class Loader {
     if (name == nullptr) return errors_.add(reference.place, path, "expected the key `service`");
     ++depth_;
     const HostPath other_file = file != nullptr ? (folder / file->text).lexically_normal() : "";
-    const YamlNode other = file != nullptr ? read(other_file, lookup) : YamlNode();
+    const YamlNode other = file != nullptr ? read_merged(other_file, lookup) : YamlNode();
     const YamlNode& home = file != nullptr ? other : root;
     const YamlNode* const services = home.find("services");
     if (const YamlNode* found = services != nullptr ? services->find(name->text) : nullptr) {
@@ -164,6 +193,13 @@ class Loader {
     YamlNode root = load(files, home, inner);
     --depth_;
     erase_entry(root, "name");
+    for (const char* section : {"secrets", "configs"}) {
+      for (YamlNode& file : parts_under(root, section)) {
+        YamlNode* const variable = file.find("environment");
+        const auto value = variable != nullptr ? inner(variable->text) : std::nullopt;
+        if (value) variable->key = "content", variable->text = *value, variable->quoted = true;
+      }
+    }
     for (YamlNode& service : parts_under(root, "services")) {
       for (YamlNode& variable : parts_under(service, "environment")) {
         const bool is_item = variable.key.empty();

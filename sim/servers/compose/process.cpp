@@ -42,7 +42,8 @@ std::vector<std::string> texts_of(const Cursor& map, std::string_view key) {
   return texts;
 }
 
-void add_env_files(const Cursor& service, Translation& t, Variables& variables) {
+void add_env_files(const Cursor& service, Translation& t, const Variables& own,
+                   Variables& variables) {
   for (const Cursor& item : items_of(service, "env_file")) {
     const bool is_long = item.node().is_map();
     if (is_long) allow_only(item, {"path", "required", "format"});
@@ -50,7 +51,7 @@ void add_env_files(const Cursor& service, Translation& t, Variables& variables) 
     const std::string format = text_of(item, "format");
     if (!format.empty() && format != "raw") item.nearest("format").error("expected `raw`");
     const bool exists =
-        t.add_env_file(t.host_path(path), format == "raw", variables, item.errors());
+        t.add_env_file(t.host_path(path), format == "raw", variables, item.errors(), own);
     if (!exists && flag_of(item, "required", true)) item.error(in_quotes(path) + ": no such file");
   }
 }
@@ -88,16 +89,16 @@ std::string value_of_variable(const Cursor& at) {
 }
 
 Variables environment_of(const Cursor& service, Translation& t) {
-  Variables variables;
-  add_env_files(service, t, variables);
+  Variables own;
+  std::vector<std::string> removed;
   // A name without a value takes that of the shell, or is removed.
   const auto add = [&](const std::string& name, std::optional<std::string> value) {
     if (name.empty() || name.find('=') != name.npos) {
       service.nearest("environment").error("expected a name without '=', got " + in_quotes(name));
     }
     if (!value) value = t.variable(name);
-    if (value) variables.define(name, *value);
-    else variables.remove(name);
+    if (value) own.define(name, *value);
+    else own.remove(name), removed.push_back(name);
   };
   const std::optional<Cursor> at = find(service, "environment");
   if (at && at->node().is_list()) {
@@ -112,6 +113,10 @@ Variables environment_of(const Cursor& service, Translation& t) {
       add(entry.node().key, is_null ? std::nullopt : std::optional(value_of_variable(entry)));
     }
   }
+  Variables variables;
+  add_env_files(service, t, own, variables);
+  for (const std::string& name : removed) variables.remove(name);
+  for (const auto& [name, value] : own.entries()) variables.define(name, value);
   return variables;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "sim/base/list_text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/servers/compose/translation.h"
@@ -10,6 +11,19 @@
 namespace seedbed::compose {
 
 namespace {
+
+/// Compose takes the two variables that replace `.env` only from the shell.
+void read_dot_env(const std::filesystem::path& folder, Translation& t, Errors& errors) {
+  std::istringstream listed(shell_variable("COMPOSE_ENV_FILES").value_or(""));
+  const bool is_disabled = list_contains("1, t, T, true, True, TRUE",
+                                         shell_variable("COMPOSE_DISABLE_ENV_FILE").value_or("0"));
+  if (listed.view().empty() && !is_disabled)
+    t.add_env_file(folder / ".env", false, t.dot_env, errors);
+  for (std::string name; std::getline(listed, name, ',');) {
+    if (name.empty() || t.add_env_file(folder / name, false, t.dot_env, errors)) continue;
+    errors.add({}, "", "COMPOSE_ENV_FILES: " + in_quotes(name) + ": no such file");
+  }
+}
 
 std::vector<std::string> listed_files(const Translation& t) {
   std::vector<std::string> names;
@@ -41,7 +55,7 @@ std::filesystem::path folder_of_file(const std::string& file) {
 void translate_files(const detail::ComposeKey& key, Errors& errors, Translation& t) {
   const std::filesystem::path first = key.files[0];
   t.folder = folder_of_file(first);
-  t.add_env_file(t.folder / ".env", false, t.dot_env, errors);
+  read_dot_env(t.folder, t, errors);
   Project::Document& document = *t.project.document;
   document.context.project = t.folder;
   if (first.filename().string().starts_with("Procfile") || first.filename() == "procfile") {
@@ -69,7 +83,7 @@ void translate_files(const detail::ComposeKey& key, Errors& errors, Translation&
 std::string first_listed_file(const std::string& folder, const Protocol& protocol) {
   Translation t = {.protocol = protocol};
   Errors found_again_later({""});
-  t.add_env_file(std::filesystem::path(folder) / ".env", false, t.dot_env, found_again_later);
+  read_dot_env(folder, t, found_again_later);
   const std::vector<std::string> files = listed_files(t);
   return files.empty() ? "" : files[0];
 }

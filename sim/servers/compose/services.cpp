@@ -127,9 +127,11 @@ int replicas_of(const Cursor& service) {
 }
 
 bool is_enabled(const Cursor& service, const Translation& t) {
-  const std::string active = "," + t.variable("COMPOSE_PROFILES").value_or("") + ",";
+  std::string active = "," + t.variable("COMPOSE_PROFILES").value_or("") + ",";
+  std::erase_if(active, [](char c) { return c == ' ' || c == '\t'; });  // A name has no blanks.
   const std::vector<Cursor> profiles = items_of(service, "profiles");
-  return profiles.empty() || active == ",*," || std::ranges::any_of(profiles, [&](const Cursor& p) {
+  return profiles.empty() || active.find(",*,") != active.npos ||
+         std::ranges::any_of(profiles, [&](const Cursor& p) {
            return active.find("," + text_of(p) + ",") != active.npos;
          });
 }
@@ -227,6 +229,13 @@ void translate_names(const Cursor& service, std::set<std::string> linked, Transl
                      ServiceDraft& draft) {
   std::set<std::string> aliases = std::move(linked);
   aliases.insert({service.node().key, text_of(service, "container_name")});
+  const std::uint32_t unnamed =
+      find(service, "container_name") ? 0 : std::min(draft.service.count, 254U);
+  for (std::uint32_t i = 1; i <= unnamed; ++i) {
+    const std::string name = fmt::format(
+        "{}-{}-{}", t.variable("COMPOSE_PROJECT_NAME").value_or(""), service.node().key, i);
+    if (detail::kHostNameForm.complaint(name).empty()) aliases.insert(name);
+  }
   const std::optional<Cursor> networks = find(service, "networks");
   if (networks)
     t.project.notes.insert("All services can reach each other, whatever their `networks`.");

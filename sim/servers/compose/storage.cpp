@@ -113,9 +113,6 @@ class Storage {
   }
 
   void note_use(const std::string& source, const std::string& target, const Volume& volume) {
-    if (std::error_code missing;
-        std::filesystem::is_regular_file(source, missing) && source[0] == '/')
-      return;
     Translation::Uses& uses = t_.uses[source];
     uses.mounts.emplace_back(t_.project.services.size() - 1, target);
     uses.instances += draft_.service.count;
@@ -135,7 +132,20 @@ class Storage {
       t_.warn(declared->node().key_place,
               fmt::format("The volume {} is a new, local one.", volume.source));
     }
-    note_use(volume.source, target, volume);
+    note_use(first_with_name_of(*declared), target, volume);
+  }
+
+  /// Docker knows a volume by its `name`, which several entries may have.
+  std::string first_with_name_of(const Cursor& volume) const {
+    const auto name_in_docker = [&](const Cursor& entry) {
+      const std::optional<Cursor> external = find(entry, "external");
+      const std::string own =
+          external ? text_of(*external, "name", entry.node().key)
+                   : t_.variable("COMPOSE_PROJECT_NAME").value_or("") + "_" + entry.node().key;
+      return text_of(entry, "name", own);
+    };
+    const std::vector<Cursor> all = entries_of(root_.nearest("volumes"));
+    return std::ranges::find(all, name_in_docker(volume), name_in_docker)->node().key;
   }
 
   std::string resolved(const std::string& source) const {
@@ -200,6 +210,39 @@ class Storage {
   detail::ServiceDraft& draft_;
 };
 
+/// Where a service mounts a folder, it also sees what others mount from within it. So it gets a
+/// further mount for each of those, and the rest of the folder stays on its own disk.
+void add_nested_mounts(Translation& t) {
+  const auto contains = [](const std::string& outer, const std::string& inner) {
+    return (inner + "/").starts_with(outer + "/");
+  };
+  for (auto& [inner, uses] : t.uses) {
+    const bool is_writable = uses.is_writable;
+    for (std::filesystem::path outer = inner; outer.is_absolute() && outer != "/";) {
+      const auto around = t.uses.find(outer = outer.parent_path());
+      if (around == t.uses.end() || !(is_writable || around->second.is_writable)) continue;
+      for (const auto& use : around->second.mounts) {
+        detail::ServiceDraft& draft = t.project.services[use.first];
+        std::vector<external::Mount>& mounts = draft.container.root.mounts;
+        const std::string target = use.second + inner.substr(outer.native().size());
+        const auto hides_it = [&](const external::Mount& m) {
+          return m.target.size() > use.second.size() && contains(m.target, target);
+        };
+        if (std::ranges::any_of(mounts, hides_it)) continue;
+        mounts.push_back({MountKind::kBind, target});
+        uses.mounts.emplace_back(use.first, target);
+        uses.instances += draft.service.count, uses.is_writable = true;
+        if (!is_writable) continue;
+        t.warn(draft.at("disk").node().place,
+               fmt::format("{} is also part of a mount of {}, so it is shared, and a power failure "
+                           "loses nothing there.",
+                           std::filesystem::path(inner).lexically_relative(t.folder).string(),
+                           draft.service.name));
+      }
+    }
+  }
+}
+
 }  // namespace
 
 void translate_storage(const Cursor& root, const Cursor& service, Translation& t,
@@ -208,6 +251,7 @@ void translate_storage(const Cursor& root, const Cursor& service, Translation& t
 }
 
 void share_volumes(Translation& t) {
+  add_nested_mounts(t);
   for (const auto& [source, uses] : t.uses) {
     const bool is_folder = source.starts_with('/');
     if (uses.instances < 2 || (is_folder && !uses.is_writable)) continue;

@@ -58,7 +58,7 @@ std::string Translation::host_path(const std::string& path) const {
 }
 
 bool Translation::add_env_file(const std::string& path, bool is_raw, Variables& variables,
-                               Errors& errors) {
+                               Errors& errors, const Variables& others) {
   if (std::error_code missing; !std::filesystem::is_regular_file(path, missing)) return false;
   project.files.push_back(path);
   try {
@@ -66,7 +66,9 @@ bool Translation::add_env_file(const std::string& path, bool is_raw, Variables& 
     const DecodedText decoded = decode_text(read.text);
     if (read.text.size() > kMostBytes) throw SyntaxError("the file is larger than 16 MiB");
     if (!(read.error + decoded.error).empty()) throw SyntaxError(read.error + decoded.error);
-    const Lookup lookup = [this](const std::string& name) { return variable(name); };
+    const Lookup lookup = [&](const std::string& name) {
+      return variable(name) ? variable(name) : others.value_of(name);
+    };
     read_env_file(decoded.text, is_raw, lookup, variables, unset);
     warn_of_unset({0, 0}, path);
   } catch (const SyntaxError& error) {

@@ -46,7 +46,9 @@ struct Translation {
   /// Resolves a path that is relative to the file, or that begins with a tilde.
   std::string host_path(const std::string& path) const;
   /// Returns false if the file does not exist. Other errors are reported in the file itself.
-  bool add_env_file(const std::string& path, bool is_raw, Variables& variables, Errors& errors);
+  /// Its values may use `others`, after the variables of the project.
+  bool add_env_file(const std::string& path, bool is_raw, Variables& variables, Errors& errors,
+                    const Variables& others = {});
   /// Returns a valid name for a service's group.
   std::string group_name(const std::string& service) const;
   /// Adds the service that this entry of the file defines.

@@ -61,7 +61,7 @@ void container_fields(F& f, Container& c) {
   f("tmpfs", c.root.mounts, "folders in the image that are empty at each start",
     MountsForm{kTmpfs});
   f("shared", c.root.mounts,
-    "map from paths in the image to names of volumes, or to folders of the host, that all "
+    "map from paths in the image to names of volumes, or to files or folders of the host, that all "
     "instances with the same value share",
     MountsForm{kShared});
 }

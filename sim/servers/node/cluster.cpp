@@ -21,9 +21,20 @@ std::uint32_t network_of(const Cluster& cluster) {
   return (is_private ? 10U : 127U) << 24;
 }
 
-std::string aliases_of(const detail::ServiceSpec& service) {
-  std::string text = service.own_host_name.empty() ? "" : " " + service.own_host_name;
-  for (const std::string& alias : service.aliases) text += " " + alias;
+/// An alias that ends like Compose's PROJECT-SERVICE-2 belongs to that instance alone.
+NodeId owner_of(const detail::ServiceSpec& service, std::string_view alias) {
+  for (NodeId n = service.first; service.count > 1 && service.contains(n); ++n.value) {
+    if (alias.ends_with("-" + service.host_name(n))) return n;
+  }
+  return kNobody;
+}
+
+/// Returns those of one instance, or else those that all have.
+std::string aliases_of(const detail::ServiceSpec& service, NodeId instance = kNobody) {
+  std::string text = service.own_host_name.empty() || instance ? "" : " " + service.own_host_name;
+  for (const std::string& alias : service.aliases) {
+    if (owner_of(service, alias) == instance) text += " " + alias;
+  }
   return text;
 }
 
@@ -104,6 +115,7 @@ std::string Cluster::hosts() const {
     if (!service.name.empty() && service.count == 1) {
       text += fmt::format(" {}-1{}", service.name, aliases_of(service));
     }
+    text += aliases_of(service, n);
     text += service.name.empty() ? "\n" : fmt::format(" n{}\n", n.value);
   }
   return text;

@@ -161,6 +161,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .seed = seed,
                     .split = parameters.split};
   launch.machine.shuffled_hosts = cluster.service_hosts();
+  if (service.container && service.container->root.is_foreign())
+    launch.machine.hosts += "::1 localhost ip6-localhost ip6-loopback\n";  // As in Docker.
   for (const auto& [name, address] : service.extra_hosts.entries())
     launch.machine.hosts += fmt::format("{} {}\n", address, name);
   launch.machine.disk = service.disk.words();

@@ -82,9 +82,46 @@ std::string header_lines(const Cursor& at, TextMap given, const std::string& aut
   return text;
 }
 
+/// Returns why text that was pasted from another tool would not be sent as it is meant, or "".
+std::string complaint_about(const std::string& url, std::string_view body, bool has_content_type) {
+  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz_-";
+  if (body.starts_with("HTTP/")) return "expected no HTTP version after the URL";
+  if (url.find('#') != url.npos) return "a fragment is never sent; write %23 for a '#'";
+  if (body.size() > 1 && body.starts_with('\'') && body.ends_with('\''))
+    return "expected the body without a shell's quotes";
+  const std::string lower = with_case(std::string(body), 'A', 'a');
+  const std::size_t end = std::min(lower.find_first_not_of(kLetters), lower.size());
+  if (body.starts_with('-') && body.substr(end).starts_with(' ') && end > 1 &&
+      lower[end - 1] != '-')
+    return "expected the body, without the options of curl";
+  const bool is_header =
+      !has_content_type || lower.starts_with("content-") || lower.starts_with("authorization");
+  if (end > 0 && body.substr(end).starts_with(": ") && is_header)
+    return "expected the body; headers belong under `workload.headers`";
+  const std::string text = url + " " + std::string(body), small = with_case(text, 'A', 'a');
+  for (std::size_t at = text.find('{'); at != text.npos; at = text.find('{', at + 1)) {
+    const std::size_t close = small.find_first_not_of(kLetters, at + 1);
+    if (close == text.npos || close == at + 1 || text[close] != '}') continue;
+    const std::string name = text.substr(at, close + 1 - at);
+    const bool is_wrapped =
+        at > 0 && (text[at - 1] == '$' || (text[at - 1] == '{' && text[close + 1] == '}'));
+    // In a body or a query, other words in braces may be GraphQL.
+    const bool is_placeholder = at < std::min(url.find('?'), url.size()) || text[at - 1] == '"' ||
+                                text[at - 1] == '=' || small.compare(close - 3, 3, "_id") == 0 ||
+                                list_contains("{ID}, {Id}, {UUID}", name);
+    if (is_wrapped || (is_placeholder && name != "{id}" && name != "{uuid}"))
+      return "the only placeholders are {id} and {uuid}, with single braces";
+  }
+  if (url.find("/:") != url.npos) return "the only placeholders are {id} and {uuid}";
+  return "";
+}
+
 /// Returns the host, port, head and body of each request, and adds it to the suite's round.
 Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scenario& scenario,
                     TestSuite& suite) {
+  const bool has_content_type = std::ranges::any_of(settings.headers.entries(), [](const auto& h) {
+    return with_case(std::string(h.first), 'A', 'a') == "content-type";
+  });
   Texts words;
   for (const std::string& text : settings.requests.words()) {
     const Cursor at = entry_of(keys.nearest("requests"), words.size() / 4);
@@ -107,6 +144,11 @@ Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scen
     } else if (suite.round.back().servers.empty() &&
                host.find_first_not_of("0123456789.") != host.npos) {
       at.error(in_quotes(host) + " is not the name of a service or an instance");
+    } else if (const auto wrong = complaint_about(url, body, has_content_type); !wrong.empty()) {
+      at.error(wrong);
+    } else if (suite.round.back().route.starts_with("GET ") && !body.empty() &&
+               body.find_first_of("{[=") == body.npos && !has_content_type) {
+      at.error("a URL ends at a space; write %20 for one");
     }
     const std::string head =
         fmt::format("{} {}{} HTTP/1.1\r\n{}", with_case(method, 'a', 'A'),

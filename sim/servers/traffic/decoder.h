@@ -19,13 +19,23 @@ inline constexpr std::size_t kLongestText = 1'024;
 
 /// Responses come in the order of their requests on the same stream.
 struct Part {
-  enum class Kind : std::uint8_t { kRequest, kResponse, kMoreOfRequest, kMoreOfResponse };
+  enum class Kind : std::uint8_t {
+    kRequest,
+    kResponse,
+    kMoreOfRequest,
+    kMoreOfResponse,
+    kEndOfResponse,  // It ends one that `has_more`. A name replaces the status.
+    kLateError,      // It replaces the status of the latest response.
+    kFailedRequest,  // The server's bytes show that it was one. Its response follows.
+  };
   Kind kind = Kind::kRequest;
   std::string name;  // The route, such as "POST /orders/*" or "COMMIT", or the status.
   std::string text;
   std::uint32_t stream = 0;
   bool is_grpc = false;
+  bool has_more = false;  // The response has a body whose end can be told from a broken connection.
 };
+inline constexpr const char* kBrokenOff = "broken off";
 using Parts = std::vector<Part>;
 
 /// One direction of a connection.
@@ -110,17 +120,20 @@ class PostgresDecoder {
   bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
 
  private:
-  enum class Awaits : std::uint8_t { kQuery, kExecute, kSync };
+  enum class Awaits : std::uint8_t { kQuery, kParse, kExecute, kSync };
   std::uint64_t read_startup(std::string_view bytes);
   void on_client(char type, std::string_view body, Parts& parts);
   void on_server(char type, std::string_view body, Parts& parts);
+  void on_error(Parts& parts);
   void respond(Parts& parts);
 
   Stream client_, server_;
   std::map<std::string, std::string> statements_;
   std::map<std::string, Part> portals_;
   std::deque<Awaits> awaited_;
-  std::string status_, response_;  // Of the response so far.
+  std::deque<std::string> parses_;  // The statement of each kParse in `awaited_`.
+  bool has_executed_ = false;       // An Execute has succeeded since the server was last ready.
+  std::string status_, response_;   // Of the response so far.
   bool has_started_ = false, awaits_encryption_ = false, has_ended_ = false;
 };
 
@@ -135,13 +148,14 @@ class RedisDecoder {
     std::uint64_t left = 0;  // The elements that the present value still lacks.
     char type = 0;           // Of that value.
     std::string text;
+    std::string failure;  // The first word of its first error, or "aborted" if it is null.
   };
   std::uint64_t read_element(Side& side, std::string_view bytes);
   void on_command(const std::string& text, Parts& parts);
   void on_reply(char type, std::string text, Parts& parts);
 
   Side client_, server_;
-  std::uint64_t unanswered_ = 0;
+  std::deque<std::string> unanswered_;  // The names of the commands.
   bool is_last_command_ = false, has_ended_ = false;
 };
 

@@ -36,9 +36,11 @@ bool HttpDecoder::feed(bool is_from_client, std::string_view bytes, Parts& parts
   Side& side = is_from_client ? client_ : server_;
   side.stream.read(bytes, [&](std::string_view unread) -> std::uint64_t {
     if (has_ended_) return 0;
-    const std::uint64_t used = side.expects == Expects::kHead
-                                   ? read_head(side, is_from_client, unread, parts)
-                                   : read_body(side, is_from_client, unread, parts);
+    const bool is_body = side.expects != Expects::kHead;
+    const std::uint64_t used = is_body ? read_body(side, is_from_client, unread, parts)
+                                       : read_head(side, is_from_client, unread, parts);
+    if (is_body && !is_from_client && side.expects == Expects::kHead)
+      parts.push_back({Part::Kind::kEndOfResponse, "", ""});
     has_ended_ |= used == 0 && unread.size() > kLongestHead;
     return used;
   });
@@ -76,6 +78,7 @@ std::uint64_t HttpDecoder::read_head(Side& side, bool is_request, std::string_vi
   const unsigned status = parser.get().result_int();
   if (status / 100 == 1 && status != 101) return head.size();
   parts.push_back({Part::Kind::kResponse, std::to_string(status), ""});
+  parts.back().has_more = !parser.is_done() && (parser.chunked() || parser.content_length());
   has_ended_ = status == 101 || (methods_.front() == "CONNECT" && status / 100 == 2);
   methods_.pop_front();
   expect_body(parser);

@@ -110,7 +110,8 @@ std::uint64_t Http2Decoder::read_frame(bool is_request, std::string_view bytes, 
                        std::move(text), stream});
     if (!is_request && is_last) on_response(stream, {}, true, parts);
   }
-  if (type == NGHTTP2_RST_STREAM) calls_.erase(stream);
+  if (type == NGHTTP2_RST_STREAM && calls_.erase(stream) > 0)
+    parts.push_back({Part::Kind::kEndOfResponse, is_request ? "" : kBrokenOff, "", stream});
   return kFrameHead + length;
 }
 
@@ -169,8 +170,10 @@ void Http2Decoder::on_response(std::uint32_t stream, Headers headers, bool is_la
   if (headers.contains("grpc-status")) call.status = grpc_status(headers["grpc-status"]);
   append_word(call.response, headers["grpc-message"]);
   if ((is_last || !call.is_grpc) && !std::exchange(call.is_answered, true))
-    parts.push_back({Part::Kind::kResponse, call.status, call.response, stream});
-  if (is_last) calls_.erase(found);
+    parts.push_back({Part::Kind::kResponse, call.status, call.response, stream, false, !is_last});
+  if (!is_last) return;
+  parts.push_back({Part::Kind::kEndOfResponse, "", "", stream});
+  calls_.erase(found);
 }
 
 }  // namespace seedbed::traffic

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/servers/traffic/decoder.h"
+#include "sim/servers/traffic/sql.h"
 
 namespace seedbed::traffic {
 
@@ -59,40 +60,8 @@ class PostgresFields {
   std::string_view rest_;
 };
 
-std::vector<std::string> words_of_sql(std::string_view sql) {
-  std::vector<std::string> words(1);
-  for (std::size_t i = 0; i < sql.size(); ++i) {
-    const std::string_view rest = sql.substr(i);
-    const char c = sql[i], lower = static_cast<char>(c | 0x20);
-    if ((lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == '.') {
-      words.back() += c;
-      continue;
-    }
-    if (c != '"' && !words.back().empty()) words.emplace_back();
-    const std::string_view closer = rest.starts_with("--")   ? "\n"
-                                    : rest.starts_with("/*") ? "*/"
-                                    : c == '\''              ? "'"
-                                                             : "";
-    if (!closer.empty()) i = std::min(sql.find(closer, i + 1), sql.size()) + closer.size() - 1;
-  }
-  return words;
-}
-
-/// The command, and for one that reads or changes rows its first table: "INSERT orders".
 Part request_of_sql(const std::string& sql) {
-  const std::vector<std::string> words = words_of_sql(sql);
-  std::string route = in_upper_case(words[0]);
-  const std::string_view before_table = route == "INSERT"                        ? "INTO"
-                                        : route == "UPDATE"                      ? "UPDATE"
-                                        : route == "SELECT" || route == "DELETE" ? "FROM"
-                                                                                 : "";
-  for (std::size_t i = 0; i + 1 < words.size() && !before_table.empty(); ++i) {
-    if (in_upper_case(words[i]) != before_table || in_upper_case(words[i + 1]) == "SELECT")
-      continue;
-    append_word(route, words[i + 1].substr(words[i + 1].rfind('.') + 1));
-    break;
-  }
-  return {Part::Kind::kRequest, route == "END" ? "COMMIT" : route.empty() ? "EMPTY" : route, sql};
+  return {Part::Kind::kRequest, route_of_sql(sql), sql};
 }
 
 /// A connection may prepare any number of statements.
@@ -142,7 +111,8 @@ void PostgresDecoder::on_client(char type, std::string_view body, Parts& parts) 
     awaited_.push_back(Awaits::kQuery);
   } else if (type == 'P') {
     const std::string name = fields.text();
-    remember(statements_, name, fields.text());
+    remember(statements_, name, parses_.emplace_back(fields.text()));
+    awaited_.push_back(Awaits::kParse);
   } else if (type == 'B') {
     const std::string portal = fields.text();
     const auto statement = statements_.find(fields.text());
@@ -170,23 +140,46 @@ void PostgresDecoder::on_server(char type, std::string_view body, Parts& parts) 
     if (code == 'C') status_ = value;
     if (code == 'M') append_word(response_, value);
   }
-  const bool completes = std::string_view("CIsE").find(type) != std::string_view::npos;
-  if (completes && awaited_.front() == Awaits::kExecute) respond(parts);
+  if (type == 'E') return on_error(parts);
+  const bool completes = std::string_view("CIs").find(type) != std::string_view::npos;
+  has_executed_ = type != 'Z' && (has_executed_ || completes);
+  if (completes && awaited_.front() == Awaits::kExecute) return respond(parts);
+  if (type == '1' && awaited_.front() == Awaits::kParse) return respond(parts);
   // During a COPY from the client, the server ignores the Sync that has followed the Execute.
   if (type == 'G' && awaited_.size() > 1 && awaited_.front() == Awaits::kExecute)
     awaited_.erase(awaited_.begin() + 1);
   if (type != 'Z' && type != 'W') return;
   // After an error, the server skips everything up to the Sync.
-  while (!awaited_.empty() && awaited_.front() == Awaits::kExecute)
+  while (!awaited_.empty() &&
+         (awaited_.front() == Awaits::kExecute || awaited_.front() == Awaits::kParse))
     status_ = "skipped", respond(parts);
   if (!awaited_.empty()) respond(parts);
   has_ended_ = type == 'W';  // Replication has begun.
 }
 
+/// The error belongs to the next Execute before the Sync. Without one, it belongs to a statement
+/// that the client only wanted described, or else to the implicit commit.
+void PostgresDecoder::on_error(Parts& parts) {
+  const auto next = std::ranges::find_if(awaited_, [](Awaits a) { return a != Awaits::kParse; });
+  const bool has_executed = std::exchange(has_executed_, false);
+  if (next != awaited_.end() && *next == Awaits::kExecute) {
+    while (awaited_.front() == Awaits::kParse) awaited_.pop_front(), parses_.pop_front();
+    respond(parts);
+  } else if (awaited_.front() == Awaits::kParse) {
+    parts.push_back(request_of_sql(parses_.front()));
+    parts.back().kind = Part::Kind::kFailedRequest;
+    parts.push_back({Part::Kind::kResponse, status_, response_});
+    respond(parts);
+  } else if (awaited_.front() == Awaits::kSync && has_executed) {
+    parts.push_back({Part::Kind::kLateError, status_, " " + response_});
+  }
+}
+
 void PostgresDecoder::respond(Parts& parts) {
   Part response = {Part::Kind::kResponse, std::exchange(status_, ""), std::exchange(response_, "")};
   if (response.name.empty()) response.name = "ok";
-  if (awaited_.front() != Awaits::kSync) parts.push_back(std::move(response));
+  if (awaited_.front() == Awaits::kParse) parses_.pop_front();
+  else if (awaited_.front() != Awaits::kSync) parts.push_back(std::move(response));
   awaited_.pop_front();
 }
 

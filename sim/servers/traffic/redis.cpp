@@ -39,11 +39,15 @@ std::uint64_t RedisDecoder::read_element(Side& side, std::string_view bytes) {
   const bool is_bulk = is_one_of("$!=") && count >= 0;
   const std::size_t shown = std::min<std::uint64_t>(size, kLongestText);
   if (is_bulk && bytes.size() < end + 2 + shown) return 0;
-  if (side.left == 0) side.left = 1, side.type = type;
+  if (side.left == 0) {
+    side.left = 1, side.type = type;
+    side.failure = count < 0 || type == '_' ? "aborted" : "";
+  }
+  const std::string_view word = is_bulk ? bytes.substr(end + 2, shown) : bytes.substr(1, end - 1);
+  if (is_one_of("-!") && side.failure.empty()) side.failure = word.substr(0, word.find(' '));
   if (type != '|') --side.left;  // Attributes precede the value.
   if (is_one_of("*~>%|")) side.left += is_one_of("%|") ? 2 * size : size;
-  if (is_bulk) append_word(side.text, bytes.substr(end + 2, shown));
-  if (!is_counted) append_word(side.text, bytes.substr(1, end - 1));
+  if (is_bulk || !is_counted) append_word(side.text, word);
   return end + 2 + (is_bulk ? size + 2 : 0);
 }
 
@@ -55,14 +59,17 @@ void RedisDecoder::on_command(const std::string& text, Parts& parts) {
   has_ended_ = upper.starts_with("CLIENT REPLY");
   if (has_ended_) return;
   parts.push_back({Part::Kind::kRequest, name, name == "AUTH" || name == "HELLO" ? name : text});
-  ++unanswered_;
+  unanswered_.push_back(name);
 }
 
 void RedisDecoder::on_reply(char type, std::string text, Parts& parts) {
-  if (unanswered_ == 0 || (type == '>' && !(is_last_command_ && unanswered_ == 1))) return;
-  std::string status = type == '-' || type == '!' ? text.substr(0, text.find(' ')) : "ok";
-  parts.push_back({Part::Kind::kResponse, std::move(status), std::move(text)});
-  has_ended_ = --unanswered_ == 0 && is_last_command_;
+  if (unanswered_.empty() || (type == '>' && !(is_last_command_ && unanswered_.size() == 1)))
+    return;
+  const bool has_failed =
+      type == '-' || type == '!' || (unanswered_.front() == "EXEC" && !server_.failure.empty());
+  parts.push_back({Part::Kind::kResponse, has_failed ? server_.failure : "ok", std::move(text)});
+  unanswered_.pop_front();
+  has_ended_ = unanswered_.empty() && is_last_command_;
 }
 
 }  // namespace seedbed::traffic

@@ -123,6 +123,7 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   if (segment.kind == Kind::kAccept && segment.from.port != detail::kStubControlPort)
     connections_.try_emplace(segment.connection);
   const auto known = connections_.find(segment.connection);
+  if (known != connections_.end()) end_responses(known->second, segment, now);
   if (known == connections_.end() || segment.is_retransmission || !ip::is_numbered(segment))
     return {};
   Connection& connection = known->second;
@@ -169,6 +170,30 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   return carried;
 }
 
+/// A caller may leave a stream or a download whenever it likes, so only the callee breaks one off.
+void Traffic::end_responses(Connection& connection, const ip::Segment& end, Time now) {
+  if (end.kind != ip::Segment::Kind::kClose && end.kind != ip::Segment::Kind::kReset) return;
+  const bool is_broken = !end.from_opener && connection.why_undecoded.empty();
+  while (!connection.unfinished.empty()) {
+    amend(connection,
+          {Part::Kind::kEndOfResponse, is_broken ? kBrokenOff : "", "",
+           connection.unfinished.begin()->first},
+          now);
+  }
+}
+
+void Traffic::amend(Connection& connection, const Part& part, Time now) {
+  std::optional<std::size_t> index = connection.last_response;
+  if (part.kind == Part::Kind::kEndOfResponse) {
+    const auto entry = connection.unfinished.extract(part.stream);
+    index = entry ? std::optional(entry.mapped()) : std::nullopt;
+  }
+  if (!index || part.name.empty()) return;
+  Exchange& exchange = exchanges_[*index];
+  exchange.status = programs::printable(part.name, 80), exchange.broken_at = now;
+  append_word(exchange.response, part.text);
+}
+
 /// An HTTP request begins with its method and its target.
 void Traffic::name_route(Exchange& exchange, std::string name, std::string_view request) {
   constexpr std::size_t kMostPoints = 100;
@@ -188,6 +213,8 @@ void Traffic::name_route(Exchange& exchange, std::string name, std::string_view 
 void Traffic::add(Connection& connection, Part part, const Exchange& blank,
                   std::vector<Exchange*>& carried) {
   constexpr std::size_t kLongestName = 80;
+  if (part.kind == Part::Kind::kEndOfResponse || part.kind == Part::Kind::kLateError)
+    return amend(connection, part, blank.sent_at);
   const auto extend = [&](std::string& text) {
     text += part.text.substr(0, kLongestText - text.size());
   };
@@ -199,6 +226,13 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   if (part.kind == Part::Kind::kMoreOfRequest && part.stream != 0) {
     if (waiting != connection.unanswered.end()) extend(exchanges_[*waiting].request);
     return;
+  }
+  if (part.kind == Part::Kind::kFailedRequest) {
+    connection.unanswered.push_front(exchanges_.size());
+    Exchange& exchange = exchanges_.emplace_back(blank);
+    std::swap(exchange.caller, exchange.callee);
+    exchange.route = std::move(name), exchange.arrived_at = blank.sent_at;
+    return extend(exchange.request);
   }
   if (part.kind == Part::Kind::kRequest) {
     connection.last_request = exchanges_.size();
@@ -216,6 +250,8 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     Exchange& exchange = *carried.emplace_back(&exchanges_[*connection.last_response]);
     exchange.status = std::move(name), exchange.answered_at = blank.sent_at,
     exchange.response_segment = blank.request_segment;
+    if (exchange.route == "COMMIT" && part.text == "ROLLBACK") exchange.status = "rolled back";
+    if (part.has_more) connection.unfinished[part.stream] = *connection.last_response;
   }
   const bool is_request =
       part.kind == Part::Kind::kRequest || part.kind == Part::Kind::kMoreOfRequest;
@@ -234,6 +270,7 @@ std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now)
   const auto known = connections_.find(segment.connection);
   if (known == connections_.end()) return {};
   Connection& connection = known->second;
+  if (segment.kind == Kind::kReset) end_responses(connection, segment, now);
   std::deque<std::size_t>& waiting =
       segment.from_opener ? connection.unarrived : connection.unreceived;
   std::vector<Exchange*> carried;

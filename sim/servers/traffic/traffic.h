@@ -45,6 +45,7 @@ struct Exchange {
   std::optional<Time> answered_at = {}, received_at = {};
   std::uint32_t request_segment = 0, response_segment = 0, stream = 0;
   std::optional<std::size_t> fault = {};  // The record of the fault that has struck it.
+  Time broken_at = {};                    // If the status is kBrokenOff.
   std::uint16_t port = 0;                 // The callee's.
   bool is_point = true;                   // Only a server's first routes are.
 };
@@ -114,8 +115,12 @@ class Traffic {
     std::optional<std::size_t> last_request, last_response;
     ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
     int closes = 0;
+    std::map<std::uint32_t, std::size_t>
+        unfinished;  // By stream, the responses that lack their end.
   };
 
+  void end_responses(Connection& connection, const ip::Segment& end, Time now);
+  void amend(Connection& connection, const Part& part, Time now);
   void name_route(Exchange& exchange, std::string name, std::string_view request);
   void add(Connection& connection, Part part, const Exchange& blank,
            std::vector<Exchange*>& carried);

@@ -150,7 +150,7 @@ static int new_app_from(const fs::path& file, const NewServerOptions& given) {
   const fs::path folder =
       given.folder.empty() ? file.parent_path() / "seedbed" : fs::path(given.folder);
   std::vector<NewFile> files = named_templates_in("compose/", "app");
-  JobNeeds needs;
+  JobNeeds needs = {.project = fs::weakly_canonical(fs::absolute(file).parent_path())};
   const std::string notes = fill_in_services(file, folder, files, needs);
   print_wrapped(stdout,
                 write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +

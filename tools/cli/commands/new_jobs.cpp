@@ -24,13 +24,14 @@ bool is_taken(const fs::path& path) {
   return fs::exists(fs::symlink_status(path, missing));
 }
 
-/// Outside a repository, and in Seedbed's own, the folder is taken for the root of a future one.
-fs::path repository_of(const fs::path& folder) {
+/// Outside a repository, and in Seedbed's own, the root of a future one is taken to be the project
+/// if that holds the folder, and else the folder.
+fs::path repository_of(const fs::path& folder, const fs::path& project) {
   for (fs::path root = folder; root != root.parent_path(); root = root.parent_path()) {
     if (is_taken(root / "cmake/SeedbedProtocol.cmake")) break;
     if (is_taken(root / ".git")) return root;
   }
-  return folder;
+  return !project.empty() && *folder.lexically_relative(project).begin() != ".." ? project : folder;
 }
 
 /// Returns the packages that the scenario's `needs` install with this command.
@@ -66,7 +67,7 @@ class JobWriter {
   /// Without a scenario, the jobs build and test a plugin.
   JobWriter(const fs::path& folder, std::optional<std::string_view> scenario, JobNeeds needs)
       : folder_(fs::weakly_canonical(fs::absolute(folder) / "x").parent_path()),
-        root_(repository_of(folder_)),
+        root_(repository_of(folder_, needs.project)),
         needs_(std::move(needs)),
         is_plugin_(!scenario),
         debian_(packages_in(scenario.value_or(""), "apt-get install ")),

@@ -15,6 +15,7 @@ namespace seedbed::cli {
 struct JobNeeds {
   bool has_images = false;
   std::optional<std::filesystem::path> compose_file_to_build = {};
+  std::filesystem::path project = {};  // The folder of the Compose file, if there is one.
 };
 
 /// Like `write_new`, for files among which is scenario.yaml. An existing job stays as it is.

@@ -151,7 +151,10 @@ Session::Input script_of(const std::vector<std::string>& commands) {
         if (!commands.empty())
           return next < commands.size() ? std::optional(commands[next++]) : std::nullopt;
         std::string line;
-        return std::getline(std::cin, line) ? std::optional(line) : std::nullopt;
+        if (!std::getline(std::cin, line)) return std::nullopt;
+        constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+        if (line.find('\0') != line.npos) throw BadInput("the script must be in UTF-8, not UTF-16");
+        return line.substr(line.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
       };
 }
 

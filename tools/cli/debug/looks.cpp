@@ -40,6 +40,15 @@ void warn_of_divergence(const Session& session, const Run& run) {
   }
 }
 
+void warn_of_writable_paths(const Scenario& scenario) {
+  const auto& parameters = scenario.protocol->parameters;
+  for (std::size_t i = 0; i < parameters.size(); ++i) {
+    if (parameters[i].name != "writable" || !CommandLine{scenario.parameters[i].lo}) continue;
+    print_wrapped(stderr,
+                  "note: changes below `with.writable` reach the host, and are not undone\n");
+  }
+}
+
 void run_and_print(Session& session, const Run& run, Inspection& inspection,
                    const std::string& line) {
   const bool is_terminal = isatty(STDOUT_FILENO) == 1;
@@ -189,6 +198,7 @@ void run_on_node(Session& session, std::string_view node_and_command) {
   if (node_and_command.empty()) throw BadInput("expected a command after the node");
   started_machine(session, session.present(), node);
   const std::unique_ptr<Run> run = session.take_present();
+  warn_of_writable_paths(run->scenario());
   Inspection inspection(run->world(), node);
   run_and_print(session, *run, inspection, std::string(node_and_command));
 }
@@ -199,6 +209,7 @@ void open_shell(Session& session, std::string_view node_name) {
   started_machine(session, session.present(), node);
   const std::unique_ptr<Run> run = session.take_present();
   Inspection inspection(run->world(), node);
+  warn_of_writable_paths(run->scenario());
   std::string settings;
   while (const std::optional<std::string> line = session.input(session.name(node) + "$ ")) {
     std::string_view rest = *line;

@@ -1,0 +1,75 @@
+#include "sim/servers/traffic/sql.h"
+
+#include "sim/servers/traffic/decoder.h"
+
+namespace seedbed::traffic {
+
+namespace {
+
+bool is_in_sql_name(char c) {
+  const char lower = static_cast<char>(c | 0x20);
+  return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == '.' ||
+         c == '"';
+}
+
+/// Returns the length of the token or comment at the beginning. It is at least 1.
+std::size_t length_of_token(std::string_view rest) {
+  const auto through = [&](std::string_view closer, std::size_t from) {
+    return std::min(rest.find(closer, from), rest.size()) + closer.size();
+  };
+  if (rest.starts_with("--")) return through("\n", 2);
+  if (rest.starts_with("/*")) return through("*/", 2);
+  const bool has_escapes = rest.starts_with("E'") || rest.starts_with("e'");
+  std::size_t end = has_escapes ? 2 : 1;
+  if (has_escapes || rest[0] == '\'') {
+    for (; end < rest.size(); ++end) {
+      if ((has_escapes && rest[end] == '\\') || rest.substr(end, 2) == "''") ++end;
+      else if (rest[end] == '\'') break;
+    }
+    return end + 1;
+  }
+  if (!is_in_sql_name(rest[0]) && rest[0] != '$') return 1;
+  while (end < rest.size() && is_in_sql_name(rest[end])) ++end;
+  const bool is_dollar_quote = rest[0] == '$' && rest.substr(end).starts_with('$');
+  return is_dollar_quote ? through(rest.substr(0, end + 1), end + 1) : end;
+}
+
+}  // namespace
+
+std::vector<std::string_view> tokens_of_sql(std::string_view sql) {
+  std::vector<std::string_view> tokens;
+  while (!sql.empty()) {
+    const std::string_view token = sql.substr(0, length_of_token(sql));
+    if (token[0] > ' ' && !token.starts_with("--") && !token.starts_with("/*"))
+      tokens.push_back(token);
+    sql.remove_prefix(token.size());
+  }
+  return tokens;
+}
+
+std::string route_of_sql(std::string_view sql) {
+  std::string route, previous;
+  // For each open parenthesis, whether it holds a query. A FROM elsewhere is part of a function.
+  std::vector<bool> is_query = {true};
+  bool expects_table = false;
+  for (const std::string_view token : tokens_of_sql(sql)) {
+    if (token == "(") is_query.push_back(false);
+    if (token == ")" && is_query.size() > 1) is_query.pop_back();
+    const std::string word = in_upper_case(token);
+    if (!is_in_sql_name(token[0]) || word == "ONLY") continue;
+    if (route.empty()) route = word;
+    if (word == "SELECT") is_query.back() = true;
+    if (expects_table && word != "SELECT") {
+      std::string table(token.substr(token.rfind('.') + 1));
+      std::erase(table, '"');
+      return append_word(route, table), route;
+    }
+    const bool is_source = word == "FROM" && is_query.back() && previous != "DISTINCT";
+    expects_table = (route == "INSERT" && word == "INTO") || route == "UPDATE" ||
+                    ((route == "SELECT" || route == "DELETE") && is_source);
+    previous = word;
+  }
+  return route == "END" ? "COMMIT" : route.empty() ? "EMPTY" : route;
+}
+
+}  // namespace seedbed::traffic
