@@ -11,6 +11,7 @@
 
 #include "sim/base/text.h"
 #include "sim/report/evidence_json.h"
+#include "sim/report/masking.h"
 #include "sim/report/operations.h"
 #include "sim/report/page.h"
 #include "sim/report/recording.h"
@@ -303,6 +304,13 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   for (const RoleInfo& role : scenario.protocol->roles) data["roles"].push_back(role.name);
   data.update(PageJson::parse(operations_json(operations, worth_a_look, scenario)));
   data["scenario"] = text_of(about.file);
+  const bool may_have_credentials = scenario.protocol->real_programs;
+  Masker masker;
+  if (may_have_credentials) {
+    masker.learn(scenario);
+    masker.learn(about.command);
+    data["result"]["notes"].push_back(kMaskingNotice);
+  }
   data["why"] = story;
   data["lead"] = lead_json(about);
   data["servers"] =
@@ -320,7 +328,8 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
     data["log_changes"] = logs_json(recording, moments.nodes);
     data.update(Stretches(moments.nodes, recording).json());
     std::string json = compact(data);
-    if (json.size() <= most_bytes || most <= 1) return json;
+    if (json.size() > most_bytes && most > 1) continue;
+    return may_have_credentials ? masker.json(json) : json;
   }
 }
 

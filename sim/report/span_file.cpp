@@ -74,6 +74,7 @@ SpanFile::SpanFile(const Run& run, Probability sampled, Sink sink, MessageLog::W
       sink_(std::move(sink)),
       window_(std::move(window)),
       trace_(run.world(), sampled, [this](const Trace& trace) { write(trace); }) {
+  if (run.scenario().protocol->real_programs) masker_.learn(run.scenario());
   sink_("{\"resourceSpans\":[");
 }
 
@@ -93,7 +94,8 @@ void SpanFile::write(const Trace& trace) {
     scope["scope"]["name"] = "seedbed";
     scope["spans"] = std::move(of_node);
     sink_(empty_ ? "\n" : ",\n");
-    sink_(line.dump(-1, ' ', false, Json::error_handler_t::replace));
+    const std::string text = line.dump(-1, ' ', false, Json::error_handler_t::replace);
+    sink_(run_.scenario().protocol->real_programs ? masker_.json(text) : text);
     empty_ = false;
   }
 }

@@ -11,6 +11,7 @@
 #include <functional>
 #include <string_view>
 
+#include "sim/report/masking.h"
 #include "sim/run/run.h"
 #include "sim/trace/message_log.h"
 #include "sim/trace/span_trace.h"
@@ -35,6 +36,7 @@ class SpanFile {
   Sink sink_;
   MessageLog::Window window_;
   SpanTrace trace_;
+  Masker masker_;
   bool empty_ = true;
 };
 

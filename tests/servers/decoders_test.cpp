@@ -217,6 +217,29 @@ TEST(Decoders, CredentialsAreMasked) {
   EXPECT_EQ(masked_text("ALTER USER u\n  PASSWORD 'x'"), "ALTER USER u PASSWORD '***'");
 }
 
+TEST(Decoders, PostgresAndRedisAreMaskedByTheirStructure) {
+  const auto execute = [](const std::string& sql) {
+    return message('P', "\0"s + sql + "\0\0\0"s) +
+           message('B', "\0\0\0\0\0\2\0\0\0\1x\0\0\0\1y\0\0"s) + message('E', "\0\0\0\0\0"s);
+  };
+  EXPECT_THAT(decoded_sql({execute("insert into u (name, password) values ($1, $2)") +
+                           execute("update u set password = f($1) where name = $2") +
+                           execute("insert into u (pwd, a) values ('p', 1), ($$q$$, 2)")}),
+              ElementsAre(::testing::HasSubstr("(name, password) values ($1, $2) x ***"),
+                          ::testing::HasSubstr("where name = $2 *** y"),
+                          ::testing::HasSubstr("('***', 1), ('***', 2)")));
+  const std::string rest(19, '\0');
+  EXPECT_THAT(decoded_sql({message('Q', "table u\0"s),
+                           message('T', "\0\2name"s + rest + "token" + rest) +
+                               message('D', "\0\2\0\0\0\1x\0\0\0\1y"s) + message('Z', "I")}),
+              ElementsAre("TABLE | ok | table u | x ***"));
+  EXPECT_THAT(decoded({"*4\r\n+ACL\r\n+SETUSER\r\n+bob\r\n+>a b\r\n*4\r\n+HSET\r\n+u\r\n+pwd\r\n+a "
+                       "b\r\n*2\r\n+GET\r\n+token:1\r\n",
+                       "+OK\r\n:1\r\n$1\r\nx\r\n"}),
+              ElementsAre("ACL | ok | ACL SETUSER bob *** | OK", "HSET | ok | HSET u pwd *** | 1",
+                          "GET | ok | GET token:1 | ***"));
+}
+
 TEST(Decoders, DamagedDialoguesAreHarmless) {
   for (std::uint64_t seed = 0; seed < 3'000; ++seed) {
     Dialogue dialogue = seed % 3 == 0   ? http_dialogue()

@@ -5,6 +5,7 @@
 
 #include "sim/report/comparison/comparison_summary.h"
 #include "sim/report/comparison/comparison_tables.h"
+#include "sim/report/masking.h"
 #include "sim/report/page.h"
 
 namespace seedbed::host {
@@ -138,8 +139,10 @@ std::string comparison_page(const std::vector<BenchRow>& rows) {
   for (const Objective& o : objectives_in(shown)) {
     json["objectives"].push_back({{"key", o.name()}, {"heading", heading_of(o, shown)}});
   }
-  return page(title, "comparison.js", json.dump(-1, ' ', false, Json::error_handler_t::replace),
-              "comparison.css");
+  const std::string data = json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  const auto is_real = [](const BenchRow* row) { return row->scenario->protocol->real_programs; };
+  return page(title, "comparison.js",
+              std::ranges::any_of(shown, is_real) ? Masker().json(data) : data, "comparison.css");
 }
 
 }  // namespace seedbed::host

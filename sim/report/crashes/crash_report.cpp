@@ -8,6 +8,7 @@
 
 #include "sim/external/crash/rules.h"
 #include "sim/host/format.h"
+#include "sim/report/masking.h"
 #include "sim/report/page.h"
 #include "sim/report/sweep/sweep_report.h"
 
@@ -128,8 +129,8 @@ std::string crashes_junit(const CrashOptions& options, const CrashResult& result
 }
 
 std::string crashes_page(const CrashOptions& options, const CrashResult& result) {
-  return page(fmt::format("{}: {}", utf8(options.run), name_of(result.verdict)), "crashes.js",
-              crashes_json(options, result), "crashes.css");
+  return page(fmt::format("{}: {}", Masker().text(utf8(options.run)), name_of(result.verdict)),
+              "crashes.js", Masker().json(crashes_json(options, result)), "crashes.css");
 }
 
 }  // namespace seedbed::host

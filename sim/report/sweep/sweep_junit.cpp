@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/report/gap_report.h"
+#include "sim/report/sweep/sweep_masking.h"
 #include "sim/report/sweep/sweep_report.h"
 
 namespace seedbed::host {
@@ -57,11 +58,13 @@ void add_failures(const SweepReport& report, std::uint32_t scenario, Suite& suit
     const RunRow& row = part->second.first;
     const bool judged = row.ending == Ending::kFail;
     ++(judged ? suite.failures : suite.errors);
-    const std::string more = fmt::format("\nfailing seeds: {} (first: {})\n{}\n",
-                                         part->second.count, row.job.seed, command_of(report, row));
-    add_case(suite, summary.scenarios()[scenario].name,
-             fmt::format("{} {:016x}", row.check, row.fingerprint.value_or(0)),
-             outcome(judged ? "failure" : "error", row.check, row.message, more));
+    const std::string more =
+        fmt::format("\nfailing seeds: {} (first: {})\n{}\n", part->second.count, row.job.seed,
+                    masked_for(report, command_of(report, row)));
+    add_case(
+        suite, summary.scenarios()[scenario].name,
+        fmt::format("{} {:016x}", row.check, row.fingerprint.value_or(0)),
+        outcome(judged ? "failure" : "error", row.check, masked_for(report, row.message), more));
   }
 }
 
@@ -73,7 +76,7 @@ void add_unfinished(const SweepReport& report, std::uint32_t scenario, Suite& su
     ++suite.skipped;
     add_case(suite, name, fmt::format("seed {} finishes", straggler.job.seed),
              outcome("skipped", "", straggler_text(report, straggler),
-                     "\n" + command_of(report, straggler.job) + "\n"));
+                     "\n" + masked_for(report, command_of(report, straggler.job)) + "\n"));
   }
   const std::string extent = extent_text(report, scenario);
   if (extent.empty() || !report.bounded) return;
@@ -116,10 +119,11 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
   if (verdict_of(report, scenario) == Verdict::kUnknown) {
     ++suite.skipped;
     const RunRow* const row = summary.first_undecided(scenario);
-    inside = outcome("skipped", "", "undecided",
-                     row == nullptr ? ""
-                                    : fmt::format("\n{}: {}\n{}\n", row->check, row->message,
-                                                  command_of(report, *row)));
+    inside = outcome(
+        "skipped", "", "undecided",
+        row == nullptr ? ""
+                       : fmt::format("\n{}: {}\n{}\n", row->check, masked_for(report, row->message),
+                                     masked_for(report, command_of(report, *row))));
   } else if (summary.verdict(scenario) == Verdict::kFail && suite.tests == 0) {
     ++suite.failures;
     inside = outcome("failure", "expect", "no seed violated it", "");

@@ -8,6 +8,7 @@
 
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
+#include "sim/report/sweep/sweep_masking.h"
 #include "sim/report/sweep/sweep_report.h"
 
 namespace seedbed::host {
@@ -142,11 +143,11 @@ std::string page(const SweepReport& report, std::size_t most) {
         fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
                     group->unexpected == 0 ? " (as expected)" : "", first.fingerprint.value_or(0),
                     grouped(group->count), first.job.seed, group->cheapest.job.seed,
-                    markdown_cell(group->cheapest.message)));
-    commands.push_back(command_of(report, group->cheapest) + "\n");
+                    markdown_cell(masked_for(report, group->cheapest.message))));
+    commands.push_back(masked_for(report, command_of(report, group->cheapest)) + "\n");
   }
   if (!groups.empty()) {
-    const std::string like = like_command(report, *summary.groups()[0]);
+    const std::string like = masked_for(report, like_command(report, *summary.groups()[0]));
     if (!like.empty()) commands.push_back("# More seeds with the same settings:\n" + like + "\n");
   }
   const std::string checks = checks_markdown(summary, part) + servers_markdown(summary, part) +

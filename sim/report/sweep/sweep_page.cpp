@@ -10,6 +10,7 @@
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
 #include "sim/report/sweep/features.h"
+#include "sim/report/sweep/sweep_masking.h"
 #include "sim/run/run.h"
 
 namespace seedbed::host {
@@ -106,8 +107,10 @@ std::string sweep_page(const SweepReport& report, ResultStore& store, Listener& 
          {"drawn", settings_differ ? drawn.telling_of(row) : SweepJson()},
          {"run", is_shown ? run_of(report, row, listener) : SweepJson()}});
   }
+  const std::string json = data.dump(-1, ' ', false, SweepJson::error_handler_t::replace);
+  const std::optional<Masker> masker = masker_of(report);
   return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",
-              data.dump(-1, ' ', false, SweepJson::error_handler_t::replace), "pictures.css");
+              masker ? masker->json(json) : json, "pictures.css");
 }
 
 }  // namespace seedbed::host

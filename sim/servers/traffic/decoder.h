@@ -7,6 +7,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -102,6 +103,7 @@ class Http2Decoder {
   struct Call {
     bool is_grpc = false, is_answered = false;
     std::string status = {}, response = {};
+    bool is_secret = false;  // Its gRPC method handles credentials, whose fields have no names.
   };
   std::uint64_t read_frame(bool is_request, std::string_view bytes, Parts& parts);
   Headers inflate(Side& side);
@@ -124,6 +126,7 @@ class PostgresDecoder {
   std::uint64_t read_startup(std::string_view bytes);
   void on_client(char type, std::string_view body, Parts& parts);
   void on_server(char type, std::string_view body, Parts& parts);
+  void note_columns(std::string_view description);
   void on_error(Parts& parts);
   void respond(Parts& parts);
 
@@ -133,7 +136,10 @@ class PostgresDecoder {
   std::deque<Awaits> awaited_;
   std::deque<std::string> parses_;  // The statement of each kParse in `awaited_`.
   bool has_executed_ = false;       // An Execute has succeeded since the server was last ready.
-  std::string status_, response_;   // Of the response so far.
+  /// A prepared statement's rows come without their description. So this holds, for each number of
+  /// columns, the places at which any description had a secret.
+  std::map<std::size_t, std::set<std::size_t>> secret_columns_;
+  std::string status_, response_;  // Of the response so far.
   bool has_started_ = false, awaits_encryption_ = false, has_ended_ = false;
 };
 
@@ -149,13 +155,19 @@ class RedisDecoder {
     char type = 0;           // Of that value.
     std::string text;
     std::string failure;  // The first word of its first error, or "aborted" if it is null.
+    int secrets = 0;      // How many of the next elements are credentials.
   };
   std::uint64_t read_element(Side& side, std::string_view bytes);
+  void add_element(Side& side, std::string_view word);
   void on_command(const std::string& text, Parts& parts);
   void on_reply(char type, std::string text, Parts& parts);
 
   Side client_, server_;
-  std::deque<std::string> unanswered_;  // The names of the commands.
+  struct Command {
+    bool is_exec = false, names_secret = false;
+  };
+  std::deque<Command> unanswered_;
+  bool names_secret_ = false;  // The command so far has such a key or field.
   bool is_last_command_ = false, has_ended_ = false;
 };
 

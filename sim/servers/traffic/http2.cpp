@@ -1,5 +1,6 @@
 // HTTP/2 without TLS, as in RFC 9113, and gRPC on it. nghttp2 decompresses the headers. It is
 // loaded on demand, so that programs that link Seedbed do not depend on it.
+#include "sim/base/credentials.h"
 #include "sim/servers/traffic/decoder.h"
 
 #if __has_include(<nghttp2/nghttp2.h>)
@@ -104,6 +105,7 @@ std::uint64_t Http2Decoder::read_frame(bool is_request, std::string_view bytes, 
   const auto call = calls_.find(stream);
   if (call != calls_.end() && type == NGHTTP2_DATA) {
     std::string text = call->second.is_grpc ? strings_in(payload) : std::string(payload);
+    if (call->second.is_secret) text = detail::kMask;
     if (!is_request && call->second.is_grpc) append_word(call->second.response, text);
     else
       parts.push_back({is_request ? Part::Kind::kMoreOfRequest : Part::Kind::kMoreOfResponse, "",
@@ -158,7 +160,11 @@ void Http2Decoder::on_request(std::uint32_t stream, Headers headers, Parts& part
   for (const char* name : {"idempotency-key", "x-request-id"}) append_word(text, headers[name]);
   parts.push_back({Part::Kind::kRequest, is_grpc ? path.substr(1) : http_route(method, path),
                    text + " ", stream, is_grpc});
-  calls_[stream] = {is_grpc};
+  const std::string upper = in_upper_case(path);
+  const auto has = [&](const char* word) { return upper.find(word) != upper.npos; };
+  calls_[stream] = {.is_grpc = is_grpc,
+                    .is_secret = is_grpc && (detail::is_secret_name(path) || has("AUTHENTICAT") ||
+                                             has("LOGIN") || has("SIGNIN") || has("SIGNUP"))};
 }
 
 /// The status of gRPC comes last.

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "sim/base/credentials.h"
 #include "sim/servers/traffic/decoder.h"
 #include "sim/servers/traffic/sql.h"
 
@@ -33,13 +34,15 @@ class PostgresFields {
     return taken;
   }
   /// Appends the values of a Bind or a DataRow. Binary ones are shown as integers or UUIDs.
-  void append_values(std::string& to) {
-    for (std::uint32_t count = number(2); count > 0 && !is_empty(); --count) {
+  void append_values(std::string& to, const std::set<std::size_t>& secrets) {
+    for (std::size_t index = 0, count = number(2); index < count && !is_empty(); ++index) {
       const std::uint32_t size = number(4);
       const std::string_view value = size == UINT32_MAX ? "NULL" : bytes(size);
       const bool is_binary = std::ranges::any_of(
           value, [](char c) { return (c >= 0 && c < '\t') || (c > '\r' && c < ' '); });
-      if (is_binary && value.size() <= 8) {
+      if (secrets.contains(index)) {
+        append_word(to, detail::kMask);
+      } else if (is_binary && value.size() <= 8) {
         std::uint64_t integer = 0;
         for (const char c : value) integer = integer << 8 | static_cast<unsigned char>(c);
         append_word(to, std::to_string(integer));
@@ -61,7 +64,7 @@ class PostgresFields {
 };
 
 Part request_of_sql(const std::string& sql) {
-  return {Part::Kind::kRequest, route_of_sql(sql), sql};
+  return {Part::Kind::kRequest, route_of_sql(sql), masked_sql(sql).text};
 }
 
 /// A connection may prepare any number of statements.
@@ -116,10 +119,11 @@ void PostgresDecoder::on_client(char type, std::string_view body, Parts& parts) 
   } else if (type == 'B') {
     const std::string portal = fields.text();
     const auto statement = statements_.find(fields.text());
-    Part request = request_of_sql(statement == statements_.end() ? "EXECUTE" : statement->second);
+    const std::string sql = statement == statements_.end() ? "EXECUTE" : statement->second;
+    Part request = request_of_sql(sql);
     request.text.resize(std::min(request.text.size(), kLongestText / 2));
     fields.bytes(std::size_t{2} * fields.number(2));
-    fields.append_values(request.text);
+    fields.append_values(request.text, masked_sql(sql).secret_parameters);
     remember(portals_, portal, std::move(request));
   } else if (type == 'E') {
     const auto portal = portals_.find(fields.text());
@@ -131,9 +135,10 @@ void PostgresDecoder::on_client(char type, std::string_view body, Parts& parts) 
 }
 
 void PostgresDecoder::on_server(char type, std::string_view body, Parts& parts) {
+  if (type == 'T') note_columns(body);
   if (awaited_.empty()) return;
   PostgresFields fields(body);
-  if (type == 'D') fields.append_values(response_);
+  if (type == 'D') fields.append_values(response_, secret_columns_[PostgresFields(body).number(2)]);
   if (type == 'C') append_word(response_, fields.text());
   for (std::uint32_t code = 0; type == 'E' && (code = fields.number(1)) != 0;) {
     const std::string value = fields.text();
@@ -155,6 +160,15 @@ void PostgresDecoder::on_server(char type, std::string_view body, Parts& parts) 
     status_ = "skipped", respond(parts);
   if (!awaited_.empty()) respond(parts);
   has_ended_ = type == 'W';  // Replication has begun.
+}
+
+void PostgresDecoder::note_columns(std::string_view description) {
+  constexpr std::size_t kAfterName = 18;
+  PostgresFields fields(description);
+  for (std::size_t i = 0, count = fields.number(2); i < count && !fields.is_empty(); ++i) {
+    if (detail::is_secret_name(fields.text())) secret_columns_[count].insert(i);
+    fields.bytes(kAfterName);
+  }
 }
 
 /// The error belongs to the next Execute before the Sync. Without one, it belongs to a statement

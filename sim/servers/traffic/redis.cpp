@@ -3,6 +3,7 @@
 #include <charconv>
 #include <utility>
 
+#include "sim/base/credentials.h"
 #include "sim/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
@@ -40,15 +41,29 @@ std::uint64_t RedisDecoder::read_element(Side& side, std::string_view bytes) {
   const std::size_t shown = std::min<std::uint64_t>(size, kLongestText);
   if (is_bulk && bytes.size() < end + 2 + shown) return 0;
   if (side.left == 0) {
-    side.left = 1, side.type = type;
+    side.left = 1, side.type = type, side.secrets = 0;
     side.failure = count < 0 || type == '_' ? "aborted" : "";
   }
   const std::string_view word = is_bulk ? bytes.substr(end + 2, shown) : bytes.substr(1, end - 1);
   if (is_one_of("-!") && side.failure.empty()) side.failure = word.substr(0, word.find(' '));
   if (type != '|') --side.left;  // Attributes precede the value.
   if (is_one_of("*~>%|")) side.left += is_one_of("%|") ? 2 * size : size;
-  if (is_bulk || !is_counted) append_word(side.text, word);
+  if (is_bulk || !is_counted) add_element(side, word);
   return end + 2 + (is_bulk ? size + 2 : 0);
+}
+
+/// A credential follows the name of its key, field or option, or is a password rule of ACL SETUSER.
+void RedisDecoder::add_element(Side& side, std::string_view word) {
+  if (side.text.size() >= kLongestText) return;
+  const std::string start = in_upper_case(side.text.substr(0, 6));
+  const bool is_rule = start.starts_with("ACL ") && word.substr(0, 1).find_first_of("><#!") == 0;
+  const bool is_secret = side.secrets > 0 || is_rule;
+  append_word(side.text, is_secret ? detail::kMask : word);
+  side.secrets = std::max(side.secrets - 1, 0);
+  if (is_secret || word.find_first_of(" {") != word.npos || !detail::is_secret_name(word)) return;
+  // A user or a lifetime comes first.
+  side.secrets = in_upper_case(word) == "AUTH2" || start.ends_with("SETEX") ? 2 : 1;
+  names_secret_ |= &side == &client_;
 }
 
 void RedisDecoder::on_command(const std::string& text, Parts& parts) {
@@ -59,14 +74,16 @@ void RedisDecoder::on_command(const std::string& text, Parts& parts) {
   has_ended_ = upper.starts_with("CLIENT REPLY");
   if (has_ended_) return;
   parts.push_back({Part::Kind::kRequest, name, name == "AUTH" || name == "HELLO" ? name : text});
-  unanswered_.push_back(name);
+  unanswered_.push_back({name == "EXEC", std::exchange(names_secret_, false)});
 }
 
 void RedisDecoder::on_reply(char type, std::string text, Parts& parts) {
   if (unanswered_.empty() || (type == '>' && !(is_last_command_ && unanswered_.size() == 1)))
     return;
   const bool has_failed =
-      type == '-' || type == '!' || (unanswered_.front() == "EXEC" && !server_.failure.empty());
+      type == '-' || type == '!' || (unanswered_.front().is_exec && !server_.failure.empty());
+  if (unanswered_.front().names_secret && !has_failed && type != '+' && type != ':')
+    text = detail::kMask;
   parts.push_back({Part::Kind::kResponse, has_failed ? server_.failure : "ok", std::move(text)});
   unanswered_.pop_front();
   has_ended_ = unanswered_.empty() && is_last_command_;

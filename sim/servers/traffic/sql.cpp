@@ -1,5 +1,8 @@
 #include "sim/servers/traffic/sql.h"
 
+#include <charconv>
+
+#include "sim/base/credentials.h"
 #include "sim/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
@@ -32,6 +35,31 @@ std::size_t length_of_token(std::string_view rest) {
   while (end < rest.size() && is_in_sql_name(rest[end])) ++end;
   const bool is_dollar_quote = rest[0] == '$' && rest.substr(end).starts_with('$');
   return is_dollar_quote ? through(rest.substr(0, end + 1), end + 1) : end;
+}
+
+bool is_sql_value(std::string_view token) {
+  return token[0] == '$' || (token[0] >= '0' && token[0] <= '9') || token.find('\'') <= 1;
+}
+
+/// Returns for each token the column whose value it is, or "" if that is not plain.
+std::vector<std::string_view> columns_of(const std::vector<std::string_view>& tokens) {
+  std::vector<std::string_view> columns(tokens.size()), listed;
+  bool is_in_values = false;
+  std::size_t place = 0;
+  int depth = 0;
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const std::string_view token = tokens[i];
+    if (depth == 0 && token == "(" && !is_in_values) listed.clear();
+    if (depth == 0 && is_in_sql_name(token[0])) is_in_values = in_upper_case(token) == "VALUES";
+    if (depth == 0) place = 0;
+    depth += (token == "(" || token == "[") - (token == ")" || token == "]");
+    place += depth == 1 && token == ",";
+    if (depth == 1 && !is_in_values && is_in_sql_name(token[0])) listed.push_back(token);
+    if (is_in_values && place < listed.size()) columns[i] = listed[place];
+    else if (i >= 2 && tokens[i - 1] == "=" && is_in_sql_name(tokens[i - 2][0]))
+      columns[i] = tokens[i - 2];
+  }
+  return columns;
 }
 
 }  // namespace
@@ -70,6 +98,31 @@ std::string route_of_sql(std::string_view sql) {
     previous = word;
   }
   return route == "END" ? "COMMIT" : route.empty() ? "EMPTY" : route;
+}
+
+MaskedSql masked_sql(std::string_view sql) {
+  const std::vector<std::string_view> tokens = tokens_of_sql(sql);
+  const auto is_secret = [](std::string_view token) {
+    return !is_sql_value(token) &&
+           (detail::is_secret_name(token) || in_upper_case(token).ends_with("CRYPT"));
+  };
+  if (std::ranges::none_of(tokens, is_secret)) return {std::string(sql), {}};
+  const std::string route = route_of_sql(sql);
+  const bool has_secret_table = detail::is_secret_name(route.substr(route.find(' ') + 1));
+  const std::vector<std::string_view> columns = columns_of(tokens);
+  MaskedSql masked;
+  const char* from = sql.data();
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const bool is_plain = !columns[i].empty() && !is_secret(columns[i]) && !has_secret_table;
+    if (is_plain || !is_sql_value(tokens[i])) continue;
+    const char* const end = tokens[i].data() + tokens[i].size();
+    std::size_t number = 0;
+    if (tokens[i][0] == '$') std::from_chars(tokens[i].data() + 1, end, number);
+    if (number > 0) masked.secret_parameters.insert(number - 1);
+    else masked.text.append(std::exchange(from, end), tokens[i].data()).append("'***'");
+  }
+  masked.text.append(from, sql.data() + sql.size());
+  return masked;
 }
 
 }  // namespace seedbed::traffic

@@ -1,6 +1,8 @@
-// Reads just enough of an SQL statement to name it.
+// Reads just enough of an SQL statement to name it, and to mask its credentials.
 #pragma once
 
+#include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,5 +13,13 @@ namespace seedbed::traffic {
 std::vector<std::string_view> tokens_of_sql(std::string_view sql);
 /// The command, and for one that reads or changes rows its first table: "INSERT orders".
 std::string route_of_sql(std::string_view sql);
+
+struct MaskedSql {
+  std::string text;
+  std::set<std::size_t> secret_parameters;  // They count from 0.
+};
+/// If a statement names a secret, each of its values is masked unless it plainly belongs to another
+/// column: by a comparison or an assignment, or by its place in an INSERT.
+MaskedSql masked_sql(std::string_view sql);
 
 }  // namespace seedbed::traffic

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/credentials.h"
 #include "sim/programs/log.h"
 #include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/stub_port.h"
@@ -94,21 +95,9 @@ bool matches_route(std::string_view pattern, std::string_view route) {
 
 std::string masked_text(std::string_view text) {
   std::string line;
-  for (const char c : text) {
+  for (const char c : detail::without_credentials(text)) {
     const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
     if (!is_space || (!line.empty() && line.back() != ' ')) line += is_space ? ' ' : c;
-  }
-  for (const std::string_view word :
-       {"PASSWORD", "PASSWD", "REQUIREPASS", "SECRET", "TOKEN", "API_KEY", "APIKEY", "AUTH"}) {
-    for (std::size_t at = in_upper_case(line).find(word); at != line.npos;
-         at = in_upper_case(line).find(word, at + 1)) {
-      const std::size_t from = line.find_first_not_of("\"' :=", line.find_first_of("\"' :=", at));
-      if (from == line.npos) break;
-      const bool is_quoted = line[from - 1] == '"' || line[from - 1] == '\'';
-      line.replace(from,
-                   line.find_first_of(is_quoted ? line.substr(from - 1, 1) : " &,;}", from) - from,
-                   "***");
-    }
   }
   if (line.ends_with(' ')) line.pop_back();
   return programs::printable(line, kLongestText);

@@ -1,16 +1,20 @@
 // seedbed bundle SCENARIO --seed N -o DIR: writes a folder to attach to a bug report.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
 
+#include "sim/base/credentials.h"
 #include "sim/external/machine/host_paths.h"
 #include "sim/host/process.h"
+#include "sim/report/masking.h"
 #include "sim/run/result.h"
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/screen.h"
 #include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
@@ -62,7 +66,7 @@ class Bundler {
     }
     for (const fs::path& file : used.scripts) {
       const fs::path copy = "test" / file.lexically_relative(top_);
-      add(copy, contents_of(file));
+      add_input(copy, contents_of(file));
       fs::permissions(target_ / copy, fs::status(file).permissions() | fs::perms::owner_write);
     }
     const std::string scenario = add_scenario_file();
@@ -76,13 +80,15 @@ class Bundler {
       throw std::runtime_error(fmt::format("{}: the copy does not fail `{}`; its run says:\n{}",
                                            options_.out, violation.check, result));
     }
-    add("result.txt", without_host(result));
-    add("why.txt", without_host(why));
+    add("result.txt", without_host(masker_.text(result)));
+    add("why.txt", without_host(masker_.text(why)));
     for (const fs::directory_entry& log : fs::directory_iterator("logs"))
       clean(log.path(), FileKind::kNodeLog);
     clean("report.html", FileKind::kReport);
-    add("README.md",
-        without_host(readme(scenario, violation, images + table_of_programs(used.programs))));
+    add("README.md", without_host(readme(scenario, violation,
+                                         note_on_credentials() + "\n" + images +
+                                             table_of_programs(used.programs))));
+    print_wrapped(stderr, note_on_credentials());
     fmt::print("{}: {} fails in {}, with {}\nreplay: cd {} && seedbed run {}\n", options_.out,
                violation.check, scenario, count_of(used.scripts.size(), "file"),
                shell_quoted(options_.out), shell_quoted(scenario));
@@ -94,8 +100,29 @@ class Bundler {
     outputs.open("--out", (target_ / name).parent_path(), FileKind::kFolder).create_folder();
     Outputs().open("--out", target_ / name, FileKind::kNew).write(text);
   }
+  /// The replay needs its inputs as they are.
+  void add_input(const fs::path& name, const std::string& text) {
+    add(name, text);
+    if (text.find('\0') != text.npos || detail::credentials_in(text).empty()) return;
+    with_credentials_.insert(name.lexically_normal());
+    // In source code, such a name is usually followed by an expression.
+    if (name.filename().string().find(".env") != text.npos ||
+        list_contains(".yaml, .yml, .json, .toml, .ini, .conf", name.extension().string()))
+      masker_.learn(text);
+  }
+  std::string note_on_credentials() const {
+    const std::string files =
+        with_credentials_.empty()
+            ? "Seedbed recognises no credential in them"
+            : fmt::format("these seem to hold credentials: {}", fmt::join(with_credentials_, ", "));
+    return fmt::format(
+        "The replay needs the files in test/ unmasked, and {}. In the other files, {}.\n", files,
+        host::kMaskingNotice);
+  }
   void clean(const fs::path& file, FileKind kind) const {
-    const std::string text = contents_of(file), cleaned = without_host(text);
+    const std::string text = contents_of(file);
+    const std::string cleaned =
+        without_host(kind == FileKind::kReport ? masker_.without_known(text) : masker_.text(text));
     if (cleaned != text) Outputs().open("--out", file, kind).write(cleaned);
   }
 
@@ -125,7 +152,7 @@ class Bundler {
     const fs::path name =
         ("test" / source_.lexically_relative(top_) / fs::path(origin_.file).filename())
             .lexically_normal();
-    add(name, document_of(r));
+    add_input(name, document_of(r));
     return name;
   }
 
@@ -139,7 +166,7 @@ class Bundler {
 
   std::string readme(const std::string& scenario, const Violation& violation,
                      const std::string& programs) const {
-    std::string message = "    " + shown(violation.message);
+    std::string message = "    " + masker_.text(shown(violation.message));
     replace_each(message, "\n", "\n    ");
     return fmt::format(R"(# {} fails `{}`
 
@@ -171,6 +198,8 @@ further seeds with the same faults.
   const Scenario& origin_;
   fs::path source_, target_;  // The folder of the scenario, and the new one.
   fs::path top_;              // It holds the scenario and all of its files.
+  host::Masker masker_;
+  std::set<std::string> with_credentials_;
 };
 
 int bundle(const BundleOptions& options) {

@@ -6,6 +6,7 @@
 
 #include "sim/host/limits.h"
 #include "sim/report/analysis/exports.h"
+#include "sim/report/masking.h"
 #include "sim/report/span_file.h"
 #include "sim/run/plugin.h"
 #include "sim/run/result.h"
@@ -84,6 +85,8 @@ class WindowWriter {
     SpanFile spans(run_, Probability::percent(100), sink(), window_);
     follow(spans.observer(), [&] { return spans.is_complete(); });
     spans.close();
+    if (!run_.scenario().protocol->real_programs) return;
+    print_wrapped(stderr, fmt::format("note: {}\n", host::kMaskingNotice));
   }
 
   void write_packets() {

@@ -1,0 +1,185 @@
+#include "sim/base/credentials.h"
+
+#include <algorithm>
+
+#include "sim/base/list_text.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr std::string_view kInFieldName =
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
+
+/// Returns "db", "api" and "key" for DB_apiKey2.
+std::vector<std::string> words_of_name(std::string_view name) {
+  std::vector<std::string> words;
+  bool follows_letter = false, follows_small = false;
+  for (const char c : name) {
+    const bool is_small = c >= 'a' && c <= 'z', is_capital = c >= 'A' && c <= 'Z';
+    if ((is_small || is_capital) && (!follows_letter || (is_capital && follows_small)))
+      words.emplace_back();
+    if (is_small || is_capital) words.back() += static_cast<char>(c | 0x20);
+    follows_letter = is_small || is_capital, follows_small = is_small;
+  }
+  return words;
+}
+
+std::string_view up_to_any(std::string_view text, std::string_view ends) {
+  return text.substr(0, text.find_first_of(ends));
+}
+
+std::string_view after_all(std::string_view text, std::string_view skipped) {
+  return text.substr(std::min(text.find_first_not_of(skipped), text.size()));
+}
+
+/// Returns what is between the quotes or brackets that the text begins with.
+std::string_view enclosed_text(std::string_view text) {
+  char quote = 0;
+  int depth = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    if (c == '\\' || (quote == '\'' && text.substr(i, 2) == "''")) ++i;
+    else if (quote != 0) quote = c == quote ? '\0' : quote;
+    else if (c == '"' || c == '\'') quote = c;
+    else depth += (c == '[' || c == '{') - (c == ']' || c == '}');
+    if (quote == 0 && depth == 0) return text.substr(1, i - 1);
+  }
+  return text.substr(1);
+}
+
+/// Returns the lines of a YAML block, which end at the first that is indented less.
+std::string_view indented_block(std::string_view text) {
+  const std::string_view block = text.substr(up_to_any(text, "\n").size());
+  const std::string_view indent = block.substr(0, block.find_first_not_of(' ', 1));
+  std::size_t end = 0;
+  while (indent.size() > 1 && block.substr(end).starts_with(indent))
+    end = std::min(block.find('\n', end + 1), block.size());
+  return after_all(block.substr(0, end), "\n ");
+}
+
+/// A value without quotes may have blanks only after a colon, as in YAML and in headers.
+std::string_view value_at(std::string_view text, bool follows_colon) {
+  if (text.starts_with("\\\"")) return text.substr(2, text.find("\\\"", 2) - 2);
+  if (text.substr(0, 1).find_first_of("\"'[{") == 0) return enclosed_text(text);
+  if (!follows_colon) return up_to_any(text, " \t\r\n&;\"'");
+  if (text.starts_with('|') || text.starts_with('>') || after_all(text, "\r\n ").starts_with("- "))
+    return indented_block(text);
+  std::size_t end = 0;
+  const auto ends = [](std::string_view rest) {
+    return rest.substr(0, 1).find_first_of("\r\n}\"") == 0 || rest == "'" ||
+           rest.starts_with(", ") || rest.starts_with(",\"") || rest.starts_with(" }") ||
+           rest.starts_with("' ");
+  };
+  while (end < text.size() && !ends(text.substr(end))) ++end;
+  return text.substr(0, end);
+}
+
+/// Returns the value that follows a name, after any of the usual separators.
+std::string_view value_of_field(char before, std::string_view name, std::string_view rest) {
+  if (before == '<')
+    return up_to_any(after_all(rest.substr(up_to_any(rest, "<>").size()), ">"), "<");
+  if (before == '/' && !rest.starts_with('=')) return {};  // It is a host, a path or a closing tag.
+  const bool is_quoted = before == '"' && rest.starts_with('"');
+  const std::string_view after_name = after_all(rest, "\\\"']"),
+                         next = after_all(after_name, " \t");
+  if (next.starts_with('=') || next.starts_with(':')) {
+    const std::string_view value = next.substr(next.starts_with("=>") ? 2 : 1);
+    return value_at(after_all(value, " \t"), next[0] == ':');
+  }
+  if (rest.starts_with("%22%3A") || rest.starts_with("%3D")) return up_to_any(rest.substr(3), "& ");
+  if (rest.starts_with("%5D=")) return value_at(rest.substr(4), false);
+  if (name.starts_with("--")) return value_at(after_all(next, ", "), false);
+  if (is_quoted && next.starts_with("\r\n\r\n")) return up_to_any(next.substr(4), "\r");  // A part.
+  const bool is_setting = list_contains("requirepass, masterauth", name);
+  return rest.starts_with(' ') && (is_setting || next.starts_with('\'')) ? value_at(next, false)
+                                                                         : "";
+}
+
+/// These refer to a credential, or say that there is none.
+bool is_no_secret(std::string_view value) {
+  const bool is_variable =
+      value.starts_with('$') &&
+      after_all(value.substr(1), "{}ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789,)").empty();
+  return value.empty() || value.starts_with(kMask) || is_variable || value.starts_with("--") ||
+         list_contains("null, true, false", value);
+}
+
+/// Returns the credential that this word is or introduces, or nothing.
+std::string_view credential_at(char before, std::string_view word, std::string_view rest) {
+  for (const char* prefix :
+       {"eyJ", "sk_live_", "sk_test_", "ghp_", "github_pat_", "xoxb-", "AKIA"}) {
+    if (word.starts_with(prefix) && word.size() >= 16) return word;
+  }
+  if (word == "PRIVATE" && rest.starts_with(" KEY-----") && !rest.substr(9).starts_with('"')) {
+    const std::string_view key = after_all(rest.substr(9), "\r\n ");
+    return key.substr(0, key.find_first_of("-:\""));
+  }
+  if (word == "Bearer" && rest.starts_with(' ')) return up_to_any(rest.substr(1), " \r\n\"',}");
+  if (rest.starts_with("://") || ((word == "-u" || word == "--user") && rest.starts_with(' '))) {
+    const std::string_view all = up_to_any(after_all(rest.substr(1), "/'\""), "/ \r\n\"'");
+    const std::size_t at = rest[0] == ' ' ? all.size() : all.rfind('@'), colon = all.find(':');
+    return at != all.npos && colon < at ? all.substr(colon + 1, at - colon - 1) : "";
+  }
+  const bool is_ambiguous = list_contains("key, KEY, pass, PASS", word) && rest.starts_with('=');
+  if (!is_ambiguous && !is_secret_name(word)) return {};
+  const std::string_view value = value_of_field(before, word, rest);
+  // Short ones are the keys of a store, and fencing tokens.
+  const bool is_short =
+      value.size() <= 4 &&
+      (is_ambiguous || (word == "token" && after_all(value, "0123456789").empty()));
+  return is_short || (word == "PWD" && value.starts_with('/')) ? "" : value;
+}
+
+}  // namespace
+
+bool is_secret_name(std::string_view name) {
+  constexpr std::string_view kAboutOne =
+      "at, count, dir, enabled, file, host, id, length, method, mode, name, path, port, timeout, "
+      "ttl, type, uri, url, user";
+  constexpr std::string_view kOtherKeys =
+      "cache, foreign, idempotency, partition, primary, public, routing, shard, sort";
+  const std::vector<std::string> words = words_of_name(name);
+  if (words.empty() || list_contains(kAboutOne, words.back())) return false;
+  if (words.size() > 1 && list_contains("key, keys, pass", words.back()))
+    return !list_contains(kOtherKeys, words[words.size() - 2]);
+  return std::ranges::any_of(words, [](const std::string& word) {
+    for (const char* part : {"passw", "passphrase", "secret", "token", "apikey", "privatekey",
+                             "accesskey", "credential"}) {
+      if (word.find(part) != word.npos) return true;
+    }
+    return list_contains(
+        "auth, authorization, cookie, cvc, cvv, jwt, masterauth, pwd, requirepass, sig, signature",
+        word);
+  });
+}
+
+std::vector<std::string_view> credentials_in(std::string_view text) {
+  std::vector<std::string_view> found;
+  for (std::size_t at = text.find_first_of(kInFieldName), end = 0; at != text.npos;
+       at = text.find_first_of(kInFieldName, end)) {
+    const char before = at == 0 ? ' ' : text[at - 1];
+    if (before == '%') at = std::min(at + 2, text.size());
+    end = std::min(text.find_first_not_of(kInFieldName, at), text.size());
+    const std::string_view word = text.substr(at, end - at);
+    if (word == "-----END") end = std::min(text.find('-', end), text.size());
+    const std::string_view value = credential_at(before, word, text.substr(end));
+    if (value.empty()) continue;
+    if (!is_no_secret(value)) found.push_back(value);
+    if (!value.starts_with("--"))
+      end = static_cast<std::size_t>(value.data() - text.data()) + value.size();
+  }
+  return found;
+}
+
+std::string without_credentials(std::string_view text) {
+  std::string masked;
+  const char* from = text.data();
+  for (const std::string_view secret : credentials_in(text)) {
+    masked.append(from, secret.data()).append(kMask);
+    from = secret.data() + secret.size();
+  }
+  return masked.append(from, text.data() + text.size());
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,36 @@
+// Keeps credentials out of the reports on real programs, which people attach to jobs and tickets.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace seedbed {
+struct Scenario;
+}
+
+namespace seedbed::host {
+
+inline constexpr std::string_view kMaskingNotice =
+    "credentials that Seedbed recognises are shown as ***, but logs and requests may hold others";
+
+class Masker {
+ public:
+  /// The credentials of this text are from now on also masked where they have no name. Short ones
+  /// are not, because they may be ordinary words.
+  void learn(std::string_view source);
+  /// Learns from its file and its parameters.
+  void learn(const Scenario& scenario);
+
+  /// It also omits the bytes that a description of a packet quotes, which have no structure.
+  std::string text(std::string_view text) const;
+  /// Masks only what it has learned.
+  std::string without_known(std::string text) const;
+  /// Masks each string of a JSON document.
+  std::string json(std::string_view document) const;
+
+ private:
+  std::set<std::string, std::greater<>> known_;  // A secret precedes its own beginning.
+};
+
+}  // namespace seedbed::host

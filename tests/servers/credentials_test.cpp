@@ -1,0 +1,97 @@
+// No credential reaches a report, a span or a bundle unannounced.
+#include "sim/base/credentials.h"
+
+#include "sim/base/hash.h"
+#include "sim/servers/traffic/sql.h"
+#include "tests/servers/application.h"
+
+namespace seedbed::testing {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+/// In each, S3CRT must go, and "kept" must stay.
+constexpr const char* kTextsWithCredentials[] = {
+    "GET /a?api-key=S3CRT&key=S3CRT&pwd=S3CRT&sig=S3CRT&kept=1",
+    R"({"private_key": "a\"S3CRT", "passphrase": ["S3CRT", "]S3CRT"], "a": "kept"})",
+    R"({"body": "{\"apiKey\": \"S3CRT\", \"a\": \"kept\"}"})",
+    "postgres://u:S3CRT@S3CRT@kept/db redis://:S3CRT@a",
+    "<password type=\"a\">S3CRT</password><a>kept</a>",
+    "headers: { Authorization: Basic S3CRT, Accept: kept }",
+    "env:\n  STRIPE_KEY: S3CRT S3CRT\n  SECRET: |\n    S3CRT\n    S3CRT\n  A: kept",
+    "user%5Bpassword%5D=S3CRT&p=%7B%22token%22%3A%22S3CRT%22&kept",
+    "name=\"password\"\r\n\r\nS3CRT\r\n--kept",
+    "curl -u ann:S3CRT --password S3CRT [--requirepass, 'S3CRT'] kept",
+    "-----BEGIN RSA PRIVATE KEY-----\nS3CRT\n-----END RSA PRIVATE KEY-----\nkept",
+    "sent Bearer S3CRT and eyJS3CRTaaaaaaaaaa.S3CRT, kept"};
+
+TEST(Credentials, AreFoundInManyNotations) {
+  for (const char* text : kTextsWithCredentials) {
+    EXPECT_THAT(detail::without_credentials(text),
+                ::testing::AllOf(Not(HasSubstr("S3CRT")), HasSubstr("kept")));
+  }
+  for (const char* text :
+       {"insert into users (name, password) values ($1, $2)", "set password = $1 where a",
+        "key=3 token=17 author=ann", "Idempotency-Key: 123456789", "http://auth:8080/token failed",
+        "PASSWORD_FILE=/run/a"})
+    EXPECT_EQ(detail::without_credentials(text), text);
+}
+
+TEST(Credentials, DamagedTextsAreHarmless) {
+  for (std::uint64_t seed = 0; seed < 20'000; ++seed) {
+    std::string text;
+    for (std::uint64_t i = 0; i < 4; ++i) {
+      const std::string_view part =
+          kTextsWithCredentials[hash_of(seed, i) % std::size(kTextsWithCredentials)];
+      text += part.substr(hash_of(seed, i, 1U) % part.size(), hash_of(seed, i, 2U) % 25);
+    }
+    const char* end = text.data();
+    for (const std::string_view secret : detail::credentials_in(text)) {
+      ASSERT_GE(secret.data(), end) << text;
+      end = secret.data() + secret.size();
+    }
+    ASSERT_LE(end, text.data() + text.size()) << text;
+    ASSERT_LE(traffic::masked_sql(text).text.size(), text.size() * 5) << text;
+  }
+}
+
+class Attachments : public ApplicationTest {};
+
+TEST_F(Attachments, AreMaskedAndABundleNamesWhatItCannotMask) {
+  scenario(R"(
+groups: [{ name: api, like: stub, command: [--status, "401", --body, no] }]
+duration: 3s
+workload:
+  kind: http
+  within: 1s
+  folder: tests
+  requests: GET api/?key=S3CRT-in-url
+  headers: { Authorization: Bearer S3CRT-header })");
+  command("first_leak", "bash -c 'echo $API_TOKEN >/dev/tcp/api/80'; echo using $API_TOKEN");
+  const std::string set = "--set with.env.API_TOKEN=S3CRT-of-env ";
+  const auto to = [&](const std::string& option, const char* name) {
+    return option + " " + folder_ / name + " ";
+  };
+  EXPECT_EQ(call("run", set + to("--report", "run.html")).code, 1);
+  EXPECT_EQ(call("sweep", set + "--seeds 1..1 " + to("--report", "sweep.html") +
+                              to("--junit", "junit.xml") + to("--summary", "summary.md"))
+                .code,
+            1);
+  EXPECT_THAT(call("trace", set + "--export otlp " + to("-o", "spans.json")),
+              Ends(0, "may hold others"));
+  EXPECT_THAT(call("bundle", set + to("-o", "b")),
+              Ends(0, "seem to hold credentials: test/app.yaml"));
+  for (const char* file :
+       {"run.html", "sweep.html", "junit.xml", "summary.md", "spans.json", "b/README.md",
+        "b/why.txt", "b/result.txt", "b/report.html", "b/logs/c1.log"}) {
+    const std::string text = slurp(folder_ / file);
+    const std::size_t at = text.find("S3CRT");
+    EXPECT_EQ(at, text.npos) << file << ": " << text.substr(at - 80, 120);
+    EXPECT_NE(text.find('*'), text.npos) << file;
+  }
+  EXPECT_THAT(slurp(folder_ / "b/README.md"), HasSubstr("seem to hold credentials"));
+}
+
+}  // namespace
+}  // namespace seedbed::testing
