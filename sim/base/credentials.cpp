@@ -87,6 +87,10 @@ std::string_view value_of_field(char before, std::string_view name, std::string_
     const std::string_view value = next.substr(next.starts_with("=>") ? 2 : 1);
     return value_at(after_all(value, " \t"), next[0] == ':');
   }
+  // Kubernetes and many APIs write { name: NAME, value: VALUE }.
+  if (const auto other = after_all(next, ",\"\r\n ");
+      other.starts_with("value") && after_all(other.substr(5), "\"").starts_with(':'))
+    return value_at(after_all(after_all(other.substr(5), "\"").substr(1), " "), true);
   if (rest.starts_with("%22%3A") || rest.starts_with("%3D")) return up_to_any(rest.substr(3), "& ");
   if (rest.starts_with("%5D=")) return value_at(rest.substr(4), false);
   if (name.starts_with("--")) return value_at(after_all(next, ", "), false);
@@ -105,6 +109,20 @@ bool is_no_secret(std::string_view value) {
          list_contains("null, true, false", value);
 }
 
+/// Returns the password of an escaped URL, or of `user:password@tcp(host)` as Go's drivers have it.
+std::string_view password_in_address(std::string_view rest) {
+  constexpr std::string_view kAfterScheme = "%3A%2F%2F";
+  constexpr std::size_t kLongest = 500;
+  if (!rest.starts_with(':') && !rest.starts_with(kAfterScheme)) return {};
+  const std::string_view address = up_to_any(rest.substr(0, kLongest), " \r\n\"'&");
+  if (rest[0] == ':') {
+    const std::size_t at = std::min(address.find("@tcp("), address.find("@unix("));
+    return at == address.npos ? "" : address.substr(1, at - 1);
+  }
+  const std::size_t colon = address.find("%3A", kAfterScheme.size()), at = address.rfind("%40");
+  return at != address.npos && colon < at ? address.substr(colon + 3, at - colon - 3) : "";
+}
+
 /// Returns the credential that this word is or introduces, or nothing.
 std::string_view credential_at(char before, std::string_view word, std::string_view rest) {
   for (const char* prefix :
@@ -121,6 +139,7 @@ std::string_view credential_at(char before, std::string_view word, std::string_v
     const std::size_t at = rest[0] == ' ' ? all.size() : all.rfind('@'), colon = all.find(':');
     return at != all.npos && colon < at ? all.substr(colon + 1, at - colon - 1) : "";
   }
+  if (const auto password = password_in_address(rest); !password.empty()) return password;
   const bool is_ambiguous = list_contains("key, KEY, pass, PASS", word) && rest.starts_with('=');
   if (!is_ambiguous && !is_secret_name(word)) return {};
   const std::string_view value = value_of_field(before, word, rest);

@@ -50,6 +50,8 @@ MeasuredObjective measure_objective(const Run& run, const std::vector<Operation>
     ++issued;
     served += metrics::is_served(op) ? 1 : 0;
   }
+  if (issued == 0 && !objective.route.empty())
+    return {objective, {}, "no request had that route; --verbose lists the routes"};
   if (issued == 0) return {objective, {}, "no operation was issued"};
   switch (objective.metric) {
     case Metric::kSuccessRate: return {objective, served * Probability::kOne / issued, ""};

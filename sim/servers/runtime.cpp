@@ -119,7 +119,7 @@ class ServerRuntime final : public ProgramRuntime {
     add_request_tallies(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
     for (const std::string& name : waived_duties(run.scenario()))
-      result.notes.push_back(fmt::format("`with.waive` waives the duty '{}'", name));
+      result.notes.push_back(fmt::format("`with.waive` waives any duty named '{}'", name));
     const std::optional<Time> at = server_journal(run.world()).available_at;
     if (!run.scenario().application || !at || *at < clients_start(run.scenario()) + 100_ms) return;
     result.notes.push_back(fmt::format(

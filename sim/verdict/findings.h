@@ -77,6 +77,8 @@ std::string describe(const Case& c, const Duty& duty);
 // streaks.cpp
 Found late_recovery(const Case& c);
 Found failing_service(const Case& c);
+/// Whether test commands should go on, because a route that used to work has not yet done so again.
+bool awaits_drivers(const Case& c);
 
 // durability.cpp
 Found allowed_loss(const Case& c);

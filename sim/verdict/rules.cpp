@@ -40,8 +40,8 @@ std::vector<Rule> rules_of_progress() {
 Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
           fmt::format("A kind of request that was reliable before the faults failed {} times in a "
-                      "row, until after the time in `promise.recovery`: at every server, or with "
-                      "`serving: all` at one.",
+                      "row, until after the time in `promise.recovery`. One server is enough if "
+                      "several served it before the faults, or with `serving: all`.",
                       kFew)};
 }
 
@@ -146,10 +146,10 @@ std::vector<Rule> rules_of_applications() {
                    "connections unanswered, or of {} if it has a health check.",
                    kFew)},
       {kRecoveryOfCommands, "failing service", kUnknown, failing_service,
-       fmt::format("A server's last {} requests of a route failed after the faults. Also, its "
-                   "recovery time has passed, no request of a final command was served, or the "
-                   "promise is `serving: all`.",
-                   kFew)},
+       fmt::format(
+           "A server's last {} requests of a route failed after the faults. If the drivers ended "
+           "within the recovery time, a later health check or final command can excuse that.",
+           kFew)},
       {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
        "With `serving: all`, commands have reached a server only before the last fault."},
       {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,

@@ -14,10 +14,13 @@ namespace {
 
 /// The attempts of one kind, at one server or at all of them.
 struct Series {
-  Operations attempts;          // Those after the faults.
-  std::set<NodeId> servers;     // Those that have served one at any time.
-  bool is_flaky = false;        // One failed after a success, but before the first fault.
-  bool worked_at_first = true;  // None was aborted before the first fault.
+  Operations attempts;           // Those after the faults.
+  std::set<NodeId> servers;      // Those that have served one at any time.
+  bool is_flaky = false;         // One failed after a success, but before the first fault.
+  bool worked_at_first = true;   // None was aborted before the first fault.
+  bool failed_at_first = false;  // One failed before the first fault.
+  bool failed_last = false;      // The latest one failed, perhaps during the faults.
+  bool is_expected = false;  // It has worked, or a fault came first and it has worked elsewhere.
 };
 
 bool counts_in_series(const Case& c, const Operation& op) {
@@ -26,18 +29,50 @@ bool counts_in_series(const Case& c, const Operation& op) {
   return !op.server || !c.evidence.server(op.server).is_harmed;
 }
 
+/// Returns the kinds that each server must serve. Unless the promise says more, those are the kinds
+/// that several served before the faults and none refused, so that none is a standby.
+std::set<std::string_view> kinds_of_each_server(const Case& c) {
+  std::map<std::string_view, std::set<NodeId>> served, refused;
+  for (const Operation& op : c.evidence.attempts()) {
+    served[op.function];
+    if (op.returned_at >= c.evidence.faults.first.value_or(Time::never())) continue;
+    (metrics::is_served(op) ? served : refused)[op.function].insert(op.server);
+  }
+  std::set<std::string_view> kinds;
+  for (const auto& [kind, servers] : served) {
+    const bool has_no_standby = servers.size() > 1 && std::ranges::includes(servers, refused[kind]);
+    if (c.promise.serving == PromisedServers::kAll ||
+        (c.promise.serving == PromisedServers::kAsBefore && has_no_standby))
+      kinds.insert(kind);
+  }
+  return kinds;
+}
+
+/// With `by_server`, all kinds have a series for each server.
 std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, bool by_server) {
   const Faults& faults = c.evidence.faults;
+  const std::set<std::string_view> of_each = kinds_of_each_server(c);
   std::map<std::pair<std::string_view, NodeId>, Series> all;
+  std::set<std::string_view> served;
   for (const Operation& op : c.evidence.attempts()) {
-    if (!counts_in_series(c, op)) continue;
-    Series& series = all[{op.function, by_server ? op.server : kNobody}];
+    const bool is_of_each = of_each.contains(op.function);
+    // A standby may refuse a connection, and the caller then tries the next address.
+    const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
+    if (is_passed_on || !counts_in_series(c, op)) continue;
+    Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
     if (metrics::is_served(op)) series.servers.insert(op.server);
     else series.is_flaky |= !series.servers.empty() && op.returned_at < faults.first;
     if (op.returned_at < faults.first && metrics::is_served(op))
       series.worked_at_first &= metrics::succeeded(op);
     if (op.invoked_at >= faults.end) series.attempts.push_back(&op);
+    series.failed_last = !metrics::is_served(op);
+    series.failed_at_first |=
+        series.failed_last && op.returned_at < faults.first.value_or(Time::never());
+    if (!series.failed_last) served.insert(op.function);
   }
+  for (auto& [key, series] : all)
+    series.is_expected =
+        !series.servers.empty() || (!series.failed_at_first && served.contains(key.first));
   return all;
 }
 
@@ -81,7 +116,7 @@ Found late_recovery(const Case& c) {
   if (!c.promise.is_recovery_time_own || c.promise.sheds_load) return std::nullopt;
   if (!c.evidence.faults.first || !owes_recovery(c)) return std::nullopt;
   const Time end = c.evidence.faults.end;
-  for (const auto& [key, series] : series_of(c, c.promise.serving == PromisedServers::kAll)) {
+  for (const auto& [key, series] : series_of(c, false)) {
     if (series.is_flaky || series.servers.empty()) continue;
     for (const Operations& streak : streaks_in(c, series)) {
       if (streak.back()->invoked_at <= c.due) continue;
@@ -102,19 +137,38 @@ Found failing_service(const Case& c) {
     if (metrics::is_served(op)) last_success = op.invoked_at;
   }
   for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
-    if (series.is_flaky || (series.servers.empty() && !must_all_serve)) continue;
+    if (series.is_flaky || (!series.is_expected && !must_all_serve)) continue;
     const std::vector<Operations> streaks = streaks_in(c, series);
     if (streaks.empty() || streaks.back().back() != series.attempts.back()) continue;
     const Operations& streak = streaks.back();
-    // Within its recovery time, a service may come back after the drivers have stopped.
-    const bool failed_final_commands =
-        last_success < streak.front()->invoked_at &&
-        c.evidence.application.commands.has_passed_final_check &&
+    // Within its recovery time, a service may have come back after the drivers had ended.
+    const ApplicationEvidence& application = c.evidence.application;
+    const bool is_checked_later =
+        application.commands.has_passed_final_check ||
+        std::ranges::any_of(application.services, &Service::has_health_check);
+    const bool is_called_at_end =
         c.evidence.attempts().back().invoked_at >= c.evidence.conditions.audit_begins;
-    if (must_all_serve || failed_final_commands || streak.back()->invoked_at > c.due)
+    const bool may_be_back =
+        is_checked_later && (last_success > streak.front()->invoked_at || !is_called_at_end);
+    if (must_all_serve || !may_be_back || streak.back()->invoked_at > c.due)
       return Finding{describe_streak(c, streak, key.second) + ", and none succeeded later"};
   }
   return std::nullopt;
+}
+
+bool awaits_drivers(const Case& c) {
+  const Time now = c.evidence.now;
+  if (!c.evidence.faults.first || !c.evidence.faults.beyond_recovery.empty()) return false;
+  if (now >= c.due + kWaitForAttempt || late_recovery(c)) return false;
+  if (service_not_reached_again(c)) return true;
+  std::map<NodeId, bool> is_tried;  // Whether a server that had served was called after the faults.
+  for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
+    if (!series.is_expected) continue;
+    if (series.failed_last && !series.is_flaky) return true;
+    is_tried[key.second] |= !series.attempts.empty();
+  }
+  return now < c.evidence.faults.end + kWaitForAttempt &&
+         std::ranges::any_of(is_tried, [](const auto& entry) { return !entry.second; });
 }
 
 }  // namespace seedbed::verdict

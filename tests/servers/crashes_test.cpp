@@ -161,7 +161,7 @@ TEST_F(Crashes, TheEvidenceRepeatsTheFailure) {
               Ends(1, "FAIL"));
   EXPECT_TRUE(std::filesystem::is_empty(folder_ / "out/1/disk/data/f"));
   EXPECT_THAT(slurp(folder_ / "junit.xml"), HasSubstr(R"(<failure type="seedbed.power")"));
-  EXPECT_THAT(slurp(folder_ / "report.html"), HasSubstr(R"("fate": "lost")"));
+  EXPECT_THAT(slurp(folder_ / "report.html"), HasSubstr(R"("fate":"lost")"));
   EXPECT_THAT(in_folder("bundle ../out/1/replay.yaml -o ../bundle"), Ends(0, "check fails"));
   EXPECT_TRUE(std::filesystem::exists(folder_ / "bundle/test/disk/data/f"));
   write("out/1/disk/data/f", "new\n");

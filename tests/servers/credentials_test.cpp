@@ -17,6 +17,8 @@ constexpr const char* kTextsWithCredentials[] = {
     R"({"private_key": "a\"S3CRT", "passphrase": ["S3CRT", "]S3CRT"], "a": "kept"})",
     R"({"body": "{\"apiKey\": \"S3CRT\", \"a\": \"kept\"}"})",
     "postgres://u:S3CRT@S3CRT@kept/db redis://:S3CRT@a",
+    "u:S3CRT@tcp(db:3306)/x url=postgres%3A%2F%2Fu%3AS3CRT%40kept",
+    R"([{"name": "DB_PASSWORD", "value": "S3CRT"}, {"name": "A", "value": "kept"}])",
     "<password type=\"a\">S3CRT</password><a>kept</a>",
     "headers: { Authorization: Basic S3CRT, Accept: kept }",
     "env:\n  STRIPE_KEY: S3CRT S3CRT\n  SECRET: |\n    S3CRT\n    S3CRT\n  A: kept",

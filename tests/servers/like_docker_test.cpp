@@ -20,8 +20,10 @@ services:
       do echo new >>$$f; done; exec sleep 99'
   web:
     image: ./image.tar
-    volumes: [./data/uploads:/u:ro, ./data/inner:/i, ./app.db:/s/db, two:/n, ./data/new:/w]
+    volumes: [./data/uploads:/u:ro, ./app.db:/s/db, two:/n, ./data/new:/w]
+    configs: [i]
     command: sh -c 'sleep 1; echo $$(cat /u/a /i /s/db /n/a /w/a; find /s -type f); exec sleep 99'
+configs: { i: { file: data/inner } }
 volumes: { one: { name: common }, two: { name: common } })");
   EXPECT_THAT(run(), Ends(0, "PASS"));
   EXPECT_THAT(log("web"), HasSubstr("old-new old-new old-new new new /s/db"));

@@ -76,6 +76,20 @@ while listener:
   EXPECT_THAT(run(), Ends(0, "no a/_5_ to rpc succeeded (1 with NOT_FOUND)"));
 }
 
+TEST_F(NamesInPaths, ARouteThatIsRefusedSinceAFaultIsNoted) {
+  command(
+      "parallel_driver_get",
+      R"(bash -c 'exec 3<>/dev/tcp/web/80; printf "GET / HTTP/1.1\r\n\r\n" >&3; read -r <&3'; :)");
+  scenario(R"(
+groups:
+  - name: web
+    command: test -e up && s=401; touch up; exec /.seedbed/http stub --status ${s:-200}
+duration: 5s
+workload: { kind: commands, folder: tests, think: 200ms }
+chaos: [{ at: 3s, sigkill: web, for: 10ms }])");
+  EXPECT_THAT(run(), Ends(0, "GET / to web succeeded before the faults, but its last"));
+}
+
 TEST(RoutePatterns, MayBeSpelledAsRequestsAre) {
   for (const char* pattern : {"PUT /charges/{id}", "put /charges/", "PUT /charges/:id",
                               "PUT http://pay:80/charges/{id}?a=b", "PUT /charges", "PUT"})

@@ -163,7 +163,7 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
       journal.needs_all_to_serve ? PromisedServers::kAsBefore : PromisedServers::kAny);
   if (runs_commands(scenario.workload)) {
     promise_.timeout = scenario.workload->suite->timeout;
-    evidence_.requests = requests_of_commands(run);
+    evidence_.requests = requests_of_commands(run, /*with_failovers=*/true);
   }
   evidence_.extension = {};
   evidence_.faults.end = end_of_last_fault(run, journal);

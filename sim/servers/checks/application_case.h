@@ -18,6 +18,8 @@ class ApplicationCase {
   const verdict::Rule* rule_of(std::string_view check) const;
   const verdict::Evidence& evidence() const { return evidence_; }
 
+  bool awaits_drivers() const { return verdict::awaits_drivers({promise_, evidence_}); }
+
  private:
   const Run& run_;
   verdict::Promise promise_;

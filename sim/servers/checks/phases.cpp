@@ -7,12 +7,14 @@
 
 #include "sim/run/figures.h"
 #include "sim/run/recovery.h"
+#include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"
 #include "sim/servers/checks/episodes.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/workload/client_timers.h"
 
 namespace seedbed::detail {
 
@@ -58,6 +60,7 @@ class Phases {
     while (is_over()) begin(static_cast<Phase>(static_cast<int>(state_.phase) + 1));
     check_health_again();
     note_return();
+    extend_drivers();
     tell_commands();
     hold_faults();
     wake_while_waiting();
@@ -152,6 +155,18 @@ class Phases {
     }
   }
 
+  /// The engine's audit does this for the rounds of `http`.
+  void extend_drivers() {
+    if (world_.now() < state_.drivers_stop) return;
+    state_.drivers_stop = Time::never();
+    const WorkloadConfig& workload = *scenario_.workload;
+    const bool may_go_on = workload.kind == &kCommandsWorkload && workload.suite->must_recover &&
+                           workload.listed.empty() && !workload.operations;
+    if (!may_go_on || !ApplicationCase(run_).awaits_drivers()) return;
+    world_.inject({world_.servers() + 1}, ServiceId{}, Extend{1_s});
+    run_.wake_at(state_.drivers_stop = world_.now() + 1_s);
+  }
+
   void note_return() {
     if (state_.phase != Phase::kRecover || state_.back_at || !has_commands_) return;
     if (is_wait_over(faults_end())) state_.back_at = world_.now();
@@ -190,6 +205,7 @@ class Phases {
     const Phase phase = state_.phase == Phase::kRecover ? Phase::kFaults : state_.phase;
     if (!has_commands_ || phase == state_.told || !world_.is_up(machine)) return;
     state_.told = phase;
+    if (phase == Phase::kFaults) state_.drivers_stop = faults_end() + scenario_.calm;
     world_.inject(machine, ServiceId{}, BeginPhase{phase, faults_end() + scenario_.calm});
   }
 

@@ -33,7 +33,7 @@ std::vector<Operation> observed_requests(const Run& run,
   struct Destination {
     std::vector<std::string_view> routes;
     std::set<std::pair<Time, NodeId>> opens;
-    std::size_t failures = 0;
+    std::size_t failures = 0, failovers = 0;
     bool has_accepted = false;
   };
   std::map<std::tuple<NodeId, std::string, std::uint16_t>, Destination> destinations;
@@ -57,11 +57,13 @@ std::vector<Operation> observed_requests(const Run& run,
     const auto next = to.opens.lower_bound({c.ended_at, kNobody});
     const bool fails_over = !c.is_accepted && next != to.opens.end() &&
                             next->first - c.ended_at < 100_us && next->second != c.callee;
-    if (fails_over) continue;
     const std::string_view route =
-        to.routes.empty() ? "connection" : to.routes[to.failures++ % to.routes.size()];
+        to.routes.empty()
+            ? "connection"
+            : to.routes[(fails_over ? to.failovers++ : to.failures++) % to.routes.size()];
     requests.push_back(
         request_operation(c.caller, c.callee, route, c.sent_at, c.ended_at, c.is_accepted));
+    requests.back().failed_over = fails_over;
   }
   std::ranges::stable_sort(requests, {}, &Operation::invoked_at);
   return requests;
@@ -88,19 +90,25 @@ std::vector<Operation> requests_as_operations(const Run& run, std::string_view r
   const Time set_up = server_journal(run.world()).phases.faults_began_at;
   const Time started = first == requests.end() ? from : std::min(first->invoked_at, set_up);
   std::erase_if(requests, [&](const Operation& op) {
-    return op.invoked_at < std::max(from, started) || op.invoked_at >= until ||
+    return op.failed_over || op.invoked_at < std::max(from, started) || op.invoked_at >= until ||
            !traffic::matches_route(route, op.function);
   });
   return requests;
 }
 
-std::vector<Operation> requests_of_commands(const Run& run) {
+std::vector<Operation> requests_of_commands(const Run& run, bool with_failovers) {
+  std::vector<Operation> requests = requests_to_servers(run, with_failovers);
+  std::erase_if(requests, [&](const auto& op) { return op.client.value <= run.world().servers(); });
+  return requests;
+}
+
+std::vector<Operation> requests_to_servers(const Run& run, bool with_failovers) {
   std::vector<Operation> requests = observed_requests(
       run, [](const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); });
   const std::uint32_t servers = run.world().servers();
   const Time set_up = server_journal(run.world()).phases.faults_began_at;
   std::erase_if(requests, [&](const Operation& op) {
-    return op.client.value <= servers || op.server.value > servers ||
+    return (op.failed_over && !with_failovers) || op.server.value > servers ||
            (op.invoked_at < set_up && !metrics::succeeded(op));
   });
   return requests;
@@ -111,9 +119,16 @@ void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& eviden
   const bool must_all_listen = run.scenario().promise.serving == PromisedServers::kAll;
   const auto traffic = server_journal(run.world()).shared_traffic;
   std::map<NodeId, std::int64_t> balance;  // Its successes less its failures, after the faults.
+  std::map<std::size_t, std::set<NodeId>> active_at_first;
   for (const traffic::Attempt& a : traffic->attempts) {
-    if (a.status == kFailedOver && !must_all_listen) continue;
     const bool is_accepted = is_accepted_status(a.status);
+    std::set<NodeId>& active = active_at_first[a.request];
+    if (is_accepted && a.ended_at < evidence.faults.first.value_or(Time::never()))
+      active.insert(a.server);
+    // If only one instance was active, the others may be standbys that do not listen.
+    if (a.status == kFailedOver && !must_all_listen &&
+        (active.size() < 2 || !active.contains(a.server)))
+      continue;
     evidence.requests.push_back(request_operation({run.world().servers() + 1}, a.server,
                                                   suite.round[a.request].route, a.began_at,
                                                   a.ended_at, is_accepted));

@@ -17,7 +17,10 @@ std::string service_at(const Run& run, NodeId node);
 std::vector<Operation> requests_as_operations(const Run& run, std::string_view route);
 /// Returns all requests of the test commands. Only a server's failure counts as one, and not an
 /// error that a test may provoke, such as a duplicate key.
-std::vector<Operation> requests_of_commands(const Run& run);
+/// A failover is a refused connection after which the caller tried another instance.
+std::vector<Operation> requests_of_commands(const Run& run, bool with_failovers = false);
+/// The same for all callers.
+std::vector<Operation> requests_to_servers(const Run& run, bool with_failovers = false);
 /// Adds the single requests of the rounds of the workload `http`, and what they show of each
 /// server.
 void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& evidence);

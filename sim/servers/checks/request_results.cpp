@@ -57,14 +57,39 @@ bool has_answer(const RouteTally& tally) {
 }
 
 /// Adapters count their own.
-void count_requests_of_commands(const Run& run, std::vector<ServerStatus>& servers) {
-  for (const Operation& request : requests_of_commands(run)) {
+void count_requests(const Run& run, std::vector<ServerStatus>& servers) {
+  for (const Operation& request : requests_to_servers(run)) {
     ServerStatus& server = servers.at(request.server.value - 1);
     ++server.requests;
     if (!metrics::succeeded(request)) continue;
     ++server.served;
     server.first_served = server.first_served.value_or(request.returned_at);
     server.last_served = request.returned_at;
+  }
+}
+
+/// A test may provoke such refusals, as by selling all of its stock, so they are only noted.
+void note_new_refusals(const Run& run, std::vector<std::string>& notes) {
+  if (run.chaos().records().empty()) return;
+  struct Course {
+    std::size_t accepted_at_first = 0, refused_at_first = 0, refused_at_last = 0;
+  };
+  std::map<std::pair<NodeId, std::string_view>, Course> courses;
+  for (const traffic::Exchange* e : exchanges_of(run)) {
+    if (!e->is_http() || !e->is_served()) continue;
+    Course& course = courses[{e->callee, e->route}];
+    const bool is_refused = e->status.starts_with('4');
+    if (e->sent_at < run.chaos().records().front().at)
+      ++(is_refused ? course.refused_at_first : course.accepted_at_first);
+    course.refused_at_last = is_refused ? course.refused_at_last + 1 : 0;
+  }
+  for (const auto& [key, course] : courses) {
+    if (course.accepted_at_first == 0 || course.refused_at_first > 0 ||
+        course.refused_at_last < verdict::kFew)
+      continue;
+    return notes.push_back(
+        fmt::format("{} to {} succeeded before the faults, but its last {} requests got 4xx",
+                    key.second, run.world().names()(key.first), course.refused_at_last));
   }
 }
 
@@ -99,7 +124,7 @@ void add_route_duties(const Run& run, std::map<std::string, std::string>& duties
 }  // namespace
 
 void add_request_tallies(const Run& run, Result& result) {
-  if (runs_commands(run.scenario().workload)) count_requests_of_commands(run, result.servers);
+  if (runs_commands(run.scenario().workload)) count_requests(run, result.servers);
   result.requests = route_tallies(run, exchanges_of(run), kSiblingsInTable);
   const auto traffic = server_journal(run.world()).shared_traffic;
   std::map<std::tuple<std::string, std::uint16_t, std::string>, std::uint64_t> undecoded;
@@ -108,6 +133,7 @@ void add_request_tallies(const Run& run, Result& result) {
                std::string(std::get<2>(key))}] += bytes;
   for (const auto& [key, bytes] : undecoded)
     result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
+  note_new_refusals(run, result.notes);
   // A test may ask for what must be refused, so this is no duty.
   const auto is_refused = [](const RouteTally& tally) {
     return has_answer(tally) && !has_success(tally);

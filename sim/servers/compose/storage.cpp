@@ -193,8 +193,10 @@ class Storage {
       return t_.refuse(service_, at, section, "an external file comes from a container engine");
     allow_only(*declared, {"file", "environment", "content", "name", "labels", "external"});
     if (const auto file = find(*declared, "file")) {
-      if (is_mountable(*file, text_of(*file))) add_bind(*file, text_of(*file), target, false);
-      return;
+      if (!is_mountable(*file, text_of(*file))) return;
+      add_bind(*file, text_of(*file), target, false);
+      return note_use(resolved(text_of(*file)), target,
+                      {"bind", "", target, /*is_read_only=*/true});
     }
     if (const auto content = find(*declared, "content"))
       return mount({MountKind::kText, target, text_of(*content)});

@@ -80,8 +80,8 @@ void CommandRunner::on(Context& ctx, const NextCommand&) {
 
 void CommandRunner::on(Context& ctx, const detail::BeginPhase& m) {
   phase_ = m.phase;
-  // At that very time, the run decides whether rounds go on.
-  stops_at_ = m.drivers_stop + (config_->suite->round.empty() ? 0_ns : 1_ns);
+  // At that very time, the run decides whether the drivers go on.
+  stops_at_ = m.drivers_stop + 1_ns;
   if (const std::vector<const Command*> first = commands_of(Kind::kFirst);
       phase_ == Phase::kSetUp && !first.empty()) {
     invoke(ctx, {drawn_from(first, ctx.draw("first", 0))});

@@ -32,7 +32,7 @@ class CommandRunner final
   using Host::on;
   void on(Context& ctx, const NextCommand&);
   void on(Context& ctx, const detail::BeginPhase& m);
-  /// The final audit continues with the rounds of the workload `http` alone.
+  /// The drivers go on. With the workload `http`, only its rounds do.
   void on(Context& ctx, const detail::Extend& m);
 
  private:

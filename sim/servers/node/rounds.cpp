@@ -35,10 +35,9 @@ void CommandRunner::on(Context& ctx, const detail::Extend& m) {
   if (phase_ != Phase::kFaults) return;  // A later BeginPhase has the new time.
   stops_at_ = stops_at_ + m.by;
   if (m.reduces_load) slowdown_ = 10;
-  if (!std::exchange(is_extended_, true)) {
+  const auto round = std::ranges::find_if(*template_, &Command::is_round);
+  if (round != template_->end() && !std::exchange(is_extended_, true)) {
     stop_own_commands(ctx);
-    const auto round = std::ranges::find_if(*template_, &Command::is_round);
-    SEEDBED_ASSERT(round != template_->end(), "only the workload `http` is extended");
     loops_.assign(config_->concurrency, {{&*round}, {}});
     for (std::size_t i = 0; i < loops_.size(); ++i) loops_[i].due = ctx.true_now() + pause(ctx, i);
     // A loop whose round is in flight waits for it, so no more than `clients` run at once.

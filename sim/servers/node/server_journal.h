@@ -95,6 +95,7 @@ struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
   std::optional<Time> faults_end;       // It replaces `duration` in a later round.
   Time wakes_at;
+  Time drivers_stop = Time::never();      // It is `never` again once they have.
   Time faults_began_at;                   // The end of the set-up.
   std::optional<Time> health_checked_at;  // When this round began to run the health checks again.
   /// When the servers were available after the faults, or the wait for that was over.

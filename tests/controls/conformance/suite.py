@@ -140,7 +140,8 @@ def cells():
     for workload in tables.WORKLOADS:
         yield f"coverage/{workload}/checks", cover_checks, workload
         for system in tables.SYSTEMS:
-            yield f"systems/{workload}/{system}", judge_system, workload, system
+            is_quick = workload in tables.CLIENTS or system not in tables.VARIANTS
+            yield f"{'' if is_quick else 'more-'}systems/{workload}/{system}", judge_system, workload, system
         table = "keys" if workload in tables.CLIENTS else "more-keys"
         for key in [*tables.KEYS, *tables.SWARM_KEYS]:
             function = enforce_key if key in tables.KEYS else steer_swarm

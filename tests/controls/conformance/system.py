@@ -72,7 +72,7 @@ class Store:
 
     def refuses(self):
         is_early = time.monotonic() - BOOTED < 6
-        flaws = {"dead": True, "one-broken": not IS_PRIMARY, "slow-recovery": is_early}
+        flaws = {"dead": True, "one-broken": not IS_PRIMARY, "slow-recovery": is_early, "one-slow": is_early}
         return self.restarts > 0 and flaws.get(FLAW, False)
 
     def execute(self, request):
@@ -126,7 +126,7 @@ def main():
         os.abort() if FLAW == "aborts" else sys.exit(1)
     listener = _socket.socket()
     listener.setsockopt(_socket.SOL_SOCKET, _socket.SO_REUSEADDR, 1)
-    listener.bind(("", PORT + (FLAW == "never-reached")))
+    listener.bind(("", PORT + (FLAW == "never-reached" or (FLAW == "one-deaf" and store.restarts > 0))))
     listener.listen()
     while True:
         _thread.start_new_thread(store.serve, (_socket.socket(fileno=listener._accept()[0]),))

@@ -30,6 +30,7 @@ def flaw(name):
 
 
 RESTART = "chaos=[{at: 1500ms, sigkill: api, for: 100ms}]"
+LATE_RESTART = "chaos=[{at: 3s, sigkill: api-2, for: 100ms}]"  # Both instances have served by then.
 OUTAGE = "chaos=[{at: 2s, sigkill: api, for: 2500ms}]"
 
 # --- Systems. The first must pass, and no other may.
@@ -39,9 +40,15 @@ SYSTEMS = {
     "dead": [RESTART, flaw("dead")],
     "one-broken": [RESTART, flaw("one-broken"), "promise.serving=all"],
     "slow-recovery": [RESTART, flaw("slow-recovery"), "promise.recovery=1s"],
+    "one-broken-unpromised": [LATE_RESTART, flaw("one-broken"), "with.recovery=4s"],
+    "one-broken-at-last": ["chaos=[{at: 5900ms, sigkill: api-2}]", flaw("one-broken"), "with.recovery=4s"],
+    "one-deaf": [LATE_RESTART, flaw("one-deaf"), "with.recovery=4s"],
+    "one-slow": [LATE_RESTART, flaw("one-slow"), "promise.recovery=1s"],
     "loses-last-write": [flaw("loses-last-write")],
     "never-reached": [flaw("never-reached")],
 }
+#: The quick tests run these variants of "one-broken" only with CLIENTS.
+VARIANTS = ("one-broken-unpromised", "one-broken-at-last", "one-deaf", "one-slow")
 
 
 def is_correct(workload, system):
