@@ -171,6 +171,8 @@ TEST_F(ExperimentTables, StayWithinThePromise) {
       joined(entries(services + "promise: { faults: deployments }", 1, 4)),
       AllOf(HasSubstr("rolling_restart: api"), Not(HasSubstr("proxy")), Not(HasSubstr("crash"))));
   EXPECT_THAT(joined(entries(services, 1, 40)), HasSubstr("terminate: proxy"));
+  EXPECT_THAT(joined(entries("groups: [{ name: api, image: shop }]", 1, 12)),
+              HasSubstr("rolling_restart: api"));
 }
 
 TEST_F(Episodes, AReplayTakesThePilotThatItsCommandNames) {
