@@ -135,7 +135,7 @@ void Host::on(Context& ctx, const Envelope&, const ip::Datagram& datagram) {
 void Host::process_input(Context& ctx) {
   const bool is_serving = ctx.self().value <= cluster_.servers && !is_booting(ctx);
   if (!is_serving || parameters_.processing == Duration{}) return run(ctx);
-  if (ctx.now() < next_input_at_) return;
+  if (next_input_at_ && ctx.now() < *next_input_at_) return;
   next_input_at_ = ctx.now() + parameters_.processing;
   ctx.after(parameters_.processing, programs::Wake{});
 }

@@ -85,7 +85,8 @@ class Host : public programs::Host, public detail::Supervisor {
   Connections connections_;
   SdkReader sdk_;
   Time launched_at_;
-  Time next_input_at_;  // On the local clock. Packets wait for the turn at this time.
+  /// Packets wait for the turn at this time. It is on the local clock, which may begin below zero.
+  std::optional<Time> next_input_at_;
 };
 
 /// The base of a process that is a Host and handles `More` besides.
