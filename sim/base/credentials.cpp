@@ -75,10 +75,24 @@ std::string_view value_at(std::string_view text, bool follows_colon) {
   return text.substr(0, end);
 }
 
+/// Returns the text of an XML element, given what follows the name in its opening tag.
+std::string_view text_of_element(std::string_view rest) {
+  constexpr std::string_view kData = "<![CDATA[";
+  const std::string_view content = after_all(rest.substr(up_to_any(rest, "<>").size()), ">");
+  std::string_view data = after_all(content, " \t\r\n");
+  if (!data.starts_with(kData)) return up_to_any(content, "<");
+  data.remove_prefix(kData.size());
+  return data.substr(0, data.find("]]>"));
+}
+
 /// Returns the value that follows a name, after any of the usual separators.
 std::string_view value_of_field(char before, std::string_view name, std::string_view rest) {
-  if (before == '<')
-    return up_to_any(after_all(rest.substr(up_to_any(rest, "<>").size()), ">"), "<");
+  if (before == '<') return text_of_element(rest);
+  // PostgreSQL reports a violated constraint as Key (a, b)=(1, 2).
+  if (const std::string_view after_list =
+          rest.substr(up_to_any(rest.substr(0, 200), "()\n").size());
+      after_list.starts_with(")=("))
+    return up_to_any(after_list.substr(3), ")\n");
   if (before == '/' && !rest.starts_with('=')) return {};  // It is a host, a path or a closing tag.
   const bool is_quoted = before == '"' && rest.starts_with('"');
   const std::string_view after_name = after_all(rest, "\\\"']"),
@@ -123,8 +137,31 @@ std::string_view password_in_address(std::string_view rest) {
   return at != address.npos && colon < at ? address.substr(colon + 3, at - colon - 3) : "";
 }
 
+/// Returns the password that a client program takes as a short option, in a line or a list.
+std::string_view password_option(std::string_view line, std::string_view word,
+                                 std::string_view rest) {
+  const auto follows = [&](std::string_view program) { return line.find(program) != line.npos; };
+  constexpr std::string_view kEnds = " \t\r\n\"',]";
+  if (word == "-a" && (follows("redis-cli") || follows("valkey-cli")))
+    return up_to_any(after_all(rest, " \"',"), kEnds);
+  if (!word.starts_with("-p") || (!follows("mysql") && !follows("mariadb"))) return {};
+  const std::string_view value(word.begin() + 2, rest.end());
+  return up_to_any(word == "-p" ? after_all(value, "\"'") : value, kEnds);
+}
+
+/// Returns the path of a webhook, which is all that a caller needs to know.
+std::string_view path_of_webhook(char before, std::string_view word, std::string_view rest) {
+  constexpr std::size_t kShortest = 24;
+  if (before != '/' || !rest.starts_with('/')) return {};
+  const std::string_view path = up_to_any(rest.substr(1), " \r\n\"',}");
+  const bool has_token = word == "webhooks" && path.size() >= 3 * kShortest;
+  return has_token || (word.starts_with("hooks.") && path.size() >= kShortest) ? path : "";
+}
+
 /// Returns the credential that this word is or introduces, or nothing.
-std::string_view credential_at(char before, std::string_view word, std::string_view rest) {
+std::string_view credential_at(std::string_view earlier, std::string_view word,
+                               std::string_view rest) {
+  const char before = earlier.empty() ? ' ' : earlier.back();
   for (const char* prefix :
        {"eyJ", "sk_live_", "sk_test_", "ghp_", "github_pat_", "xoxb-", "AKIA"}) {
     if (word.starts_with(prefix) && word.size() >= 16) return word;
@@ -137,7 +174,14 @@ std::string_view credential_at(char before, std::string_view word, std::string_v
   if (rest.starts_with("://") || ((word == "-u" || word == "--user") && rest.starts_with(' '))) {
     const std::string_view all = up_to_any(after_all(rest.substr(1), "/'\""), "/ \r\n\"'");
     const std::size_t at = rest[0] == ' ' ? all.size() : all.rfind('@'), colon = all.find(':');
-    return at != all.npos && colon < at ? all.substr(colon + 1, at - colon - 1) : "";
+    if (at == all.npos) return {};
+    if (colon < at) return all.substr(colon + 1, at - colon - 1);
+    return word.starts_with("http") ? all.substr(0, at) : "";  // A lone user name is a token.
+  }
+  if (const auto path = path_of_webhook(before, word, rest); !path.empty()) return path;
+  if (word.starts_with('-')) {
+    const auto password = password_option(earlier.substr(earlier.rfind('\n') + 1), word, rest);
+    if (!password.empty()) return password;
   }
   if (const auto password = password_in_address(rest); !password.empty()) return password;
   const bool is_ambiguous = list_contains("key, KEY, pass, PASS", word) && rest.starts_with('=');
@@ -177,12 +221,13 @@ std::vector<std::string_view> credentials_in(std::string_view text) {
   std::vector<std::string_view> found;
   for (std::size_t at = text.find_first_of(kInFieldName), end = 0; at != text.npos;
        at = text.find_first_of(kInFieldName, end)) {
-    const char before = at == 0 ? ' ' : text[at - 1];
-    if (before == '%') at = std::min(at + 2, text.size());
+    constexpr std::size_t kLookBack = 200;
+    const std::string_view earlier = text.substr(0, at).substr(at - std::min(at, kLookBack));
+    if (earlier.ends_with('%')) at = std::min(at + 2, text.size());
     end = std::min(text.find_first_not_of(kInFieldName, at), text.size());
     const std::string_view word = text.substr(at, end - at);
     if (word == "-----END") end = std::min(text.find('-', end), text.size());
-    const std::string_view value = credential_at(before, word, text.substr(end));
+    const std::string_view value = credential_at(earlier, word, text.substr(end));
     if (value.empty()) continue;
     if (!is_no_secret(value)) found.push_back(value);
     if (!value.starts_with("--"))

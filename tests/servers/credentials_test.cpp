@@ -26,6 +26,12 @@ constexpr const char* kTextsWithCredentials[] = {
     "name=\"password\"\r\n\r\nS3CRT\r\n--kept",
     "curl -u ann:S3CRT --password S3CRT [--requirepass, 'S3CRT'] kept",
     "-----BEGIN RSA PRIVATE KEY-----\nS3CRT\n-----END RSA PRIVATE KEY-----\nkept",
+    "<token>\n <![CDATA[<S3CRT>]]></token><a>kept</a>",
+    "DETAIL:  Key (name, api_key)=(ann, S3CRT) kept",
+    R"(redis-cli -h a -a S3CRT ping; ["redis-cli", "-a", "S3CRT", "kept"])",
+    R"(mysqladmin -pS3CRT -p'S3CRT' ["mariadb", "-pS3CRT", "kept"])",
+    "DSN: https://S3CRT@kept/1",
+    "https://hooks.example/services/T0000000/B0000000/S3CRT kept",
     "sent Bearer S3CRT and eyJS3CRTaaaaaaaaaa.S3CRT, kept"};
 
 TEST(Credentials, AreFoundInManyNotations) {
@@ -36,7 +42,8 @@ TEST(Credentials, AreFoundInManyNotations) {
   for (const char* text :
        {"insert into users (name, password) values ($1, $2)", "set password = $1 where a",
         "key=3 token=17 author=ann", "Idempotency-Key: 123456789", "http://auth:8080/token failed",
-        "PASSWORD_FILE=/run/a"})
+        "PASSWORD_FILE=/run/a", "ls -a b; mkdir -p c", "mysql -p db", "postgres://app@db/app",
+        "POST /webhooks/orders/17"})
     EXPECT_EQ(detail::without_credentials(text), text);
 }
 

@@ -233,6 +233,10 @@ TEST(Decoders, PostgresAndRedisAreMaskedByTheirStructure) {
                            message('T', "\0\2name"s + rest + "token" + rest) +
                                message('D', "\0\2\0\0\0\1x\0\0\0\1y"s) + message('Z', "I")}),
               ElementsAre("TABLE | ok | table u | x ***"));
+  EXPECT_THAT(decoded_sql({execute("select f(a, b), password as p from u"),
+                           message('1', "") + message('D', "\0\2\0\0\0\1x\0\0\0\1y"s) +
+                               message('C', "\0"s)}),
+              ElementsAre(::testing::EndsWith("| x ***")));
   EXPECT_THAT(decoded({"*4\r\n+ACL\r\n+SETUSER\r\n+bob\r\n+>a b\r\n*4\r\n+HSET\r\n+u\r\n+pwd\r\n+a "
                        "b\r\n*2\r\n+GET\r\n+token:1\r\n",
                        "+OK\r\n:1\r\n$1\r\nx\r\n"}),

@@ -127,6 +127,7 @@ class PostgresDecoder {
   void on_client(char type, std::string_view body, Parts& parts);
   void on_server(char type, std::string_view body, Parts& parts);
   void note_columns(std::string_view description);
+  void note_result_of(std::string_view sql);
   void on_error(Parts& parts);
   void respond(Parts& parts);
 

@@ -110,11 +110,13 @@ std::uint64_t PostgresDecoder::read_startup(std::string_view bytes) {
 void PostgresDecoder::on_client(char type, std::string_view body, Parts& parts) {
   PostgresFields fields(body);
   if (type == 'Q') {
+    note_result_of(PostgresFields(body).text());
     parts.push_back(request_of_sql(fields.text()));
     awaited_.push_back(Awaits::kQuery);
   } else if (type == 'P') {
     const std::string name = fields.text();
     remember(statements_, name, parses_.emplace_back(fields.text()));
+    note_result_of(parses_.back());
     awaited_.push_back(Awaits::kParse);
   } else if (type == 'B') {
     const std::string portal = fields.text();
@@ -168,6 +170,14 @@ void PostgresDecoder::note_columns(std::string_view description) {
   for (std::size_t i = 0, count = fields.number(2); i < count && !fields.is_empty(); ++i) {
     if (detail::is_secret_name(fields.text())) secret_columns_[count].insert(i);
     fields.bytes(kAfterName);
+  }
+}
+
+/// A client need not ask for a description, and a description lacks the names before an AS.
+void PostgresDecoder::note_result_of(std::string_view sql) {
+  const std::vector<bool> is_secret = secrets_in_result(sql);
+  for (std::size_t i = 0; i < is_secret.size(); ++i) {
+    if (is_secret[i]) secret_columns_[is_secret.size()].insert(i);
   }
 }
 

@@ -1,6 +1,7 @@
 #include "sim/servers/traffic/sql.h"
 
 #include <charconv>
+#include <utility>
 
 #include "sim/base/credentials.h"
 #include "sim/servers/traffic/decoder.h"
@@ -123,6 +124,22 @@ MaskedSql masked_sql(std::string_view sql) {
   }
   masked.text.append(from, sql.data() + sql.size());
   return masked;
+}
+
+std::vector<bool> secrets_in_result(std::string_view sql) {
+  std::vector<bool> columns;
+  bool is_in_list = false;
+  int depth = 0;
+  for (const std::string_view token : tokens_of_sql(sql)) {
+    depth += (token == "(") - (token == ")");
+    const std::string word = depth == 0 ? in_upper_case(token) : "";
+    if (word == "SELECT" || word == "RETURNING") columns = {false}, is_in_list = true;
+    else if (word == "FROM") is_in_list = false;
+    else if (is_in_list && word == ",") columns.push_back(false);
+    else if (is_in_list && !is_sql_value(token) && detail::is_secret_name(token))
+      columns.back() = true;
+  }
+  return columns;
 }
 
 }  // namespace seedbed::traffic

@@ -22,4 +22,7 @@ struct MaskedSql {
 /// column: by a comparison or an assignment, or by its place in an INSERT.
 MaskedSql masked_sql(std::string_view sql);
 
+/// Returns for each column that a SELECT or a RETURNING lists whether it names a secret.
+std::vector<bool> secrets_in_result(std::string_view sql);
+
 }  // namespace seedbed::traffic
