@@ -114,14 +114,21 @@ while True:
         R"(post('"\\u0023%s"' % n))", "post(order, 'Expect: 100-continue')",
         "post(zlib.compress(order.encode() * 9, wbits=31), 'Content-Encoding: gzip')",
         "post(zlib.compress(order.encode(), wbits=-15), 'Content-Encoding: deflate')",
-        R"(post('{"a": %s, "lines": [[%s, 1], [%s, 2]]}' % (n, n, n)))"})
+        R"(post('{"a": %s, "lines": [[%s, 1], [%s, 2]]}' % (n, n, n)))",
+        R"(post('{"a": {"id": %s}, "lines": [%s, %s]}' % (n, order, order)))",
+        R"(call(f'POST /charges/{n}', f'[{order}, {order}]'))",
+        R"(post('{"index": {"_id": %s}}\n%s\n' % (n, order)))"})
     EXPECT_THAT(outcome_of(once), Ends(0, "pass exactly-once")) << once;
-  for (const char* twice : {"post(f'[{order}, {order}]')", R"(post(f'{order}\n{order}\n'))",
-                            R"(post('{"ids": [%s, %s]}' % (n, n)))", "post(f'id={n}&id={n}')"})
+  for (const char* twice :
+       {"post(f'[{order}, {order}]')", R"(post(f'{order}\n{order}\n'))",
+        R"(post('{"ids": [%s, %s]}' % (n, n)))", "post(f'id={n}&id={n}')",
+        R"(post('{"charges": [{"order": %s, "id": 1}, {"order": %s, "id": 2}]}' % (n, n)))",
+        R"(post(2 * ('{"index": {"_id": %s}}\n%s\n' % (n, order))))"})
     EXPECT_THAT(outcome_of(twice), Ends(1, "duplicate: ")) << twice;
   EXPECT_THAT(outcome_of("for _ in 1, 2: call('GET /charges?id=' + n)", "GET"), Ends(1, "twice"));
   EXPECT_THAT(outcome_of("call('POST /charges/preview', order)"),
               Ends(1, "it came with POST /charges/preview"));
+  EXPECT_THAT(outcome_of("call('POST /charges/3ds', order)"), Ends(1, "it came with"));
   EXPECT_THAT(outcome_of("post(hex(int(n)))"), Ends(1, "had no readable identifier"));
 }
 

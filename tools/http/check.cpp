@@ -23,6 +23,15 @@ Identifiers sent_identifiers() {
   return sent;
 }
 
+/// A word with one digit, such as `3ds`, is more likely to name another endpoint.
+bool names_a_resource(std::string_view segment) {
+  constexpr std::size_t kLongestWord = 8;
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  return traffic::is_identifier(segment) &&
+         (std::ranges::count_if(segment, is_digit) > 1 || is_digit(segment.back()) ||
+          segment.size() > kLongestWord);
+}
+
 /// Without a route, all calls count that may change something. A path may omit a last identifier,
 /// and one that ends with a slash stands for all below it.
 bool has_route(const Call& call, std::string_view route) {
@@ -38,7 +47,7 @@ bool has_route(const Call& call, std::string_view route) {
   }
   if (path.ends_with('/')) path.pop_back();
   const std::size_t last = path.rfind('/');
-  return traffic::fits_pattern(route, path) || (traffic::is_identifier(path.substr(last + 1)) &&
+  return traffic::fits_pattern(route, path) || (names_a_resource(path.substr(last + 1)) &&
                                                 traffic::fits_pattern(route, path.substr(0, last)));
 }
 

@@ -68,22 +68,59 @@ Json items_in(const std::string& body) {
   }
 }
 
-/// Different items of a nested list may be the parts of one order, so only equal ones add up.
-void count_items(const Json& value, bool is_batch, const Identifiers& sent, Mentions& mentions) {
-  if (!value.is_structured()) return;
+std::string json_text(const Json& value) {
+  return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+/// In a bulk request of Elasticsearch, such a line and the document after it are one item.
+bool introduces_document(const Json& item) {
+  return item.is_object() && item.size() == 1 && item.front().is_object() &&
+         (item.contains("index") || item.contains("create") || item.contains("update"));
+}
+
+Mentions counts_in(const Json& value, const Identifiers& sent);
+
+/// Each object in a list counts, and so does each repetition of any other item.
+Mentions counts_in_list(const Json& list, const Identifiers& sent) {
+  Mentions objects, others, action;
   std::map<std::string, int> copies;
-  Mentions objects;
-  for (const Json& item : value) {
-    count_items(item, false, sent, mentions);
-    if (!value.is_array()) continue;
-    const std::string text = item.dump(-1, ' ', false, Json::error_handler_t::replace);
-    const int equal = ++copies[text];
-    for (const std::string& identifier : identifiers_in(text, sent)) {
-      const int count = is_batch && item.is_object() ? ++objects[identifier] : equal;
-      if (mentions.contains(identifier))
-        mentions[identifier] = std::max(mentions[identifier], count);
+  for (const Json& item : list) {
+    const Mentions counts = counts_in(item, sent);
+    const int equal = item.is_object() || counts.empty() ? 0 : ++copies[json_text(item)];
+    for (const auto& [identifier, count] : counts) {
+      if (!item.is_object()) others[identifier] = std::max(others[identifier], count * equal);
+      else if (!action.contains(identifier)) objects[identifier] += count;
     }
+    action = introduces_document(item) ? counts : Mentions{};
   }
+  for (const auto& [identifier, count] : others)
+    objects[identifier] = std::max(objects[identifier], count);
+  return objects;
+}
+
+Identifiers identifiers_outside_lists(const Json& value, const Identifiers& sent) {
+  if (value.is_primitive()) return identifiers_in(json_text(value), sent);
+  Identifiers found;
+  if (value.is_array()) return found;
+  for (const auto& [key, field] : value.items()) {
+    found.merge(identifiers_in(key, sent));
+    found.merge(identifiers_outside_lists(field, sent));
+  }
+  return found;
+}
+
+/// An object that has the identifier outside its lists is one order, and they hold its parts.
+Mentions counts_in(const Json& value, const Identifiers& sent) {
+  if (value.is_array()) return counts_in_list(value, sent);
+  Mentions counts;
+  for (const Json& field : value) {  // A primitive value is its own only field.
+    if (field.is_primitive()) continue;
+    for (const auto& [identifier, count] : counts_in(field, sent))
+      counts[identifier] = std::max(counts[identifier], count);
+  }
+  for (const std::string& identifier : identifiers_outside_lists(value, sent))
+    counts[identifier] = 1;
+  return counts;
 }
 
 }  // namespace
@@ -92,7 +129,13 @@ Mentions mentions_in(const Call& call, const Identifiers& sent) {
   Mentions mentions;
   const std::string text = call.target + " " + call.idempotency_key + " " + call.body;
   for (const std::string& identifier : identifiers_in(text, sent)) mentions[identifier] = 1;
-  if (!mentions.empty()) count_items(items_in(call.body), true, sent, mentions);
+  if (mentions.empty()) return mentions;
+  // A request about the order in its path may list that order's parts.
+  const Identifiers in_path = identifiers_in(call.target, sent);
+  for (const auto& [identifier, count] : counts_in(items_in(call.body), sent)) {
+    if (mentions.contains(identifier) && !in_path.contains(identifier))
+      mentions[identifier] = count;
+  }
   return mentions;
 }
 
