@@ -109,6 +109,14 @@ class ComposeFile : public ::testing::Test {
   compose::Project project_;
 };
 
+TEST_F(ComposeFile, AVolumeThatIsBoundToAFolderIsSharedOnce) {
+  std::filesystem::create_directory(folder_ / "real");
+  const std::string text = translated(R"(
+services: { a: { image: x, volumes: ["v:/d"] }, b: { image: x, volumes: ["./real:/e"] } }
+volumes: { v: { driver_opts: { type: none, o: bind, device: ./real } } })");
+  EXPECT_THAT(text, HasSubstr("shared: { /d: ~/real }"));
+}
+
 // The expected values are those of `docker compose config`.
 TEST_F(ComposeFile, VariablesAndDocumentsAreReadAsComposeDoes) {
   write(".env", "V=dot\nBOTH=dot\nCOMPOSE_PROFILES=p, q");

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/base/assert.h"
 #include "sim/base/list_text.h"
 #include "sim/servers/compose/translation.h"
 #include "sim/servers/spec/container_forms.h"
@@ -265,9 +266,13 @@ void share_volumes(Translation& t) {
       std::ranges::replace(name, '/', '-');
     }
     for (const auto& [service, target] : uses.mounts) {
-      for (external::Mount& mount : t.project.services[service].container.root.mounts) {
-        if (mount.target == target) mount.kind = MountKind::kShared, mount.source = name;
-      }
+      // A volume that is bound to a folder has two mounts at its target.
+      std::vector<external::Mount>& mounts = t.project.services[service].container.root.mounts;
+      const auto is_there = [&at = target](const external::Mount& m) { return m.target == at; };
+      const auto first = std::ranges::find_if(mounts, is_there);
+      SEEDBED_ASSERT(first != mounts.end(), "each use of a volume has a mount");
+      first->kind = MountKind::kShared, first->source = name;
+      mounts.erase(std::remove_if(first + 1, mounts.end(), is_there), mounts.end());
     }
   }
 }
