@@ -75,6 +75,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
+      {"tools/cli/common/standard_streams.h", {{"O_RDWR", 1}}},  // It opens only /dev/null.
       {"tools/cli/run/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
       {"tools/cli/commands/sweep_results.cpp", {{"run_sweep", 1}}}};
   std::map<std::string, FileWrites> found;

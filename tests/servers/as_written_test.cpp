@@ -90,6 +90,7 @@ TEST_F(AppImages, TheResultDoesNotDependOnWhereTheOutputGoes) {
     const std::string line = "'" + binary() + "' run " + folder_ / "app.yaml";
     EXPECT_EQ(shell("(" + line + " >" + file + " 2>&1)").code, 0) << slurp(file);
     EXPECT_THAT(slurp(file), ::testing::EndsWith(shell("(" + line + " 2>&1 | cat)").out));
+    EXPECT_EQ(shell("(" + line + " <&- >&- 2>&-)").code, 0);
   }
 }
 

@@ -10,6 +10,7 @@
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/common/main.h"
+#include "tools/cli/common/standard_streams.h"
 #include "tools/cli/common/strict_values.h"
 #include "tools/cli/text/screen.h"
 
@@ -125,6 +126,7 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
 }
 
 int run_program(const Commands& commands, int argc, char** argv) {
+  fill_closed_standard_streams();
   report_plugins_that_crash();
   external::report_progress = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
   return exit_code_of([&] { return parse_and_run(commands, argc, argv); });
