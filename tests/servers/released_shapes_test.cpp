@@ -72,6 +72,12 @@ TEST_F(ReleasedShapes, ADutyCanBeWaivedByItsName) {
   EXPECT_THAT(call("sweep", options), Ends(0, "PASS"));
 }
 
+TEST_F(ReleasedShapes, TheOnlyDriverMayNeverEndIfItIsWaived) {
+  command("parallel_driver_load", "sleep 999");
+  web("with: { waive: [reached a service with a driver, parallel_driver_load] }");
+  EXPECT_THAT(run("--set workload.timeout=9s"), Ends(0, "PASS"));
+}
+
 TEST_F(ReleasedShapes, AModelThatNeedsANetworkWithoutDuplicates) {
   write("app.yaml", R"(
 protocol: raft

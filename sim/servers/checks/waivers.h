@@ -17,11 +17,8 @@ inline std::vector<std::string> waived_duties(const Scenario& scenario) {
   return bind_parameters<servers::Parameters>(scenario.parameters).waive.words();
 }
 
-/// A duty's name is its `what`, with or without the verb.
 inline bool is_waived(const Scenario& scenario, std::string_view what) {
-  return std::ranges::any_of(waived_duties(scenario), [&](const std::string& name) {
-    return name == what || name == what.substr(what.find(' ') + 1);
-  });
+  return bind_parameters<servers::Parameters>(scenario.parameters).waives(what);
 }
 
 inline std::vector<verdict::DeclaredDuty> unless_waived(const Scenario& scenario,

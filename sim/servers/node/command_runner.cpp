@@ -49,7 +49,11 @@ void CommandRunner::start(Context& ctx, const Recovered&) {
     const auto is_first_listed = [&](const Command& c) { return &c == planned_.front().command; };
     if (!planned_.empty() && std::ranges::any_of(commands, is_first_listed)) template_ = &commands;
   }
-  for (const Command& command : *template_) server_journal(ctx).tests.commands[command.name];
+  detail::TestRecord& tests = server_journal(ctx).tests;
+  for (const Command& command : *template_) {
+    tests.commands[command.name];
+    tests.has_finished_a_driver |= command.is_driver() && may_never_end(command);
+  }
   ctx.history().start(ctx.self());
   launch_ = launch_of_commands(parameters_, cluster_, ctx.self(), ctx.rng().next(), suite.folder);
   launch(ctx, launch_);
@@ -61,6 +65,10 @@ std::vector<const detail::TestCommand*> CommandRunner::commands_of(Kind kind) co
     if (command.kind == kind) found.push_back(&command);
   }
   return found;
+}
+
+bool CommandRunner::may_never_end(const Command& command) const {
+  return parameters_.waives("completed " + command.name);
 }
 
 // --- The phases
@@ -283,6 +291,7 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   if (may_hang && command.kind == Kind::kAnytime && lifetime * 2 >= load)
     ++tests.commands[command.name].finished;
   if (may_hang && now < invocation.deadline) return;  // An `eventually_` command has killed it.
+  if (may_hang && may_never_end(command)) return;
   if (!may_hang) {
     ++tests.commands[command.name].finished;
     const bool has_drivers = std::ranges::any_of(*template_, &Command::is_driver);

@@ -58,6 +58,7 @@ class CommandRunner final
   };
 
   std::vector<const Command*> commands_of(Kind kind) const;
+  bool may_never_end(const Command& command) const;
   void advance(Context& ctx);
   void begin_driving(Context& ctx);
   void enqueue_due_commands(Context& ctx);

@@ -1,6 +1,7 @@
 // The keys under `with:`.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
@@ -56,6 +57,13 @@ struct Parameters {
   bool ends_early = false;
   Duration setup_timeout;
   CommandLine routes, waive;
+
+  /// A duty's name is its description, with or without the verb.
+  bool waives(std::string_view duty) const {
+    return std::ranges::any_of(waive.words(), [&](std::string_view name) {
+      return name == duty || name == duty.substr(duty.find(' ') + 1);
+    });
+  }
 
   constexpr void parameters(auto& p) {
     p("command", command,
