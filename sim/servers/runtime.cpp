@@ -90,7 +90,9 @@ class ServerRuntime final : public ProgramRuntime {
       // As for `last-request`, the time begins when the services are available after `duration`.
       const Time back = server_journal(run.world()).phases.back_at.value_or(run.world().now());
       const Duration wait = std::max(back, s.clients_stop()) - seedbed::end_of_faults(run);
-      promise.recovery_time = std::max(wait, 0_s) + *s.workload->suite->patience;
+      const Duration rounded =
+          100_ms * ((std::max(wait, 0_s) + 100_ms - 1_ns).count() / (100_ms).count());
+      promise.recovery_time = rounded + *s.workload->suite->patience;
     }
     // A failover that loses a write looks like a conflict, so that is no excuse.
     promise.writes.forbids_losses |= promise.writes.may_lose.empty();

@@ -18,6 +18,11 @@ inline constexpr std::size_t kFew = 5;
 inline constexpr std::size_t kEnough = 10;
 /// Contention does not explain this many failures in a row.
 inline constexpr std::size_t kMany = 30;
+/// Errors are intermittent if they come in this many spells, with successes between them.
+inline constexpr std::size_t kSpells = 3;
+/// A rate of errors is new if it would have caused this many before the faults, where there was
+/// none. Chance explains that in under 5% of runs.
+inline constexpr std::size_t kMissingFailures = 3;
 /// How long the audit waits for an attempt, and how long it repeats one that fails.
 inline constexpr Duration kWaitForAttempt = 10_s, kWaitForSuccess = 40_s;
 
@@ -79,6 +84,15 @@ Found late_recovery(const Case& c);
 Found failing_service(const Case& c);
 /// Whether test commands should go on, because a route that used to work has not yet done so again.
 bool awaits_drivers(const Case& c);
+/// Whether the faults are within the promise, and the network has become reliable.
+bool owes_recovery(const Case& c);
+/// Whether an intact server owed the attempt a response, and has had the time for it.
+bool is_decided_attempt(const Case& c, const Operation& op);
+
+// intermittent.cpp
+Found intermittent_errors(const Case& c);
+/// Whether clients should go on, because such errors may still end in time.
+bool awaits_end_of_errors(const Case& c);
 
 // durability.cpp
 Found allowed_loss(const Case& c);

@@ -112,8 +112,8 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   // If an operation timed out after the clients had stopped, no overload could be diagnosed.
   const bool nears_timeout = !is_lossy && c.promise.retry_after && !evidence.faults.lost_a_node &&
                              has_operation_older_than(c, c.promise.timeout / 2);
-  const bool may_fail =
-      (is_overdue && c.overtime() < c.promise.timeout * 2) || nears_timeout || open_action(c);
+  const bool may_fail = (is_overdue && c.overtime() < c.promise.timeout * 2) || nears_timeout ||
+                        open_action(c) || awaits_end_of_errors(c);
   if (is_shown && !may_fail && servers.empty() && std::ranges::none_of(c.duties, is_open)) {
     return next;
   }

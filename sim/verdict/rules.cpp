@@ -45,6 +45,15 @@ Rule rule_of_late_recovery(std::string_view check) {
                       kFew)};
 }
 
+Rule rule_of_intermittent_errors(std::string_view check) {
+  return {
+      check, "intermittent errors", kUnknown, intermittent_errors,
+      fmt::format("A kind of request succeeded {} or more times before the faults and never "
+                  "failed, but after the recovery time it fails in {} or more spells, too often "
+                  "for chance. Clients that retry, and `serving: any`, turn this rule off.",
+                  kEnough, kSpells)};
+}
+
 std::vector<Rule> rules_of_recovery() {
   return {
       {kRecovery, "no promise", kNotChecked, no_recovery_promised,
@@ -80,6 +89,7 @@ std::vector<Rule> rules_of_recovery() {
        "The audit ended with a failing duty that a design may explain: clients avoid the server, a "
        "client's operations are aborted, or not all servers ever served that kind. With `serving: "
        "all`, these are broken duties."},
+      rule_of_intermittent_errors(kRecovery),
       {kRecovery, "open action", kUnknown, open_action,
        "A persistent action is not done, and the run ended sooner."},
       {kRecovery, "too few operations", kNotChecked, too_few_operations,
@@ -150,6 +160,7 @@ std::vector<Rule> rules_of_applications() {
            "A server's last {} requests of a route failed after the faults. If the drivers ended "
            "within the recovery time, a later health check or final command can excuse that.",
            kFew)},
+      rule_of_intermittent_errors(kRecoveryOfCommands),
       {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
        "With `serving: all`, commands have reached a server only before the last fault."},
       {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,

@@ -23,12 +23,6 @@ struct Series {
   bool is_expected = false;  // It has worked, or a fault came first and it has worked elsewhere.
 };
 
-bool counts_in_series(const Case& c, const Operation& op) {
-  if (std::min(op.returned_at, op.invoked_at + c.promise.timeout) > c.evidence.now) return false;
-  if (c.promise.workload != nullptr && !is_owed(c.promise, c.evidence, op)) return false;
-  return !op.server || !c.evidence.server(op.server).is_harmed;
-}
-
 /// Returns the kinds that each server must serve. Unless the promise says more, those are the kinds
 /// that several served before the faults and none refused, so that none is a standby.
 std::set<std::string_view> kinds_of_each_server(const Case& c) {
@@ -58,7 +52,7 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
     const bool is_of_each = of_each.contains(op.function);
     // A standby may refuse a connection, and the caller then tries the next address.
     const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
-    if (is_passed_on || !counts_in_series(c, op)) continue;
+    if (is_passed_on || !is_decided_attempt(c, op)) continue;
     Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
     if (metrics::is_served(op)) series.servers.insert(op.server);
     else series.is_flaky |= !series.servers.empty() && op.returned_at < faults.first;
@@ -105,12 +99,18 @@ std::string describe_streak(const Case& c, const Operations& streak, NodeId serv
                      to_text(streak.front()->invoked_at), to_text(streak.back()->invoked_at));
 }
 
+}  // namespace
+
 bool owes_recovery(const Case& c) {
   return c.evidence.faults.beyond_recovery.empty() && !c.evidence.faults.loss_is_unstated &&
          !c.evidence.still_loses_messages();
 }
 
-}  // namespace
+bool is_decided_attempt(const Case& c, const Operation& op) {
+  if (std::min(op.returned_at, op.invoked_at + c.promise.timeout) > c.evidence.now) return false;
+  if (c.promise.workload != nullptr && !is_owed(c.promise, c.evidence, op)) return false;
+  return !op.server || !c.evidence.server(op.server).is_harmed;
+}
 
 Found late_recovery(const Case& c) {
   if (!c.promise.is_recovery_time_own || c.promise.sheds_load) return std::nullopt;
@@ -160,7 +160,7 @@ bool awaits_drivers(const Case& c) {
   const Time now = c.evidence.now;
   if (!c.evidence.faults.first || !c.evidence.faults.beyond_recovery.empty()) return false;
   if (now >= c.due + kWaitForAttempt || late_recovery(c)) return false;
-  if (service_not_reached_again(c)) return true;
+  if (service_not_reached_again(c) || awaits_end_of_errors(c)) return true;
   std::map<NodeId, bool> is_tried;  // Whether a server that had served was called after the faults.
   for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
     if (!series.is_expected) continue;

@@ -44,6 +44,20 @@ TEST_F(NamesInPaths, ManyNamesHideNoBrokenRoute) {
   }
 }
 
+TEST_F(NamesInPaths, TheyShowTogetherThatARouteBrokeAtARestart) {
+  command("parallel_driver_get", R"(bash -c 'exec 3<>/dev/tcp/web/80
+printf "GET /users/%s HTTP/1.1\r\n\r\n" $(tr 0-9 a-j <<<$SRANDOM) >&3; read -r <&3'; :)");
+  scenario(R"(
+groups:
+  - name: web
+    command: test -e up && s=500; touch up; exec /.seedbed/http stub --status ${s:-200}
+with: { recovery: 1s }
+duration: 5s
+workload: { kind: commands, folder: tests, think: 300ms }
+chaos: [{ at: 4s, sigkill: web, for: 10ms }])");
+  EXPECT_THAT(run(), Ends(3, "`GET /users/*` requests to web failed in a row"));
+}
+
 TEST_F(NamesInPaths, ADeclaredRouteCanBeStruck) {
   visit(3, "/",
         "with: { split: 0%, routes: '/users/{name}' }\nchaos: [{ at: 2050ms, fail_request: GET "

@@ -110,6 +110,16 @@ struct Example {
   std::string_view otherwise = "pass";
 };
 
+/// Each spell is two errors that leave the outcome open, and a success follows it.
+void add_spells_of_errors(Written& w, int spells) {
+  w.promise.retry_after.reset();
+  for (int i = 0; i < spells; ++i) {
+    w.add(2, 31_s + 1_s * i, "read", Reply::kRefused);
+    for (Operation& op : std::span(w.operations).last(2)) op.completion = Completion::kInfo;
+    w.add(1, 31_s + 1_s * i, "read", Reply::kOk);
+  }
+}
+
 constexpr Example kExamples[] = {
     {kProgress, "malformed responses", 0, 1,
      [](Written& w, int n) {
@@ -312,6 +322,8 @@ constexpr Example kExamples[] = {
      }},
     {kRecoveryOfCommands, "failing service", 5, 4,
      [](Written& w, int n) { w.add(n, 31_s, "read", Reply::kRefused); }},
+    {kRecovery, "intermittent errors", 3, 2, add_spells_of_errors},
+    {kRecoveryOfCommands, "intermittent errors", 3, 2, add_spells_of_errors},
     {kRecoveryOfCommands, "not reached again", 19, 20,
      [](Written& w, int n) {
        w.promise.serving = PromisedServers::kAll;
@@ -358,6 +370,15 @@ TEST(Rules, HealthIsNotCheckedWhileAFaultPersists) {
   EXPECT_EQ(w.rule(kHealthy), "pass");
   w.evidence.faults.persistent = "`pause` of n1";
   EXPECT_EQ(w.rule(kHealthy), "excused service");
+}
+
+TEST(Rules, ErrorsThatMayHavePrecededTheFaultsAreNoDoubt) {
+  Written flaky, brief;
+  add_spells_of_errors(flaky, 3), add_spells_of_errors(brief, 3);
+  flaky.add(1, 2_s, "read", Reply::kRefused);
+  brief.operations.erase(brief.operations.begin(), brief.operations.begin() + 16);
+  EXPECT_EQ(flaky.rule(kRecovery), "pass");
+  EXPECT_EQ(brief.rule(kRecovery), "pass");
 }
 
 TEST(Rules, EachHasAnExample) {

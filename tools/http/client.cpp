@@ -73,11 +73,13 @@ class Round {
     unsigned failure = detail::kNotConnected;
     address_.reset();
     try {
-      Connection connection(request[0], request[1], Clock::now() + timeout_,
-                            [&](std::uint32_t next) {
-                              if (address_) report(detail::kFailedOver);
-                              address_ = next;
-                            });
+      Connection connection(
+          request[0], request[1], Clock::now() + timeout_,
+          [&](std::uint32_t next) {
+            if (address_) report(detail::kFailedOver);
+            address_ = next;
+          },
+          /*skips_silent=*/!reports_);
       failure = detail::kNoResponse;
       connection.write(head + "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body);
       const Response response = connection.read_response(head.starts_with("HEAD "));

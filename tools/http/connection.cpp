@@ -26,7 +26,7 @@ std::string text_of(beast::string_view view) { return {view.data(), view.size()}
 }  // namespace
 
 Connection::Connection(const std::string& host, const std::string& port, Clock::time_point deadline,
-                       const std::function<void(std::uint32_t)>& on_try)
+                       const std::function<void(std::uint32_t)>& on_try, bool skips_silent)
     : Connection(-1, deadline) {
   addrinfo wanted = {}, *found = nullptr;
   wanted.ai_socktype = SOCK_STREAM;
@@ -41,6 +41,8 @@ Connection::Connection(const std::string& host, const std::string& port, Clock::
     descriptor_ = socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK, 0);
     error = connect(descriptor_, address->ai_addr, address->ai_addrlen) == 0 ? 0 : errno;
     if (error == EINPROGRESS) {
+      const bool has_other = skips_silent && address->ai_next != nullptr;
+      if (has_other && !is_ready_by(deadline - (deadline - Clock::now()) / 2, POLLOUT)) continue;
       await(POLLOUT);
       socklen_t size = sizeof error;
       getsockopt(descriptor_, SOL_SOCKET, SO_ERROR, &error, &size);
@@ -54,12 +56,15 @@ Connection::~Connection() {
   if (descriptor_ >= 0) close(descriptor_);
 }
 
+bool Connection::is_ready_by(Clock::time_point deadline, short events) const {
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count();
+  pollfd wanted = {descriptor_, events, 0};
+  return poll(&wanted, 1, static_cast<int>(std::clamp<std::int64_t>(left, 0, INT32_MAX))) == 1;
+}
+
 void Connection::await(short events) const {
   if (deadline_ == Clock::time_point::max()) return;  // The socket blocks.
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()).count();
-  pollfd wanted = {descriptor_, events, 0};
-  if (poll(&wanted, 1, static_cast<int>(std::clamp<std::int64_t>(left, 0, INT32_MAX))) != 1)
-    fail(ETIMEDOUT);
+  if (!is_ready_by(deadline_, events)) fail(ETIMEDOUT);
 }
 
 void Connection::write(std::string_view bytes) {

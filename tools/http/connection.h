@@ -29,8 +29,10 @@ class Connection {
   explicit Connection(int descriptor, Clock::time_point deadline = Clock::time_point::max())
       : descriptor_(descriptor), deadline_(deadline) {}
   /// Tries the host's addresses in turn, and calls `on_try` before each. One of IPv6 is given as 0.
+  /// With `skips_silent`, each address but the last gets half of the remaining time.
   Connection(const std::string& host, const std::string& port, Clock::time_point deadline,
-             const std::function<void(std::uint32_t address)>& on_try = {});
+             const std::function<void(std::uint32_t address)>& on_try = {},
+             bool skips_silent = false);
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
   ~Connection();
@@ -42,6 +44,7 @@ class Connection {
   std::string read_all();
 
  private:
+  bool is_ready_by(Clock::time_point deadline, short events) const;
   void await(short events) const;
   /// Returns false at the end of the stream.
   bool read_more();

@@ -163,7 +163,12 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
       journal.needs_all_to_serve ? PromisedServers::kAsBefore : PromisedServers::kAny);
   if (runs_commands(scenario.workload)) {
     promise_.timeout = scenario.workload->suite->timeout;
-    evidence_.requests = requests_of_commands(run, /*with_failovers=*/true);
+    evidence_.requests = requests_for_recovery(run, promise_.serving == PromisedServers::kAny);
+    routes_ = merged_rare_routes(run);
+    for (Operation& op : evidence_.requests) {
+      const auto merged = routes_.find({service_at(run, op.server), std::string(op.function)});
+      if (merged != routes_.end()) op.function = merged->second;
+    }
   }
   evidence_.extension = {};
   evidence_.faults.end = end_of_last_fault(run, journal);

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "sim/run/evidence.h"
+#include "sim/servers/checks/route_tallies.h"
 #include "sim/servers/node/server_journal.h"
 
 namespace seedbed::detail {
@@ -22,6 +23,7 @@ class ApplicationCase {
 
  private:
   const Run& run_;
+  MergedRoutes routes_;  // The requests of `evidence_` refer to these names.
   verdict::Promise promise_;
   verdict::Evidence evidence_;
 };

@@ -1,11 +1,14 @@
 #include "sim/servers/checks/request_operations.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 
 #include "sim/run/figures.h"
+#include "sim/servers/checks/standbys.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
@@ -25,35 +28,55 @@ Operation request_operation(NodeId caller, NodeId callee, std::string_view route
   return op;
 }
 
+/// The connections of one caller to one port of a service.
+struct Destination {
+  std::vector<std::string_view> routes;  // One for each request.
+  std::set<std::pair<Time, NodeId>> opens;
+  std::optional<Duration> fastest_handshake;  // It is empty if no connection was accepted.
+  std::size_t failures = 0, failovers = 0;
+};
+
+/// A request that had to wait for its connection, as at a paused server, began with that wait.
+Time start_of_request(const traffic::Exchange& e, const traffic::Connect& c, Duration usual) {
+  constexpr Duration kNoticeable = 100_ms;
+  const bool has_waited =
+      c.ended_at - c.sent_at > usual + kNoticeable && e.sent_at - c.ended_at < kNoticeable;
+  return has_waited ? c.sent_at : e.sent_at;
+}
+
 /// A connection that was never established shows no route. Such attempts take turns through the
 /// requests that their caller has sent to that service, so each route gets its share of them. If
 /// nothing on a port is decoded, each connection to it stands for one request.
 std::vector<Operation> observed_requests(const Run& run,
                                          bool (*is_served)(const traffic::Exchange&)) {
-  struct Destination {
-    std::vector<std::string_view> routes;
-    std::set<std::pair<Time, NodeId>> opens;
-    std::size_t failures = 0, failovers = 0;
-    bool has_accepted = false;
-  };
   std::map<std::tuple<NodeId, std::string, std::uint16_t>, Destination> destinations;
   const auto destination_of = [&](const auto& sent) -> Destination& {
     return destinations[{sent.caller, service_at(run, sent.callee), sent.port}];
   };
   const auto traffic = server_journal(run.world()).shared_traffic;  // The run keeps it alive.
-  std::vector<Operation> requests;
-  for (const traffic::Exchange& e : traffic->exchanges()) {
-    destination_of(e).routes.push_back(e.route);
-    requests.push_back(request_operation(e.caller, e.callee, e.route, e.sent_at,
-                                         e.received_at.value_or(Time::never()), is_served(e)));
+  for (const auto& [id, c] : traffic->connects) {
+    Destination& to = destination_of(c);
+    to.opens.emplace(c.sent_at, c.callee);
+    if (!c.is_accepted) continue;
+    const Duration handshake = c.ended_at - c.sent_at;
+    to.fastest_handshake = std::min(handshake, to.fastest_handshake.value_or(handshake));
   }
-  for (const auto& [id, connect] : traffic->connects) {
-    destination_of(connect).opens.emplace(connect.sent_at, connect.callee);
-    destination_of(connect).has_accepted |= connect.is_accepted;
+  std::vector<Operation> requests;
+  std::set<std::uint64_t> used;
+  for (const traffic::Exchange& e : traffic->exchanges()) {
+    Destination& to = destination_of(e);
+    to.routes.push_back(e.route);
+    const auto connect = traffic->connects.find(e.connection);
+    const bool is_first = used.insert(e.connection).second && connect != traffic->connects.end() &&
+                          connect->second.is_accepted && to.fastest_handshake;
+    const Time from =
+        is_first ? start_of_request(e, connect->second, *to.fastest_handshake) : e.sent_at;
+    requests.push_back(request_operation(e.caller, e.callee, e.route, from,
+                                         e.received_at.value_or(Time::never()), is_served(e)));
   }
   for (const auto& [id, c] : traffic->connects) {
     Destination& to = destination_of(c);
-    if (!to.has_accepted || (c.is_accepted && !to.routes.empty())) continue;
+    if (!to.fastest_handshake || (c.is_accepted && !to.routes.empty())) continue;
     const auto next = to.opens.lower_bound({c.ended_at, kNobody});
     const bool fails_over = !c.is_accepted && next != to.opens.end() &&
                             next->first - c.ended_at < 100_us && next->second != c.callee;
@@ -66,6 +89,38 @@ std::vector<Operation> observed_requests(const Run& run,
     requests.back().failed_over = fails_over;
   }
   std::ranges::stable_sort(requests, {}, &Operation::invoked_at);
+  return requests;
+}
+
+/// Services may refuse requests while they start, so those failures are omitted.
+std::vector<Operation> requests_after_setup(const Run& run,
+                                            bool (*is_served)(const traffic::Exchange&)) {
+  std::vector<Operation> requests = observed_requests(run, is_served);
+  const Time set_up = server_journal(run.world()).phases.faults_began_at;
+  std::erase_if(requests, [&](const Operation& op) {
+    return op.server.value > run.world().servers() ||
+           (op.invoked_at < set_up && !metrics::succeeded(op));
+  });
+  return requests;
+}
+
+bool has_good_reply(const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); }
+
+bool is_of_command(const Run& run, const Operation& op) {
+  return op.client.value > run.world().servers();
+}
+
+/// Returns the requests between services that show whether an instance serves, such as one behind a
+/// proxy. Outside HTTP, a request without a reply may be one that blocks, as BLPOP does.
+std::vector<Operation> requests_to_backends(const Run& run) {
+  std::vector<Operation> requests = requests_after_setup(run, [](const traffic::Exchange& e) {
+    return e.is_http() ? has_good_reply(e) : !e.is_server_error();
+  });
+  std::erase_if(requests, [&](const Operation& op) {
+    return is_of_command(run, op) || service_at(run, op.client) == service_at(run, op.server);
+  });
+  keep_requests_of_every_instance(run, requests);
+  for (Operation& op : requests) op.failed_over = false;  // None of these servers is a standby.
   return requests;
 }
 
@@ -96,21 +151,26 @@ std::vector<Operation> requests_as_operations(const Run& run, std::string_view r
   return requests;
 }
 
-std::vector<Operation> requests_of_commands(const Run& run, bool with_failovers) {
-  std::vector<Operation> requests = requests_to_servers(run, with_failovers);
-  std::erase_if(requests, [&](const auto& op) { return op.client.value <= run.world().servers(); });
+std::vector<Operation> requests_to_servers(const Run& run) {
+  std::vector<Operation> requests = requests_after_setup(run, has_good_reply);
+  std::erase_if(requests, std::mem_fn(&Operation::failed_over));
   return requests;
 }
 
-std::vector<Operation> requests_to_servers(const Run& run, bool with_failovers) {
-  std::vector<Operation> requests = observed_requests(
-      run, [](const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); });
-  const std::uint32_t servers = run.world().servers();
-  const Time set_up = server_journal(run.world()).phases.faults_began_at;
-  std::erase_if(requests, [&](const Operation& op) {
-    return (op.failed_over && !with_failovers) || op.server.value > servers ||
-           (op.invoked_at < set_up && !metrics::succeeded(op));
-  });
+std::vector<Operation> requests_of_commands(const Run& run) {
+  std::vector<Operation> requests = requests_to_servers(run);
+  std::erase_if(requests, [&](const Operation& op) { return !is_of_command(run, op); });
+  return requests;
+}
+
+std::vector<Operation> requests_for_recovery(const Run& run, bool needs_one_server) {
+  std::vector<Operation> requests = requests_after_setup(run, has_good_reply);
+  std::erase_if(requests, [&](const Operation& op) { return !is_of_command(run, op); });
+  if (needs_one_server) return requests;
+  const std::set<NodeId> must_listen = servers_that_must_listen(run);
+  for (Operation& op : requests) op.failed_over &= !must_listen.contains(op.server);
+  std::ranges::copy(requests_to_backends(run), std::back_inserter(requests));
+  std::ranges::stable_sort(requests, {}, &Operation::invoked_at);
   return requests;
 }
 
@@ -119,23 +179,31 @@ void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& eviden
   const bool must_all_listen = run.scenario().promise.serving == PromisedServers::kAll;
   const auto traffic = server_journal(run.world()).shared_traffic;
   std::map<NodeId, std::int64_t> balance;  // Its successes less its failures, after the faults.
+  const std::set<NodeId> must_listen = servers_that_must_listen(run);
   std::map<std::size_t, std::set<NodeId>> active_at_first;
   for (const traffic::Attempt& a : traffic->attempts) {
     const bool is_accepted = is_accepted_status(a.status);
     std::set<NodeId>& active = active_at_first[a.request];
     if (is_accepted && a.ended_at < evidence.faults.first.value_or(Time::never()))
       active.insert(a.server);
-    // If only one instance was active, the others may be standbys that do not listen.
-    if (a.status == kFailedOver && !must_all_listen &&
-        (active.size() < 2 || !active.contains(a.server)))
-      continue;
+    const bool may_be_standby = !must_all_listen && !must_listen.contains(a.server) &&
+                                (active.size() < 2 || !active.contains(a.server));
+    if (a.status == kFailedOver && may_be_standby) continue;
     evidence.requests.push_back(request_operation({run.world().servers() + 1}, a.server,
                                                   suite.round[a.request].route, a.began_at,
                                                   a.ended_at, is_accepted));
     evidence.requests.back().id = a.round;
     if (a.began_at >= evidence.faults.end) balance[a.server] += is_accepted ? 1 : -1;
   }
+  if (!needs_one_server && !evidence.requests.empty())
+    std::ranges::copy(requests_to_backends(run), std::back_inserter(evidence.requests));
   std::ranges::stable_sort(evidence.requests, {}, &Operation::invoked_at);
+  // A request between services is attributed to the latest round.
+  for (OperationId round = traffic->attempts.empty() ? 0 : traffic->attempts.front().round;
+       Operation & op : evidence.requests) {
+    if (is_of_command(run, op)) round = op.id;
+    op.id = round;
+  }
   for (const TestSuite::Request& request : suite.round) {
     const auto best =
         std::ranges::max_element(request.servers, {}, [&](NodeId n) { return balance[n]; });

@@ -20,10 +20,6 @@ namespace seedbed::detail {
 
 namespace {
 
-/// The table keeps a service's real routes apart. A duty can be merged sooner, because each name
-/// that a fault has met would otherwise leave a sweep unknown.
-constexpr std::size_t kSiblingsInTable = 20, kSiblingsInDuty = 4;
-
 std::vector<const traffic::Exchange*> exchanges_of(const Run& run) {
   std::vector<const traffic::Exchange*> all;
   const auto traffic = server_journal(run.world()).shared_traffic;
@@ -107,7 +103,7 @@ void add_route_duties(const Run& run, std::map<std::string, std::string>& duties
     const bool is_call = e->is_http() || e->protocol == traffic::Http2Decoder::kGrpc;
     return !is_call || !e->received_at || is_interrupted(*e);
   });
-  const std::vector<RouteTally> tallies = route_tallies(run, exchanges, kSiblingsInDuty);
+  const std::vector<RouteTally> tallies = route_tallies(run, exchanges, kSiblingsInCheck);
   const bool has_any_success = std::ranges::any_of(tallies, has_success);
   const auto is_met = [&](const RouteTally& tally) { return has_answer(tally) && has_any_success; };
   const auto add = [&](const RouteTally& tally) {

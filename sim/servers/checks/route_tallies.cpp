@@ -9,6 +9,7 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/traffic/paths.h"
+#include "sim/verdict/findings.h"
 
 namespace seedbed::detail {
 
@@ -99,6 +100,21 @@ std::vector<RouteTally> route_tallies(const Run& run, const Exchanges& exchanges
   std::vector<RouteTally> tallies;
   for (const auto& [key, own] : routes) tallies.push_back(tally_of(key, own));
   return tallies;
+}
+
+MergedRoutes merged_rare_routes(const Run& run) {
+  Routes routes;
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  for (const traffic::Exchange& e : traffic->exchanges())
+    routes[{service_at(run, e.callee), e.protocol, e.route}].push_back(&e);
+  std::erase_if(routes, [](const auto& route) { return route.second.size() >= verdict::kFew; });
+  merge_siblings(run, kSiblingsInCheck, routes);
+  MergedRoutes merged;
+  for (const auto& [key, exchanges] : routes) {
+    const auto& [service, protocol, pattern] = key;
+    for (const traffic::Exchange* e : exchanges) merged[{service, e->route}] = pattern;
+  }
+  return merged;
 }
 
 }  // namespace seedbed::detail

@@ -6,6 +6,9 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/run/route_tally.h"
@@ -14,9 +17,18 @@
 
 namespace seedbed::detail {
 
+/// The table keeps a service's real routes apart. A check can merge them sooner, because each name
+/// that a fault has met would otherwise leave a sweep unknown.
+inline constexpr std::size_t kSiblingsInTable = 20, kSiblingsInCheck = 4;
+
 /// Merges groups of at least `siblings` routes.
 std::vector<RouteTally> route_tallies(const Run& run,
                                       const std::vector<const traffic::Exchange*>& exchanges,
                                       std::size_t siblings);
+
+/// The route with wildcards, by the service and the route that it replaces.
+using MergedRoutes = std::map<std::pair<std::string, std::string>, std::string>;
+/// Merges only the routes with too few requests to show by themselves that they are broken.
+MergedRoutes merged_rare_routes(const Run& run);
 
 }  // namespace seedbed::detail

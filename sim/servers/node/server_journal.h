@@ -43,11 +43,12 @@ struct ServerRecord {
   std::optional<Time> last_accept;    // When it last took a client's connection or datagram.
   /// By connection, when a test command first sent data to which it has not responded.
   std::map<std::uint64_t, Time> unanswered;
-  bool has_accepted = false;         // It has accepted a connection from another node.
-  bool has_called_peers = false;     // It has tried to reach another node.
-  bool has_been_ready = false;       // Its health check has passed after some start.
-  bool has_completed = false;        // It is a job that has exited with code 0.
-  bool has_given_up = false;         // It has failed, and its policy rules out a restart.
+  std::map<std::uint16_t, Time> first_listen;  // By port.
+  bool has_accepted = false;                   // It has accepted a connection from another node.
+  bool has_called_peers = false;               // It has tried to reach another node.
+  bool has_been_ready = false;                 // Its health check has passed after some start.
+  bool has_completed = false;                  // It is a job that has exited with code 0.
+  bool has_given_up = false;                   // It has failed, and its policy rules out a restart.
   std::uint64_t forced_stops = 0;    // How often it was killed at the end of a grace period.
   bool dies_of_stop_signal = false;  // It has had no handler for that signal.
   /// Describes its health check from each start or audit until that passes, and is otherwise empty.

@@ -109,6 +109,11 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   if (segment.kind == Kind::kOpen && segment.to.port != detail::kStubControlPort &&
       connects.size() < kMostExchanges)
     connects.try_emplace(segment.connection, Connect{from, to, segment.to.port, now});
+  // A caller that has timed out has no socket left, so it resets the connection at its acceptance.
+  if (const auto open = connects.find(segment.connection);
+      segment.kind == Kind::kReset && segment.from_opener && open != connects.end() &&
+      open->second.ended_at == now && segment.received == 0)
+    open->second.is_accepted = false;
   if (segment.kind == Kind::kAccept && segment.from.port != detail::kStubControlPort)
     connections_.try_emplace(segment.connection);
   const auto known = connections_.find(segment.connection);
@@ -145,7 +150,8 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
                     .callee = to,
                     .sent_at = now,
                     .request_segment = segment.number,
-                    .port = (segment.from_opener ? segment.to : segment.from).port};
+                    .port = (segment.from_opener ? segment.to : segment.from).port,
+                    .connection = segment.connection};
   std::visit(
       [&](auto& decoder) {
         blank.protocol = decoder.kName;

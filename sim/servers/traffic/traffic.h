@@ -48,6 +48,7 @@ struct Exchange {
   Time broken_at = {};                    // If the status is kBrokenOff.
   std::uint16_t port = 0;                 // The callee's.
   bool is_point = true;                   // Only a server's first routes are.
+  std::uint64_t connection = 0;           // Its key in Traffic::connects.
 };
 
 /// An attempt to open a connection.
@@ -55,7 +56,7 @@ struct Connect {
   NodeId caller, callee;
   std::uint16_t port = 0;
   Time sent_at, ended_at = Time::never();
-  bool is_accepted = false;
+  bool is_accepted = false;  // It stays false if the caller had stopped waiting.
 };
 
 /// One request of a round of the workload `http`, as its client saw it. See round_report.h.

@@ -51,6 +51,7 @@ def invented(value):
 class Store:
     def __init__(self):
         self.services, self.lock, self.writes = Services(WORKLOAD), _thread.allocate_lock(), 0
+        self.requests = 0
         self.log = open("log", "a+", buffering=1)
         self.log.seek(0)
         records = [json.loads(line) for line in self.log if line.endswith("\n") and "\0" not in line]
@@ -79,6 +80,9 @@ class Store:
         """Returns the response, and whether the process exits after it without having stored its write."""
         if self.refuses():
             return error(NOT_DONE), False
+        self.requests += 1
+        if FLAW == "erratic" and self.restarts > 0 and self.requests % 2 == 0:
+            return error(UNKNOWN), False
         if not IS_PRIMARY and FLAW != "diverges":
             return json.loads(call(NODES[0], PORT, json.dumps(request) + "\n")), False
         response = self.services.apply(request)

@@ -44,11 +44,14 @@ SYSTEMS = {
     "one-broken-at-last": ["chaos=[{at: 5900ms, sigkill: api-2}]", flaw("one-broken"), "with.recovery=4s"],
     "one-deaf": [LATE_RESTART, flaw("one-deaf"), "with.recovery=4s"],
     "one-slow": [LATE_RESTART, flaw("one-slow"), "promise.recovery=1s"],
+    "one-deaf-at-once": ["chaos=[{at: 400ms, rolling_restart: api}]", flaw("one-deaf"), "with.recovery=4s"],
+    "erratic": [LATE_RESTART, flaw("erratic"), "promise.recovery=1s", "workload.think=100ms"],
     "loses-last-write": [flaw("loses-last-write")],
     "never-reached": [flaw("never-reached")],
 }
 #: The quick tests run these variants of "one-broken" only with CLIENTS.
-VARIANTS = ("one-broken-unpromised", "one-broken-at-last", "one-deaf", "one-slow")
+VARIANTS = ("one-broken-unpromised", "one-broken-at-last", "one-deaf", "one-deaf-at-once", "one-slow",
+            "erratic")
 
 
 def is_correct(workload, system):

@@ -1,0 +1,91 @@
+// Finds a kind of request that was reliable before the faults, and fails every so often since.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/text.h"
+#include "sim/verdict/findings.h"
+
+namespace seedbed::verdict {
+
+namespace {
+
+struct Reliability {
+  std::size_t served_at_first = 0;  // Before the first fault.
+  bool failed_at_first = false;     // After a success, but before the first fault.
+  Operations later;                 // The attempts after the faults.
+};
+
+bool has_failed(const Operation* op) { return !metrics::is_served(*op); }
+
+/// Whether the start of the run tells how reliable the service has to be at its end.
+bool is_comparable(const Case& c) {
+  const Faults& faults = c.evidence.faults;
+  if (c.promise.retry_after || c.promise.sheds_load) return false;
+  return c.promise.serving != PromisedServers::kAny && faults.first && !faults.lost_a_node &&
+         faults.persistent.empty() && owes_recovery(c);
+}
+
+std::map<std::string_view, Reliability> reliability_by_kind(const Case& c) {
+  std::map<std::string_view, Reliability> kinds;
+  if (!is_comparable(c)) return kinds;
+  for (const Operation& op : c.evidence.attempts()) {
+    if (op.failed_over || !is_decided_attempt(c, op)) continue;
+    Reliability& kind = kinds[op.function];
+    if (op.invoked_at >= c.evidence.faults.end) kind.later.push_back(&op);
+    if (op.returned_at >= c.evidence.faults.first) continue;
+    kind.served_at_first += metrics::is_served(op) ? 1U : 0U;
+    kind.failed_at_first |= has_failed(&op) && kind.served_at_first > 0;
+  }
+  std::erase_if(kinds, [](const auto& entry) {
+    return entry.second.failed_at_first || entry.second.served_at_first < kEnough;
+  });
+  return kinds;
+}
+
+/// A slow recovery has one spell of failures, so it does not count here.
+Found errors_among(const Reliability& kind, std::span<const Operation* const> attempts) {
+  const auto failures = static_cast<std::size_t>(std::ranges::count_if(attempts, has_failed));
+  std::size_t spells = 0;
+  const Operation* last = nullptr;
+  for (std::size_t i = 0; i < attempts.size(); ++i) {
+    if (!has_failed(attempts[i])) continue;
+    spells += i == 0 || !has_failed(attempts[i - 1]) ? 1U : 0U;
+    last = attempts[i];
+  }
+  if (last == nullptr || spells < kSpells) return std::nullopt;
+  if (failures * kind.served_at_first < kMissingFailures * attempts.size()) return std::nullopt;
+  return Finding{
+      .message = fmt::format(
+          "all {} `{}` requests before the faults succeeded, but {} of {} failed from {} to {}",
+          kind.served_at_first, last->function, failures, attempts.size(),
+          to_text(attempts.front()->invoked_at), to_text(attempts.back()->invoked_at)),
+      .at = last->invoked_at};
+}
+
+Found latest_errors(const Reliability& kind) {
+  return errors_among(kind, std::span(kind.later).last(std::min(kind.later.size(), kMany)));
+}
+
+}  // namespace
+
+Found intermittent_errors(const Case& c) {
+  for (const auto& [function, kind] : reliability_by_kind(c)) {
+    if (Found found = latest_errors(kind); found && found->at > c.due) return found;
+    if (!c.promise.is_recovery_time_own) continue;
+    const std::span late(std::ranges::upper_bound(kind.later, c.due, {}, &Operation::invoked_at),
+                         kind.later.end());
+    if (Found found = errors_among(kind, late.first(std::min(late.size(), kMany)))) return found;
+  }
+  return std::nullopt;
+}
+
+bool awaits_end_of_errors(const Case& c) {
+  if (c.promise.is_recovery_time_own && intermittent_errors(c)) return false;
+  return std::ranges::any_of(reliability_by_kind(c), [](const auto& kind) {
+    return latest_errors(kind.second).has_value();
+  });
+}
+
+}  // namespace seedbed::verdict
