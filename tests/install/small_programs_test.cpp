@@ -62,6 +62,7 @@ TEST_F(SmallestProgram, IsASmallOneForHelpAndTypos) {
   for (const char* arguments : {"run --help", "run absent.yaml", "run s.yaml"}) {
     EXPECT_EQ(chosen("protocol: rfat\n", arguments), "run-raft") << arguments;
   }
+  EXPECT_EQ(chosen("", "rnu s.yaml"), "only-raft");
 }
 
 TEST_F(SmallestProgram, HasNoModelForApplicationsFilesAndHistories) {
@@ -75,7 +76,7 @@ TEST_F(SmallestProgram, IsTheCompleteOneInEveryOtherCase) {
        {"run s.yaml --set protocol=paxos", "run s.yaml --set=protocol=paxos",
         "run s.yaml --plugin a.so", "run - <s.yaml", "run /dev/stdin <s.yaml",
         "merge a.db b.db --report a.html", "bench s.yaml --vary protocol=raft,vr", "new protocol a",
-        "list protocols", "--version"}) {
+        "list protocols", "explain raft", "schema", "--version"}) {
     EXPECT_EQ(chosen("protocol: raft\n", arguments), "seedbed") << arguments;
   }
   for (const char* scenario :

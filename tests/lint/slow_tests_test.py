@@ -59,6 +59,11 @@ class Soak(InFolder):
         done = subprocess.run([ROOT / "tools/test", "-R", "a", "--only", "x"], capture_output=True, text=True)
         self.assertIn("'x' has no tests", done.stderr)
 
+    def test_tools_test_refuses_what_ctest_would_ignore(self):
+        for words in (["--lnog"], ["--only", "base", "--seed", "3"], ["--preset", "nosuch"]):
+            done = subprocess.run([ROOT / "tools/test", "-N", *words], capture_output=True, text=True)
+            self.assertEqual(done.returncode, 2, words)
+
     def test_a_duration_needs_a_unit(self):
         self.assertEqual(self.soak(duration="20").returncode, 2)
 
