@@ -23,7 +23,7 @@ void fields(F& f, AdversaryConfig& config) {
     "whether the adversary adds requests to the workload (default: true)");
   f("ends_early", config.ends_early,
     "whether the recovery phase of a `kv` workload ends as soon as the service works again, "
-    "without the checks that need a settling phase (default: false)");
+    "without the checks that need a settling period (default: false)");
   f("without", config.without, "faults and actions that the adversary must not use",
     ListForm<TextForm>{"a list of names", {true}});
 }

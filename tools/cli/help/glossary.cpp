@@ -106,6 +106,15 @@ constexpr GlossaryEntry kGlossary[] = {
      "operation must succeed again. In a sweep of real servers, each declared test command, "
      "action and upgrade must complete in at least one run. Otherwise the sweep is UNKNOWN, and "
      "its JSON lists what is missing under `unmet_duties`."},
+    {"driver", "",
+     "A test command that sends requests to an application while faults strike. Its name begins "
+     "with parallel_driver_, serial_driver_ or singleton_driver_."},
+    {"template", "test template",
+     "A subfolder of test commands, which is a separate test of an application. Each seed chooses "
+     "one template."},
+    {"convergence deadline", "settling time",
+     "The moment of a run by which the replicas must have converged: `duration` plus `calm` plus "
+     "half of `settle`. The final reads begin after it."},
     {"shrink", "shrinking",
      "To minimize a failing run by removing faults, operations and nodes for as long as the "
      "fingerprint stays the same. The result is an ordinary scenario that can serve as a "

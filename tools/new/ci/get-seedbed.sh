@@ -33,7 +33,8 @@ esac
 
 found=$(sha256sum <"$file" | cut -c 1-64)
 [ -z "$sha256" ] || [ "$found" = "$(echo "$sha256" | tr A-F a-f)" ] ||
-  fail "$archive has the wrong checksum:" "  expected $sha256" "  found    $found"
+  fail "$archive has the wrong checksum:" "  expected $sha256" "  found    $found" \
+    "If you have replaced the archive, set 'sha256' in $0."
 tar -tz <"$file" 2>/dev/null | grep '^[^/]*/bin/seedbed$' >/dev/null ||
   fail "$archive is not an archive of Seedbed. If it is in Git LFS, the job must fetch it."
 
