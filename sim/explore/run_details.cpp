@@ -7,7 +7,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/protocol/gap_names.h"
-#include "sim/run/liveness.h"
+#include "sim/run/evaluation/idle_faults.h"
 #include "sim/run/run.h"
 #include "sim/run/runtime.h"
 

@@ -23,7 +23,7 @@
 #include "sim/report/analysis/exhaust_report.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
-#include "sim/run/lookups.h"
+#include "sim/run/evaluation/lookups.h"
 #include "sim/run/result.h"
 #include "sim/scenario/yaml/text_file.h"
 

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/check/history/check_report.h"
-#include "sim/run/lookups.h"
-#include "sim/run/run_summary.h"
+#include "sim/run/evaluation/lookups.h"
+#include "sim/run/evaluation/run_summary.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed::host {

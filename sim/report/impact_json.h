@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/impact.h"
+#include "sim/run/figures/impact.h"
 
 namespace seedbed::host {
 

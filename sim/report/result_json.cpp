@@ -7,7 +7,7 @@
 #include "sim/chaos/plan.h"
 #include "sim/report/gap_report.h"
 #include "sim/report/impact_json.h"
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 
 namespace seedbed::host {
 

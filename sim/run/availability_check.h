@@ -1,15 +1,12 @@
-// The check `availability`: a given fraction of all operations succeeded.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <vector>
-
-#include "sim/run/result.h"
-#include "sim/run/run.h"
+#include "sim/run/evaluation/run_case.h"  // IWYU pragma: export
 
 namespace seedbed {
 
-/// Requires `Scenario::availability`. A rejected compare-and-set or an aborted transaction is no
-/// success, as in Maelstrom.
-CheckOutcome check_availability(const Run& run, const std::vector<Operation>& operations);
+inline CheckOutcome check_availability(const Run& run, const std::vector<Operation>& operations) {
+  return detail::RunCase(run, operations).outcome_of(verdict::kAvailability);
+}
 
 }  // namespace seedbed

@@ -1,16 +1,4 @@
-// Evaluates the checks of a finished run. Every check that the protocol, the workload or the
-// scenario brings gets a verdict, or is listed as not checked with a reason.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <vector>
-
-#include "sim/run/result.h"
-#include "sim/run/run.h"
-#include "sim/world/history.h"
-
-namespace seedbed {
-
-/// Fills in `checks`, `not_checked`, `verdict`, `first_violation` and `as_expected`.
-void add_checks(const Run& run, const std::vector<Operation>& operations, Result& result);
-
-}  // namespace seedbed
+#include "sim/run/evaluation/checks.h"  // IWYU pragma: export

@@ -1,18 +1,4 @@
-// Describes a run in the terms of sim/verdict, and turns the decisions of its rules into results.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <span>
-#include <string_view>
-
-#include "sim/run/result.h"
-#include "sim/run/run.h"
-#include "sim/verdict/rules.h"
-
-namespace seedbed {
-
-verdict::Promise promise_of(const Run& run);
-/// The evidence refers to `operations`, which must outlive it.
-verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operations);
-CheckOutcome outcome_of_rules(std::string_view check, const verdict::Case& c);
-
-}  // namespace seedbed
+#include "sim/run/evaluation/evidence.h"  // IWYU pragma: export

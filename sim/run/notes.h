@@ -1,15 +1,4 @@
-// Notes that accompany a run's verdict, such as nodes that took no part and protocol features that
-// were disabled.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "sim/run/run.h"
-
-namespace seedbed {
-
-/// Returns one sentence per note.
-std::vector<std::string> notes_on(const Run& run);
-
-}  // namespace seedbed
+#include "sim/run/figures/notes.h"  // IWYU pragma: export

@@ -11,9 +11,7 @@
 
 #include "sim/base/text.h"
 #include "sim/external/running_program.h"
-#include "sim/run/durability.h"
 #include "sim/run/extension.h"
-#include "sim/run/liveness.h"
 #include "sim/run/own_names.h"
 #include "sim/run/result.h"
 #include "sim/run/runtime.h"

@@ -1,7 +1,7 @@
 // Creates the servers and clients of a run.
 #include <algorithm>
 
-#include "sim/run/recovery.h"
+#include "sim/run/extension.h"
 #include "sim/run/run.h"
 #include "sim/run/runtime.h"
 #include "sim/workload/plan.h"

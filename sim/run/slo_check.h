@@ -1,27 +1,13 @@
-// Measures a run against the objectives of its scenario's `slo:`.
+// Forwarding header that keeps the old include path working.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <vector>
-
-#include "sim/run/result.h"
-#include "sim/run/run.h"
+#include "sim/run/evaluation/run_case.h"  // IWYU pragma: export
+#include "sim/run/figures/objectives.h"   // IWYU pragma: export
 
 namespace seedbed {
 
-struct MeasuredObjective {
-  Objective objective;
-  std::optional<std::int64_t> value;
-  std::string why_not;  // Why there is no value.
-  bool applies = true;  // An objective for recovery does not apply to a run without faults.
-};
-
-/// Requires a run that reached its end.
-std::vector<MeasuredObjective> measure_slo(const Run& run);
-
-/// Fails if an objective is missed, and is undecided if one applies but cannot be measured.
-CheckOutcome check_slo(const Run& run);
+inline CheckOutcome check_slo(const Run& run) {
+  return detail::RunCase(run, run.world().history().operations()).outcome_of(verdict::kSlo);
+}
 
 }  // namespace seedbed

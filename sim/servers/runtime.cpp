@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 
 #include "sim/base/text.h"
-#include "sim/run/evidence.h"
-#include "sim/run/figures.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/evidence.h"
+#include "sim/run/evaluation/recovery.h"
+#include "sim/run/figures/figures.h"
+#include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/duties.h"
 #include "sim/servers/checks/lost_history.h"
 #include "sim/servers/checks/own_tests.h"
@@ -109,9 +110,9 @@ class ServerRuntime final : public ProgramRuntime {
   }
   void add_checks(const Run& run, const std::vector<Operation>& operations,
                   std::vector<CheckOutcome>& outcomes) const override {
-    add_own_test_outcomes(run, outcomes);
-    add_server_outcomes(run, operations, outcomes);
-    add_request_outcome(run, outcomes);
+    const ApplicationCase application(run);
+    add_own_test_outcomes(run, application, outcomes);
+    add_server_outcomes(run, application, operations, outcomes);
     doubt_lost_history(run, operations, outcomes);
     yield_names_to_assertions(run, outcomes);
   }

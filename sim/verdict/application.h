@@ -36,6 +36,17 @@ struct Service {
   };
   std::optional<Exit> exit = {};  // It has exited since its latest start, or keeps exiting.
 
+  /// The end of the server, or of one of its processes, that no fault caused.
+  struct Death {
+    Time at;
+    std::string how;           // It completes "the server ...": "died of SIGSEGV".
+    std::string details = {};  // The gaps that it has touched, and the end of its log.
+    bool is_abort = false;
+    bool has_bad_disk = false;  // Its disk was failing at that time, or its data was damaged.
+  };
+  std::vector<Death> fatal_signals = {};
+  std::optional<Death> forbidden_exit = {};  // Its first exit, with `exits: forbid`.
+
   bool has_health_check = false;
   std::string unhealthy = {};  // It completes "the server on n1 ...", if that check fails.
 
@@ -59,7 +70,13 @@ struct ApplicationEvidence {
   std::vector<Service> services = {};
   bool survives_its_losses = false;  // The scenario promises that for the servers that were lost.
   TestCommands commands = {};
-  std::vector<DeclaredDuty> actions = {}, upgrades = {};
+  std::vector<DeclaredDuty> actions = {}, upgrades = {}, requests = {};
+  std::string unreadable_assertions = {};  // Why the output of an SDK cannot be read, or "".
+  std::string idle = {};                   // Why servers without a workload have shown nothing.
+  /// Describes the changes that programs made outside their nodes. Unless `writable` allows it,
+  /// such a change by a program under test is beyond the reach of faults.
+  std::string outside_changes = {};
+  bool has_state_outside = false;
 };
 
 }  // namespace seedbed::verdict

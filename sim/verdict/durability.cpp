@@ -10,6 +10,13 @@ static std::string loss_text(const metrics::WriteCounts& counts) {
                      counts.lost == 1 ? "was" : "were");
 }
 
+Found durability_turned_off(const Case& c) {
+  if (c.promise.selection.allows_lost_writes) return Finding{"`lost_writes: allow` is set"};
+  if (c.evidence.ending.stopped_early) return because(kStoppedEarly);
+  if (!c.promise.selection.expects_other_than_loss) return std::nullopt;
+  return Finding{"the scenario expects a different violation"};
+}
+
 Found allowed_loss(const Case& c) {
   const WriteEvidence& writes = c.evidence.writes;
   const std::string& why = c.promise.writes.may_lose;
@@ -20,11 +27,27 @@ Found allowed_loss(const Case& c) {
       (why.empty() ? "the consistency model decides between writes at different servers" : why)};
 }
 
+Found implied_loss(const Case& c) {
+  const std::string& cause = c.evidence.loss.earlier_failure;
+  if (c.evidence.writes.counts.lost == 0 || cause.empty()) return std::nullopt;
+  return Finding{fmt::format("`{}` has already failed", cause)};
+}
+
+Found unconverged_loss(const Case& c) {
+  return c.evidence.writes.counts.lost == 0 ? std::nullopt : because(c.evidence.loss.why_too_early);
+}
+
 Found lost_write(const Case& c) {
   const metrics::WriteCounts& counts = c.evidence.writes.counts;
   if (counts.lost == 0) return std::nullopt;
-  return Finding{loss_text(counts) + " (if the system may lose writes, set `lost_writes: allow`)",
-                 "acknowledged writes are lost"};
+  Finding finding{loss_text(counts) + " (if the system may lose writes, set `lost_writes: allow`)",
+                  "acknowledged writes are lost"};
+  if (const auto& example = c.evidence.loss.example) {
+    finding.message += "; " + example->text;
+    finding.at = example->at, finding.node = example->client;
+    finding.operations = example->operations;
+  }
+  return finding;
 }
 
 Found no_verified_write(const Case& c) {

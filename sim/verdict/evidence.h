@@ -14,6 +14,7 @@
 #include "sim/verdict/application.h"
 #include "sim/verdict/durability.h"
 #include "sim/verdict/extension.h"
+#include "sim/verdict/reports.h"
 #include "sim/verdict/traffic.h"
 #include "sim/world/history.h"
 
@@ -40,6 +41,7 @@ struct Faults {
   bool lost_a_node = false;          // The node or its data is gone.
   bool loss_is_unstated = false;     // The promise does not say whether the system survives that.
   std::string idle = {};             // Describes the faults that had no effect.
+  std::string unused_field = {};     // Describes a field that a Byzantine node never falsified.
   std::string beyond_recovery = {};  // Why the protocol promises no recovery from them.
   std::string persistent = {};       // Describes the faults that continue after `end`.
   std::string open_actions = {};     // Describes the persistent actions that are not done.
@@ -86,6 +88,12 @@ struct Evidence {
   /// How many of the examined operations succeed without faults and peaks of load, or zero if the
   /// run had neither. It takes a second run, so it is present only if it can change the verdict.
   std::optional<std::size_t> undisturbed_successes = {};
+  Ending ending = {};
+  std::vector<ObjectiveEvidence> objectives = {};
+  LossEvidence loss = {};
+  /// These two describe the invariant or the check of the history that is being decided.
+  InvariantEvidence invariant = {};
+  HistoryEvidence history = {};
 
   /// The operations or requests that each went to one server.
   std::span<const Operation> attempts() const { return requests.empty() ? operations : requests; }

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/verdict/audit.h"
@@ -49,11 +50,60 @@ struct Finding {
   std::string shape = {};       // As in `Violation`.
   std::optional<Time> at = {};  // By default, the end of the run.
   NodeId node = kNobody;
-  std::optional<OperationId> operation = {};
+  std::vector<OperationId> operations = {};
+  std::vector<Violation> violations = {};  // If there are any, they replace the fields above.
 };
 using Found = std::optional<Finding>;
 
+/// What is said about a check that needs the end of the run.
+inline constexpr std::string_view kStoppedEarly = "the run stopped before its end";
+
+/// Returns nothing for an empty reason.
+inline Found because(std::string_view reason) {
+  return reason.empty() ? Found{} : Finding{std::string(reason)};
+}
+
+// ending.cpp
+Found stopped_run(const Case& c);
+Found measured_run(const Case& c);
+/// Either of those two.
+Found incomplete_run(const Case& c);
+/// The same, in the words of the checks of real servers.
+Found run_without_end(const Case& c);
+Found unsimulated_call(const Case& c);
+Found untaken_step(const Case& c);
+
+// invariants.cpp
+Found invariant_turned_off(const Case& c);
+Found violated_invariant(const Case& c);
+Found omitted_invariant(const Case& c);
+Found liveness_not_due(const Case& c);
+Found unfinished_work(const Case& c);
+Found skipped_invariant(const Case& c);
+Found final_state_not_reached(const Case& c);
+Found no_final_state(const Case& c);
+Found vacuous_invariant(const Case& c);
+
+// history.cpp
+Found history_check_turned_off(const Case& c);
+Found vacuous_history(const Case& c);
+Found unconverged_history(const Case& c);
+Found violated_history(const Case& c);
+Found no_final_read_promised(const Case& c);
+Found undecided_history(const Case& c);
+
+// targets.cpp
+Found no_operation(const Case& c);
+Found low_availability(const Case& c);
+Found no_objective_applies(const Case& c);
+Found missed_objective(const Case& c);
+Found unmeasured_objective(const Case& c);
+/// Lists the value of each objective.
+std::string describe_objectives(const Case& c);
+
 // progress.cpp
+Found unused_field(const Case& c);
+Found progress_turned_off(const Case& c);
 Found only_malformed_responses(const Case& c);
 Found nothing_acknowledged(const Case& c);
 Found broken_kind(const Case& c);
@@ -64,6 +114,7 @@ Found unlucky_kind(const Case& c);
 Found nothing_to_do(const Case& c);
 
 // recovery.cpp
+Found recovery_turned_off(const Case& c);
 Found no_recovery_promised(const Case& c);
 Found unstated_loss(const Case& c);
 Found no_fault_to_blame(const Case& c);
@@ -95,11 +146,16 @@ Found intermittent_errors(const Case& c);
 bool awaits_end_of_errors(const Case& c);
 
 // durability.cpp
+Found durability_turned_off(const Case& c);
 Found allowed_loss(const Case& c);
+Found implied_loss(const Case& c);
+Found unconverged_loss(const Case& c);
 Found lost_write(const Case& c);
 Found no_verified_write(const Case& c);
 
 // servers.cpp
+Found idle_without_workload(const Case& c);
+Found no_workload(const Case& c);
 Found halted_server(const Case& c);
 Found stopped_server(const Case& c);
 Found silent_server(const Case& c);
@@ -107,6 +163,12 @@ Found unresponsive_server(const Case& c);
 Found idle_server(const Case& c);
 Found no_final_read(const Case& c);
 Found no_server_called(const Case& c);
+
+// programs.cpp
+Found crashed_server(const Case& c);
+Found state_outside_node(const Case& c);
+Found unreadable_assertions(const Case& c);
+Found unserved_request(const Case& c);
 
 // application.cpp
 Found exited_service(const Case& c);

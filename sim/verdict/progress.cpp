@@ -101,6 +101,11 @@ std::optional<KindWithoutSuccess> kind_without_success(const Case& c) {
 
 }  // namespace
 
+/// The names of fields are unknown until a message is sent, so only this finds a misspelled one.
+Found unused_field(const Case& c) { return because(c.evidence.faults.unused_field); }
+
+Found progress_turned_off(const Case& c) { return because(c.promise.selection.why_no_progress); }
+
 Found only_malformed_responses(const Case& c) {
   for (const auto& entry : c.evidence.malformed) {
     const std::string_view function = entry.first;
@@ -161,8 +166,10 @@ Found failure_without_fault(const Case& c) {
   if (failed.empty()) return std::nullopt;
   return Finding{fmt::format("{} of {} operations did not succeed, although no fault was active",
                              failed.size(), evidence.operations.size()),
-                 "an operation failed without a fault", failed[0]->returned_at, failed[0]->client,
-                 failed[0]->id};
+                 "an operation failed without a fault",
+                 failed[0]->returned_at,
+                 failed[0]->client,
+                 {failed[0]->id}};
 }
 
 Found idle_faults(const Case& c) {

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "sim/base/time.h"
@@ -11,6 +12,15 @@
 #include "sim/workload/workload.h"
 
 namespace seedbed::verdict {
+
+/// What the scenario asks of the checks of the whole run.
+struct Selection {
+  std::string why_no_progress = {}, why_no_recovery = {};  // They are empty if the check applies.
+  bool allows_lost_writes = false;
+  bool expects_other_than_loss = false;  // It demonstrates a different violation.
+  Probability availability = {};
+  bool counts_only_successes = false;  // Maelstrom counts a mismatch or an abort as unavailable.
+};
 
 struct Promise {
   const Workload* workload = nullptr;                  // Null if there are no clients.
@@ -34,6 +44,8 @@ struct Promise {
   bool clients_fail_over = false;            // They leave a server that does not respond.
   bool may_starve_clients = false;           // For example, one client may keep a lock.
   bool has_maelstrom_clients = false;
+
+  Selection selection = {};
 };
 
 }  // namespace seedbed::verdict

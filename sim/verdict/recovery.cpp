@@ -85,7 +85,7 @@ Finding finding_of(const Case& c, const Duty& duty) {
   Finding finding{fmt::format("no {} succeeded in the last {} attempt{}, from {} on",
                               describe(c, duty), duty.failures.size(),
                               duty.failures.size() == 1 ? "" : "s", to_text(first.invoked_at))};
-  finding.operation = duty.failures.back()->id;
+  finding.operations = {duty.failures.back()->id};
   if (duty.subject == Subject::kService) {
     finding.shape = fmt::format("no {} succeeds", describe(c, duty));
   } else if (duty.subject == Subject::kKey) {
@@ -137,6 +137,8 @@ bool is_in_breach(const Case& c, const Duty& duty) {
   return duty.subject == Subject::kService || duty.has_worked || !c.promise.has_read_only_replicas;
 }
 
+Found recovery_turned_off(const Case& c) { return because(c.promise.selection.why_no_recovery); }
+
 Found no_recovery_promised(const Case& c) {
   const std::string& why = c.evidence.faults.beyond_recovery;
   if (why.empty() || c.evidence.extension.recovered_early) return std::nullopt;
@@ -180,8 +182,11 @@ Found unanswered_operation(const Case& c) {
                   c.evidence.names(first.client), to_text(first.invoked_at),
                   lacks_response(first) ? "no response" : "an error",
                   unanswered == 1 ? "" : fmt::format(" ({} operations failed in all)", unanswered));
-  return not_recovered(c, {std::move(message), "the service did not come back",
-                           std::min(first.returned_at, c.evidence.now), first.client, first.id});
+  return not_recovered(c, {std::move(message),
+                           "the service did not come back",
+                           std::min(first.returned_at, c.evidence.now),
+                           first.client,
+                           {first.id}});
 }
 
 Found collapse(const Case& c) {

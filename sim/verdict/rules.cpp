@@ -13,8 +13,93 @@ namespace {
 
 using enum Effect;
 
+Rule rule_of_stop(std::string_view check) {
+  return {check, "stopped run", kUnknown, stopped_run,
+          "The run stopped at a violation, or at something that is not simulated."};
+}
+
+Rule rule_of_measures(std::string_view check) {
+  return {check, "measured run", kNotChecked, measured_run,
+          "The run ended as soon as the measures under `published` were taken."};
+}
+
+std::vector<Rule> rules_of_invariants() {
+  return {
+      {kInvariant, "turned off", kNotChecked, invariant_turned_off,
+       "`check:` does not list it, or a property of the same name replaces it."},
+      {kInvariant, "violation", kFail, violated_invariant,
+       "It did not hold after some event, or at the end."},
+      {kInvariant, "omitted", kNotChecked, omitted_invariant,
+       "The protocol does not guarantee it with these settings or faults, or it is a rule "
+       "invariant and `rules` is off."},
+      {kInvariant, "not due", kNotChecked, liveness_not_due,
+       "It is a liveness invariant, and the run has no recovery phase, ended within the recovery "
+       "time, or had faults from which no recovery is promised."},
+      {kInvariant, "unfinished work", kUnknown, unfinished_work,
+       "It could not examine all of the final state, because the protocol still had work to do."},
+      {kInvariant, "skipped", kNotChecked, skipped_invariant,
+       "It has given a reason of its own why it cannot pass."},
+      {kInvariant, "stopped run", kUnknown, final_state_not_reached,
+       "It examines the final state, and the run stopped before that."},
+      {kInvariant, "no final state", kNotChecked, no_final_state,
+       "It examines the final state, and the run ended at its measures, or at the end of a "
+       "schedule with a pending timer or sync."},
+      {kInvariant, "nothing examined", kNotChecked, vacuous_invariant,
+       "Nothing happened that it examines."},
+  };
+}
+
+std::vector<Rule> rules_of_histories() {
+  return {
+      {kHistory, "turned off", kNotChecked, history_check_turned_off,
+       "`check:` does not list it, or the protocol does not guarantee it with these settings."},
+      rule_of_stop(kHistory),
+      {kHistory, "nothing examined", kNotChecked, vacuous_history,
+       "It does not apply to this workload, no operation that it examines succeeded, or the "
+       "protocol still had work to do."},
+      {kHistory, "too early", kUnknown, unconverged_history,
+       "The replicas differ, but they were read before the recovery time had passed."},
+      {kHistory, "violation", kFail, violated_history, "The history breaks the guarantee."},
+      {kHistory, "no final read", kNotChecked, no_final_read_promised,
+       "It is undecided, and no final read succeeded after faults from which no recovery is "
+       "promised."},
+      {kHistory, "undecided", kUnknown, undecided_history,
+       "The history lacks the reads that would decide it, or the search reached its limit."},
+  };
+}
+
+std::vector<Rule> rules_of_targets() {
+  return {
+      rule_of_stop(kAvailability),
+      {kAvailability, "no operation", kNotChecked, no_operation, "No client began an operation."},
+      {kAvailability, "too few served", kFail, low_availability,
+       "A smaller fraction of the operations was served than `availability` requires."},
+
+      rule_of_measures(kSlo),
+      rule_of_stop(kSlo),
+      {kSlo, "no fault", kNotChecked, no_objective_applies,
+       "The only objective is `recovery`, and no fault was injected."},
+      {kSlo, "missed objective", kFail, missed_objective, "An objective was measured, and missed."},
+      {kSlo, "unmeasured objective", kUnknown, unmeasured_objective,
+       "An objective could not be measured, for example because no operation succeeded."},
+
+      {kSimulation, "unsimulated call", kUnknown, unsimulated_call,
+       "A real program did something that is not simulated, which stopped the run."},
+      {kSchedule, "impossible step", kUnknown, untaken_step,
+       "A step of `schedule` names an event that was not pending, for example because the protocol "
+       "has changed."},
+  };
+}
+
 std::vector<Rule> rules_of_progress() {
   return {
+      {kProgress, "unused field", kUnknown, unused_field,
+       "The check is turned off, but a Byzantine node never sent the field that it was to "
+       "falsify."},
+      {kProgress, "turned off", kNotChecked, progress_turned_off,
+       "The scenario has `progress: off`, or the run is part of a swarm."},
+      rule_of_measures(kProgress),
+      rule_of_stop(kProgress),
       {kProgress, "malformed responses", kFail, only_malformed_responses,
        "A kind of request got responses that break the service's schema, and never succeeded."},
       {kProgress, "nothing acknowledged", kFail, nothing_acknowledged,
@@ -56,6 +141,11 @@ Rule rule_of_intermittent_errors(std::string_view check) {
 
 std::vector<Rule> rules_of_recovery() {
   return {
+      {kRecovery, "turned off", kNotChecked, recovery_turned_off,
+       "The scenario has no workload, has `recovery: none`, or has no final audit and does not "
+       "select the check."},
+      {kRecovery, "incomplete run", kNotChecked, incomplete_run,
+       "The run stopped early, or ended as soon as its measures were taken."},
       {kRecovery, "no promise", kNotChecked, no_recovery_promised,
        "The protocol promises no recovery with its parameters or from a persistent fault, or too "
        "many servers are lost."},
@@ -102,14 +192,25 @@ std::vector<Rule> rules_of_recovery() {
 
 std::vector<Rule> rules_of_durability_and_serving() {
   return {
+      {kDurability, "turned off", kNotChecked, durability_turned_off,
+       "The scenario has `lost_writes: allow` or expects a different violation, or the run stopped "
+       "early."},
       {kDurability, "allowed loss", kNotChecked, allowed_loss,
        "Writes were lost, but the promise allows that with these faults, or each was overwritten "
        "at another server, and no server crashed. `lost_writes: forbid` turns this rule off."},
+      {kDurability, "implied loss", kNotChecked, implied_loss,
+       "Writes were lost, but another check has already failed, and the scenario does not name "
+       "this one."},
+      {kDurability, "too early", kUnknown, unconverged_loss,
+       "A write is missing, but the replicas were read before the recovery time had passed."},
       {kDurability, "lost write", kFail, lost_write,
        "An acknowledged write is missing at the end of the run."},
       {kDurability, "nothing verified", kNotChecked, no_verified_write,
        "No acknowledged write was found again, or none from before the last crash."},
 
+      {kServing, "idle without a workload", kUnknown, idle_without_workload,
+       "There is no workload, and the servers have done nothing that shows that they work."},
+      {kServing, "no workload", kNotChecked, no_workload, "There is no workload."},
       {kServing, "unresponsive server", kFail, unresponsive_server,
        "A real server that had served is still silent after the recovery time."},
       {kServing, "idle server", kUnknown, idle_server,
@@ -119,6 +220,27 @@ std::vector<Rule> rules_of_durability_and_serving() {
       {kServing, "no server called", kNotChecked, no_server_called,
        "No request was served after the last fault."},
   };
+}
+
+/// These precede the other rules of their checks.
+std::vector<Rule> rules_of_programs() {
+  std::vector<Rule> rules = {
+      {kNoCrash, "crash", kFail, crashed_server,
+       "A process died of a signal that indicates a bug, or a server exited despite `exits: "
+       "forbid`. A server may abort while its disk fails or is damaged."},
+      {kContainment, "state outside the node", kUnknown, state_outside_node,
+       "A server or a test command changed a file outside its node that `writable` does not list."},
+      {kAssertions, "unreadable output", kUnknown, unreadable_assertions,
+       "The output of an SDK is malformed or incomplete, or may still be in a buffer."},
+      {kRequests, "unserved request", kUnknown, unserved_request,
+       "A route was never served, or a fault on a request met none."},
+  };
+  for (const std::string_view check :
+       {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands, kActions, kUpgrades}) {
+    rules.push_back({check, "incomplete run", kNotChecked, run_without_end,
+                     "The run stopped early, or ended as soon as its measures were taken."});
+  }
+  return rules;
 }
 
 std::vector<Rule> rules_of_applications() {
@@ -201,6 +323,16 @@ std::string note_on_recovery(const Case& c) {
   return fmt::to_string(fmt::join(notes, "; "));
 }
 
+std::string note_on_pass(std::string_view check, const Case& c) {
+  if (check == kRecovery) return note_on_recovery(c);
+  if (check == kContainment) return c.evidence.application.outside_changes;
+  if (check == kSlo) return describe_objectives(c);
+  if (check == kHistory) return c.evidence.history.note;
+  if (check == kInvariant && c.evidence.invariant.is_coverage_assumed) return "(coverage unknown)";
+  const bool has_no_workload = check == kProgress && c.promise.workload == nullptr;
+  return has_no_workload ? "there is no workload; every fault took effect" : "";
+}
+
 }  // namespace
 
 std::string_view name_of(Effect effect) {
@@ -211,8 +343,9 @@ std::string_view name_of(Effect effect) {
 std::span<const Rule> rules() {
   static const std::vector<Rule> kRules = [] {
     std::vector<Rule> all;
-    for (const auto part : {rules_of_progress, rules_of_recovery, rules_of_durability_and_serving,
-                            rules_of_applications}) {
+    for (const auto part : {rules_of_invariants, rules_of_histories, rules_of_targets,
+                            rules_of_programs, rules_of_progress, rules_of_recovery,
+                            rules_of_durability_and_serving, rules_of_applications}) {
       for (Rule& rule : part()) all.push_back(std::move(rule));
     }
     return all;
@@ -225,16 +358,15 @@ Decision decide(std::string_view check, const Case& c) {
     Found found = rule.check == check ? rule.find(c) : std::nullopt;
     if (!found) continue;
     if (rule.effect != kFail) return {&rule, std::move(found->message)};
+    if (!found->violations.empty()) return {&rule, "", std::move(found->violations)};
     Violation violation{std::string(check),        found->at.value_or(c.evidence.now),
                         c.evidence.events,         {},
                         std::move(found->message), std::move(found->shape)};
     if (found->node) violation.nodes = {found->node};
-    if (found->operation) violation.subjects.operations = {*found->operation};
+    violation.subjects.operations = std::move(found->operations);
     return {&rule, "", {std::move(violation)}};
   }
-  if (check == kRecovery) return {.note = note_on_recovery(c)};
-  if (check != kProgress || c.promise.workload != nullptr) return {};
-  return {.note = "there is no workload; every fault took effect"};
+  return {.note = note_on_pass(check, c)};
 }
 
 }  // namespace seedbed::verdict

@@ -1,4 +1,4 @@
-// Decides the checks of a whole run from a promise and the evidence of a run.
+// Decides the checks of a run from a promise and the evidence of that run.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +21,17 @@ inline constexpr std::string_view kHealthy = "healthy";
 inline constexpr std::string_view kCommands = "commands";
 inline constexpr std::string_view kActions = "actions";
 inline constexpr std::string_view kUpgrades = "upgrades";
+inline constexpr std::string_view kNoCrash = "no_crash";
+inline constexpr std::string_view kContainment = "containment";
+inline constexpr std::string_view kAssertions = "assertions";
+inline constexpr std::string_view kRequests = "requests";
+inline constexpr std::string_view kAvailability = "availability";
+inline constexpr std::string_view kSlo = "slo";
+inline constexpr std::string_view kSimulation = "simulation";
+inline constexpr std::string_view kSchedule = "schedule";
+/// The rules under these two names decide each invariant, and each check of a workload's history.
+inline constexpr std::string_view kInvariant = "invariant";
+inline constexpr std::string_view kHistory = "history check";
 /// Test commands record no requests, so their `recovery` has rules of its own.
 inline constexpr std::string_view kRecoveryOfCommands = "recovery, with test commands";
 

@@ -59,6 +59,12 @@ bool must_each_serve(const Case& c) {
 
 }  // namespace
 
+Found idle_without_workload(const Case& c) { return because(c.evidence.application.idle); }
+
+Found no_workload(const Case& c) {
+  return c.promise.workload == nullptr ? because("there is no workload") : std::nullopt;
+}
+
 Found halted_server(const Case& c) {
   const Evidence& evidence = c.evidence;
   if (evidence.now - evidence.faults.end <= evidence.conditions.restart_delay) return std::nullopt;

@@ -8,7 +8,7 @@
 #include "sim/metrics/capacity.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/percentile.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/verdict/evidence.h"
 
 namespace seedbed::metrics {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/explore/results/survey.h"
-#include "sim/run/impact.h"
+#include "sim/run/figures/impact.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::testing::metric_runs {

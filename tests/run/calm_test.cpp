@@ -6,7 +6,7 @@
 #include <set>
 
 #include "sim/interfaces/kv_store.h"
-#include "sim/run/liveness.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/world/context.h"

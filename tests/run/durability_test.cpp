@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::durability_test {

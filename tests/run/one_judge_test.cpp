@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "sim/check/history/check_report.h"
-#include "sim/run/lookups.h"
+#include "sim/run/evaluation/lookups.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/workload/workload.h"

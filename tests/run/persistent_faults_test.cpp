@@ -1,5 +1,5 @@
 // Faults and actions with `persists: true`, and the promise `serves_through`.
-#include "sim/run/persistent_faults.h"
+#include "sim/run/evaluation/persistent_faults.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

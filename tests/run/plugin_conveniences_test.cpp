@@ -5,7 +5,6 @@
 #include "sim/interfaces/kv.h"
 #include "sim/library/bytes.h"
 #include "sim/protocol/builder.h"
-#include "sim/run/liveness.h"
 #include "sim/run/run.h"
 #include "sim/world/context.h"
 #include "tests/support/scenarios.h"

@@ -10,7 +10,7 @@
 #include "sim/check/history/check_report.h"
 #include "sim/check/history/recorded.h"
 #include "sim/interfaces/values.h"
-#include "sim/run/lookups.h"
+#include "sim/run/evaluation/lookups.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/workload/words.h"

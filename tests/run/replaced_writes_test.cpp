@@ -1,7 +1,7 @@
 // Writes that later writes have replaced count as verified only if the history shows their effect.
 #include <gtest/gtest.h>
 
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::replaced_writes {

@@ -1,5 +1,5 @@
 // Compares the measures of any run with a workload with the run's own result.
-#include "sim/run/run_measures.h"
+#include "sim/run/figures/run_measures.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Lost and duplicated writes, counted from small histories and from whole runs.
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 
 #include <gtest/gtest.h>
 

@@ -6,7 +6,7 @@
 
 #include "sim/explore/results/run_figures.h"
 #include "sim/explore/results/survey.h"
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed {

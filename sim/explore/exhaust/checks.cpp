@@ -5,9 +5,9 @@
 #include <variant>
 
 #include "sim/base/list_text.h"
-#include "sim/run/durability.h"
+#include "sim/run/evaluation/durability.h"
+#include "sim/run/evaluation/workload_checks.h"
 #include "sim/run/own_names.h"
-#include "sim/run/workload_checks.h"
 
 namespace seedbed::exhaustive {
 

@@ -9,11 +9,11 @@
 
 #include "sim/explore/results/trials.h"
 #include "sim/metrics/outcome.h"
-#include "sim/run/figures.h"
-#include "sim/run/impact.h"
-#include "sim/run/measured.h"
-#include "sim/run/slo_check.h"
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
+#include "sim/run/figures/figures.h"
+#include "sim/run/figures/impact.h"
+#include "sim/run/figures/measured.h"
+#include "sim/run/figures/objectives.h"
 
 namespace seedbed {
 

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "sim/explore/results/trials.h"
+#include "sim/run/figures/run_measures.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
-#include "sim/run/run_measures.h"
 
 namespace seedbed {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "sim/run/adversary/moves.h"
-#include "sim/run/persistent_faults.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/persistent_faults.h"
+#include "sim/run/evaluation/recovery.h"
 
 namespace seedbed::adversary {
 

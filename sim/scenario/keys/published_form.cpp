@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
-#include "sim/run/run_measures.h"
+#include "sim/run/figures/run_measures.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/protocol_forms.h"
 

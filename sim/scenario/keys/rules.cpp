@@ -7,10 +7,9 @@
 
 #include "sim/base/text.h"
 #include "sim/protocol/word_list.h"
-#include "sim/run/liveness.h"
-#include "sim/run/durability.h"
+#include "sim/run/evaluation/durability.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/own_names.h"
-#include "sim/run/recovery.h"
 #include "sim/scenario/forms/forms.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/exhaust_form.h"

@@ -6,8 +6,9 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/request_operations.h"
+#include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
@@ -39,6 +40,17 @@ bool keeps_exiting(const ServerRecord& record, const verdict::Evidence& evidence
   return evidence.now - record.started_at <= lifetime * 2;
 }
 
+/// A sync that began during a fault may fail after its end.
+bool has_bad_disk(const Run& run, NodeId node, Time at) {
+  constexpr Duration kLastSync = 1_s;
+  return has_damaged_data(run, node, at) ||
+         std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
+           return (fault.info == &faults::kDiskError || fault.info == &faults::kDiskFull) &&
+                  std::ranges::count(fault.on, node) > 0 && fault.at <= at &&
+                  at <= fault.until.value_or(at) + kLastSync;
+         });
+}
+
 verdict::Service service_of(const Run& run, const ServerJournal& journal,
                             const ServerStatus& server, const verdict::Evidence& evidence) {
   const ServerRecord& record = journal.of(server.node);
@@ -54,6 +66,13 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
                            .has_health_check = spec != nullptr && bool(spec->health_check.test),
                            .last_reached = std::max(record.last_response, record.last_accept)};
   for (const auto& [connection, at] : record.unanswered) service.unanswered.push_back(at);
+  const auto death_of = [&](const ServerExit& end) -> verdict::Service::Death {
+    return {end.at, end.how, gaps + quoted_log(end.log), end.is_abort,
+            has_bad_disk(run, server.node, end.at)};
+  };
+  for (const ServerExit& end : record.fatal_signals) service.fatal_signals.push_back(death_of(end));
+  if (journal.forbids_exits && !record.exits.empty())
+    service.forbidden_exit = death_of(record.exits.front());
   if (record.has_exited() || keeps_exiting(record, evidence)) {
     const ServerExit& last = record.exits.back();
     service.exit = {
@@ -88,6 +107,19 @@ verdict::TestCommands test_commands_of(const Run& run, const ServerJournal& jour
     commands.first_planned_fault = first->at;
   }
   return commands;
+}
+
+std::string why_assertions_are_in_doubt(const Run& run, const TestRecord& tests) {
+  if (!tests.malformed.empty()) return tests.malformed;
+  if (!tests.unwritten.empty()) {
+    return fmt::format(
+        "on {}, a program has opened the file but written nothing, so its assertions may be in a "
+        "buffer; flush each line, and begin with one",
+        run.world().names()(tests.unwritten.begin()->first));
+  }
+  if (tests.incomplete.empty()) return "";
+  const auto& [node, text] = *tests.incomplete.begin();
+  return fmt::format("on {}, the object has no end: {}", run.world().names()(node), text);
 }
 
 bool is_planned_action(const Scenario& scenario, const std::string& name) {
@@ -171,6 +203,7 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
     }
   }
   evidence_.extension = {};
+  evidence_.ending = ending_of(run);
   evidence_.faults.end = end_of_last_fault(run, journal);
 
   verdict::ApplicationEvidence& application = evidence_.application;
@@ -183,6 +216,8 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
   application.commands = test_commands_of(run, journal);
   application.actions = unless_waived(scenario, action_duties(scenario, journal.tests));
   application.upgrades = unless_waived(scenario, upgrade_duties(run, journal));
+  if (!run.stopped_early()) application.requests = request_duties(run);
+  application.unreadable_assertions = why_assertions_are_in_doubt(run, journal.tests);
 }
 
 CheckOutcome ApplicationCase::outcome_of(std::string_view check) const {
@@ -191,8 +226,6 @@ CheckOutcome ApplicationCase::outcome_of(std::string_view check) const {
   if (found != run_.violations().end() &&
       !server_journal(run_.world()).tests.assertions.contains(found->check))
     return CheckResult{std::string(check), "run", Verdict::kFail, "", {*found}};
-  if (run_.stopped_early() || run_.measured())
-    return NotChecked{std::string(check), "run", std::string(kStoppedEarly)};
   return outcome_of_rules(check, {promise_, evidence_});
 }
 

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "sim/run/evidence.h"
+#include "sim/run/evaluation/evidence.h"
 #include "sim/servers/checks/route_tallies.h"
 #include "sim/servers/node/server_journal.h"
 
@@ -13,7 +13,6 @@ class ApplicationCase {
  public:
   explicit ApplicationCase(const Run& run);
 
-  /// The check is not evaluated if the run has stopped early.
   CheckOutcome outcome_of(std::string_view check) const;
   /// Returns the rule that decides the check, or null if it passes.
   const verdict::Rule* rule_of(std::string_view check) const;
@@ -31,9 +30,6 @@ class ApplicationCase {
 /// Whether a fault has done this harm to the node, at `until` or earlier.
 bool has_suffered(const Run& run, NodeId node, Harm harm, Time until = Time::never());
 bool has_damaged_data(const Run& run, NodeId node, Time until = Time::never());
-
-/// What is said about a check that needs the end of the run.
-inline constexpr std::string_view kStoppedEarly = "the run stopped before its end";
 
 /// Whether test commands must get some service. `progress: off` lifts that, except in a swarm,
 /// which sets it by itself.

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/control_runs.h"
 #include "sim/verdict/rules.h"
 

@@ -6,8 +6,8 @@
 
 #include "sim/base/text.h"
 #include "sim/metrics/percentile.h"
-#include "sim/run/figures.h"
-#include "sim/run/measured.h"
+#include "sim/run/figures/figures.h"
+#include "sim/run/figures/measured.h"
 #include "sim/servers/checks/request_operations.h"
 
 namespace seedbed::detail {

@@ -5,9 +5,8 @@
 #include <algorithm>
 
 #include "sim/protocol/declared_actions.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
-#include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
@@ -75,7 +74,7 @@ DeclaredDuties all_duties(const Run& run, bool is_swarm) {
   const TestRecord tests = server_journal(run.world()).tests;
   DeclaredDuties duties = application.actions;
   duties.insert(duties.end(), application.upgrades.begin(), application.upgrades.end());
-  std::ranges::copy(request_duties(run), std::back_inserter(duties));
+  duties.insert(duties.end(), application.requests.begin(), application.requests.end());
   if (is_swarm) add_undrawn_actions(scenario, tests, duties);
   if (is_swarm && std::ranges::none_of(scenario.swarm, excludes_all_faults))
     duties.push_back({"injected a fault", has_any_fault_struck(run) ? "" : "none struck"});

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <span>
 
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/spec/commands.h"
 

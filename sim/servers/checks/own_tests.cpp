@@ -39,25 +39,12 @@ CheckOutcome assertion_outcome(const Run& run, const std::string& name,
                   record.must_hit ? "; a sweep requires one run that satisfies it" : "")};
 }
 
-/// What cannot be read may be a failed assertion.
-std::string why_assertions_are_in_doubt(const Run& run, const TestRecord& tests) {
-  if (!tests.malformed.empty()) return tests.malformed;
-  if (!tests.unwritten.empty()) {
-    return fmt::format(
-        "on {}, a program has opened the file but written nothing, so its assertions may be in a "
-        "buffer; flush each line, and begin with one",
-        run.world().names()(tests.unwritten.begin()->first));
-  }
-  if (tests.incomplete.empty()) return "";
-  const auto& [node, text] = *tests.incomplete.begin();
-  return fmt::format("on {}, the object has no end: {}", run.world().names()(node), text);
-}
-
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
   CheckResult check = own_test_result(run, name, kCommandKind);
   if (record.finished > 0 || check.verdict == Verdict::kFail) return check;
-  return NotChecked{name, kCommandKind,
-                    run.stopped_early() ? std::string(kStoppedEarly) : record.why_unfinished()};
+  return NotChecked{
+      name, kCommandKind,
+      run.stopped_early() ? std::string(verdict::kStoppedEarly) : record.why_unfinished()};
 }
 
 CheckOutcome recovery_of_commands(const Run& run, const ApplicationCase& application) {
@@ -114,13 +101,8 @@ std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCas
       outcomes.push_back(assertion_outcome(run, expected_name(run.scenario(), name), record));
     }
   }
-  if (const std::string why = why_assertions_are_in_doubt(run, journal.tests); !why.empty()) {
-    outcomes.emplace_back(CheckResult{std::string(kAssertionsCheck.name),
-                                      "run",
-                                      Verdict::kUnknown,
-                                      "cannot read the output of an SDK: " + why,
-                                      {}});
-  }
+  if (application.rule_of(verdict::kAssertions) != nullptr)
+    outcomes.push_back(application.outcome_of(verdict::kAssertions));
   if (!application.evidence().application.actions.empty())
     outcomes.push_back(application.outcome_of(verdict::kActions));
   if (!application.evidence().application.upgrades.empty())
@@ -135,8 +117,8 @@ std::vector<CheckOutcome> own_test_outcomes(const Run& run, const ApplicationCas
 
 }  // namespace
 
-void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
-  const ApplicationCase application(run);
+void add_own_test_outcomes(const Run& run, const ApplicationCase& application,
+                           std::vector<CheckOutcome>& outcomes) {
   if (runs_commands(run.scenario().workload)) adapt_to_commands(run, application, outcomes);
   const std::vector<CheckOutcome> own = own_test_outcomes(run, application);
   const auto assertions = std::ranges::find_if(outcomes, [](const CheckOutcome& outcome) {

@@ -10,8 +10,11 @@
 
 namespace seedbed::detail {
 
+class ApplicationCase;
+
 /// Adds one outcome for each assertion and each command, and those of `assertions` and `commands`.
-void add_own_test_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes);
+void add_own_test_outcomes(const Run& run, const ApplicationCase& application,
+                           std::vector<CheckOutcome>& outcomes);
 
 /// Returns Result::goals.
 std::vector<std::pair<std::string, bool>> goals_of(const Run& run);

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/run/figures.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/recovery.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"

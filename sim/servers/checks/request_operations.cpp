@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/standbys.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"

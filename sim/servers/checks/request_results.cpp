@@ -7,7 +7,7 @@
 #include <map>
 #include <tuple>
 
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/route_tallies.h"
@@ -185,15 +185,6 @@ std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
   for (const auto& [what, why_unmet] : duties)
     all.push_back({what, why_unmet, std::string(kRequestsCheck.name)});
   return unless_waived(run.scenario(), std::move(all));
-}
-
-void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes) {
-  if (run.stopped_early()) return;
-  for (const verdict::DeclaredDuty& duty : request_duties(run)) {
-    if (duty.why_unmet.empty()) continue;
-    outcomes.emplace_back(CheckResult{duty.check, "run", Verdict::kUnknown, duty.why_unmet, {}});
-    return;
-  }
 }
 
 }  // namespace seedbed::detail

@@ -15,8 +15,6 @@ void add_request_tallies(const Run& run, Result& result);
 
 /// Each HTTP route of an application must succeed once, and each fault must meet its request.
 std::vector<verdict::DeclaredDuty> request_duties(const Run& run);
-/// Adds the check `requests` if one of these duties is unmet.
-void add_request_outcome(const Run& run, std::vector<CheckOutcome>& outcomes);
 /// A request has a span at its caller and, if it was answered, one at its callee.
 void trace_requests(const Run& run, const SpanTrace::Sink& sink);
 

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "sim/metrics/percentile.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/traffic/paths.h"

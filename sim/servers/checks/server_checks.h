@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/run/durability.h"
+#include "sim/run/evaluation/durability.h"
 #include "sim/servers/programs/containment.h"
 
 namespace seedbed {
@@ -27,6 +27,8 @@ inline constexpr ServerCheck kServingCheck = {
     "never served, only refuses requests, or had less time. With `with: { serving: any }`, one "
     "server that serves is enough."};
 namespace detail {
+class ApplicationCase;
+
 inline constexpr ServerCheck kHealthyCheck = {
     "healthy",
     "After the last fault, every service that has a `healthcheck` passes it again within "
@@ -68,7 +70,8 @@ inline constexpr ServerCheck kServerChecks[] = {
 std::vector<ServerStatus> server_statuses(const Run& run);
 
 /// Adds to the outcomes of all other checks.
-void add_server_outcomes(const Run& run, const std::vector<Operation>& operations,
+void add_server_outcomes(const Run& run, const detail::ApplicationCase& application,
+                         const std::vector<Operation>& operations,
                          std::vector<CheckOutcome>& outcomes);
 
 }  // namespace seedbed

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/protocol/observations.h"
+#include "sim/run/evaluation/evidence.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed {
@@ -46,23 +47,18 @@ std::optional<CheckResult> check_containment(const Run& run) {
   note(HostChange::kPrivate, ", but only in a private copy: the host's files are intact");
   note(HostChange::kMade, "");
   note(HostChange::kAllowed, ", which `writable` allows");
-  CheckResult check = {std::string(kContainmentCheck.name), "run", Verdict::kPass, "", {}};
+  verdict::Evidence evidence;
+  evidence.application.outside_changes = fmt::to_string(fmt::join(notes, "; "));
   for (const auto& [node, changes] : seen.host_changes) {
     for (const auto& [path, change] : changes) {
       // An adapter is not under test, so its files need no faults.
       // Files of the host would carry the state of test commands from one run to the next.
       const bool is_tested =
           node.value <= world.servers() || detail::runs_commands(run.scenario().workload);
-      if (is_tested && change != HostChange::kAllowed) check.verdict = Verdict::kUnknown;
+      evidence.application.has_state_outside |= is_tested && change != HostChange::kAllowed;
     }
   }
-  if (check.verdict == Verdict::kUnknown) {
-    notes.emplace_back(
-        "no fault reaches files outside the node's disk, so keep all data in /data, and list "
-        "mere outputs in `with.writable`");
-  }
-  check.note = fmt::format("{}", fmt::join(notes, "; "));
-  return check;
+  return std::get<CheckResult>(outcome_of_rules(verdict::kContainment, {{}, evidence}));
 }
 
 }  // namespace seedbed

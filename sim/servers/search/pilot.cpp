@@ -11,7 +11,7 @@
 #include "sim/interfaces/packets.h"
 #include "sim/programs/log.h"
 #include "sim/protocol/declared_actions.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"

@@ -11,7 +11,7 @@
 #include "sim/external/base/point_template.h"
 #include "sim/interfaces/kv.h"
 #include "sim/programs/program_node.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/node/server_journal.h"

@@ -9,7 +9,7 @@
 #include "sim/base/hash.h"
 #include "sim/chaos/fault_effects.h"
 #include "sim/protocol/declared_actions.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/swarm_actions.h"

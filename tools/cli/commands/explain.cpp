@@ -208,7 +208,7 @@ void explain_all(std::string_view name, const ExplainOptions& options,
   }
   const bool is_general = std::ranges::count(general_checks(), name, &CheckInfo::name) > 0;
   if (const std::string rules = explain_rules(name); !is_general && !rules.empty()) {
-    add(fmt::format("{}: A check of real programs.{}", styled(Style::kBold, name), rules));
+    add(fmt::format("{}: The rules of this check.{}", styled(Style::kBold, name), rules));
   }
   if (const HistoryCheck* c = find_history_check(name)) add(explain_history_check(*c));
   for (const Workload* w : all_workloads()) {

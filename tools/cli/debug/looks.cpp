@@ -10,7 +10,7 @@
 #include "sim/explore/why/record.h"
 #include "sim/programs/host.h"
 #include "sim/programs/inspection.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/run/impact.h"
+#include "sim/run/figures/impact.h"
 
 namespace seedbed::cli {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/text.h"
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/text/impact_text.h"
 #include "tools/cli/text/layout.h"

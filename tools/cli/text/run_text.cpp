@@ -8,7 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/report/gap_report.h"
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 #include "tools/cli/text/impact_text.h"
 #include "tools/cli/text/request_text.h"
 #include "tools/cli/text/table.h"

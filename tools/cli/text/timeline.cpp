@@ -1,5 +1,5 @@
 #include "tools/cli/text/timeline.h"
-#include "sim/run/persistent_faults.h"
+#include "sim/run/evaluation/persistent_faults.h"
 #include "sim/scenario/forms/aliases.h"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-#include "sim/run/notes.h"
+#include "sim/run/figures/notes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "sim/chaos/touched.h"
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 #include "sim/run/result.h"
 #include "sim/workload/workload.h"
 

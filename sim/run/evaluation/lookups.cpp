@@ -1,4 +1,4 @@
-#include "sim/run/lookups.h"
+#include "sim/run/evaluation/lookups.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <set>
 
-#include "sim/run/run_summary.h"
+#include "sim/run/evaluation/run_summary.h"
 #include "sim/workload/words.h"
 
 namespace seedbed {

@@ -1,4 +1,4 @@
-#include "sim/run/write_audit.h"
+#include "sim/run/evaluation/write_audit.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -10,8 +10,8 @@
 
 #include "sim/check/history/check_report.h"
 #include "sim/check/history/run_history.h"
-#include "sim/run/run_summary.h"
-#include "sim/run/write_ledger.h"
+#include "sim/run/evaluation/run_summary.h"
+#include "sim/run/evaluation/write_ledger.h"
 #include "sim/workload/tables.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"

@@ -1,4 +1,4 @@
-#include "sim/run/persistent_faults.h"
+#include "sim/run/evaluation/persistent_faults.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

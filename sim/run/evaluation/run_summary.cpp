@@ -1,4 +1,4 @@
-#include "sim/run/run_summary.h"
+#include "sim/run/evaluation/run_summary.h"
 
 #include <algorithm>
 

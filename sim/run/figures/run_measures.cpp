@@ -1,4 +1,4 @@
-#include "sim/run/run_measures.h"
+#include "sim/run/figures/run_measures.h"
 
 #include <algorithm>
 #include <array>

@@ -3,14 +3,14 @@
 #include <memory>
 #include <utility>
 
-#include "sim/run/evidence.h"
+#include "sim/run/evaluation/evidence.h"
+#include "sim/run/evaluation/overload.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/extension.h"
-#include "sim/run/liveness.h"
-#include "sim/run/measured.h"
-#include "sim/run/overload.h"
+#include "sim/run/figures/measured.h"
 #include "sim/run/own_names.h"
-#include "sim/run/recovery.h"
 #include "sim/run/run.h"
+#include "sim/verdict/next_step.h"
 #include "sim/workload/client_timers.h"
 
 namespace seedbed {
@@ -35,20 +35,6 @@ static bool shows_another_violation(const Run& planned) {
     return check.verdict == Verdict::kFail &&
            (check.kind != "run" || check.name.ends_with("durability"));
   });
-}
-
-bool may_extend_recovery(const Scenario& scenario) {
-  if (!checks_recovery(scenario) || scenario.schedule) return false;
-  if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
-  // `shrink` adds `expect` to the scenario of a real program, which must not change its history.
-  if (scenario.calm > Duration{} || scenario.protocol->traits().costly_runs) return true;
-  return is_audited(scenario) && !scenario.published;
-}
-
-bool can_extend(const Run& run) {
-  const NodeId client{run.world().servers() + 1};
-  return may_extend_recovery(run.scenario()) &&
-         run.world().prototype(client).handles(kPayloadType<detail::Extend>);
 }
 
 void Run::stop_or_extend_clients() {
@@ -92,6 +78,30 @@ void Run::stop_or_extend_clients() {
   extension_.tried.resize(tried);
   world_.schedule_action(scenario_->clients_stop(), kClientsStop);
   world_.schedule_action(scenario_->end(), kEnd);
+}
+
+bool Run::end_if_recovered() {
+  const bool has_bound = why_no_recovery(*this).empty();
+  // Once the bound has passed, only the complete recovery phase can tell whether it was kept.
+  const verdict::Promise promise = promise_of(*this);
+  if (has_bound && world_.now() > end_of_faults(*this) + promise.recovery_time) return false;
+  if (extension_.calm > Duration{}) return false;
+  const std::vector<Operation> operations = world_.history().operations();
+  const verdict::Evidence evidence = evidence_of(*this, operations);
+  const verdict::Case c(promise, evidence);
+  const bool has_recovered =
+      works_again(c, verdict::kEnough) && !silent_server(c) && !open_action(c);
+  if (!has_recovered && (has_bound || recovery_time_if_relieved(*this))) return false;
+  // The liveness invariants are not due yet, but one that does not hold deserves the full wait.
+  Report report;
+  for (Cloned<WatchBase> trial : watches_) {
+    trial->end(world_, report);
+    if (has_recovered && evidence.faults.persistent.empty()) trial->settled(world_, report);
+  }
+  if (!report.empty()) return false;
+  extension_.recovered_early = has_recovered;
+  end_at(world_.now());
+  return true;
 }
 
 /// Actions cannot be cancelled, so the end that was scheduled before an extension still comes.

@@ -1,11 +1,13 @@
-#include "sim/run/evidence.h"
+#include "sim/run/evaluation/evidence.h"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "sim/run/evaluation/persistent_faults.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/extension.h"
-#include "sim/run/persistent_faults.h"
-#include "sim/run/recovery.h"
 #include "sim/run/runtime.h"
 #include "sim/workload/coordination.h"
 
@@ -98,17 +100,36 @@ verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operati
   return evidence;
 }
 
-CheckOutcome outcome_of_rules(std::string_view check, const verdict::Case& c) {
-  auto [rule, note, violations] = verdict::decide(check, c);
-  if (rule != nullptr && rule->effect == verdict::Effect::kNotChecked) {
-    return NotChecked{std::string(check), "run", std::move(note)};
+verdict::Ending ending_of(const Run& run) {
+  verdict::Ending ending{.stopped_early = run.stopped_early(),
+                         .is_measured = run.measured(),
+                         .not_simulated = run.not_simulated()};
+  const auto& schedule = run.scenario().schedule;
+  if (!schedule || run.stopped_early()) return ending;
+  ending.is_at_rest = is_at_rest(run.world());
+  if (run.steps_taken() < schedule->size()) {
+    ending.untaken_step =
+        fmt::format("step {} could not be taken: {}", run.steps_taken() + 1,
+                    text_of((*schedule)[run.steps_taken()], run.scenario().node_names()));
   }
-  CheckResult result{std::string(check), "run", Verdict::kPass, std::move(note),
-                     std::move(violations)};
+  return ending;
+}
+
+CheckOutcome outcome_of(verdict::Decision decision, std::string_view name, std::string_view kind) {
+  const verdict::Rule* const rule = decision.rule;
+  if (rule != nullptr && rule->effect == verdict::Effect::kNotChecked) {
+    return NotChecked{std::string(name), std::string(kind), std::move(decision.note)};
+  }
+  CheckResult result{std::string(name), std::string(kind), Verdict::kPass, std::move(decision.note),
+                     std::move(decision.violations)};
   if (rule != nullptr) {
     result.verdict = rule->effect == verdict::Effect::kFail ? Verdict::kFail : Verdict::kUnknown;
   }
   return result;
+}
+
+CheckOutcome outcome_of_rules(std::string_view check, const verdict::Case& c) {
+  return outcome_of(verdict::decide(check, c), check, "run");
 }
 
 }  // namespace seedbed

@@ -4,10 +4,8 @@
 #include <set>
 
 #include "sim/base/text.h"
-#include "sim/run/liveness.h"
-#include "sim/run/own_names.h"
-#include "sim/run/persistent_faults.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/persistent_faults.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/runtime.h"
 #include "sim/workload/workload.h"
 #include "sim/world/relief.h"
@@ -91,22 +89,6 @@ std::string too_many_lost(const Run& run) {
 }
 
 }  // namespace
-
-bool is_audited(const Scenario& scenario) {
-  if (!scenario.expect_violates.empty() && !detail::expects_built_in(scenario, "recovery") &&
-      !detail::expects_built_in(scenario, "serving")) {
-    return false;
-  }
-  if (scenario.calm > Duration{} && is_selected(scenario, "recovery")) return true;
-  // The scenario of a system that sheds load may be meant to show its collapse.
-  return scenario.always_checks_recovery && !scenario.protocol->promise.sheds_load;
-}
-
-bool checks_recovery(const Scenario& scenario) {
-  if (!scenario.workload || !scenario.promise.recovers) return false;
-  const bool has_bound = scenario.protocol->recovery != nullptr || scenario.calm > Duration{};
-  return is_audited(scenario) || (has_bound && is_selected(scenario, "recovery"));
-}
 
 std::optional<Duration> recovery_time(const Run& run) {
   const Scenario& scenario = run.scenario();

@@ -1,4 +1,4 @@
-#include "sim/run/figures.h"
+#include "sim/run/figures/figures.h"
 
 #include <algorithm>
 

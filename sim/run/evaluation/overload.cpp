@@ -1,13 +1,13 @@
-#include "sim/run/overload.h"
+#include "sim/run/evaluation/overload.h"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "sim/base/text.h"
-#include "sim/run/measured.h"
-#include "sim/run/persistent_faults.h"
-#include "sim/run/recovery.h"
+#include "sim/run/evaluation/persistent_faults.h"
+#include "sim/run/evaluation/recovery.h"
+#include "sim/run/figures/measured.h"
 #include "sim/run/server_traffic.h"
 #include "sim/workload/workload.h"
 

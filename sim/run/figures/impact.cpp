@@ -1,10 +1,10 @@
-#include "sim/run/impact.h"
+#include "sim/run/figures/impact.h"
 
 #include <algorithm>
 
 #include "sim/metrics/percentile.h"
 #include "sim/metrics/throughput.h"
-#include "sim/run/measured.h"
+#include "sim/run/figures/measured.h"
 
 namespace seedbed {
 

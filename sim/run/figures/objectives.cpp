@@ -1,15 +1,14 @@
-#include "sim/run/slo_check.h"
+#include "sim/run/figures/objectives.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "sim/base/text.h"
 #include "sim/metrics/percentile.h"
-#include "sim/run/figures.h"
-#include "sim/run/impact.h"
-#include "sim/run/measured.h"
+#include "sim/run/figures/figures.h"
+#include "sim/run/figures/impact.h"
+#include "sim/run/figures/measured.h"
 #include "sim/run/runtime.h"
 
 namespace seedbed {
@@ -82,40 +81,6 @@ std::vector<MeasuredObjective> measure_slo(const Run& run) {
         measure_objective(run, objective.route.empty() ? operations : requests, objective));
   }
   return measured;
-}
-
-CheckOutcome check_slo(const Run& run) {
-  CheckResult check{std::string(kSloCheck), "run", Verdict::kPass, "", {}};
-  std::vector<std::string> misses, missed, notes;
-  bool any_applies = false;
-  for (const MeasuredObjective& m : measure_slo(run)) {
-    const Objective& objective = m.objective;
-    any_applies |= m.applies;
-    if (!m.value) {
-      notes.push_back(fmt::format("{} was not measured: {}", objective.name(), m.why_not));
-      if (m.applies) check.verdict = Verdict::kUnknown;
-      continue;
-    }
-    notes.push_back(fmt::format("{} {}", objective.name(), objective.text_of(*m.value)));
-    if (objective.is_met_by(*m.value)) continue;
-    missed.emplace_back(objective.name());
-    misses.push_back(fmt::format(
-        "{} was {}, but must be at {} {}", objective.name(), objective.text_of(*m.value),
-        objective.is_minimum() ? "least" : "most", objective.target_text()));
-  }
-  if (!any_applies) return NotChecked{check.name, check.kind, "no fault was injected"};
-  if (misses.empty()) {
-    check.note = fmt::format("{}", fmt::join(notes, ", "));
-    return check;
-  }
-  check.verdict = Verdict::kFail;
-  Violation& violation = check.violations.emplace_back();
-  violation.check = check.name;
-  violation.at = run.world().now();
-  violation.event = run.world().events();
-  violation.message = fmt::format("{}", fmt::join(misses, "; "));
-  violation.shape = fmt::format("missed {}", fmt::join(missed, ", "));
-  return check;
 }
 
 }  // namespace seedbed

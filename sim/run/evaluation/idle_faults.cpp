@@ -1,10 +1,9 @@
-#include "sim/run/liveness.h"
+#include "sim/run/evaluation/idle_faults.h"
 
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/run/evidence.h"
-#include "sim/run/overload.h"
+#include "sim/run/figures/figures.h"
 
 namespace seedbed {
 
@@ -69,29 +68,6 @@ std::string describe_unused_field(const Run& run, std::size_t entry) {
     if (std::ranges::none_of(traitors, has_used_it)) return never_lied(run, traitor);
   }
   return "";
-}
-
-CheckOutcome check_progress(const Run& run, const std::vector<Operation>& operations) {
-  const Scenario& scenario = run.scenario();
-  verdict::Evidence evidence = evidence_of(run, operations);
-  evidence.faults.idle = why_faults_were_idle(run);
-  if (scenario.workload && scenario.steady) {
-    const auto gap = longest_gap(run, operations, Time{} + scenario.steady->from);
-    if (gap) evidence.longest_silence = {gap->from, gap->length};
-  }
-  verdict::Promise promise = promise_of(run);
-  promise.is_audited = false;
-  return outcome_of_rules(verdict::kProgress, {promise, evidence});
-}
-
-CheckOutcome check_recovery(const Run& run, const std::vector<Operation>& operations) {
-  const verdict::Promise promise = promise_of(run);
-  verdict::Evidence evidence = evidence_of(run, operations);
-  const verdict::Case c(promise, evidence);
-  if (promise.sheds_load && !no_recovery_promised(c) && collapse(c)) {
-    evidence.undisturbed_successes = undisturbed_successes(run, c.due);
-  }
-  return outcome_of_rules(verdict::kRecovery, c);
 }
 
 }  // namespace seedbed

@@ -1,4 +1,4 @@
-#include "sim/run/workload_checks.h"
+#include "sim/run/evaluation/workload_checks.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,7 +15,7 @@
 #include "sim/check/history/families.h"
 #include "sim/check/linearizability/kv_linearizability.h"
 #include "sim/check/orders/kv_orders.h"
-#include "sim/run/lookups.h"
+#include "sim/run/evaluation/lookups.h"
 #include "sim/workload/typed_history.h"
 
 namespace seedbed {

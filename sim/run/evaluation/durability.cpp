@@ -1,0 +1,81 @@
+#include "sim/run/evaluation/durability.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/run/evaluation/evidence.h"
+#include "sim/run/evaluation/write_audit.h"
+#include "sim/run/own_names.h"
+#include "sim/verdict/durability.h"
+#include "sim/workload/service_graph.h"
+#include "sim/workload/workload.h"
+
+namespace seedbed {
+
+namespace {
+
+bool asks_for_durability(const Scenario& scenario) {
+  return detail::asks_for_built_in(scenario, verdict::kDurability);
+}
+
+std::string why_writes_may_be_lost(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const Protocol& protocol = *scenario.protocol;
+  std::set<NodeId> gone;
+  for (const FaultRecord& fault : run.chaos().records()) {
+    if (fault.info->harm == Harm::kGone) {
+      gone.insert(fault.on.begin(), fault.on.end());
+    } else if (!fault.on.empty() &&
+               !detail::runtime_of(protocol).is_within_fault_model(protocol, *fault.info)) {
+      return fmt::format("`{}` is outside the fault model", fault.name);
+    }
+  }
+  if (gone.size() > scenario.promise.survives.value_or(scenario.servers())) {
+    return "more servers were lost than the system promises to survive";
+  }
+  const auto& services = scenario.workload->calls.services;
+  for (std::uint32_t i = 0; services && i < services->size(); ++i) {
+    if ((*services)[i].optional) return fmt::format("'{}' is optional", (*services)[i].name);
+  }
+  const auto declared = protocol.promise.loses_writes;
+  return declared == nullptr ? "" : declared(scenario.parameters, run.world());
+}
+
+}  // namespace
+
+bool has_durability(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.workload->kind->functions, is_write_function) ||
+         scenario.protocol->count_writes != nullptr || asks_for_durability(scenario);
+}
+
+bool expects_other_than_durability(const Scenario& scenario) {
+  return !scenario.expect_violates.empty() && !asks_for_durability(scenario);
+}
+
+bool checks_durability_of_schedules(const Scenario& scenario) {
+  return scenario.workload && can_audit_schedules(scenario) && !scenario.allows_lost_writes &&
+         !expects_other_than_durability(scenario);
+}
+
+void add_writes(const Run& run, const std::vector<Operation>& operations, verdict::Promise& promise,
+                verdict::Evidence& evidence) {
+  const Scenario& scenario = run.scenario();
+  const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario);
+  verdict::Promise of_runtime{.writes = {why_writes_may_be_lost(run), forbids}};
+  detail::runtime_of(scenario).complete_promise(run, of_runtime);
+  promise.writes = std::move(of_runtime.writes);
+  const AuditedWrites audit = write_evidence(run);
+  evidence.writes = static_cast<const verdict::WriteEvidence&>(audit);
+  if (audit.example.empty()) return;
+  const Operation& read = operations.at(audit.example.front());
+  evidence.loss.example = {read.returned_at, read.client, audit.example_text, audit.example};
+}
+
+CheckOutcome check_durability(const Run& run, const std::vector<Operation>& operations) {
+  verdict::Promise promise;
+  verdict::Evidence evidence{.now = run.world().now(), .events = run.world().events()};
+  add_writes(run, operations, promise, evidence);
+  return outcome_of_rules(verdict::kDurability, {promise, evidence});
+}
+
+}  // namespace seedbed

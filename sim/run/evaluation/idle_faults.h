@@ -1,0 +1,17 @@
+// Finds the entries of the user's `chaos` that have tested nothing.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "sim/run/run.h"
+
+namespace seedbed {
+
+/// Names the entries that had no effect, or returns "".
+std::string why_faults_were_idle(const Run& run);
+
+/// Describes a Byzantine node of this entry whose field no node has falsified, or returns "".
+std::string describe_unused_field(const Run& run, std::size_t entry);
+
+}  // namespace seedbed

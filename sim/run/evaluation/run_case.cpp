@@ -1,0 +1,238 @@
+#include "sim/run/evaluation/run_case.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "sim/base/list_text.h"
+#include "sim/base/text.h"
+#include "sim/run/evaluation/durability.h"
+#include "sim/run/evaluation/idle_faults.h"
+#include "sim/run/evaluation/overload.h"
+#include "sim/run/evaluation/recovery.h"
+#include "sim/run/evaluation/write_audit.h"
+#include "sim/run/figures/figures.h"
+#include "sim/run/figures/measured.h"
+#include "sim/run/figures/objectives.h"
+#include "sim/run/own_names.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr const char* kNotListed = "not listed under `check:`";
+
+std::string why_progress_is_off(const Scenario& scenario) {
+  if (scenario.progress) return "";
+  const bool is_swarm =
+      scenario.adversary || std::ranges::any_of(scenario.chaos, &ChaosEntry::is_generated);
+  return is_swarm ? "a swarm's random faults may stop the service for any length of time"
+                  : "`progress: off` is set";
+}
+
+std::string why_recovery_is_off(const Scenario& scenario) {
+  if (checks_recovery(scenario)) return "";
+  if (!scenario.workload) return "there is no workload";
+  if (!scenario.promise.recovers) return "`promise: { recovery: none }` is set";
+  if (!is_selected(scenario, verdict::kRecovery)) return kNotListed;
+  return scenario.always_checks_recovery ? "the scenario expects a different violation"
+                                         : "the protocol declares no recovery time";
+}
+
+verdict::Selection selection_of(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  return {.why_no_progress = why_progress_is_off(scenario),
+          .why_no_recovery = why_recovery_is_off(run.as_planned().scenario()),
+          .allows_lost_writes = scenario.allows_lost_writes,
+          .expects_other_than_loss = expects_other_than_durability(scenario),
+          .availability = scenario.availability.value_or(Probability{}),
+          .counts_only_successes = scenario.workload && scenario.workload->maelstrom.is_used};
+}
+
+/// Says why no final read succeeded, if the protocol does not promise to serve any after the
+/// faults.
+std::string why_no_final_reads(const Run& run, const std::vector<Operation>& operations) {
+  const auto is_final = [&](const Operation& op) {
+    return op.completion == Completion::kOk && op.invoked_at >= run.scenario().final_reads_at();
+  };
+  if (run.scenario().calm == Duration{} || std::ranges::any_of(operations, is_final)) return "";
+  const std::string why = why_no_recovery(run);
+  return why.empty() ? "" : "no final read succeeded, because " + why;
+}
+
+/// Replicas may still differ if they are read before the protocol's recovery time has passed.
+std::string why_too_early_to_converge(const Run& run, std::string_view check) {
+  const Scenario& scenario = run.scenario();
+  const auto judged_as = scenario.workload->kind->judged_as;
+  const std::string_view model = judged_as != nullptr ? judged_as(*scenario.workload) : "";
+  const bool replicates_later = scenario.protocol->unfinished != nullptr;
+  const bool of_data =
+      model == "convergence" || (replicates_later && list_contains("counter, set-full", model));
+  if (!of_data && !list_contains("view_agreement, delivery, agreement, lookup", check)) return "";
+  if (scenario.protocol->real_programs || !scenario.workload->listed.empty()) return "";
+  const auto bound = scenario.protocol->recovery ? recovery_time(run) : std::nullopt;
+  // Clients change the data until they stop, but only faults change the membership.
+  const Time last_change =
+      of_data || model == "broadcast" ? scenario.clients_stop() : end_of_faults(run);
+  if (!bound || scenario.final_reads_at() - last_change >= *bound) return "";
+  return fmt::format("the {} differ, but may need {} to converge; increase `settle`",
+                     check == "view_agreement" ? "views" : "replicas", to_text(*bound));
+}
+
+bool has_passed_linearizable(const CheckOutcome& outcome) {
+  const auto* const check = std::get_if<CheckResult>(&outcome);
+  return check != nullptr && check->name == "linearizable" && check->verdict == Verdict::kPass;
+}
+
+std::string first_failed_check(const std::vector<CheckOutcome>& outcomes) {
+  for (const CheckOutcome& outcome : outcomes) {
+    const auto* const check = std::get_if<CheckResult>(&outcome);
+    if (check != nullptr && check->verdict == Verdict::kFail) return check->name;
+  }
+  return "";
+}
+
+}  // namespace
+
+std::vector<Violation> violations_of(const Run& run, std::string_view check) {
+  std::vector<Violation> found;
+  std::ranges::copy_if(run.violations(), std::back_inserter(found),
+                       [&](const Violation& v) { return v.check == check; });
+  return found;
+}
+
+RunCase::RunCase(const Run& run, const std::vector<Operation>& operations)
+    : run_(run), scenario_(run.scenario()), operations_(operations) {
+  verdict::Ending ending = ending_of(run);
+  verdict::Selection selection = selection_of(run);
+  // A protocol's hooks are not asked about a world in which an invariant is broken.
+  if (ending.is_complete() &&
+      (selection.why_no_progress.empty() || selection.why_no_recovery.empty())) {
+    promise_ = promise_of(run);
+    evidence_ = evidence_of(run, operations);
+  } else {
+    const World& world = run.world();
+    evidence_ = {.now = world.now(), .events = world.events(), .names = world.names()};
+    evidence_.conditions.has_recovery_phase = run.as_planned().scenario().calm > Duration{};
+  }
+  promise_.selection = std::move(selection);
+  is_audited_ = std::exchange(promise_.is_audited, false);
+  evidence_.ending = std::move(ending);
+  const bool is_extended = &run.as_planned() != &run;
+  if (is_extended && (scenario_.progress || scenario_.availability))
+    planned_operations_ = measured_operations(run);
+  evidence_.operations = is_extended ? planned_operations_ : operations;
+  if (!run.stopped_early()) add_progress();
+  if (evidence_.ending.is_complete()) add_objectives();
+  case_.emplace(promise_, evidence_);
+}
+
+void RunCase::add_progress() {
+  verdict::Faults& faults = evidence_.faults;
+  if (!scenario_.progress) {
+    for (std::size_t i = 0; i < scenario_.chaos.size() && faults.unused_field.empty(); ++i)
+      faults.unused_field = describe_unused_field(run_, i);
+    return;
+  }
+  faults.idle = why_faults_were_idle(run_);
+  if (!scenario_.workload || !scenario_.steady) return;
+  const std::vector<Operation>& planned =
+      &run_.as_planned() == &run_ ? operations_ : planned_operations_;
+  if (const auto gap = longest_gap(run_, planned, Time{} + scenario_.steady->from))
+    evidence_.longest_silence = {gap->from, gap->length};
+}
+
+void RunCase::add_objectives() {
+  for (const auto& [objective, value, why_not, applies] : measure_slo(run_)) {
+    evidence_.objectives.push_back({.name = objective.name(),
+                                    .target = objective.target_text(),
+                                    .is_minimum = objective.is_minimum(),
+                                    .applies = applies,
+                                    .value = value ? objective.text_of(*value) : "",
+                                    .is_missed = value && !objective.is_met_by(*value),
+                                    .why_unmeasured = why_not});
+  }
+}
+
+CheckOutcome RunCase::outcome_of(std::string_view check) {
+  const bool is_due = ending().is_complete() && promise_.selection.why_no_recovery.empty();
+  return check == verdict::kRecovery && is_due ? recovery() : outcome_of_rules(check, *case_);
+}
+
+CheckOutcome RunCase::recovery() {
+  const auto planned = std::exchange(evidence_.operations, operations_);
+  verdict::Promise audited = promise_;
+  audited.is_audited = is_audited_;
+  const verdict::Case c(audited, evidence_);
+  if (promise_.sheds_load && !no_recovery_promised(c) && collapse(c))
+    evidence_.undisturbed_successes = undisturbed_successes(run_, c.due);
+  CheckOutcome outcome = outcome_of_rules(verdict::kRecovery, c);
+  evidence_.operations = planned;
+  return outcome;
+}
+
+CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
+  const Coverage coverage = run_.coverage(invariant.name);
+  verdict::InvariantEvidence& seen = evidence_.invariant;
+  seen = {.why_omitted = reason_to_omit(scenario_, invariant),
+          .violations = violations_of(run_, invariant.name),
+          .is_liveness = invariant.kind == InvariantKind::kLiveness,
+          .is_at_end = invariant.at_end,
+          .has_examined = coverage.examined,
+          .is_coverage_assumed = coverage.assumed,
+          .vacuous_if = coverage.vacuous_if,
+          .why_skipped = coverage.skipped};
+  if (!is_selected(scenario_, invariant.name)) seen.why_off = kNotListed;
+  else if (has_property(scenario_, invariant.name)) seen.why_off = seen.why_omitted;
+  if (seen.is_liveness && ending().is_complete() && evidence_.conditions.has_recovery_phase) {
+    if (!why_not_settled_) why_not_settled_ = why_not_settled(run_);
+    seen.why_not_settled = *why_not_settled_;
+  }
+  const auto unfinished = scenario_.protocol->unfinished;
+  seen.has_work_left = !seen.why_skipped.empty() && seen.is_at_end && unfinished != nullptr &&
+                       !unfinished(run_.world()).empty();
+  return seedbed::outcome_of(verdict::decide(verdict::kInvariant, *case_), invariant.name,
+                             "always");
+}
+
+CheckOutcome RunCase::outcome_of(const WorkloadCheck& check) {
+  verdict::HistoryEvidence& seen = evidence_.history = {};
+  if (!judges_clients_by(scenario_, check.name)) {
+    seen.why_off =
+        scenario_.checks ? kNotListed : "the protocol does not guarantee it with these settings";
+  } else if (!run_.stopped_early()) {
+    if (!history_) history_.emplace(run_);
+    CheckOutcome found = history_->evaluate(check);
+    if (auto* const result = std::get_if<CheckResult>(&found)) {
+      seen.verdict = result->verdict, seen.note = std::move(result->note);
+      seen.violations = std::move(result->violations);
+    } else {
+      seen.why_vacuous = std::get<NotChecked>(std::move(found)).reason;
+    }
+  }
+  if (seen.verdict == Verdict::kFail && !scenario_.expects_violation_of(check.name))
+    seen.why_too_early = why_too_early_to_converge(run_, check.name);
+  if (seen.verdict == Verdict::kUnknown)
+    seen.why_no_final_reads = why_no_final_reads(run_, operations_);
+  return seedbed::outcome_of(verdict::decide(verdict::kHistory, *case_), check.name, "history");
+}
+
+CheckOutcome RunCase::durability_after(const std::vector<CheckOutcome>& earlier) {
+  const verdict::Selection& selection = promise_.selection;
+  if (selection.allows_lost_writes || selection.expects_other_than_loss || run_.stopped_early())
+    return outcome_of(verdict::kDurability);
+  // In a linearizable history no read shows a loss, so one verified write is all that is needed.
+  evidence_.writes.has_survivor = std::ranges::any_of(earlier, has_passed_linearizable) &&
+                                  linearizability_shows_survivor(run_, operations_);
+  if (!evidence_.writes.has_survivor) add_writes(run_, operations_, promise_, evidence_);
+  if (evidence_.writes.counts.lost == 0) return outcome_of(verdict::kDurability);
+  if (!asks_for_built_in(scenario_, verdict::kDurability))
+    evidence_.loss.earlier_failure = first_failed_check(earlier);
+  if (!expects_built_in(scenario_, verdict::kDurability))
+    evidence_.loss.why_too_early = why_too_early_to_converge(run_, verdict::kDurability);
+  return outcome_of(verdict::kDurability);
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,30 @@
+// The client-side metrics of a finished run: counts, throughput, latency and gaps.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+#include "sim/world/history.h"
+
+namespace seedbed {
+
+/// The end of the warm-up, if the servers have one.
+Time clients_start(const Scenario& scenario);
+
+/// Returns the longest gap (sim/metrics/availability.h) between `from` and the end of the workload,
+/// or nothing if no operation was pending in that period.
+std::optional<Gap> longest_gap(const Run& run, const std::vector<Operation>& operations, Time from);
+
+/// Returns the rate of acknowledged operations that started during `duration`, in millihertz.
+std::uint64_t throughput_of(const Run& run, const std::vector<Operation>& operations);
+
+/// Returns the latencies of successful operations in nanoseconds. It ignores requests sent before
+/// the first response, so the first election does not inflate the tail.
+std::vector<std::int64_t> latencies_after_startup(const std::vector<Operation>& operations);
+
+/// Fills in the metrics of `result` that are derived from the operations.
+void add_figures(const Run& run, const std::vector<Operation>& operations, Result& result);
+
+}  // namespace seedbed

@@ -1,0 +1,20 @@
+// Measures that `published:` can use in any run with a workload: the latency, success count and
+// cost of operations.
+//
+//   published:
+//     source: "Mitzenmacher 2001, table 1"
+//     measure: latency_mean
+//     from: 100s                    # only operations that began then or later
+//     figures: { mean: 2.614s }
+//     within: { mean: 1.5% }
+#pragma once
+
+#include <span>
+
+#include "sim/protocol/protocol.h"
+
+namespace seedbed {
+
+std::span<const MeasureInfo> run_measures();
+
+}  // namespace seedbed

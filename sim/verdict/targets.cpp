@@ -1,0 +1,69 @@
+// Compares a run with its scenario's `availability` and `slo`.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/text.h"
+#include "sim/verdict/findings.h"
+
+namespace seedbed::verdict {
+
+Found no_operation(const Case& c) {
+  return c.evidence.operations.empty() ? because("there was no operation") : std::nullopt;
+}
+
+Found low_availability(const Case& c) {
+  const Selection& selection = c.promise.selection;
+  const std::span<const Operation> operations = c.evidence.operations;
+  const auto counts = selection.counts_only_successes ? metrics::succeeded : metrics::is_served;
+  const auto good = static_cast<std::uint64_t>(std::ranges::count_if(operations, counts));
+  if (good * Probability::kOne >= operations.size() * selection.availability.ppb)
+    return std::nullopt;
+  const Operation& first = *std::ranges::find_if_not(operations, counts);
+  return Finding{
+      fmt::format("{} of {} operations {}, expected at least {}; the first exception was a {} that "
+                  "{} began at {}, which {}",
+                  good, operations.size(),
+                  selection.counts_only_successes ? "succeeded" : "were served",
+                  to_text(selection.availability), first.function, c.evidence.names(first.client),
+                  to_text(first.invoked_at), first.timed_out ? "timed out" : "failed"),
+      "too few operations succeeded",
+      first.returned_at == Time::never() ? first.invoked_at : first.returned_at, first.client};
+}
+
+Found no_objective_applies(const Case& c) {
+  if (std::ranges::any_of(c.evidence.objectives, &ObjectiveEvidence::applies)) return std::nullopt;
+  return Finding{"no fault was injected"};
+}
+
+Found missed_objective(const Case& c) {
+  std::vector<std::string> misses;
+  std::vector<std::string_view> names;
+  for (const ObjectiveEvidence& objective : c.evidence.objectives) {
+    if (!objective.is_missed) continue;
+    names.push_back(objective.name);
+    misses.push_back(fmt::format("{} was {}, but must be at {} {}", objective.name, objective.value,
+                                 objective.is_minimum ? "least" : "most", objective.target));
+  }
+  if (misses.empty()) return std::nullopt;
+  return Finding{fmt::to_string(fmt::join(misses, "; ")),
+                 fmt::format("missed {}", fmt::join(names, ", "))};
+}
+
+Found unmeasured_objective(const Case& c) {
+  const auto is_open = [](const ObjectiveEvidence& o) { return o.applies && o.value.empty(); };
+  if (std::ranges::none_of(c.evidence.objectives, is_open)) return std::nullopt;
+  return Finding{describe_objectives(c)};
+}
+
+std::string describe_objectives(const Case& c) {
+  std::vector<std::string> parts;
+  parts.reserve(c.evidence.objectives.size());
+  for (const ObjectiveEvidence& o : c.evidence.objectives) {
+    parts.push_back(o.value.empty()
+                        ? fmt::format("{} was not measured: {}", o.name, o.why_unmeasured)
+                        : fmt::format("{} {}", o.name, o.value));
+  }
+  return fmt::to_string(fmt::join(parts, ", "));
+}
+
+}  // namespace seedbed::verdict

@@ -1,0 +1,179 @@
+// Examples for the rules that weigh what invariants, checkers and programs have reported.
+#pragma once
+
+#include "tests/verdict/written.h"
+
+namespace seedbed::verdict {
+
+inline const char* reason_if(int n) { return n > 0 ? "a reason" : ""; }
+inline void stop_early(Written& w, int n) { w.evidence.ending.stopped_early = n > 0; }
+inline void end_at_measures(Written& w, int n) { w.evidence.ending.is_measured = n > 0; }
+
+inline constexpr Example kExamplesOfReports[] = {
+    {kInvariant, "turned off", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.violations.resize(1);
+       w.evidence.invariant.why_off = reason_if(n);
+     },
+     "violation"},
+    {kInvariant, "violation", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.why_omitted = "no leases";
+       if (n > 0) w.evidence.invariant.violations.resize(1);
+     },
+     "omitted"},
+    {kInvariant, "omitted", 1, 0,
+     [](Written& w, int n) { w.evidence.invariant.why_omitted = reason_if(n); }},
+    {kInvariant, "not due", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.is_liveness = true;
+       w.evidence.conditions.has_recovery_phase = n == 0;
+     }},
+    {kInvariant, "not due", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.is_liveness = w.evidence.conditions.has_recovery_phase = true;
+       w.evidence.invariant.why_not_settled = reason_if(n);
+     }},
+    {kInvariant, "unfinished work", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant = {
+           .is_at_end = true, .why_skipped = "too short", .has_work_left = n > 0};
+     },
+     "skipped"},
+    {kInvariant, "skipped", 1, 0,
+     [](Written& w, int n) { w.evidence.invariant.why_skipped = reason_if(n); }},
+    {kInvariant, "stopped run", 1, 0,
+     [](Written& w, int n) {
+       stop_early(w, 1);
+       w.evidence.invariant.is_at_end = n > 0;
+     }},
+    {kInvariant, "no final state", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.is_at_end = true;
+       end_at_measures(w, n);
+     }},
+    {kInvariant, "no final state", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.is_at_end = true;
+       w.evidence.ending.is_at_rest = n == 0;
+     }},
+    {kInvariant, "nothing examined", 1, 0,
+     [](Written& w, int n) { w.evidence.invariant.has_examined = n == 0; }},
+    {kHistory, "turned off", 1, 0,
+     [](Written& w, int n) { w.evidence.history.why_off = reason_if(n); }},
+    {kHistory, "nothing examined", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.evidence.history.why_vacuous = "no read succeeded";
+     }},
+    {kHistory, "too early", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.history.verdict = Verdict::kFail;
+       w.evidence.history.why_too_early = reason_if(n);
+     },
+     "violation"},
+    {kHistory, "violation", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.evidence.history.verdict = Verdict::kFail;
+     }},
+    {kHistory, "no final read", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.history.verdict = Verdict::kUnknown;
+       w.evidence.history.why_no_final_reads = reason_if(n);
+     },
+     "undecided"},
+    {kHistory, "undecided", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.evidence.history.verdict = Verdict::kUnknown;
+     }},
+    {kAvailability, "no operation", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.operations.clear();
+     }},
+    {kAvailability, "too few served", 1, 0,
+     [](Written& w, int n) {
+       w.promise.selection.availability = Probability::percent(60);
+       w.add(40 + n, 5_s, "read", Reply::kNone);
+     }},
+    {kSlo, "measured run", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.objectives = {{.name = "p99", .value = "1ms"}};
+       end_at_measures(w, n);
+     }},
+    {kSlo, "no fault", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.objectives = {{.name = "recovery", .applies = n == 0, .value = "1s"}};
+     }},
+    {kSlo, "missed objective", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.objectives = {{.name = "p50"},
+                                {.name = "p99", .value = "9s", .is_missed = n > 0}};
+     },
+     "unmeasured objective"},
+    {kSlo, "unmeasured objective", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.objectives = {{.name = "p99", .value = "1ms"},
+                                {.name = "recovery", .applies = n > 0}};
+     }},
+    {kSimulation, "unsimulated call", 1, 0,
+     [](Written& w, int n) { w.evidence.ending.not_simulated = reason_if(n); }},
+    {kSchedule, "impossible step", 1, 0,
+     [](Written& w, int n) { w.evidence.ending.untaken_step = reason_if(n); }},
+    {kProgress, "unused field", 1, 0,
+     [](Written& w, int n) {
+       w.promise.selection.why_no_progress = "a swarm";
+       w.evidence.faults.unused_field = reason_if(n);
+     },
+     "turned off"},
+    {kProgress, "turned off", 1, 0,
+     [](Written& w, int n) { w.promise.selection.why_no_progress = reason_if(n); }},
+    {kProgress, "measured run", 1, 0, end_at_measures},
+    {kRecovery, "turned off", 1, 0,
+     [](Written& w, int n) { w.promise.selection.why_no_recovery = reason_if(n); }},
+    {kDurability, "turned off", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.writes.counts.lost = 1;
+       w.promise.selection.allows_lost_writes = n > 0;
+     },
+     "lost write"},
+    {kDurability, "implied loss", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.writes.counts.lost = 1;
+       w.evidence.loss.earlier_failure = reason_if(n);
+     },
+     "lost write"},
+    {kDurability, "too early", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.writes.counts.lost = 1;
+       w.evidence.loss.why_too_early = reason_if(n);
+     },
+     "lost write"},
+    {kServing, "idle without a workload", 1, 0,
+     [](Written& w, int n) {
+       w.promise.workload = nullptr;
+       w.evidence.application.idle = reason_if(n);
+     },
+     "no workload"},
+    {kServing, "no workload", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.promise.workload = nullptr;
+     }},
+    {kNoCrash, "crash", 1, 0,
+     [](Written& w, int n) {
+       w.service().fatal_signals = {
+           {.at = {}, .how = "aborted", .is_abort = true, .has_bad_disk = n == 0}};
+     }},
+    {kNoCrash, "crash", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.service().forbidden_exit = {.at = {}, .how = "exited"};
+     }},
+    {kContainment, "state outside the node", 1, 0,
+     [](Written& w, int n) { w.evidence.application.has_state_outside = n > 0; }},
+    {kAssertions, "unreadable output", 1, 0,
+     [](Written& w, int n) { w.evidence.application.unreadable_assertions = reason_if(n); }},
+    {kRequests, "unserved request", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.application.requests = {{"served GET /a"}, {"served GET /b", reason_if(n)}};
+     }},
+};
+
+}  // namespace seedbed::verdict
