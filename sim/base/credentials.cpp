@@ -158,6 +158,13 @@ std::string_view path_of_webhook(char before, std::string_view word, std::string
   return has_token || (word.starts_with("hooks.") && path.size() >= kShortest) ? path : "";
 }
 
+/// Whether the text ends like `<wsse:`, the namespace of an opening tag.
+bool ends_with_tag_prefix(std::string_view text) {
+  if (!text.ends_with(':')) return false;
+  text.remove_suffix(1);
+  return text.substr(0, text.find_last_not_of(kInFieldName) + 1).ends_with('<');
+}
+
 /// Returns the credential that this word is or introduces, or nothing.
 std::string_view credential_at(std::string_view earlier, std::string_view word,
                                std::string_view rest) {
@@ -186,7 +193,8 @@ std::string_view credential_at(std::string_view earlier, std::string_view word,
   if (const auto password = password_in_address(rest); !password.empty()) return password;
   const bool is_ambiguous = list_contains("key, KEY, pass, PASS", word) && rest.starts_with('=');
   if (!is_ambiguous && !is_secret_name(word)) return {};
-  const std::string_view value = value_of_field(before, word, rest);
+  const std::string_view value =
+      value_of_field(ends_with_tag_prefix(earlier) ? '<' : before, word, rest);
   // Short ones are the keys of a store, and fencing tokens.
   const bool is_short =
       value.size() <= 4 &&

@@ -1,5 +1,7 @@
 #include "sim/report/masking.h"
 
+#include <fmt/format.h>
+
 #include <nlohmann/json.hpp>
 
 #include "sim/base/credentials.h"
@@ -9,13 +11,26 @@
 
 namespace seedbed::host {
 
+/// RFC 3986 leaves only these characters unescaped.
+static std::string as_in_url(std::string_view text) {
+  constexpr std::string_view kUnreserved =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~";
+  std::string escaped;
+  for (const char c : text) {
+    if (kUnreserved.find(c) != kUnreserved.npos) escaped += c;
+    else escaped += fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  }
+  return escaped;
+}
+
 void Masker::learn(std::string_view source) {
   constexpr std::size_t kShortest = 8, kLongWord = 16, kMost = 1'000;
   for (std::string_view secret : detail::credentials_in(source)) {
     secret.remove_prefix(secret.rfind(' ') + 1);  // This drops a scheme, such as Bearer.
     const bool is_word = secret.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == secret.npos;
-    if (secret.size() >= (is_word ? kLongWord : kShortest) && known_.size() < kMost)
-      known_.emplace(secret);
+    if (secret.size() < (is_word ? kLongWord : kShortest) || known_.size() >= kMost) continue;
+    known_.emplace(secret);
+    known_.emplace(as_in_url(secret));
   }
 }
 

@@ -27,6 +27,7 @@ constexpr const char* kTextsWithCredentials[] = {
     "curl -u ann:S3CRT --password S3CRT [--requirepass, 'S3CRT'] kept",
     "-----BEGIN RSA PRIVATE KEY-----\nS3CRT\n-----END RSA PRIVATE KEY-----\nkept",
     "<token>\n <![CDATA[<S3CRT>]]></token><a>kept</a>",
+    "<wsse:Password Type=\"text\">S3CRT</wsse:Password><a>kept</a>",
     "DETAIL:  Key (name, api_key)=(ann, S3CRT) kept",
     R"(redis-cli -h a -a S3CRT ping; ["redis-cli", "-a", "S3CRT", "kept"])",
     R"(mysqladmin -pS3CRT -p'S3CRT' ["mariadb", "-pS3CRT", "kept"])",
