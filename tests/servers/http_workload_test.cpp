@@ -116,6 +116,7 @@ while True:
         "post(zlib.compress(order.encode(), wbits=-15), 'Content-Encoding: deflate')",
         R"(post('{"a": %s, "lines": [[%s, 1], [%s, 2]]}' % (n, n, n)))",
         R"(post('{"a": {"id": %s}, "lines": [%s, %s]}' % (n, order, order)))",
+        R"(post('{"tags": [{"value": %s}, {"value": "/receipts/%s"}]}' % (n, n)))",
         R"(call(f'POST /charges/{n}', f'[{order}, {order}]'))",
         R"(post('{"index": {"_id": %s}}\n%s\n' % (n, order)))"})
     EXPECT_THAT(outcome_of(once), Ends(0, "pass exactly-once")) << once;

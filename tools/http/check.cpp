@@ -68,6 +68,7 @@ struct Arrivals {
       const bool is_wanted = has_route(call, route);
       anonymous += is_wanted && mentions.empty();
       for (const auto& [identifier, count] : mentions) {
+        if (is_wanted && count > 1) batched.insert(identifier);
         if (is_wanted) counts[identifier] += count;
         else elsewhere[identifier] = call.method + " " + std::string(traffic::path_in(call.target));
       }
@@ -81,6 +82,7 @@ struct Arrivals {
   }
 
   Mentions counts;
+  Identifiers batched;  // One request has listed each of these several times.
   std::map<std::string, std::string> elsewhere;  // A request of another route, by identifier.
   int anonymous = 0;
 };
@@ -109,6 +111,8 @@ Findings examine(Arguments targets, int most) {
       found.duplicate = "duplicate: " + identifier;
       found.duplicate.append(" has reached ").append(name);
       found.duplicate += count == 2 ? " twice" : " " + std::to_string(count) + " times";
+      if (arrivals.batched.contains(identifier))
+        found.duplicate += "; a list in one request repeats it";
     }
   }
   return found;

@@ -78,24 +78,35 @@ bool introduces_document(const Json& item) {
          (item.contains("index") || item.contains("create") || item.contains("update"));
 }
 
+/// Returns the fields of an object that hold the identifier.
+std::string fields_with(const std::string& identifier, const Json& object) {
+  std::string fields;
+  for (const auto& [key, field] : object.items()) {
+    if (identifiers_in(json_text(field), {identifier}).empty()) continue;
+    fields += key + (field.is_primitive() ? json_text(field) : "");
+  }
+  return fields;
+}
+
 Mentions counts_in(const Json& value, const Identifiers& sent);
 
-/// Each object in a list counts, and so does each repetition of any other item.
-Mentions counts_in_list(const Json& list, const Identifiers& sent) {
-  Mentions objects, others, action;
-  std::map<std::string, int> copies;
+/// The objects of a list add up if the list is the whole body, or if they have the identifier in
+/// the same fields. Other items add up if they are equal.
+Mentions counts_in_list(const Json& list, const Identifiers& sent, bool is_body = false) {
+  Mentions most, action;
+  std::map<std::pair<std::string, std::string>, int> alike;
   for (const Json& item : list) {
     const Mentions counts = counts_in(item, sent);
-    const int equal = item.is_object() || counts.empty() ? 0 : ++copies[json_text(item)];
     for (const auto& [identifier, count] : counts) {
-      if (!item.is_object()) others[identifier] = std::max(others[identifier], count * equal);
-      else if (!action.contains(identifier)) objects[identifier] += count;
+      if (action.contains(identifier)) continue;
+      const std::string kind = !item.is_object() ? json_text(item)
+                               : is_body         ? ""
+                                                 : fields_with(identifier, item);
+      most[identifier] = std::max(most[identifier], alike[{identifier, kind}] += count);
     }
     action = introduces_document(item) ? counts : Mentions{};
   }
-  for (const auto& [identifier, count] : others)
-    objects[identifier] = std::max(objects[identifier], count);
-  return objects;
+  return most;
 }
 
 Identifiers identifiers_outside_lists(const Json& value, const Identifiers& sent) {
@@ -132,7 +143,8 @@ Mentions mentions_in(const Call& call, const Identifiers& sent) {
   if (mentions.empty()) return mentions;
   // A request about the order in its path may list that order's parts.
   const Identifiers in_path = identifiers_in(call.target, sent);
-  for (const auto& [identifier, count] : counts_in(items_in(call.body), sent)) {
+  for (const auto& [identifier, count] :
+       counts_in_list(items_in(call.body), sent, /*is_body=*/true)) {
     if (mentions.contains(identifier) && !in_path.contains(identifier))
       mentions[identifier] = count;
   }
