@@ -21,9 +21,8 @@ inline constexpr std::size_t kEnough = 10;
 inline constexpr std::size_t kMany = 30;
 /// Errors are intermittent if they come in this many spells, with successes between them.
 inline constexpr std::size_t kSpells = 3;
-/// A rate of errors is new if it would have caused this many before the faults, where there was
-/// none. Chance explains that in under 5% of runs.
-inline constexpr std::size_t kMissingFailures = 3;
+/// A rate of errors is new if a start without any had at most this chance at that rate.
+inline constexpr std::uint64_t kChancePercent = 5;
 /// How long the audit waits for an attempt, and how long it repeats one that fails.
 inline constexpr Duration kWaitForAttempt = 10_s, kWaitForSuccess = 40_s;
 
@@ -139,6 +138,11 @@ bool awaits_drivers(const Case& c);
 bool owes_recovery(const Case& c);
 /// Whether an intact server owed the attempt a response, and has had the time for it.
 bool is_decided_attempt(const Case& c, const Operation& op);
+
+/// Returns the servers whose last single request failed, and that have served none since the
+/// faults. A proxy may try such a server again only after a long pause.
+std::vector<NodeId> avoided_servers(const Case& c);
+Found avoided_server(const Case& c);
 
 // intermittent.cpp
 Found intermittent_errors(const Case& c);

@@ -44,39 +44,58 @@ std::map<std::string_view, Reliability> reliability_by_kind(const Case& c) {
   return kinds;
 }
 
-/// A slow recovery has one spell of failures, so it does not count here.
-Found errors_among(const Reliability& kind, std::span<const Operation* const> attempts) {
-  const auto failures = static_cast<std::size_t>(std::ranges::count_if(attempts, has_failed));
-  std::size_t spells = 0;
-  const Operation* last = nullptr;
-  for (std::size_t i = 0; i < attempts.size(); ++i) {
-    if (!has_failed(attempts[i])) continue;
-    spells += i == 0 || !has_failed(attempts[i - 1]) ? 1U : 0U;
-    last = attempts[i];
+/// The failures among consecutive attempts of one kind.
+struct Errors {
+  Errors(const Reliability& kind, std::span<const Operation* const> window)
+      : attempts(window), served_at_first(kind.served_at_first) {
+    for (std::size_t i = 0; i < attempts.size(); ++i) {
+      if (!has_failed(attempts[i])) continue;
+      ++failures, last = attempts[i];
+      relapses += i > 0 && !has_failed(attempts[i - 1]) ? 1U : 0U;
+    }
   }
-  if (last == nullptr || spells < kSpells) return std::nullopt;
-  if (failures * kind.served_at_first < kMissingFailures * attempts.size()) return std::nullopt;
-  return Finding{
-      .message = fmt::format(
-          "all {} `{}` requests before the faults succeeded, but {} of {} failed from {} to {}",
-          kind.served_at_first, last->function, failures, attempts.size(),
-          to_text(attempts.front()->invoked_at), to_text(attempts.back()->invoked_at)),
-      .at = last->invoked_at};
-}
 
-Found latest_errors(const Reliability& kind) {
-  return errors_among(kind, std::span(kind.later).last(std::min(kind.later.size(), kMany)));
+  /// Whether a service that had always failed at this rate would hardly have had its clean start.
+  /// A slow recovery has no relapse, so it does not count here.
+  bool are_new() const {
+    constexpr std::uint64_t kCertain = 100'000'000;
+    std::uint64_t chance = kCertain;
+    for (std::size_t i = 0; i < served_at_first && relapses > 0 && chance > 0; ++i)
+      chance = chance * (attempts.size() - failures) / attempts.size();
+    return chance * 100 <= kCertain * kChancePercent;
+  }
+
+  Found as_finding() const {
+    if (relapses < kSpells || !are_new()) return std::nullopt;
+    return Finding{
+        .message = fmt::format(
+            "all {} `{}` requests before the faults succeeded, but {} of {} failed from {} to {}",
+            served_at_first, last->function, failures, attempts.size(),
+            to_text(attempts.front()->invoked_at), to_text(attempts.back()->invoked_at)),
+        .at = last->invoked_at};
+  }
+
+  std::span<const Operation* const> attempts;
+  std::size_t served_at_first, failures = 0, relapses = 0;
+  const Operation* last = nullptr;  // It is set if there is a failure.
+};
+
+/// The window grows with the run, so that a lucky stretch does not end the audit.
+Errors latest_errors(const Reliability& kind) {
+  const std::size_t size = kind.later.size();
+  return {kind, std::span(kind.later).last(std::min(size, std::max(size / 2, kMany)))};
 }
 
 }  // namespace
 
 Found intermittent_errors(const Case& c) {
   for (const auto& [function, kind] : reliability_by_kind(c)) {
-    if (Found found = latest_errors(kind); found && found->at > c.due) return found;
+    if (Found found = latest_errors(kind).as_finding(); found && found->at > c.due) return found;
     if (!c.promise.is_recovery_time_own) continue;
     const std::span late(std::ranges::upper_bound(kind.later, c.due, {}, &Operation::invoked_at),
                          kind.later.end());
-    if (Found found = errors_among(kind, late.first(std::min(late.size(), kMany)))) return found;
+    if (Found found = Errors(kind, late.first(std::min(late.size(), kMany))).as_finding())
+      return found;
   }
   return std::nullopt;
 }
@@ -84,7 +103,9 @@ Found intermittent_errors(const Case& c) {
 bool awaits_end_of_errors(const Case& c) {
   if (c.promise.is_recovery_time_own && intermittent_errors(c)) return false;
   return std::ranges::any_of(reliability_by_kind(c), [](const auto& kind) {
-    return latest_errors(kind.second).has_value();
+    // A small sample may understate the rate, so several relapses are enough to keep watching.
+    const Errors errors = latest_errors(kind.second);
+    return errors.are_new() || (errors.relapses >= kSpells && errors.attempts.size() < 2 * kMany);
   });
 }
 

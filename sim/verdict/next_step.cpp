@@ -60,6 +60,11 @@ bool awaits_attempt(const Case& c, const Duty& duty) {
          (duty.subject == Subject::kServer && !c.promise.clients_fail_over);
 }
 
+bool awaits_avoided_server(const Case& c) {
+  return c.promise.serving != PromisedServers::kAny && c.evidence.faults.first &&
+         c.evidence.now < c.evidence.faults.end + kWaitForSuccess && !avoided_servers(c).empty();
+}
+
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 Extension with_longer_bound(const Case& c, Extension next) {
   const Duration waited = std::min(next.calm, c.due - c.evidence.faults.end);
@@ -113,7 +118,7 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const bool nears_timeout = !is_lossy && c.promise.retry_after && !evidence.faults.lost_a_node &&
                              has_operation_older_than(c, c.promise.timeout / 2);
   const bool may_fail = (is_overdue && c.overtime() < c.promise.timeout * 2) || nears_timeout ||
-                        open_action(c) || awaits_end_of_errors(c);
+                        open_action(c) || awaits_end_of_errors(c) || awaits_avoided_server(c);
   if (is_shown && !may_fail && servers.empty() && std::ranges::none_of(c.duties, is_open)) {
     return next;
   }

@@ -139,6 +139,12 @@ Rule rule_of_intermittent_errors(std::string_view check) {
                   kEnough, kSpells)};
 }
 
+Rule rule_of_avoided_server(std::string_view check) {
+  return {check, "avoided server", kUnknown, avoided_server,
+          "With `serving: all`, the last request to a real server failed, and it has served none "
+          "since the faults, for example because a proxy has ejected it."};
+}
+
 std::vector<Rule> rules_of_recovery() {
   return {
       {kRecovery, "turned off", kNotChecked, recovery_turned_off,
@@ -179,6 +185,7 @@ std::vector<Rule> rules_of_recovery() {
        "The audit ended with a failing duty that a design may explain: clients avoid the server, a "
        "client's operations are aborted, or not all servers ever served that kind. With `serving: "
        "all`, these are broken duties."},
+      rule_of_avoided_server(kRecovery),
       rule_of_intermittent_errors(kRecovery),
       {kRecovery, "open action", kUnknown, open_action,
        "A persistent action is not done, and the run ended sooner."},
@@ -280,8 +287,10 @@ std::vector<Rule> rules_of_applications() {
       {kRecoveryOfCommands, "failing service", kUnknown, failing_service,
        fmt::format(
            "A server's last {} requests of a route failed after the faults. If the drivers ended "
-           "within the recovery time, a later health check or final command can excuse that.",
+           "within the recovery time, a later health check or final command can excuse that. One "
+           "failure after that time is enough if none has succeeded since the faults.",
            kFew)},
+      rule_of_avoided_server(kRecoveryOfCommands),
       rule_of_intermittent_errors(kRecoveryOfCommands),
       {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
        "With `serving: all`, commands have reached a server only before the last fault."},
@@ -316,6 +325,8 @@ std::string note_on_recovery(const Case& c) {
         fmt::format("the clients continued for {} more to show it", to_text(extension.calm)));
   }
   if (const Found halted = halted_server(c)) notes.push_back(halted->message);
+  for (const NodeId n : avoided_servers(c))
+    notes.push_back(c.evidence.names(n) + " was not seen to serve again after the faults");
   for (const Duty& duty : c.duties) {
     if (duty.subject != Subject::kService || duty.is_met || !duty.has_worked) continue;
     notes.push_back(fmt::format("no {} was seen to work at the end", describe(c, duty)));

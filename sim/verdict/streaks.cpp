@@ -93,6 +93,14 @@ std::vector<Operations> streaks_in(const Case& c, const Series& series) {
   return streaks;
 }
 
+/// A proxy tries a failing instance so rarely that a few failures must be enough.
+bool is_never_served_again(const Case& c, const Series& series) {
+  return !series.servers.empty() && !series.attempts.empty() &&
+         series.attempts.back()->invoked_at > c.due &&
+         std::ranges::none_of(series.attempts,
+                              [](const auto* op) { return metrics::is_served(*op); });
+}
+
 std::string describe_streak(const Case& c, const Operations& streak, NodeId server) {
   return fmt::format("{} `{}` requests{} failed in a row, from {} to {}", streak.size(),
                      streak.front()->function, server ? " to " + c.evidence.names(server) : "",
@@ -129,6 +137,34 @@ Found late_recovery(const Case& c) {
   return std::nullopt;
 }
 
+std::vector<NodeId> avoided_servers(const Case& c) {
+  std::map<NodeId, bool> failed_last;
+  std::set<NodeId> recovered;
+  for (const Operation& op : c.evidence.requests) {
+    if (!op.server || op.failed_over || !is_decided_attempt(c, op)) continue;
+    failed_last[op.server] = !metrics::is_served(op);
+    if (metrics::is_served(op) && op.invoked_at >= c.evidence.faults.end)
+      recovered.insert(op.server);
+  }
+  std::vector<NodeId> servers;
+  for (const auto& [server, has_failed] : failed_last) {
+    if (has_failed && !recovered.contains(server)) servers.push_back(server);
+  }
+  return servers;
+}
+
+Found avoided_server(const Case& c) {
+  if (c.promise.serving != PromisedServers::kAll || !c.evidence.faults.first || !owes_recovery(c))
+    return std::nullopt;
+  for (const NodeId server : avoided_servers(c)) {
+    if (!c.evidence.server(server).is_up) continue;
+    return Finding{fmt::format(
+        "the last request to {} failed, and it has served none since the faults ended at {}",
+        c.evidence.names(server), to_text(c.evidence.faults.end))};
+  }
+  return std::nullopt;
+}
+
 Found failing_service(const Case& c) {
   if (!owes_recovery(c)) return std::nullopt;
   const bool must_all_serve = c.promise.serving == PromisedServers::kAll;
@@ -138,6 +174,9 @@ Found failing_service(const Case& c) {
   }
   for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
     if (series.is_flaky || (!series.is_expected && !must_all_serve)) continue;
+    if (is_never_served_again(c, series) && key.second)
+      return Finding{describe_streak(c, series.attempts, key.second) +
+                     ", and none succeeded later"};
     const std::vector<Operations> streaks = streaks_in(c, series);
     if (streaks.empty() || streaks.back().back() != series.attempts.back()) continue;
     const Operations& streak = streaks.back();

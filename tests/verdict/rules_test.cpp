@@ -27,6 +27,15 @@ void add_spells_of_errors(Written& w, int spells) {
   }
 }
 
+/// Its last request fails, and it has served the one before at this second.
+void eject_second_server(Written& w, int second) {
+  w.promise.serving = PromisedServers::kAll;
+  w.add(1, 1_s * second, "read", Reply::kOk, kSecondClient);
+  w.add(1, 1_s * second + 1_ms, "read", Reply::kRefused, kSecondClient);
+  w.evidence.requests.assign(w.operations.end() - 2, w.operations.end());
+  w.operations.resize(w.operations.size() - 2);
+}
+
 constexpr Example kExamples[] = {
     {kProgress, "malformed responses", 0, 1,
      [](Written& w, int n) {
@@ -229,6 +238,13 @@ constexpr Example kExamples[] = {
      }},
     {kRecoveryOfCommands, "failing service", 5, 4,
      [](Written& w, int n) { w.add(n, 31_s, "read", Reply::kRefused); }},
+    {kRecovery, "avoided server", 19, 21, eject_second_server},
+    {kRecoveryOfCommands, "avoided server", 19, 21, eject_second_server},
+    {kRecoveryOfCommands, "failing service", 26, 24,
+     [](Written& w, int n) {
+       w.add(1, 1_s, "read", Reply::kOk, kSecondClient);
+       w.add(1, 1_s * n, "read", Reply::kRefused, kSecondClient);
+     }},
     {kRecovery, "intermittent errors", 3, 2, add_spells_of_errors},
     {kRecoveryOfCommands, "intermittent errors", 3, 2, add_spells_of_errors},
     {kRecoveryOfCommands, "not reached again", 19, 20,
@@ -297,7 +313,7 @@ TEST(Rules, ErrorsThatMayHavePrecededTheFaultsAreNoDoubt) {
   Written flaky, brief;
   add_spells_of_errors(flaky, 3), add_spells_of_errors(brief, 3);
   flaky.add(1, 2_s, "read", Reply::kRefused);
-  brief.operations.erase(brief.operations.begin(), brief.operations.begin() + 16);
+  brief.operations.erase(brief.operations.begin(), brief.operations.begin() + 18);
   EXPECT_EQ(flaky.rule(kRecovery), "pass");
   EXPECT_EQ(brief.rule(kRecovery), "pass");
 }

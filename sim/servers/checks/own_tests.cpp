@@ -8,6 +8,7 @@
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/command_targets.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/waivers.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/http_workload.h"
 
@@ -42,6 +43,8 @@ CheckOutcome assertion_outcome(const Run& run, const std::string& name,
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
   CheckResult check = own_test_result(run, name, kCommandKind);
   if (record.finished > 0 || check.verdict == Verdict::kFail) return check;
+  if (!run.stopped_early() && is_waived(run.scenario(), "completed " + name))
+    return NotChecked{name, kCommandKind, "it did not finish, which `with.waive` accepts"};
   return NotChecked{
       name, kCommandKind,
       run.stopped_early() ? std::string(verdict::kStoppedEarly) : record.why_unfinished()};

@@ -36,6 +36,19 @@ struct Destination {
   std::size_t failures = 0, failovers = 0;
 };
 
+/// Whether the caller went on to another instance. Most clients do so at once, but curl does so
+/// about 200 ms after its first attempt, even if that was refused sooner.
+bool fails_over(const traffic::Connect& c, const Destination& to) {
+  const auto opens_another = [&](Time from, Duration within) {
+    if (from == Time::never()) return false;
+    return std::any_of(to.opens.lower_bound({from, kNobody}),
+                       to.opens.lower_bound({from + within, kNobody}),
+                       [&](const auto& open) { return open.second != c.callee; });
+  };
+  return !c.is_accepted &&
+         (opens_another(c.ended_at, 100_us) || opens_another(c.sent_at + 198_ms, 4_ms));
+}
+
 /// A request that had to wait for its connection, as at a paused server, began with that wait.
 Time start_of_request(const traffic::Exchange& e, const traffic::Connect& c, Duration usual) {
   constexpr Duration kNoticeable = 100_ms;
@@ -44,11 +57,18 @@ Time start_of_request(const traffic::Exchange& e, const traffic::Connect& c, Dur
   return has_waited ? c.sent_at : e.sent_at;
 }
 
+bool has_good_reply(const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); }
+
+/// How a check looks at an exchange.
+struct View {
+  bool (*is_served)(const traffic::Exchange&) = has_good_reply;
+  bool ends_at_close = false;  // Otherwise a request without a reply never ends.
+};
+
 /// A connection that was never established shows no route. Such attempts take turns through the
 /// requests that their caller has sent to that service, so each route gets its share of them. If
 /// nothing on a port is decoded, each connection to it stands for one request.
-std::vector<Operation> observed_requests(const Run& run,
-                                         bool (*is_served)(const traffic::Exchange&)) {
+std::vector<Operation> observed_requests(const Run& run, View view) {
   std::map<std::tuple<NodeId, std::string, std::uint16_t>, Destination> destinations;
   const auto destination_of = [&](const auto& sent) -> Destination& {
     return destinations[{sent.caller, service_at(run, sent.callee), sent.port}];
@@ -71,31 +91,32 @@ std::vector<Operation> observed_requests(const Run& run,
                           connect->second.is_accepted && to.fastest_handshake;
     const Time from =
         is_first ? start_of_request(e, connect->second, *to.fastest_handshake) : e.sent_at;
+    const Time closed_at = view.ends_at_close && connect != traffic->connects.end()
+                               ? std::max(connect->second.closed_at, e.sent_at)
+                               : Time::never();
     requests.push_back(request_operation(e.caller, e.callee, e.route, from,
-                                         e.received_at.value_or(Time::never()), is_served(e)));
+                                         e.received_at.value_or(closed_at), view.is_served(e)));
   }
   for (const auto& [id, c] : traffic->connects) {
     Destination& to = destination_of(c);
     if (!to.fastest_handshake || (c.is_accepted && !to.routes.empty())) continue;
-    const auto next = to.opens.lower_bound({c.ended_at, kNobody});
-    const bool fails_over = !c.is_accepted && next != to.opens.end() &&
-                            next->first - c.ended_at < 100_us && next->second != c.callee;
+    const bool is_failover = fails_over(c, to);
     const std::string_view route =
         to.routes.empty()
             ? "connection"
-            : to.routes[(fails_over ? to.failovers++ : to.failures++) % to.routes.size()];
+            : to.routes[(is_failover ? to.failovers++ : to.failures++) % to.routes.size()];
     requests.push_back(
         request_operation(c.caller, c.callee, route, c.sent_at, c.ended_at, c.is_accepted));
-    requests.back().failed_over = fails_over;
+    requests.back().failed_over = is_failover;
+    requests.back().refused = !c.is_accepted;
   }
   std::ranges::stable_sort(requests, {}, &Operation::invoked_at);
   return requests;
 }
 
 /// Services may refuse requests while they start, so those failures are omitted.
-std::vector<Operation> requests_after_setup(const Run& run,
-                                            bool (*is_served)(const traffic::Exchange&)) {
-  std::vector<Operation> requests = observed_requests(run, is_served);
+std::vector<Operation> requests_after_setup(const Run& run, View view = {}) {
+  std::vector<Operation> requests = observed_requests(run, view);
   const Time set_up = server_journal(run.world()).phases.faults_began_at;
   std::erase_if(requests, [&](const Operation& op) {
     return op.server.value > run.world().servers() ||
@@ -104,8 +125,6 @@ std::vector<Operation> requests_after_setup(const Run& run,
   return requests;
 }
 
-bool has_good_reply(const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); }
-
 bool is_of_command(const Run& run, const Operation& op) {
   return op.client.value > run.world().servers();
 }
@@ -113,15 +132,38 @@ bool is_of_command(const Run& run, const Operation& op) {
 /// Returns the requests between services that show whether an instance serves, such as one behind a
 /// proxy. Outside HTTP, a request without a reply may be one that blocks, as BLPOP does.
 std::vector<Operation> requests_to_backends(const Run& run) {
-  std::vector<Operation> requests = requests_after_setup(run, [](const traffic::Exchange& e) {
+  const auto is_served = [](const traffic::Exchange& e) {
     return e.is_http() ? has_good_reply(e) : !e.is_server_error();
-  });
+  };
+  std::vector<Operation> requests = requests_after_setup(run, {is_served, /*ends_at_close=*/true});
   std::erase_if(requests, [&](const Operation& op) {
     return is_of_command(run, op) || service_at(run, op.client) == service_at(run, op.server);
+  });
+  const Time first_fault = time_of_first_fault(run);
+  // The route of a failed connection is a guess, so any later success of its server settles it.
+  std::map<NodeId, Time> last_success;
+  for (const Operation& op : requests) {
+    if (metrics::succeeded(op)) last_success[op.server] = op.invoked_at;
+  }
+  std::erase_if(requests, [&](const Operation& op) {
+    return op.refused && op.invoked_at >= first_fault && op.invoked_at < last_success[op.server];
   });
   keep_requests_of_every_instance(run, requests);
   for (Operation& op : requests) op.failed_over = false;  // None of these servers is a standby.
   return requests;
+}
+
+/// Whether the route is no URL, or is one whose host is a name of this server.
+bool is_host_of(const Run& run, std::string_view route, NodeId server) {
+  const std::size_t scheme = route.find("://");
+  if (scheme == route.npos) return true;
+  route.remove_prefix(scheme + 3);
+  const std::string_view host = route.substr(0, route.find_first_of(":/"));
+  if (host == service_at(run, server) || host == run.world().names()(server)) return true;
+  const auto& application = run.scenario().application;
+  const ServiceSpec* const service =
+      application && server.value <= run.world().servers() ? application->of(server) : nullptr;
+  return service != nullptr && std::ranges::count(service->aliases, host) > 0;
 }
 
 }  // namespace
@@ -136,7 +178,7 @@ std::string service_at(const Run& run, NodeId node) {
 std::vector<Operation> requests_as_operations(const Run& run, std::string_view route) {
   if (route.empty()) return {};
   std::vector<Operation> requests =
-      observed_requests(run, [](const traffic::Exchange& e) { return e.is_served(); });
+      observed_requests(run, {[](const traffic::Exchange& e) { return e.is_served(); }});
   const Time from = clients_start(run.scenario()), until = Time{} + run.scenario().duration;
   // A service that is still starting refuses connections, and its callers wait for it.
   const auto first = std::ranges::find_if(requests, [&](const Operation& op) {
@@ -146,13 +188,13 @@ std::vector<Operation> requests_as_operations(const Run& run, std::string_view r
   const Time started = first == requests.end() ? from : std::min(first->invoked_at, set_up);
   std::erase_if(requests, [&](const Operation& op) {
     return op.failed_over || op.invoked_at < std::max(from, started) || op.invoked_at >= until ||
-           !traffic::matches_route(route, op.function);
+           !traffic::matches_route(route, op.function) || !is_host_of(run, route, op.server);
   });
   return requests;
 }
 
 std::vector<Operation> requests_to_servers(const Run& run) {
-  std::vector<Operation> requests = requests_after_setup(run, has_good_reply);
+  std::vector<Operation> requests = requests_after_setup(run);
   std::erase_if(requests, std::mem_fn(&Operation::failed_over));
   return requests;
 }
@@ -164,7 +206,7 @@ std::vector<Operation> requests_of_commands(const Run& run) {
 }
 
 std::vector<Operation> requests_for_recovery(const Run& run, bool needs_one_server) {
-  std::vector<Operation> requests = requests_after_setup(run, has_good_reply);
+  std::vector<Operation> requests = requests_after_setup(run);
   std::erase_if(requests, [&](const Operation& op) { return !is_of_command(run, op); });
   if (needs_one_server) return requests;
   const std::set<NodeId> must_listen = servers_that_must_listen(run);

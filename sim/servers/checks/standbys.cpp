@@ -5,10 +5,11 @@
 
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/verdict/findings.h"
 
 namespace seedbed::detail {
 
-static Time time_of_first_fault(const Run& run) {
+Time time_of_first_fault(const Run& run) {
   Time first = Time::never();
   for (const FaultRecord& fault : run.chaos().records()) {
     if (!fault.on.empty()) first = std::min(first, fault.at);
@@ -35,24 +36,38 @@ std::set<NodeId> servers_that_must_listen(const Run& run) {
 }
 
 void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& requests) {
-  struct Start {
-    std::set<NodeId> served;
-    bool was_refused = false;
+  struct Route {
+    std::set<NodeId> served_at_first;
+    bool failed_at_first = false;
+    std::size_t last_failures = 0;  // In a row, at its end.
   };
-  std::map<std::pair<std::string, std::string_view>, Start> starts;
-  const auto start_of = [&](const Operation& op) -> Start& {
-    return starts[{service_at(run, op.server), op.function}];
+  std::map<std::pair<std::string, std::string_view>, Route> routes;
+  const auto route_of = [&](const Operation& op) -> Route& {
+    return routes[{service_at(run, op.server), op.function}];
   };
   const Time first_fault = time_of_first_fault(run);
+  std::map<NodeId, bool> failed_last;
   for (const Operation& op : requests) {
+    Route& route = route_of(op);
+    const bool has_failed = !metrics::succeeded(op);
+    if (op.returned_at != Time::never()) failed_last[op.server] = has_failed;
+    route.last_failures = has_failed ? route.last_failures + 1 : 0;
     if (op.returned_at >= first_fault) continue;
-    if (metrics::succeeded(op)) start_of(op).served.insert(op.server);
-    else start_of(op).was_refused = true;
+    route.failed_at_first |= has_failed;
+    if (!has_failed) route.served_at_first.insert(op.server);
   }
+  std::map<std::string, int> instances;
+  for (NodeId n{1}; n.value <= run.world().servers(); ++n.value) ++instances[service_at(run, n)];
   const bool must_all_serve = run.scenario().promise.serving == PromisedServers::kAll;
   std::erase_if(requests, [&](const Operation& op) {
-    const Start& start = start_of(op);
-    return start.was_refused || (!must_all_serve && start.served.size() < 2);
+    const Route& route = route_of(op);
+    if (route.failed_at_first) return true;
+    if (instances[service_at(run, op.server)] > 1)
+      return !must_all_serve && route.served_at_first.size() < 2;
+    // Many routes are used only once, so the audit awaits those of a lone instance only if it
+    // fails.
+    const bool is_failing = route.last_failures >= (failed_last[op.server] ? 1 : verdict::kFew);
+    return !is_failing || (!must_all_serve && route.served_at_first.empty());
   });
 }
 

@@ -8,13 +8,16 @@
 
 namespace seedbed::detail {
 
+/// It is `never` for a run without faults.
+Time time_of_first_fault(const Run& run);
+
 /// Returns the servers that have refused a connection, and are no standbys: before the first fault,
 /// they listened on that port, and so did another instance of their service.
 std::set<NodeId> servers_that_must_listen(const Run& run);
 
-/// Removes the requests that their server may refuse as a standby. Those of a route stay if no
-/// instance refused one before the first fault, and either several served one by then, or the
-/// scenario has `serving: all`.
+/// Removes the requests that their server may fail as a standby. Those of a route stay if none
+/// failed before the first fault, and the route had been served by several instances or by the only
+/// one. With `serving: all`, it need not have been served.
 void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& requests);
 
 }  // namespace seedbed::detail

@@ -55,6 +55,15 @@ std::string follow_transaction(const std::string& route, std::optional<std::stri
   return " in a transaction";
 }
 
+void note_end(Connect& connect, const ip::Segment& segment, Time now) {
+  const bool is_reset = segment.kind == ip::Segment::Kind::kReset;
+  if (is_reset || segment.kind == ip::Segment::Kind::kClose)
+    connect.closed_at = std::min(connect.closed_at, now);
+  // A caller that has timed out has no socket left, so it resets the connection at its acceptance.
+  if (is_reset && segment.from_opener && connect.ended_at == now && segment.received == 0)
+    connect.is_accepted = false;
+}
+
 std::string error_bytes(const Exchange& exchange) {
   using namespace std::string_view_literals;
   const std::string_view protocol = exchange.protocol;
@@ -109,11 +118,8 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   if (segment.kind == Kind::kOpen && segment.to.port != detail::kStubControlPort &&
       connects.size() < kMostExchanges)
     connects.try_emplace(segment.connection, Connect{from, to, segment.to.port, now});
-  // A caller that has timed out has no socket left, so it resets the connection at its acceptance.
-  if (const auto open = connects.find(segment.connection);
-      segment.kind == Kind::kReset && segment.from_opener && open != connects.end() &&
-      open->second.ended_at == now && segment.received == 0)
-    open->second.is_accepted = false;
+  if (const auto open = connects.find(segment.connection); open != connects.end())
+    note_end(open->second, segment, now);
   if (segment.kind == Kind::kAccept && segment.from.port != detail::kStubControlPort)
     connections_.try_emplace(segment.connection);
   const auto known = connections_.find(segment.connection);

@@ -56,7 +56,8 @@ struct Connect {
   NodeId caller, callee;
   std::uint16_t port = 0;
   Time sent_at, ended_at = Time::never();
-  bool is_accepted = false;  // It stays false if the caller had stopped waiting.
+  bool is_accepted = false;        // It stays false if the caller had stopped waiting.
+  Time closed_at = Time::never();  // When either side first closed or reset it.
 };
 
 /// One request of a round of the workload `http`, as its client saw it. See round_report.h.
