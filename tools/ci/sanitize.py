@@ -121,7 +121,8 @@ def build(sources: list[str], folders: list[str]) -> bool:
 def run_tests(numbers: list[str]) -> int:
     """Returns the number of failures. A report counts even if the test expects its program to fail."""
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "numbers").write_text(",".join(["0,0,0", *numbers]))
+        # ctest drops the last character of this file.
+        Path(folder, "numbers").write_text(",".join(["0,0,0", *numbers]) + "\n")
         # Some tests crash a plugin on purpose. Any other crash fails its test.
         options = f"log_path={folder}/report:handle_segv=0:handle_sigbus=0:handle_sigfpe=0"
         result = subprocess.run(
