@@ -87,7 +87,7 @@ KEYS = {
 #: These keys steer a swarm. Each has its settings, and a condition on the names of the injected faults.
 SWARM_KEYS = {
     "promise.faults": (["promise.faults=deployments"], lambda names: names == {"stop", "rolling_restart"}),
-    "promise.repair": (["promise.repair=mend", "with.actions.mend=echo"], lambda names: "action" in names),
+    "promise.repair": (["promise.repair=fix", "with.actions.fix=echo"], lambda names: "action" in names),
 }
 
 # --- Checks. Each row has a workload, the checks that it fails or leaves unknown, and its settings.
