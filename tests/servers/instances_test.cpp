@@ -19,6 +19,7 @@ listener.bind(("", 80)), listener.listen()
 while True:
     peer = S.socket(fileno=listener._accept()[0])
     request, reply = peer.recv(999), b""
+    turn = -1 if "PREFERS_FIRST" in os.environ else turn
     for _ in range(2):
         turn = (turn + 1) % len(backends)
         if time.monotonic() < ejected.get(turn, -1e9): continue
@@ -69,6 +70,18 @@ TEST_F(Instances, OneThatStaysBrokenBehindAProxyDoesNotPass) {
   for (const int status : {500, kHangs}) {
     behind_proxy(status, kDrivers);
     EXPECT_THAT(run(), Ends(3, "requests to api-1 failed in a row"));
+  }
+}
+
+TEST_F(Instances, ABackupHidesAPrimaryOnlyIfThatDeclines) {
+  const std::string options = "--set with.env.PREFERS_FIRST=1";
+  for (const char* workload : {kRounds, kDrivers}) {
+    behind_proxy(500, workload);
+    EXPECT_THAT(run(options), Ends(3, "to api-1"));
+    EXPECT_THAT(run(options + " --set with.env.EJECTS=9 --set 'chaos[0].for=900ms'"),
+                Ends(3, "to api-1"));
+    behind_proxy(503, workload);
+    EXPECT_THAT(run(options), Ends(0, "PASS"));
   }
 }
 

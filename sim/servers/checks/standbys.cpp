@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/verdict/findings.h"
@@ -35,6 +36,17 @@ std::set<NodeId> servers_that_must_listen(const Run& run) {
   return servers;
 }
 
+/// A standby declines a request with 503, or ignores it. The status 500 reports an error.
+static std::set<std::pair<NodeId, std::string_view>> routes_that_end_in_errors(const Run& run) {
+  std::set<std::pair<NodeId, std::string_view>> routes;
+  for (const traffic::Exchange& e : server_journal(run.world()).shared_traffic->exchanges()) {
+    if (!e.is_http() || !e.received_at) continue;
+    if (e.status == "500") routes.emplace(e.callee, e.route);
+    else routes.erase({e.callee, e.route});
+  }
+  return routes;
+}
+
 void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& requests) {
   struct Route {
     std::set<NodeId> served_at_first;
@@ -46,11 +58,14 @@ void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& req
     return routes[{service_at(run, op.server), op.function}];
   };
   const Time first_fault = time_of_first_fault(run);
+  const Time faults_end = end_of_faults(run);
   std::map<NodeId, bool> failed_last;
+  std::set<NodeId> called_again;
   for (const Operation& op : requests) {
     Route& route = route_of(op);
     const bool has_failed = !metrics::succeeded(op);
     if (op.returned_at != Time::never()) failed_last[op.server] = has_failed;
+    if (op.invoked_at >= faults_end) called_again.insert(op.server);
     route.last_failures = has_failed ? route.last_failures + 1 : 0;
     if (op.returned_at >= first_fault) continue;
     route.failed_at_first |= has_failed;
@@ -59,11 +74,17 @@ void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& req
   std::map<std::string, int> instances;
   for (NodeId n{1}; n.value <= run.world().servers(); ++n.value) ++instances[service_at(run, n)];
   const bool must_all_serve = run.scenario().promise.serving == PromisedServers::kAll;
+  const auto broken = routes_that_end_in_errors(run);
   std::erase_if(requests, [&](const Operation& op) {
     const Route& route = route_of(op);
     if (route.failed_at_first) return true;
-    if (instances[service_at(run, op.server)] > 1)
-      return !must_all_serve && route.served_at_first.size() < 2;
+    if (instances[service_at(run, op.server)] > 1) {
+      const bool is_broken = broken.contains({op.server, op.function});
+      // Only the next request can tell whether a former primary has become a standby.
+      const bool is_awaited =
+          route.served_at_first.contains(op.server) && !called_again.contains(op.server);
+      return !must_all_serve && route.served_at_first.size() < (is_broken || is_awaited ? 1 : 2);
+    }
     // Many routes are used only once, so the audit awaits those of a lone instance only if it
     // fails.
     const bool is_failing = route.last_failures >= (failed_last[op.server] ? 1 : verdict::kFew);

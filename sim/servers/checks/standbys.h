@@ -17,7 +17,8 @@ std::set<NodeId> servers_that_must_listen(const Run& run);
 
 /// Removes the requests that their server may fail as a standby. Those of a route stay if none
 /// failed before the first fault, and the route had been served by several instances or by the only
-/// one. With `serving: all`, it need not have been served.
+/// one. One instance is enough for those of a server whose last response was 500, or that has not
+/// been called again since the faults. With `serving: all`, the route need not have been served.
 void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& requests);
 
 }  // namespace seedbed::detail
