@@ -20,8 +20,8 @@ Found low_availability(const Case& c) {
     return std::nullopt;
   const Operation& first = *std::ranges::find_if_not(operations, counts);
   return Finding{
-      fmt::format("{} of {} operations {}, expected at least {}; the first exception was a {} that "
-                  "{} began at {}, which {}",
+      fmt::format("{} of {} operations {}, expected at least {}; the first exception was the "
+                  "operation `{}` of {} at {}, which {}",
                   good, operations.size(),
                   selection.counts_only_successes ? "succeeded" : "were served",
                   to_text(selection.availability), first.function, c.evidence.names(first.client),

@@ -2,6 +2,7 @@
 #include "sim/base/credentials.h"
 
 #include "sim/base/hash.h"
+#include "sim/report/masking.h"
 #include "sim/servers/traffic/sql.h"
 #include "tests/servers/application.h"
 
@@ -64,6 +65,12 @@ TEST(Credentials, DamagedTextsAreHarmless) {
     ASSERT_LE(end, text.data() + text.size()) << text;
     ASSERT_LE(traffic::masked_sql(text).text.size(), text.size() * 5) << text;
   }
+}
+
+TEST(Credentials, AKnownOneIsAlsoMaskedInItsEscapedForm) {
+  host::Masker masker;
+  masker.learn("DB_PASSWORD=S3CRT/a+b@c");
+  EXPECT_EQ(masker.text("GET /a?q=S3CRT%2Fa%2Bb%40c S3CRT/a+b@c"), "GET /a?q=*** ***");
 }
 
 class Attachments : public ApplicationTest {};
