@@ -103,9 +103,10 @@ while True:
     exec(open("/project/charge.py").read())
     peer.sendall(b"HTTP/1.1 201 X\r\n\r\n"), peer.close()
 )py");
-  const auto outcome_of = [&](const std::string& charge, const std::string& method = "POST") {
+  const auto outcome_of = [&](const std::string& charge, const std::string& method = "POST",
+                              const std::string& batches = "detect") {
     write("charge.py", charge);
-    shop("x", "operations: 1\n  exactly_once: pay " + method + " /charges");
+    shop("x", "operations: 1\n  exactly_once: pay " + method + " /charges\n  batches: " + batches);
     return run();
   };
   for (const char* once :
@@ -115,17 +116,34 @@ while True:
         "post(zlib.compress(order.encode() * 9, wbits=31), 'Content-Encoding: gzip')",
         "post(zlib.compress(order.encode(), wbits=-15), 'Content-Encoding: deflate')",
         R"(post('{"a": %s, "lines": [[%s, 1], [%s, 2]]}' % (n, n, n)))",
+        "post(f'metadata[order]={n}&lines[0][order]={n}&lines[1][order]={n}')",
+        "post(f'<order><id>{n}</id><line><id>{n}</id></line><line><id>{n}</id></line></order>')",
+        R"(post(f'Order {n}\nThank you for the order {n}.\n'))",
+        R"(post('{"payment": {"order": %s, "sum": 5}, "metadata": %s}' % (n, order)))",
         R"(post('{"a": {"id": %s}, "lines": [%s, %s]}' % (n, order, order)))",
         R"(post('{"tags": [{"value": %s}, {"value": "/receipts/%s"}]}' % (n, n)))",
         R"(call(f'POST /charges/{n}', f'[{order}, {order}]'))",
         R"(post('{"index": {"_id": %s}}\n%s\n' % (n, order)))"})
     EXPECT_THAT(outcome_of(once), Ends(0, "pass exactly-once")) << once;
-  for (const char* twice :
-       {"post(f'[{order}, {order}]')", R"(post(f'{order}\n{order}\n'))",
-        R"(post('{"ids": [%s, %s]}' % (n, n)))", "post(f'id={n}&id={n}')",
-        R"(post('{"charges": [{"order": %s, "id": 1}, {"order": %s, "id": 2}]}' % (n, n)))",
-        R"(post(2 * ('{"index": {"_id": %s}}\n%s\n' % (n, order))))"})
+  for (const char* twice : {"post(f'[{order}, {order}]')", R"(post(f'{order}\n{order}\n'))",
+                            R"(post('{"ids": [%s, %s]}' % (n, n)))",
+                            R"(post('{"charges": [%s, %s]}' % (order, order)))",
+                            R"(post(2 * ('{"index": {"_id": %s}}\n%s\n' % (n, order))))"})
     EXPECT_THAT(outcome_of(twice), Ends(1, "duplicate: ")) << twice;
+  for (const char* open :
+       {"post(f'id={n}&id={n}')", "post(f'charges%5B0%5D={n}&charges%5B1%5D={n}')",
+        R"(post('{"lines": [{"order": %s, "id": 1}, {"order": %s, "id": 2}]}' % (n, n)))",
+        R"(post('{"batch": "b-%s", "charges": [%s, %s]}' % (n, order, order)))",
+        R"(post('{"charges": {"a": %s, "b": %s}}' % (order, order)))",
+        R"(post('{"new": [%s], "again": [%s]}' % (order, order)))",
+        R"(post('{"ids": [%s, "%s"]}' % (n, n)))", R"(post('{"params": [%s, 5, %s]}' % (n, n)))",
+        R"(post(f'order,sum\r\n{n},5\r\n{n},6\r\n'))",
+        R"(post(f'<?xml?><all><a order="{n}" id="1"/><a order="{n}" id="2"/></all>'))"})
+    EXPECT_THAT(outcome_of(open), Ends(3, "workload.batches")) << open;
+  EXPECT_THAT(outcome_of("post(f'{n},5\\n{n},5')", "POST", "always"), Ends(1, "duplicate: "));
+  EXPECT_THAT(outcome_of("post(f'[{order}, {order}]')", "POST", "never"),
+              Ends(0, "pass exactly-once"));
+  EXPECT_THAT(outcome_of("post(order), post(order)", "POST", "never"), Ends(1, "duplicate: "));
   EXPECT_THAT(outcome_of("for _ in 1, 2: call('GET /charges?id=' + n)", "GET"), Ends(1, "twice"));
   EXPECT_THAT(outcome_of("call('POST /charges/preview', order)"),
               Ends(1, "it came with POST /charges/preview"));

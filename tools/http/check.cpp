@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "sim/servers/traffic/paths.h"
+#include "sim/servers/traffic/round_report.h"
 #include "tools/http/connection.h"
 #include "tools/http/mentions.h"
 #include "tools/http/records.h"
@@ -59,7 +60,8 @@ std::string identity_of(const Call& call) {
 }
 
 struct Arrivals {
-  Arrivals(const std::string& stub, const std::string& route, const Identifiers& sent) {
+  Arrivals(const std::string& stub, const std::string& route, const Identifiers& sent,
+           std::string_view batches) {
     std::set<std::string> identities;
     for (const Call& call : calls_of(stub)) {
       const std::string identity = identity_of(call);
@@ -67,10 +69,16 @@ struct Arrivals {
       const Mentions mentions = mentions_in(call, sent);
       const bool is_wanted = has_route(call, route);
       anonymous += is_wanted && mentions.empty();
-      for (const auto& [identifier, count] : mentions) {
-        if (is_wanted && count > 1) batched.insert(identifier);
-        if (is_wanted) counts[identifier] += count;
-        else elsewhere[identifier] = call.method + " " + std::string(traffic::path_in(call.target));
+      for (auto [identifier, count] : mentions) {
+        if (!is_wanted) {
+          elsewhere[identifier] = call.method + " " + std::string(traffic::path_in(call.target));
+          continue;
+        }
+        if (batches == "never") count = {1, 1};
+        if (batches == "always") count.least = count.most;
+        if (count.least > 1) batched.insert(identifier);
+        counts[identifier].least += count.least;
+        counts[identifier].most += count.most;
       }
     }
   }
@@ -88,10 +96,10 @@ struct Arrivals {
 };
 
 struct Findings {
-  std::string missing, duplicate;
+  std::string missing, duplicate, doubt;
 };
 
-Findings examine(Arguments targets, int most) {
+Findings examine(Arguments targets, int most, std::string_view batches) {
   Findings found;
   const std::vector<std::string> accepted = lines_of(kAccepted);
   Identifiers sent = sent_identifiers();
@@ -99,20 +107,29 @@ Findings examine(Arguments targets, int most) {
   sent.insert(accepted.begin(), accepted.end());  // The user's commands may add to that file.
   for (; !targets.empty(); targets = targets.subspan(2)) {
     const std::string name = targets[1].empty() ? targets[0] : targets[0] + " " + targets[1];
-    const Arrivals arrivals(targets[0], targets[1], sent);
+    const Arrivals arrivals(targets[0], targets[1], sent, batches);
     for (const std::string& identifier : accepted) {
       if (!found.missing.empty() || arrivals.counts.contains(identifier)) continue;
       found.missing = "lost: " + identifier;
       found.missing.append(" was accepted, but has not reached ").append(name);
       found.missing += arrivals.hint_about(identifier);
     }
-    for (const auto& [identifier, count] : arrivals.counts) {
-      if (most == 0 || count <= most || !own.contains(identifier)) continue;
+    for (const auto& [identifier, deliveries] : arrivals.counts) {
+      if (most == 0 || deliveries.most <= most || !own.contains(identifier)) continue;
+      const int count = deliveries.least;
+      if (count <= most) {
+        found.doubt = "one request to " + name;
+        found.doubt.append(" repeats ").append(identifier);
+        found.doubt +=
+            "; set `workload.batches` to `always` if that is a duplicate, or to `never` if it "
+            "lists the parts of one order";
+        continue;
+      }
       found.duplicate = "duplicate: " + identifier;
       found.duplicate.append(" has reached ").append(name);
       found.duplicate += count == 2 ? " twice" : " " + std::to_string(count) + " times";
       if (arrivals.batched.contains(identifier))
-        found.duplicate += "; a list in one request repeats it";
+        found.duplicate += "; one request repeats it (see `workload.batches`)";
     }
   }
   return found;
@@ -121,7 +138,9 @@ Findings examine(Arguments targets, int most) {
 }  // namespace
 
 int check_arrivals(Arguments arguments) {
-  const auto look = [&] { return examine(arguments.subspan(3), std::stoi(arguments[2])); };
+  const auto look = [&] {
+    return examine(arguments.subspan(4), std::stoi(arguments[2]), arguments[3]);
+  };
   const auto end = Clock::now() + milliseconds_in(arguments[0]);
   Findings found = look();
   for (auto pause = kPause; !found.missing.empty() && found.duplicate.empty() && Clock::now() < end;
@@ -134,8 +153,9 @@ int check_arrivals(Arguments arguments) {
     found = look();
   }
   const std::string& message = found.duplicate.empty() ? found.missing : found.duplicate;
-  if (!message.empty()) std::puts(message.c_str());
-  return message.empty() ? 0 : 1;
+  if (message.empty() && found.doubt.empty()) return 0;
+  std::puts((message.empty() ? found.doubt : message).c_str());
+  return message.empty() ? detail::kUndecidedExitCode : 1;
 }
 
 }  // namespace seedbed::http

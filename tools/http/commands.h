@@ -17,11 +17,15 @@ using Arguments = std::span<const std::string>;
 int run_round(Arguments arguments);
 /// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats that, without the reports, until it succeeds.
 int send_requests(Arguments arguments);
-/// WITHIN LINGER MOST (STUB ROUTE)...: checks that each accepted identifier reaches each stub, and
-/// that none does so more than MOST times, unless that is 0.
+/// WITHIN LINGER MOST BATCHES (STUB ROUTE)...: checks that each accepted identifier reaches each
+/// stub, and that none does so more than MOST times, unless that is 0. BATCHES is
+/// `workload.batches`.
 int check_arrivals(Arguments arguments);
 /// OPTION...: answers every request, and records it.
 int run_stub(Arguments arguments);
+
+/// A record is one line, so this stands for the line breaks of a body.
+inline constexpr char kRecordedLineEnd = '\r';
 
 /// A request that a stub has recorded, with its body decompressed.
 struct Call {

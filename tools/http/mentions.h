@@ -10,10 +10,15 @@
 namespace seedbed::http {
 
 using Identifiers = std::set<std::string, std::less<>>;
-using Mentions = std::map<std::string, int>;
 
-/// Returns how often the call delivers each of the sent identifiers. That is once, however many
-/// fields repeat it, unless it occurs only within a list: in several objects, or in equal items.
+/// A body that repeats an identifier may be a batch, or may list the parts of one order.
+struct Deliveries {
+  int least = 0;  // It counts the repetitions that only a batch explains.
+  int most = 0;
+};
+using Mentions = std::map<std::string, Deliveries>;
+
+/// Returns how often the call delivers each of the sent identifiers.
 Mentions mentions_in(const Call& call, const Identifiers& sent);
 
 }  // namespace seedbed::http

@@ -107,7 +107,8 @@ class Stub {
   bool record(const Request& r) {
     if (options_.status >= 300) return true;
     const bool is_compressed = !r.content_encoding.empty() || r.body.starts_with("\x1f\x8b");
-    const std::string body = one_line(is_compressed ? decompressed(r.body) : r.body);
+    std::string body = is_compressed ? decompressed(r.body) : r.body;
+    std::ranges::replace(body, '\n', kRecordedLineEnd);
     const std::lock_guard lock(mutex_);
     return journal_.append(r.method + "\t" + r.target + "\t" + one_line(r.idempotency_key) + "\t" +
                            body);

@@ -42,6 +42,8 @@ CheckOutcome assertion_outcome(const Run& run, const std::string& name,
 
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
   CheckResult check = own_test_result(run, name, kCommandKind);
+  if (check.verdict == Verdict::kPass && !record.why_undecided.empty())
+    return CheckResult{name, kCommandKind, Verdict::kUnknown, record.why_undecided, {}};
   if (record.finished > 0 || check.verdict == Verdict::kFail) return check;
   if (!run.stopped_early() && is_waived(run.scenario(), "completed " + name))
     return NotChecked{name, kCommandKind, "it did not finish, which `with.waive` accepts"};

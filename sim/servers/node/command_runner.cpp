@@ -1,6 +1,7 @@
 #include "sim/servers/node/command_runner.h"
 
 #include <fmt/format.h>
+#include <sys/wait.h>
 
 #include <algorithm>
 #include <sstream>
@@ -308,6 +309,11 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   }
   std::vector<std::string> output = invocation.output.excerpt();
   std::erase_if(output, is_sdk_banner);
+  const bool is_undecided = WIFEXITED(status) && WEXITSTATUS(status) == detail::kUndecidedExitCode;
+  if (command.is_built_in && is_undecided && !output.empty()) {
+    tests.commands[command.name].why_undecided = output.back();
+    return;
+  }
   tests.failures.push_back(
       {command.name,
        fmt::format("the command {}{}{}", how, own_gaps(ctx), quoted_log(output)),

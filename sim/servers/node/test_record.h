@@ -35,6 +35,7 @@ struct AssertionRecord {
 struct CommandRecord {
   std::uint64_t started = 0, finished = 0;
   std::string why_not_run = "the seed did not choose it";
+  std::string why_undecided = {};  // Only a built-in check can end so.
 
   /// Returns "" if it has finished.
   std::string why_unfinished() const {

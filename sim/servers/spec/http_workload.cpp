@@ -8,6 +8,7 @@
 #include "sim/external/machine/host_paths.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/cursor.h"
+#include "sim/scenario/yaml/units.h"
 #include "sim/servers/spec/application.h"
 
 namespace seedbed::detail {
@@ -16,10 +17,17 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
+enum class Batches : std::uint8_t { kDetect, kAlways, kNever };
+constexpr std::string_view name_of(Batches batches) {
+  if (batches == Batches::kDetect) return "detect";
+  return batches == Batches::kAlways ? "always" : "never";
+}
+
 struct HttpSettings {
   CommandLine requests, exactly_once, at_least_once;
   TextMap headers;
   Duration within = 60_s, linger = 10_s;
+  Batches batches = Batches::kDetect;
 
   constexpr void parameters(auto& p) {
     declare_words(p, "requests", requests, WordList::kTexts,
@@ -35,6 +43,10 @@ struct HttpSettings {
       1_ms, 3'600_s, kNotDrawn);
     p("linger", linger, "time for which `exactly_once` then waits for duplicates", Duration{},
       3'600_s, kNotDrawn);
+    p("batches", batches,
+      "whether a request to a stub that repeats an identifier delivers it several times; with "
+      "`detect`, a body that leaves this open makes `exactly-once` unknown",
+      Batches::kDetect, Batches::kNever, kNotDrawn);
   }
 };
 
@@ -181,8 +193,9 @@ Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenar
 }
 
 constexpr std::string_view kHttpFunctions[] = {kRunFunction}, kHttpExamples[] = {"request"};
-constexpr std::string_view kLastingHttpKeys[] = {
-    "folder", "requests", "headers", "exactly_once", "at_least_once", "within", "linger"};
+constexpr std::string_view kLastingHttpKeys[] = {"folder",       "requests",      "headers",
+                                                 "exactly_once", "at_least_once", "within",
+                                                 "linger",       "batches"};
 constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
 
 }  // namespace
@@ -212,7 +225,9 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
     };
     if (std::ranges::none_of(requests, has_identifier))
       keys.nearest(key).key_error("requires {id} or {uuid} in a request");
-    add(name, kEventually, {"check", within, in_milliseconds(settings.linger), most},
+    add(name, kEventually,
+        {"check", within, in_milliseconds(settings.linger), most,
+         std::string(name_of(settings.batches))},
         stub_words(keys.nearest(key), stubs, scenario));
   };
   add_check("exactly_once", "exactly-once", settings.exactly_once, "1");

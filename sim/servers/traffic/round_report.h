@@ -11,6 +11,9 @@ inline constexpr std::string_view kAttemptMark = "\x1e";
 /// These stand in for a status. After the first, the request goes to another address.
 inline constexpr unsigned kFailedOver = 0, kNotConnected = 1, kNoResponse = 2;
 
+/// A check of the workload exits with this if it cannot decide. Its last line says why.
+inline constexpr int kUndecidedExitCode = 75;
+
 constexpr bool is_accepted_status(unsigned status) { return status / 100 == 2; }
 
 }  // namespace seedbed::detail

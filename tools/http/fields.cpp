@@ -1,0 +1,135 @@
+#include "tools/http/fields.h"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+#include "tools/http/commands.h"
+
+namespace seedbed::http {
+
+namespace {
+
+using Json = nlohmann::json;
+using Fields = std::vector<Field>;
+
+std::vector<std::string> split(const std::string& text, std::string_view separators) {
+  std::vector<std::string> parts(1);
+  for (const char c : text) {
+    if (separators.find(c) == separators.npos) parts.back() += c;
+    else parts.emplace_back();
+  }
+  return parts;
+}
+
+/// Two objects are records of one kind if they have the same keys, so those are part of a name.
+void add_json(const Json& value, const std::string& name, int depth, Fields& fields) {
+  if (value.is_primitive()) {
+    fields.push_back({depth, name, value.is_string() ? value.get<std::string>() : value.dump()});
+  } else if (value.is_array()) {
+    for (const Json& item : value) add_json(item, name, depth + 1, fields);
+  } else {
+    constexpr std::size_t kLongestKind = 200;  // A large map must not take quadratic time.
+    std::string kind;
+    for (const auto& [key, field] : value.items()) kind += kind.size() < kLongestKind ? key : "";
+    for (const auto& [key, field] : value.items()) {
+      fields.push_back({depth + 1, "", key});
+      add_json(field, std::string(kind).append(" ").append(key), depth + 1, fields);
+    }
+  }
+}
+
+/// An element's attributes and its text each are one field.
+Fields fields_of_xml(const std::string& body) {
+  Fields fields;
+  int depth = 0;
+  for (const std::string& element : split(body, "<")) {
+    const std::size_t end = element.find('>');
+    if (end == element.npos || end == 0) continue;
+    if (element[0] == '/') {
+      --depth;
+      continue;
+    }
+    const std::string tag = element.substr(0, element.find_first_of(" \t\r/>"));
+    fields.push_back({depth, tag, element.substr(0, end)});
+    fields.push_back({depth, tag + ">", element.substr(end + 1)});
+    depth += element[end - 1] != '/' && element[0] != '?' && element[0] != '!';
+  }
+  return fields;
+}
+
+Fields fields_of_form(const std::string& body) {
+  Fields fields;
+  for (const std::string& pair : split(body, "&")) {
+    const std::string name = unescaped(pair.substr(0, pair.find('=')));
+    const auto depth = std::ranges::count(name, '[') + std::ranges::count(name, '.');
+    fields.push_back({static_cast<int>(depth), name, pair.substr(pair.find('=') + 1)});
+  }
+  return fields;
+}
+
+/// Cells have no names, so only equal ones correspond.
+Fields fields_of_table(const std::string& body) {
+  Fields fields;
+  for (const std::string& cell : split(body, std::string(",;|\t") + kRecordedLineEnd))
+    fields.push_back({0, cell, cell});
+  return fields;
+}
+
+}  // namespace
+
+std::string unescaped(std::string_view text) {
+  std::string plain;
+  while (!text.empty()) {
+    const std::size_t prefix = text.starts_with("\\u00") ? 4 : text.starts_with('%') ? 1 : 0;
+    unsigned code = 0;
+    const char* const digits = text.data() + prefix;
+    const bool is_escape = prefix > 0 && text.size() >= prefix + 2 &&
+                           std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2;
+    plain += is_escape ? static_cast<char>(code) : text[0];
+    text.remove_prefix(is_escape ? prefix + 2 : 1);
+  }
+  return plain;
+}
+
+std::optional<Json> json_items_in(const std::string& body) {
+  constexpr int kDeepest = 100;
+  Json items = Json::array();
+  const auto is_shallow = [](int depth, Json::parse_event_t, Json&) { return depth < kDeepest; };
+  try {
+    std::istringstream in(body + " ");
+    for (Json value; !(in >> std::ws).eof();) {
+      const std::streamoff from = in.tellg();
+      in >> value;  // This finds the value's end. Its depth is limited by parsing it again.
+      const auto size = static_cast<std::size_t>(in.tellg() - from);
+      items.push_back(Json::parse(body.substr(static_cast<std::size_t>(from), size), is_shallow));
+      if (in.peek() != ' ' && in.peek() != kRecordedLineEnd) return std::nullopt;
+    }
+  } catch (const Json::exception&) {
+    return std::nullopt;
+  }
+  return std::make_optional(items.size() == 1 && items[0].is_array() ? Json(items[0]) : items);
+}
+
+std::string json_text(const Json& value) {
+  return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+Fields fields_in(const std::string& body) {
+  Fields fields;
+  if (const std::optional<Json> items = json_items_in(body)) {
+    add_json(*items, "", 0, fields);
+  } else if (const std::size_t first = body.find_first_not_of(" \t\r\xEF\xBB\xBF");
+             first != body.npos && body[first] == '<') {
+    fields = fields_of_xml(body);
+  } else if (body.find('=') != body.npos && body.find(kRecordedLineEnd) >= body.size() - 2) {
+    fields = fields_of_form(body);
+  } else {
+    fields = fields_of_table(body);
+  }
+  for (Field& field : fields)
+    std::erase_if(field.name, [](char c) { return c >= '0' && c <= '9'; });
+  return fields;
+}
+
+}  // namespace seedbed::http
