@@ -131,7 +131,9 @@ while True:
                             R"(post(2 * ('{"index": {"_id": %s}}\n%s\n' % (n, order))))"})
     EXPECT_THAT(outcome_of(twice), Ends(1, "duplicate: ")) << twice;
   for (const char* open :
-       {"post(f'id={n}&id={n}')", "post(f'charges%5B0%5D={n}&charges%5B1%5D={n}')",
+       {"post(f'id={n}&id={n}')", "post(f'ids={n}%2C{n}')",
+        R"(post('[{"order": %s, "debit": 5}, {"order": %s, "credit": 5}]' % (n, n)))",
+        "post(f'charges%5B0%5D={n}&charges%5B1%5D={n}')",
         R"(post('{"lines": [{"order": %s, "id": 1}, {"order": %s, "id": 2}]}' % (n, n)))",
         R"(post('{"batch": "b-%s", "charges": [%s, %s]}' % (n, order, order)))",
         R"(post('{"charges": {"a": %s, "b": %s}}' % (order, order)))",
@@ -143,6 +145,8 @@ while True:
   EXPECT_THAT(outcome_of("post(f'{n},5\\n{n},5')", "POST", "always"), Ends(1, "duplicate: "));
   EXPECT_THAT(outcome_of("post(f'[{order}, {order}]')", "POST", "never"),
               Ends(0, "pass exactly-once"));
+  EXPECT_THAT(outcome_of("post(f'last={n}&a[0]={n}&a[1]={n}')", "POST", "always"),
+              Ends(1, "twice"));
   EXPECT_THAT(outcome_of("post(order), post(order)", "POST", "never"), Ends(1, "duplicate: "));
   EXPECT_THAT(outcome_of("for _ in 1, 2: call('GET /charges?id=' + n)", "GET"), Ends(1, "twice"));
   EXPECT_THAT(outcome_of("call('POST /charges/preview', order)"),

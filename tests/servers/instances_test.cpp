@@ -85,6 +85,19 @@ TEST_F(Instances, ABackupHidesAPrimaryOnlyIfThatDeclines) {
   }
 }
 
+TEST_F(Instances, OneThatOnlyRejectsRequestsAfterTheFaultsDoesNotPass) {
+  behind_proxy(404, kRounds, "promise: { serving: all }");
+  EXPECT_THAT(run(), Ends(1, "request to api-1 succeeded"));
+}
+
+TEST_F(Instances, APrimaryThatListenedBesideItsBackupMustListenAgain) {
+  behind_proxy(200, kRounds);
+  EXPECT_THAT(
+      run("--set with.env.PREFERS_FIRST=1 --set 'groups[1].command=test -e up && exec sleep 999; "
+          "touch up; exec /.seedbed/http stub'"),
+      Ends(3, "to api-1"));
+}
+
 TEST_F(Instances, TheAuditWaitsForOneThatAProxyHasEjected) {
   const std::string options =
       "--set with.env.EJECTS=12 --set 'chaos[0].for=900ms' --set workload.think=300ms";

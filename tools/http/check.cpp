@@ -75,7 +75,7 @@ struct Arrivals {
           continue;
         }
         if (batches == "never") count = {1, 1};
-        if (batches == "always") count.least = count.most;
+        if (batches == "always") count.least = count.most = std::max(count.most, count.repeats);
         if (count.least > 1) batched.insert(identifier);
         counts[identifier].least += count.least;
         counts[identifier].most += count.most;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <sstream>
+#include <utility>
 
 #include "tools/http/commands.h"
 
@@ -22,19 +23,20 @@ std::vector<std::string> split(const std::string& text, std::string_view separat
   return parts;
 }
 
-/// Two objects are records of one kind if they have the same keys, so those are part of a name.
-void add_json(const Json& value, const std::string& name, int depth, Fields& fields) {
+/// The objects of lists are records of one kind. Other objects are if they have the same keys, so
+/// those are part of the names of their fields.
+void add_json(const Json& value, const std::string& name, int depth, bool is_item, Fields& fields) {
   if (value.is_primitive()) {
     fields.push_back({depth, name, value.is_string() ? value.get<std::string>() : value.dump()});
   } else if (value.is_array()) {
-    for (const Json& item : value) add_json(item, name, depth + 1, fields);
+    for (const Json& item : value) add_json(item, name, depth + 1, true, fields);
   } else {
-    constexpr std::size_t kLongestKind = 200;  // A large map must not take quadratic time.
+    const std::size_t longest = is_item ? 0 : 200;  // A large map must not take quadratic time.
     std::string kind;
-    for (const auto& [key, field] : value.items()) kind += kind.size() < kLongestKind ? key : "";
+    for (const auto& [key, field] : value.items()) kind += kind.size() < longest ? key : "";
     for (const auto& [key, field] : value.items()) {
       fields.push_back({depth + 1, "", key});
-      add_json(field, std::string(kind).append(" ").append(key), depth + 1, fields);
+      add_json(field, std::string(kind).append(" ").append(key), depth + 1, false, fields);
     }
   }
 }
@@ -118,7 +120,7 @@ std::string json_text(const Json& value) {
 Fields fields_in(const std::string& body) {
   Fields fields;
   if (const std::optional<Json> items = json_items_in(body)) {
-    add_json(*items, "", 0, fields);
+    add_json(*items, "", 0, false, fields);
   } else if (const std::size_t first = body.find_first_not_of(" \t\r\xEF\xBB\xBF");
              first != body.npos && body[first] == '<') {
     fields = fields_of_xml(body);
@@ -126,6 +128,11 @@ Fields fields_in(const std::string& body) {
     fields = fields_of_form(body);
   } else {
     fields = fields_of_table(body);
+  }
+  // A field may be a list itself, as in `ids=17,17`.
+  for (const Field& field : std::exchange(fields, {})) {
+    for (std::string& text : split(unescaped(field.text), ",;|"))
+      fields.push_back({field.depth, field.name, std::move(text)});
   }
   for (Field& field : fields)
     std::erase_if(field.name, [](char c) { return c >= '0' && c <= '9'; });

@@ -31,31 +31,22 @@ Identifiers identifiers_in(const std::string& escaped, const Identifiers& sent) 
   return whole.empty() ? embedded : whole;
 }
 
-/// In a bulk request of Elasticsearch, such a line and the document after it are one item.
-bool introduces_document(const Json& item) {
-  return item.is_object() && item.size() == 1 && item.front().is_object() &&
-         (item.contains("index") || item.contains("create") || item.contains("update"));
-}
-
 Counts counts_in(const Json& value, const Identifiers& sent);
 
-/// Equal items add up, and so do all objects of a list that is the whole body. Values that stand
-/// among others without an identifier may be the arguments of one call, so they do not.
-Counts counts_in_list(const Json& list, const Identifiers& sent, bool is_body = false) {
+/// Equal items add up. Values that stand among others without an identifier may be the arguments of
+/// one call, so they do not.
+Counts counts_in_list(const Json& list, const Identifiers& sent) {
   const bool is_uniform = std::ranges::none_of(list, [&](const Json& item) {
     return item.is_primitive() && identifiers_in(json_text(item), sent).empty();
   });
-  Counts most, action;
-  std::map<std::pair<std::string, std::string>, int> alike;
+  Counts most;
+  std::map<std::pair<std::string, std::string>, int> equal;
   for (const Json& item : list) {
-    const Counts counts = counts_in(item, sent);
-    for (const auto& [identifier, count] : counts) {
-      if (action.contains(identifier)) continue;
-      int& sum = alike[{identifier, is_body && item.is_object() ? "" : json_text(item)}];
+    for (const auto& [identifier, count] : counts_in(item, sent)) {
+      int& sum = equal[{identifier, json_text(item)}];
       sum = item.is_primitive() && !is_uniform ? count : sum + count;
       most[identifier] = std::max(most[identifier], sum);
     }
-    action = introduces_document(item) ? counts : Counts{};
   }
   return most;
 }
@@ -97,17 +88,22 @@ std::string word_with(const std::string& identifier, const std::string& escaped)
 }
 
 /// Counts the corresponding fields that hold an identifier alike. Where a field further out holds
-/// it in the same way, the inner ones belong to the parts of one order.
-Counts repeats_in(const std::string& body, const Identifiers& sent) {
+/// it in the same way, the inner ones probably belong to the parts of one order.
+Mentions repeats_in(const std::string& body, const Identifiers& sent) {
   std::map<std::pair<std::string, std::string>, std::map<int, Counts>> names_by_depth;
   for (const Field& field : fields_in(body)) {
     for (const std::string& identifier : identifiers_in(field.text, sent))
       ++names_by_depth[{identifier, word_with(identifier, field.text)}][field.depth][field.name];
   }
-  Counts repeats;
+  Mentions repeats;
   for (const auto& [word, depths] : names_by_depth) {
-    for (const auto& [name, count] : depths.begin()->second)
-      repeats[word.first] = std::max(repeats[word.first], count);
+    Deliveries& found = repeats[word.first];
+    for (const auto& [depth, names] : depths) {
+      for (const auto& [name, count] : names) {
+        if (depth == depths.begin()->first) found.most = std::max(found.most, count);
+        found.repeats = std::max(found.repeats, count);
+      }
+    }
   }
   return repeats;
 }
@@ -119,16 +115,17 @@ Mentions mentions_in(const Call& call, const Identifiers& sent) {
       identifiers_in(call.target + " " + call.idempotency_key + " " + call.body, sent);
   if (all.empty()) return {};
   const std::optional<Json> items = json_items_in(call.body);
-  Counts listed = items ? counts_in_list(*items, sent, /*is_body=*/true) : Counts{};
-  Counts repeats = repeats_in(call.body, sent);
+  Counts listed = items ? counts_in_list(*items, sent) : Counts{};
+  Mentions repeats = repeats_in(call.body, sent);
   // A request about the order in its path may list that order's parts.
   const Identifiers in_path = identifiers_in(call.target, sent);
   Mentions mentions;
   for (const std::string& identifier : all) {
-    Deliveries& deliveries = mentions[identifier] = {1, 1};
+    Deliveries& deliveries =
+        mentions[identifier] = {1, 1, std::max(1, repeats[identifier].repeats)};
     if (in_path.contains(identifier)) continue;
     deliveries.least = std::max(1, listed[identifier]);
-    deliveries.most = std::max(deliveries.least, repeats[identifier]);
+    deliveries.most = std::max(deliveries.least, repeats[identifier].most);
   }
   return mentions;
 }

@@ -15,6 +15,7 @@ using Identifiers = std::set<std::string, std::less<>>;
 struct Deliveries {
   int least = 0;  // It counts the repetitions that only a batch explains.
   int most = 0;
+  int repeats = 0;  // It also counts the fields that seem to be the parts of one order.
 };
 using Mentions = std::map<std::string, Deliveries>;
 

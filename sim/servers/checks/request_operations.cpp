@@ -7,11 +7,13 @@
 #include <set>
 #include <tuple>
 
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/standbys.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 #include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::detail {
@@ -140,6 +142,14 @@ std::vector<Operation> requests_to_backends(const Run& run) {
     return is_of_command(run, op) || service_at(run, op.client) == service_at(run, op.server);
   });
   const Time first_fault = time_of_first_fault(run);
+  if (sends_rounds(run.scenario())) {  // Test commands may expect a 4xx, but rounds do not.
+    const std::set<RouteOfServer> turned_away = routes_that_turned_away(run);
+    const Time faults_end = end_of_faults(run);
+    for (Operation& op : requests) {
+      if (op.invoked_at >= faults_end && turned_away.contains({op.server, op.function}))
+        op.completion = Completion::kInfo;
+    }
+  }
   // The route of a failed connection is a guess, so any later success of its server settles it.
   std::map<NodeId, Time> last_success;
   for (const Operation& op : requests) {

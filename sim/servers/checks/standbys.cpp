@@ -36,9 +36,30 @@ std::set<NodeId> servers_that_must_listen(const Run& run) {
   return servers;
 }
 
+std::set<RouteOfServer> routes_that_turned_away(const Run& run) {
+  const Time first_fault = time_of_first_fault(run), faults_end = end_of_faults(run);
+  std::map<std::pair<std::string, std::string_view>, bool> was_accepted;
+  std::map<RouteOfServer, bool> is_rejected;
+  for (const traffic::Exchange& e : server_journal(run.world()).shared_traffic->exchanges()) {
+    if (!e.is_http() || !e.received_at) continue;
+    const bool is_4xx = e.status.starts_with('4');
+    if (*e.received_at < first_fault)
+      was_accepted.try_emplace({service_at(run, e.callee), e.route}, true).first->second &= !is_4xx;
+    if (e.sent_at >= faults_end)
+      is_rejected.try_emplace({e.callee, e.route}, true).first->second &= is_4xx;
+  }
+  std::set<RouteOfServer> routes;
+  for (const auto& [route, rejects_all] : is_rejected) {
+    const std::string service = service_at(run, route.first);
+    const bool has_peers = service != run.world().names()(route.first);
+    if (rejects_all && has_peers && was_accepted[{service, route.second}]) routes.insert(route);
+  }
+  return routes;
+}
+
 /// A standby declines a request with 503, or ignores it. The status 500 reports an error.
-static std::set<std::pair<NodeId, std::string_view>> routes_that_end_in_errors(const Run& run) {
-  std::set<std::pair<NodeId, std::string_view>> routes;
+static std::set<RouteOfServer> routes_that_end_in_errors(const Run& run) {
+  std::set<RouteOfServer> routes;
   for (const traffic::Exchange& e : server_journal(run.world()).shared_traffic->exchanges()) {
     if (!e.is_http() || !e.received_at) continue;
     if (e.status == "500") routes.emplace(e.callee, e.route);
@@ -59,12 +80,13 @@ void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& req
   };
   const Time first_fault = time_of_first_fault(run);
   const Time faults_end = end_of_faults(run);
-  std::map<NodeId, bool> failed_last;
+  std::map<NodeId, bool> failed_last, refused_last;
   std::set<NodeId> called_again;
   for (const Operation& op : requests) {
     Route& route = route_of(op);
     const bool has_failed = !metrics::succeeded(op);
     if (op.returned_at != Time::never()) failed_last[op.server] = has_failed;
+    refused_last[op.server] = op.refused;
     if (op.invoked_at >= faults_end) called_again.insert(op.server);
     route.last_failures = has_failed ? route.last_failures + 1 : 0;
     if (op.returned_at >= first_fault) continue;
@@ -75,11 +97,13 @@ void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& req
   for (NodeId n{1}; n.value <= run.world().servers(); ++n.value) ++instances[service_at(run, n)];
   const bool must_all_serve = run.scenario().promise.serving == PromisedServers::kAll;
   const auto broken = routes_that_end_in_errors(run);
+  const std::set<NodeId> must_listen = servers_that_must_listen(run);
   std::erase_if(requests, [&](const Operation& op) {
     const Route& route = route_of(op);
     if (route.failed_at_first) return true;
     if (instances[service_at(run, op.server)] > 1) {
-      const bool is_broken = broken.contains({op.server, op.function});
+      const bool is_broken = broken.contains({op.server, op.function}) ||
+                             (must_listen.contains(op.server) && refused_last[op.server]);
       // Only the next request can tell whether a former primary has become a standby.
       const bool is_awaited =
           route.served_at_first.contains(op.server) && !called_again.contains(op.server);

@@ -15,10 +15,15 @@ Time time_of_first_fault(const Run& run);
 /// they listened on that port, and so did another instance of their service.
 std::set<NodeId> servers_that_must_listen(const Run& run);
 
+using RouteOfServer = std::pair<NodeId, std::string_view>;
+/// Returns the routes to which one of several instances has responded only with 4xx since the
+/// faults, although its service never did before them.
+std::set<RouteOfServer> routes_that_turned_away(const Run& run);
+
 /// Removes the requests that their server may fail as a standby. Those of a route stay if none
 /// failed before the first fault, and the route had been served by several instances or by the only
-/// one. One instance is enough for those of a server whose last response was 500, or that has not
-/// been called again since the faults. With `serving: all`, the route need not have been served.
+/// one. One of several is enough for a server that responds with 500, must listen and does not, or
+/// has not been called since the faults. With `serving: all`, the route need not have been served.
 void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& requests);
 
 }  // namespace seedbed::detail
