@@ -212,7 +212,8 @@ bool is_secret_name(std::string_view name) {
       "cache, foreign, idempotency, partition, primary, public, routing, shard, sort";
   const std::vector<std::string> words = words_of_name(name);
   if (words.empty() || list_contains(kAboutOne, words.back())) return false;
-  if (words.size() > 1 && list_contains("key, keys, pass", words.back()))
+  if (words == std::vector<std::string>{"client", "assertion"}) return true;  // RFC 7521
+  if (words.size() > 1 && list_contains("key, keys, pass, pw", words.back()))
     return !list_contains(kOtherKeys, words[words.size() - 2]);
   return std::ranges::any_of(words, [](const std::string& word) {
     for (const char* part : {"passw", "passphrase", "secret", "token", "apikey", "privatekey",

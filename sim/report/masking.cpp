@@ -8,6 +8,7 @@
 #include "sim/run/scenario.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
+#include "sim/servers/spec/application.h"
 
 namespace seedbed::host {
 
@@ -38,6 +39,14 @@ void Masker::learn(const Scenario& scenario) {
   if (scenario.file != "-") learn(read_text_file(scenario.file, kMostBytes).text);
   for (std::size_t i = 0; i < scenario.parameters.size(); ++i)
     learn(to_text(scenario.protocol->parameters[i], scenario.parameters[i]));
+  if (!scenario.application) return;
+  for (const detail::ServiceSpec& service : scenario.application->services) {
+    for (const auto& [name, value] : service.env.entries())
+      learn(fmt::format("{}={}", name, value));
+    if (service.command) learn(to_text(service.command.words()));
+    if (service.container && service.container->command)
+      learn(to_text(*service.container->command));
+  }
 }
 
 std::string Masker::text(std::string_view text) const {

@@ -19,7 +19,7 @@ class Masker {
   /// The credentials of this text are from now on also masked where they have no name. Short ones
   /// are not, because they may be ordinary words.
   void learn(std::string_view source);
-  /// Learns from its file and its parameters.
+  /// Learns from its file, its parameters, and the commands and variables of its services.
   void learn(const Scenario& scenario);
 
   /// It also omits the bytes that a description of a packet quotes, which have no structure.

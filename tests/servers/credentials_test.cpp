@@ -14,7 +14,7 @@ using ::testing::Not;
 
 /// In each, S3CRT must go, and "kept" must stay.
 constexpr const char* kTextsWithCredentials[] = {
-    "GET /a?api-key=S3CRT&key=S3CRT&pwd=S3CRT&sig=S3CRT&kept=1",
+    "GET /a?api-key=S3CRT&key=S3CRT&pwd=S3CRT&sig=S3CRT&client_assertion=S3CRT&kept=1",
     R"({"private_key": "a\"S3CRT", "passphrase": ["S3CRT", "]S3CRT"], "a": "kept"})",
     R"({"body": "{\"apiKey\": \"S3CRT\", \"a\": \"kept\"}"})",
     "postgres://u:S3CRT@S3CRT@kept/db redis://:S3CRT@a",
@@ -108,6 +108,26 @@ workload:
     EXPECT_NE(text.find('*'), text.npos) << file;
   }
   EXPECT_THAT(slurp(folder_ / "b/README.md"), HasSubstr("seem to hold credentials"));
+}
+
+TEST_F(Attachments, KnowTheCredentialsOfAComposeFile) {
+  std::ofstream(folder_ / ".env") << "LIVE=S3CRT-of-dot-env\n";
+  std::ofstream(folder_ / "compose.yaml") << R"(
+services:
+  api:
+    image: host
+    command: sh -c 'echo using $$DB_PW $$A_SECRET $$B_SECRET; sleep 2; kill -ABRT $$$$'
+    environment: { DB_PW: S3CRT-of-compose, A_SECRET: "${LIVE}", B_SECRET: "${OF_THE_SHELL:?}" })";
+  scenario("compose: compose.yaml\nduration: 4s");
+  setenv("OF_THE_SHELL", "S3CRT-of-shell", 1);
+  EXPECT_EQ(call("run", "--report " + folder_ / "run.html").code, 1);
+  EXPECT_EQ(call("sweep", "--seeds 1..1 --junit " + folder_ / "junit.xml").code, 1);
+  EXPECT_THAT(call("bundle", "-o " + folder_ / "b"),
+              ::testing::AllOf(Ends(0, "test/.env"), Ends(0, "not in the bundle: OF_THE_SHELL.")));
+  unsetenv("OF_THE_SHELL");
+  for (const char* file : {"run.html", "junit.xml", "b/report.html", "b/logs/api.log"})
+    EXPECT_EQ(slurp(folder_ / file).find("S3CRT"), std::string::npos) << file;
+  EXPECT_THAT(slurp(folder_ / "b/logs/api.log"), HasSubstr("using *** *** ***"));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/host/errors.h"
 #include "sim/report/masking.h"
 #include "sim/report/sweep/sweep_report.h"
 #include "sim/scenario/yaml/text_file.h"
@@ -20,7 +21,14 @@ inline std::optional<Masker> masker_of(const SweepReport& report) {
     const RunRow row{.job = {0, i}};
     masker->learn(command_of(report, row));
     const std::string file = options_of(report, row).file;
-    if (file != "-") masker->learn(read_text_file(file, kMostBytes).text);
+    if (file == "-") continue;
+    masker->learn(read_text_file(file, kMostBytes).text);
+    if (report.here == 0) continue;  // To read a scenario, `merge` might have to download an image.
+    try {
+      masker->learn(*ScenarioSource(options_of(report, row)).read());
+    } catch (const BadInput&) {
+      continue;  // It has changed during the sweep, which must still get its report.
+    }
   }
   return masker;
 }

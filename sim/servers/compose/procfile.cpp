@@ -11,7 +11,7 @@ void translate_procfile(std::string_view text, Translation& t) {
   constexpr std::string_view kLetters =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
   constexpr int kPort = 5000;  // Every service has its own machine, so they need not differ.
-  auto& [errors, context, commands] = *t.project.document;
+  auto& [errors, context, commands, shell_variables] = *t.project.document;
   commands.kind = YamlNode::Kind::kMap;
   std::istringstream lines{with_line_feeds(text)};
   int number = 0;

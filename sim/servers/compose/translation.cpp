@@ -13,6 +13,7 @@ namespace seedbed::compose {
 
 std::optional<std::string> Translation::variable(const std::string& wanted) const {
   std::optional<std::string> value = shell_variable(wanted);
+  if (value && project.document) project.document->shell_variables.insert(wanted);
   if (!value) value = dot_env.value_of(wanted);
   return !value && wanted == "COMPOSE_PROJECT_NAME" && !project_name.empty() ? project_name : value;
 }

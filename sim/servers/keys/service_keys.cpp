@@ -161,10 +161,11 @@ void read_service_list(const Cursor& list, std::vector<ServiceDraft>& drafts) {
   }
 }
 
-void define_application(const Cursor& root, std::vector<ServiceDraft> drafts, Scenario& scenario) {
+void define_application(const Cursor& root, compose::Project& project, Scenario& scenario) {
   const bool has_command = root.nearest("with").node().find("command") != nullptr;
   Application application =
-      application_from(std::move(drafts), has_command, scenario.protocol->max_nodes);
+      application_from(std::move(project.services), has_command, scenario.protocol->max_nodes);
+  if (project.document) application.shell_variables = project.document->shell_variables;
   std::vector<std::string> hosts;
   for (const ServiceSpec& service : application.services) {
     for (NodeId n = service.first; service.contains(n); ++n.value)
@@ -204,7 +205,7 @@ void read_services(const Cursor& root, Draft& draft) {
   };
   if (!project.has_errors() && root.errors().clean("groups") &&
       std::ranges::any_of(drafts, is_service)) {
-    define_application(root, std::move(drafts), draft.scenario);
+    define_application(root, project, draft.scenario);
   }
   for (const ScenarioError& e : project.take_errors()) {
     root.errors().add_elsewhere(e.file, e.line, e.column, e.path, e.message);

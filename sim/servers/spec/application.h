@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -143,6 +144,7 @@ struct Application {
   bool has_host_names = true;
   /// Faults and tests wait until all servers are available, even after the warm-up.
   bool is_awaited = true;
+  std::set<std::string> shell_variables = {};  // Those that its Compose files took from the shell.
 
   /// Both return null if there is no such service.
   const ServiceSpec* of(NodeId node) const {

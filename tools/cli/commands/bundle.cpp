@@ -11,6 +11,7 @@
 #include "sim/host/process.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
+#include "sim/servers/spec/application.h"
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
@@ -58,6 +59,7 @@ class Bundler {
         target_(fs::absolute(options.out).lexically_normal()) {}
 
   void write(const UsedFiles& used, const Violation& violation, const std::string& images) {
+    masker_.learn(origin_);
     top_ = common_folder(source_, used.scripts);
     for (const fs::path& folder : used.folders) {
       const fs::path inside = folder.lexically_relative(top_);
@@ -103,7 +105,8 @@ class Bundler {
   /// The replay needs its inputs as they are.
   void add_input(const fs::path& name, const std::string& text) {
     add(name, text);
-    if (text.find('\0') != text.npos || detail::credentials_in(text).empty()) return;
+    if (text.find('\0') != text.npos) return;
+    if (detail::credentials_in(text).empty() && masker_.without_known(text) == text) return;
     with_credentials_.insert(name.lexically_normal());
     // In source code, such a name is usually followed by an expression.
     if (name.filename().string().find(".env") != text.npos ||
@@ -115,9 +118,14 @@ class Bundler {
         with_credentials_.empty()
             ? "Seedbed recognises no credential in them"
             : fmt::format("these seem to hold credentials: {}", fmt::join(with_credentials_, ", "));
-    return fmt::format(
+    std::string note = fmt::format(
         "The replay needs the files in test/ unmasked, and {}. In the other files, {}.\n", files,
         host::kMaskingNotice);
+    if (!origin_.application || origin_.application->shell_variables.empty()) return note;
+    return note + fmt::format(
+                      "The replay also needs these variables of the shell, whose values are "
+                      "not in the bundle: {}.\n",
+                      fmt::join(origin_.application->shell_variables, ", "));
   }
   void clean(const fs::path& file, FileKind kind) const {
     const std::string text = contents_of(file);
