@@ -57,6 +57,9 @@ struct ProtocolAction {
   /// Whether an administrator would now see that the request has been carried out, or that it is
   /// refused by design. Only an action that has this function can persist.
   bool (*is_done)(const World& world, const std::vector<NodeId>& who) = nullptr;
+  /// What it asks to be done to the voting members with the selected servers.
+  enum class Members : std::uint8_t { kUnchanged, kAdded, kRemoved, kReplaced };
+  Members members = Members::kUnchanged;
 };
 
 /// How the servers fall apart.
@@ -171,6 +174,7 @@ struct ChaosEntry {
   /// is then named by `text_without_skip`.
   std::vector<std::uint32_t> skip;
   std::string text_without_skip;
+  std::string spelled;  // It is `text` with the user's aliases of keys, for messages.
 };
 
 using ChaosPlan = std::vector<ChaosEntry>;

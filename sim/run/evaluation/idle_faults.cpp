@@ -9,12 +9,16 @@ namespace seedbed {
 
 namespace {
 
+const std::string& as_written(const ChaosEntry& entry) {
+  return entry.spelled.empty() ? entry.text : entry.spelled;
+}
+
 std::string entries_without_effect(const Run& run) {
   const ChaosPlan& plan = run.scenario().chaos;
   std::string text;
   for (std::size_t i = 0; i < plan.size(); ++i) {
     if (plan[i].is_generated) continue;
-    if (!run.chaos().took_effect(i)) text += (text.empty() ? "" : "; ") + plan[i].text;
+    if (!run.chaos().took_effect(i)) text += (text.empty() ? "" : "; ") + as_written(plan[i]);
   }
   return text;
 }
@@ -39,7 +43,7 @@ std::string entries_in_the_warmup(const Run& run) {
     const ChaosEntry& entry = scenario.chaos[i];
     if (entry.is_generated || std::ranges::any_of(run.chaos().records(), counts)) continue;
     return fmt::format("the fault {} came during the warm-up, before the clients began at {}",
-                       entry.text, to_text(start));
+                       as_written(entry), to_text(start));
   }
   return "";
 }

@@ -18,7 +18,8 @@ namespace {
 /// Takes the worst incident. One that ends without recovery misses the objective only if it was
 /// observed for at least that long.
 MeasuredObjective measure_recovery(const Run& run, const Objective& objective) {
-  const std::vector<Impact::Incident> incidents = impact_of(run).incidents;
+  const Impact impact = impact_of(run);
+  const std::vector<Impact::Incident>& incidents = impact.incidents;
   if (incidents.empty()) return {objective, {}, "no fault was injected", false};
   std::int64_t worst = 0;
   std::string why_not;
@@ -30,6 +31,9 @@ MeasuredObjective measure_recovery(const Run& run, const Objective& objective) {
       worst = std::max(worst, incident.recovery.count());
     } else if (incident.recovered == false && (next - incident.from).count() >= objective.target) {
       worst = Objective::kNotReached;
+    } else if (incident.unanswered >
+               std::max(impact.outage_threshold, Duration(objective.target))) {
+      worst = std::max(worst, incident.unanswered.count());  // The recovery took at least as long.
     } else if (why_not.empty()) {
       why_not = fmt::format(
           "the fault at {} has too few operations before it or is too close to {}",

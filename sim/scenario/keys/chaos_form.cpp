@@ -192,6 +192,12 @@ std::string line_without_skip(YamlNode entry) {
   return to_line(entry);
 }
 
+YamlNode as_spelled(YamlNode node) {
+  node.key = node.spelling();
+  for (YamlNode& child : node.children) child = as_spelled(std::move(child));
+  return node;
+}
+
 struct EntryForm {
   const Who* who;
 
@@ -241,6 +247,7 @@ struct EntryForm {
     if (timing.from) out.from = Time{} + *timing.from;
     if (timing.until) out.until = Time{} + *timing.until;
     out.text = to_line(entry.node());
+    out.spelled = to_line(as_spelled(entry.node()));
     out.skip = timing.skip;
     if (!out.skip.empty()) out.text_without_skip = line_without_skip(entry.node());
     if (timing.wait && (timing.episode == 0 || timing.after.empty()))

@@ -328,7 +328,9 @@ void check_expectation(const Cursor& root, const Scenario& s) {
       at.error("`progress` is off, so it cannot be violated");
     }
     if (detail::has_property(s, name) || name.starts_with(detail::kBuiltInPrefix)) continue;
-    if (!s.promise.recovers && name == kRecoveryCheck) {
+    const bool has_own_audit = s.workload && s.workload->kind->runs_commands &&
+                               root.nearest("promise").nearest("recovery").node().text != "none";
+    if (!s.promise.recovers && !has_own_audit && name == kRecoveryCheck) {
       at.error("`promise.recovery` is `none`, so it cannot be violated");
     }
     if (name == kAssertCheck || name == kProgressCheck || name == kSloCheck || !s.checks) continue;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/run/figures/figures.h"
+#include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/control_runs.h"
 #include "sim/verdict/rules.h"
 
@@ -74,6 +75,11 @@ void judge_boot(Run& run, ServerJournal& journal) {
   if (!boot.fails_at) {
     // A fault during the boot may be the cause.
     const bool is_comparable = !journal.phases.is_control && run.chaos().records().empty();
+    if (const auto& faults = run.chaos().records(); !faults.empty()) {
+      failure->message +=
+          fmt::format("\nThe fault `{}` at {} came during the boot, and may be the cause.",
+                      standard_fault_name(faults.back().name), to_text(faults.back().at));
+    }
     if (!is_comparable || !starts_with_other_seeds(run.scenario()))
       throw CannotRun(failure->message);
     boot.fails_at = Time{} + (now - Time{}) * kPatience;

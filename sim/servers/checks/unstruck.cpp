@@ -40,7 +40,7 @@ std::vector<std::string> notes_on_unstruck(const Run& run) {
     if (has_struck(run, i) || (run.scenario().progress && !entry.is_generated)) continue;
     const std::string fault(standard_fault_name(name_of(entry.one_of.front())));
     if (entry.episode == 0) {
-      groups["faults that never struck"].push_back(entry.is_generated ? fault : entry.text);
+      groups["faults that never struck"].push_back(entry.is_generated ? fault : entry.spelled);
     } else if (named.insert(entry.episode).second) {
       groups[entry.episode > journal.episodes.number
                  ? "episodes that never began, because the earlier ones took too long"
@@ -52,6 +52,7 @@ std::vector<std::string> notes_on_unstruck(const Run& run) {
   notes.reserve(groups.size());
   for (const auto& [title, names] : groups)
     notes.push_back(fmt::format("{}: {}", title, fmt::join(names, ", ")));
+  if (plan.empty() && !run.scenario().progress) notes.emplace_back("this run has no fault");
   return notes;
 }
 

@@ -129,6 +129,7 @@ RUN_CHECKS = [
     ("http", "slo", [OUTAGE, "slo.success_rate=99%"]),
     ("http", "availability", [OUTAGE, "availability=99%"]),
     ("commands", "eventually_kept.sh", [RESTART, flaw("forgets")]),
+    ("commands", "recovery", SYSTEMS["slow-recovery"]),
     ("commands", "no_crash", [RESTART, flaw("aborts"), "groups[0].restart=no"]),
     ("commands", "running", [RESTART, flaw("exits"), "groups[0].restart=no"]),
     ("commands", "healthy", [RESTART, "with.recovery=1s",

@@ -169,7 +169,18 @@ std::string explain_history_check(const HistoryCheck& c) {
 std::string explain_workload(const Workload& w) {
   std::string text = fmt::format("{}: {}\n", styled(Style::kBold, w.name), w.about);
   text += heading("parameters (workload:)");
+  if (w.runs_commands) {
+    const bool is_http = w.name == "http";
+    text += fmt::format(
+        "  clients: number of drivers that run at once (default: 2)\n"
+        "  think_time: mean pause between two runs of a driver (default: {})\n"
+        "  timeout: time limit of each {}\n",
+        is_http ? "400ms" : "1s", is_http ? "request (default: 5s)" : "command (default: 120s)");
+  }
   for (const FieldShape& key : standard_keys_of(w)) {
+    constexpr std::string_view kOfBuiltInClients =
+        "clients, think_time, timeout, rate, arrivals, hot_client_factor, servers";
+    if (w.runs_commands && list_contains(kOfBuiltInClients, key.name)) continue;
     text += fmt::format("  {}: {}\n", key.name, key.about);
   }
   if (!w.checks.empty()) text += heading("checks (run on the complete history)");
