@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/check/history/spans.h"
 #include "sim/check/orders/eventual.h"
+#include "sim/check/orders/interleaving.h"
 #include "sim/check/orders/judges.h"
 #include "sim/check/orders/shrink.h"
 #include "sim/check/orders/staleness.h"
@@ -100,6 +101,8 @@ Outcome decide(const History& history, const Level& level, bool measure, Meter& 
   } else if (!is_linearizable(history, meter)) {
     out = judge_readings(history, kJudges[static_cast<std::size_t>(level.order)],
                          level.order == Order::kSequential, meter);
+    // Sequential consistency implies each of these orders.
+    if (out.verdict == Verdict::kUnknown && finds_interleaving(history, meter)) out = {};
   }
   out.steps = meter.steps();
   return out;
