@@ -81,7 +81,8 @@ void Server::on(Context& ctx, const Envelope& from, const RequestVote& m) {
   if (m.pre_vote) {
     const bool would =
         m.term > current_term_ && !disregard && is_at_least_as_up_to_date(m.last, binding_end());
-    return ctx.reply(from, RequestVoteReply{would ? m.term : current_term_, would, true});
+    ctx.reply(from, RequestVoteReply{would ? m.term : current_term_, would, true});
+    return stand_in_for(ctx, m);
   }
   // Section 4.2.3: a server that was removed, or cut off, does not disturb a cluster with a leader.
   if (parameters_.check_quorum && disregard) {
@@ -100,6 +101,23 @@ void Server::on(Context& ctx, const Envelope& from, const RequestVote& m) {
     ctx.restart(election_timer_, parameters_.election_timeout.max * 2, ElectionTimeout{});
   }
   ctx.reply(from, RequestVoteReply{current_term_, granted, false});
+  stand_in_for(ctx, m);
+}
+
+/// A candidate may need a learner's vote because of a promotion that a later leader has discarded.
+/// If only the learner has that leader's entries, no voter can win:
+///
+///   n1  1 1 1   voters n1 n2 n3 n4   It needs n4, whose log is newer.
+///   n2          is lost
+///   n3  1       voters n1 n2 n3      It needs n1, whose log is newer.
+///   n4  1 2     voters n1 n2 n3      As a learner, it would not stand.
+///
+/// So the learner stands. Like a removed leader, it has no vote, and steps down after a commit.
+void Server::stand_in_for(Context& ctx, const RequestVote& m) {
+  if (!configuration().learners.contains(self_) || log_.last().term <= m.last.term) return;
+  if (hears_a_leader(ctx) || log_.last() != binding_end()) return;
+  leader_ = kNobody;
+  asks_before_standing() ? become_pre_candidate(ctx) : become_candidate(ctx, false);
 }
 
 /// Within the shortest election timeout of a leader's last message, or while leading.

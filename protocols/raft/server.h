@@ -229,6 +229,7 @@ class Server : public Process<Server, RequestVote, RequestVoteReply, AppendEntri
   // election.cpp
   bool may_stand() const;
   void stand_for_election(Context& ctx);
+  void stand_in_for(Context& ctx, const RequestVote& m);
   void become_pre_candidate(Context& ctx);
   void become_candidate(Context& ctx, bool transfer);
   void request_votes(Context& ctx, const RequestVote& m);
