@@ -11,7 +11,6 @@
 #include "protocols/cache/mutants.h"
 #include "protocols/cache/rule_invariants.h"
 #include "sim/chaos/fault.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::cache {
@@ -167,11 +166,11 @@ constexpr std::array kActions = {
                    "RFC 9111, HTTP Caching: invalidation", "the caches to purge", &purge},
 };
 
-std::string loses_writes(std::span<const Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (!world.is_up(kDatabaseId)) return "the database is gone";
-  const bool may_lose = p.strategy == Strategy::kBehind && seedbed::detail::servers_down(world) > 0;
-  return may_lose ? "a write-behind cache holds the only copy until it flushes" : "";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  // A write-behind cache holds the only copy until it flushes.
+  const std::uint32_t last = p.strategy == Strategy::kBehind ? d.servers : kDatabaseId.value;
+  return {.copies = faults::Copies{.servers = faults::server_range(kDatabaseId.value, last)}};
 }
 
 constexpr Protocol kDescription = {
@@ -195,7 +194,7 @@ constexpr Protocol kDescription = {
     .needs_every_server = true,
     .count_writes = count_writes,
     .node_classes = kClasses,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable =
                   "its entries and leases expire by the clock, which stands still in the search"},
 };

@@ -163,7 +163,7 @@ void Connected::judge(const Picture& picture, NodeId n, Report& report) {
   }
 }
 
-void IdealRing::at_end(const Servers<Node>& servers, Report& report) {
+void IdealRing::eventually(const Servers<Node>& servers, Report& report) {
   if (!assumptions_.held(servers)) return;
   report.examined();
   for (std::uint32_t n = 1; n <= servers.count(); ++n) {

@@ -105,7 +105,7 @@ class IdealRing {
   void after(const Servers<Node>& servers, NodeId n, const Node& s, Report&) {
     assumptions_.hold(servers, n, s);
   }
-  void at_end(const Servers<Node>& servers, Report& report);
+  void eventually(const Servers<Node>& servers, Report& report);
 
  private:
   Assumptions assumptions_;

@@ -11,7 +11,6 @@
 #include "protocols/chord/node.h"
 #include "protocols/chord/ring_invariants.h"
 #include "sim/chaos/fault.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::chord {
@@ -143,18 +142,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return neighbours + join + (p.recursive ? p.fix_fingers * p.id_bits : Duration{});
 }
 
-/// The corrected ring needs its base. The original one may break when any node is given up.
-std::string cannot_recover(const World& world) {
-  const Picture picture = picture_of(Servers<Node>(world));
-  const std::uint32_t base = picture.members.empty() ? 0 : picture.members.front()->ring().base();
-  for (NodeId n{1}; n.value <= base; ++n.value) {
-    if (!world.is_up(n)) return "a node of the stable base is permanently lost";
-  }
-  bool has_failures = world.messages().cut + world.messages().lost > 0;
-  for (NodeId n{1}; n.value <= world.servers(); ++n.value) has_failures |= world.incarnation(n) > 1;
-  return base == 0 && has_failures ? "the original protocol may not recover from failures" : "";
-}
-
 void deploy(ProcessBase& process, const Deployment& deployment) {
   Node& node = static_cast<Node&>(process);
   const Parameters parameters = node.parameters();
@@ -180,9 +167,18 @@ constexpr std::array kTopics = {
               "and leave"},
 };
 
-std::string loses_writes(std::span<const Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  return seedbed::detail::why_copies_in_memory_are_lost(world, p.replicas + 1);
+/// The corrected ring needs its base. The original one may break when any node is given up.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const auto base = server_range(1, p.corrected ? p.successors + 1 : 0);
+  Copies copies{.in_the_end = p.replicas + 1, .are_in_memory = true, .spread_in = p.rpc_timeout};
+  copies.are_ready_at_once = p.founders == 0 || p.founders == d.nodes;
+  if (p.replicate > Duration{}) copies.repaired_in = p.replicate * (p.replicas + 2);
+  return {.needs = {Need::all("the stable base", base)},
+          .rebuilds_data = true,
+          .is_fragile = !p.corrected,
+          .copies = copies};
 }
 
 }  // namespace
@@ -219,8 +215,7 @@ constinit const Protocol kProtocol = {
     .deploy = deploy,
     .owner = owner,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable = "its guarantees hold only after many rounds of periodic repair"},
 };
 

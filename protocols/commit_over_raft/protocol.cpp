@@ -8,6 +8,7 @@
 #include "protocols/raft/fault_points.h"
 #include "protocols/two_phase_commit/fault_points.h"
 #include "sim/chaos/fault.h"
+#include "sim/protocol/tolerance.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::commit_over_raft {
@@ -123,25 +124,14 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return leader && locks ? std::optional(*leader + *locks) : std::nullopt;
 }
 
-/// A Raft server whose disk lost the tail of its log does not stand until it has that tail again.
-bool is_intact(const Servers<Member>& servers, NodeId n) {
-  if (servers[n] == nullptr) return false;
-  const auto* end = servers.world().durable(n).saved<raft::LogEnd>();
-  return end == nullptr ||
-         raft::is_at_least_as_up_to_date(servers[n]->replication().log().last(), end->last);
-}
-
-std::string cannot_recover(const World& world) {
-  const Servers<Member> servers(world);
-  ServerSet served;
-  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
-    if (servers[n] == nullptr) continue;
-    const ServerSet members = servers[n]->members();
-    std::size_t intact = 0;
-    for (const NodeId member : members) intact += is_intact(servers, member);
-    if (2 * intact > members.size()) served = served | members;
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  std::vector<Need> needs;
+  for (std::uint32_t last = 0; const std::uint32_t size : d.groups) {
+    needs.push_back(Need::majority("a group", server_range(last + 1, last + size)));
+    last += size;
   }
-  return served.size() == world.initial_servers() ? "" : "a group has lost its majority";
+  return {.needs = needs};
 }
 
 void use_groups(ProcessBase& process, std::span<const std::uint32_t> sizes) {
@@ -191,7 +181,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Member>,
     .use_groups = use_groups,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
+    .promise = {.tolerance = tolerance},
 };
 
 }  // namespace seedbed::commit_over_raft

@@ -131,7 +131,7 @@ void EditsKept::after(const Devices& devices, NodeId n, const Device& d, Report&
   }
   if (d.acknowledged() <= acknowledged) return;
   acknowledged = d.acknowledged();
-  quiet_since_ = std::max(quiet_since_, devices.world().now());
+  last_edit_ = devices.world().now();
 }
 
 /// The rounds allow for a relay that has failed, for two hops, and for lost messages.
@@ -139,10 +139,6 @@ void EditsKept::configure(const Parameters& parameters, const WorldConfig& world
   constexpr std::int64_t kRounds = 10;
   convergence_time_ =
       (parameters.sync + slowest_message(world) * 2 + world.disk.sync.max) * kRounds;
-}
-
-void EditsKept::on_fault(const Devices&, const FaultRecord& fault, Report&) {
-  quiet_since_ = std::max(quiet_since_, fault.until.value_or(fault.at));
 }
 
 std::string unfinished(const World& world) {
@@ -159,7 +155,8 @@ std::string unfinished(const World& world) {
 void EditsKept::at_end(const Devices& devices, Report& report) {
   const VersionVector all = known_to_any(devices);
   if (!all.counts.empty()) report.examined();
-  const bool has_had_time = devices.world().now() - quiet_since_ >= convergence_time_;
+  const Time quiet_since = std::max(last_edit_, devices.world().settled_since());
+  const bool has_had_time = devices.world().now() - quiet_since >= convergence_time_;
   for (NodeId n{1}; n.value <= devices.count(); ++n.value) {
     const Device* const d = devices[n];
     if (d == nullptr) continue;

@@ -115,13 +115,12 @@ class EditsKept {
   static constexpr std::string_view kVacuousIf = "no edit was made";
   void after(const Devices& devices, NodeId n, const Device& d, Report& report);
   void configure(const Parameters& parameters, const WorldConfig& world);
-  void on_fault(const Devices&, const FaultRecord& fault, Report&);
   void at_end(const Devices& devices, Report& report);
 
  private:
   Ledger ledger_;
   Duration convergence_time_;
-  Time quiet_since_;  // The time of the last edit, or the end of the last fault.
+  Time last_edit_;
   PerNode<std::uint64_t> acknowledged_;
 };
 

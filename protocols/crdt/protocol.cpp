@@ -7,7 +7,6 @@
 #include "protocols/crdt/measures.h"
 #include "protocols/crdt/mutants.h"
 #include "protocols/crdt/rule_invariants.h"
-#include "sim/protocol/outages.h"
 
 namespace seedbed::crdt {
 
@@ -42,9 +41,6 @@ std::optional<Duration> recovery(std::span<const Value>, const WorldConfig& worl
   return world.disk.restart + 500_ms;
 }
 
-/// A device works alone, so it needs no majority.
-std::string cannot_recover(const World&) { return ""; }
-
 void deploy(ProcessBase& process, const Deployment& deployment) {
   for (const Type type : {Type::kCounter, Type::kSet}) {
     if (deployment.service == name_of(type)) static_cast<Device&>(process).use_type(type);
@@ -63,9 +59,9 @@ constexpr std::array kTopics = {
               "server can relay edits, but the devices do not depend on the server.",
               "scenarios/crdt/server-gone.yaml: the server is shut down, and editing continues"}};
 
-std::string loses_writes(std::span<const Value>, const World& world) {
-  if (seedbed::detail::servers_down(world) == 0) return "";
-  return "a device that is gone may have held the only copy of its edits";
+/// A device works alone, so it needs no other, and may hold the only copy of its edits.
+faults::Tolerance tolerance(const Deployment&, const WorldConfig&) {
+  return {.needs = {{"a device", {}, 0}}, .copies = faults::Copies{}};
 }
 
 constexpr Protocol kDescription = {
@@ -85,9 +81,8 @@ constexpr Protocol kDescription = {
     .deploy = deploy,
     .topics = kTopics,
     .unfinished = unfinished,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
 };
 
 constexpr auto kDefinition =

@@ -148,7 +148,7 @@ void SeenVersion::after(const Servers<Node>& servers, NodeId n, const Node& node
   }
 }
 
-void ViewsAgree::at_end(const Servers<Node>& servers, Report& report) const {
+void ViewsAgree::eventually(const Servers<Node>& servers, Report& report) const {
   const Node* const source = servers[kSourceNode];
   if (source == nullptr) return report.skip("the source is down at the end");
   const Parameters& p = source->parameters();

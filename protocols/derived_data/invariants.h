@@ -143,7 +143,7 @@ class ViewsAgree {
   }
   bool concerned(NodeId, const Node&) const { return false; }
   void after(const Servers<Node>&, NodeId, const Node&, Report&) {}
-  void at_end(const Servers<Node>& servers, Report& report) const;
+  void eventually(const Servers<Node>& servers, Report& report) const;
 };
 
 }  // namespace seedbed::derived_data

@@ -188,9 +188,9 @@ std::optional<Duration> recovery(std::span<const Value> /*values*/, const WorldC
   return 5_s + world.disk.restart;
 }
 
-std::string loses_writes(std::span<const Value> values, const World&) {
-  const auto p = bind_parameters<Parameters>(values);
-  return p.publish == Publish::kDualWrite ? "a dual write is not atomic" : "";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return {.loses_writes = p.publish == Publish::kDualWrite ? "a dual write is not atomic" : ""};
 }
 
 constexpr Protocol kDescription = {
@@ -217,7 +217,7 @@ constexpr Protocol kDescription = {
     .promises = promises,
     .needs_every_server = true,
     .count_writes = count_writes,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
 };
 
 constexpr auto kDefinition =

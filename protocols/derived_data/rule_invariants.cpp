@@ -161,7 +161,7 @@ void CaughtUp::when_settled(const Servers<Node>& servers, Report& report) const 
   const Parameters& p = source.parameters();
   const Position end =
       p.refresh != Duration{} ? source.position() : servers[kLogNode]->changes().last_index();
-  const Duration idle = world.now() - std::max(*progress_at_, world.calm_since().value_or(Time{}));
+  const Duration idle = world.now() - std::max(*progress_at_, world.settled_since());
   for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
     const std::string_view flaw = servers[n] == nullptr ? "" : flaw_at(*servers[n], end);
     if (flaw.empty()) continue;

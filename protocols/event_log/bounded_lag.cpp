@@ -7,7 +7,6 @@
 #include <string>
 
 #include "protocols/event_log/measures.h"
-#include "sim/chaos/fault.h"
 
 namespace seedbed::event_log {
 
@@ -40,10 +39,6 @@ void ConsumersKeepUp::after(const Servers<Node>& servers, NodeId n, const Node&,
   const bool is_due =
       samples_.empty() || servers.world().now() - samples_.back().at >= kSampleInterval;
   if (n == kController && is_due) take_sample(servers);
-}
-
-void ConsumersKeepUp::on_fault(const Servers<Node>&, const FaultRecord& fault, Report&) {
-  faults_until_ = std::max(faults_until_, fault.until.value_or(fault.at));
 }
 
 void ConsumersKeepUp::take_sample(const Servers<Node>& servers) {
@@ -132,7 +127,7 @@ void ConsumersKeepUp::at_end(const Servers<Node>& servers, Report& report) {
   }
   take_sample(servers);
   const Parameters& parameters = servers[kController]->parameters();
-  const Time quiet_since = world.calm_since().value_or(faults_until_);
+  const Time quiet_since = world.settled_since();
   bool is_too_soon = false;
   for (std::uint32_t g = 0; g < parameters.groups; ++g) {
     check_group(g, quiet_since, parameters.max_lag_growth, report);

@@ -19,7 +19,6 @@ class ConsumersKeepUp {
   static constexpr std::string_view kVacuousIf =
       "no record was committed, or the run ended too soon to show whether the lag grows";
   void after(const Servers<Node>& servers, NodeId n, const Node& node, Report&);
-  void on_fault(const Servers<Node>&, const FaultRecord& fault, Report&);
   void at_end(const Servers<Node>& servers, Report& report);
 
  private:
@@ -37,7 +36,6 @@ class ConsumersKeepUp {
 
   std::vector<Sample> samples_;
   std::vector<Offset> watermarks_;  // By partition, at the last sample.
-  Time faults_until_;
 };
 
 }  // namespace seedbed::event_log

@@ -138,7 +138,7 @@ void AllProcessed::when_settled(const Servers<Node>& servers, Report& report) {
     }
   }
   const World& world = servers.world();
-  const Time calm = world.calm_since().value_or(Time{});
+  const Time calm = world.settled_since();
   if (!leftover) {
     for (std::uint32_t g = 0; g < p.groups && !leftover; ++g) {
       leftover = leftover_of_group(servers, g, report);

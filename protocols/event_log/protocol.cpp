@@ -161,30 +161,20 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 }
 
 /// The log survives the loss of consumers, and of brokers as long as each partition keeps enough.
-std::string cannot_recover(const World& world) {
-  const Node* const controller = Servers<Node>(world)[kController];
-  if (controller == nullptr) return "the controller is permanently lost";
-  const Parameters& p = controller->parameters();
-  ServerSet up;
-  for (NodeId n{1}; n.value <= p.brokers + p.producers; ++n.value) {
-    if (world.is_up(n)) up.insert(n);
-    if (!world.is_up(n) && n.value > p.brokers) return "a producer is permanently lost";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  Tolerance t{.needs = {Need::all("the controller", {kController})}};
+  for (const NodeId n : server_range(p.brokers + 1, p.brokers + p.producers))
+    t.needs.push_back(Need::all("a producer", {n}));
+  for (std::uint32_t i = 0; i < p.partitions; ++i) {
+    const auto replicas = replicas_of(i, p.replicas, p.brokers);
+    t.needs.push_back(
+        {"a partition", {replicas.begin(), replicas.end()}, p.in_sync, Need::Survivor::kInSync});
   }
-  for (std::uint32_t partition = 0; partition < p.partitions; ++partition) {
-    const auto live = std::ranges::count_if(replicas_of(partition, p.replicas, p.brokers),
-                                            [&](NodeId n) { return up.contains(n); });
-    const ServerSet in_sync = controller->metadata().partitions[partition].replicas_in_sync();
-    if (live < std::int64_t{p.in_sync} || (in_sync & up).empty()) {
-      return "a partition has permanently lost too many replicas";
-    }
-  }
-  return "";
-}
-
-std::string loses_writes(std::span<const Value> values, const World&) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (!p.acks_all()) return "`acks: 0` and `acks: 1` do not wait for the replicas";
-  return p.unclean_election ? "`unclean_election: true` may elect a replica that is behind" : "";
+  if (p.unclean_election) t.loses_writes = "`unclean_election: true` may elect a stale replica";
+  if (!p.acks_all()) t.loses_writes = "`acks: 0` and `acks: 1` do not wait for the replicas";
+  return t;
 }
 
 constexpr Protocol kDescription = {
@@ -207,9 +197,8 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .notes = notes,
     .unfinished = unfinished,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable =
                   "its sessions and rebalances end by the clock, which stands still in the search"},
 };

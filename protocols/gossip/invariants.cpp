@@ -15,7 +15,7 @@ void DeliveredOnce::after(const Servers<Gossiper>&, NodeId n, const Gossiper& s,
   }
 }
 
-void Quiescence::at_end(const Servers<Gossiper>& servers, Report& report) {
+void Quiescence::eventually(const Servers<Gossiper>& servers, Report& report) {
   std::uint32_t up = 0;
   for (std::uint32_t id = 1; id <= servers.count(); ++id) up += servers[{id}] != nullptr;
   // nobody is there to tell the last one that it tells nothing new

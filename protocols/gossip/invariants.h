@@ -36,7 +36,7 @@ class Quiescence {
   static constexpr std::int64_t kMost = 100;
   bool concerned(NodeId, const Gossiper&) { return false; }
   void after(const Servers<Gossiper>&, NodeId, const Gossiper&, Report&) {}
-  void at_end(const Servers<Gossiper>& servers, Report& report);
+  void eventually(const Servers<Gossiper>& servers, Report& report);
 };
 
 }  // namespace seedbed::gossip

@@ -4,13 +4,13 @@
 #include <array>
 
 #include "protocols/gossip/fault_points.h"
+#include "protocols/gossip/dissemination.h"
 #include "protocols/gossip/invariants.h"
 #include "protocols/gossip/liveness_invariants.h"
 #include "protocols/gossip/measures.h"
 #include "protocols/gossip/mutants.h"
 #include "protocols/gossip/rule_invariants.h"
 #include "sim/chaos/fault.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::gossip {
@@ -62,30 +62,35 @@ template <class M>
 constexpr auto kMeasured = &make_measure<M>;
 constexpr std::array kMeasures = {
     MeasureInfo{.name = "residue",
-                .about = "fraction of sites that have not received the rumour when it dies out",
+                .about = "fraction of sites that a run's only rumour misses before it dies out",
                 .source = kTables,
                 .kind = MeasureKind::kNumber,
                 .make = kMeasured<Residue>},
     MeasureInfo{.name = "traffic",
-                .about = "updates sent per site until the rumour dies out",
+                .about = "updates sent per site until a run's only rumour dies out",
                 .source = kTables,
                 .kind = MeasureKind::kNumber,
                 .make = kMeasured<Traffic>},
     MeasureInfo{.name = "last_delay",
-                .about = "cycles until the last delivery of the rumour",
+                .about = "cycles until the last delivery of a run's only rumour",
                 .source = kTables,
                 .kind = MeasureKind::kNumber,
                 .make = kMeasured<LastDelay>},
     MeasureInfo{.name = "mean_delay",
-                .about = "mean number of cycles until a site receives the rumour",
+                .about = "mean number of cycles until a site receives a run's only rumour",
                 .source = kTables,
                 .kind = MeasureKind::kNumber,
                 .make = kMeasured<MeanDelay>},
     MeasureInfo{.name = "rounds",
-                .about = "cycles until every site has received the rumour",
+                .about = "cycles until every site has received a run's only rumour",
                 .source = "Pittel 1987, On spreading a rumor",
                 .kind = MeasureKind::kNumber,
                 .make = kMeasured<Rounds>},
+    MeasureInfo{.name = "dissemination",
+                .about = "mean time from the first to the last delivery of an update",
+                .source = kTables,
+                .kind = MeasureKind::kTime,
+                .make = kMeasured<Dissemination>},
 };
 
 constexpr std::array kPush = {setting("push", true), setting("pull", false)};
@@ -119,10 +124,10 @@ constexpr std::array kTopics = {
         "", "scenarios/gossip/calm.yaml: every value reaches every site within a few cycles"},
 };
 
-std::string loses_writes(std::span<const seedbed::Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (p.durable || seedbed::detail::server_stops(world) == 0) return "";
-  return "`durable: false` keeps values only in memory";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return p.durable ? Tolerance{} : Tolerance{.copies = Copies{.are_in_memory = true}};
 }
 
 }  // namespace
@@ -157,7 +162,7 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Gossiper>,
     .topics = kTopics,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
                                 "search follows only those of one seed"},
 };

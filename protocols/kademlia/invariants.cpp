@@ -115,7 +115,7 @@ void ClosestFirst::after(const Servers<Node>&, NodeId n, const Node& node, Repor
   }
 }
 
-void Findable::at_end(const Servers<Node>& servers, Report& report) {
+void Findable::eventually(const Servers<Node>& servers, Report& report) {
   constexpr std::size_t kMostKeys = 200;
   std::set<std::uint64_t> keys;
   std::vector<const Node*> living;

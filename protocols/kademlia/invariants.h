@@ -85,7 +85,7 @@ class Findable {
   static constexpr std::string_view kVacuousIf = "no live node stores a block";
   bool concerned(NodeId, const Node&) { return false; }
   void after(const Servers<Node>&, NodeId, const Node&, Report&) {}
-  void at_end(const Servers<Node>& servers, Report& report);
+  void eventually(const Servers<Node>& servers, Report& report);
 };
 
 }  // namespace seedbed::kademlia

@@ -8,7 +8,6 @@
 #include "protocols/kademlia/mutants.h"
 #include "protocols/kademlia/node.h"
 #include "protocols/kademlia/rule_invariants.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::kademlia {
@@ -107,11 +106,13 @@ constexpr std::array kTopics = {
               "crash and join"},
 };
 
-std::string loses_writes(std::span<const Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (world.now() >= Time{} + p.expire) return "blocks expire";
-  if (seedbed::detail::server_stops(world) == 0) return "";
-  return "a server stopped, and one copy in memory is enough to acknowledge a put";
+/// One copy in memory is enough to acknowledge a put.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return {.copies = faults::Copies{.in_the_end = std::min(p.k, d.nodes),
+                                   .are_in_memory = true,
+                                   .expire_after = p.expire,
+                                   .spread_in = p.rpc_timeout}};
 }
 
 }  // namespace
@@ -142,7 +143,7 @@ constinit const Protocol kProtocol = {
     .deploy = deploy,
     .owner = owner,
     .topics = kTopics,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable = "its guarantees hold only after many rounds of periodic repair"},
 };
 

@@ -108,7 +108,7 @@ void Converged::when_settled(const Servers<Node>& servers, Report& report) {
                               node.client_requests()));
     }
     // The default periods are an hour, which is longer than most runs.
-    const Duration calm = servers.world().now() - *servers.world().calm_since();
+    const Duration calm = servers.world().now() - servers.world().settled_since();
     if (calm < p.refresh * 4) continue;
     if (calm >= p.republish * 4) check_replicas(servers, living, n, report);
     const NodeId neighbour = closest_to(node.id(), node, living, 2).back();

@@ -138,16 +138,9 @@ constexpr const FaultInfo* kBeyondItsModel[] = {
     &faults::kWipe, &faults::kSyncLies, &faults::kLoseTail, &faults::kKill, &faults::kLeave};
 
 /// Publishers need a majority of the brokers, and no consumer.
-std::string cannot_recover(const World& world) {
-  const Servers<Broker> nodes(world);
-  std::uint32_t brokers = 1;
-  std::uint32_t healthy = 0;
-  for (NodeId n{1}; n.value <= nodes.count(); ++n.value) {
-    if (nodes[n] == nullptr) continue;
-    brokers = nodes[n]->parameters().brokers;
-    if (!world.durable(n).damaged()) ++healthy;
-  }
-  return healthy > brokers / 2 ? "" : "the brokers have permanently lost their majority";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return {.needs = {faults::Need::majority("the broker", faults::server_range(1, p.brokers))}};
 }
 
 /// A broker that stores a message has not delivered it. A dead letter counts as finished.
@@ -186,9 +179,9 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .notes = notes,
     .unfinished = unfinished,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable =
                   "its deliveries time out by the clock, which stands still in the search"},
 };

@@ -170,15 +170,15 @@ bool has_changed(const World& world, const std::vector<NodeId>& who) {
 constexpr std::array kActions = {
     ProtocolAction{"add_server", "Asks the leader to add acceptors.", "Lamport 2001, section 3",
                    "the acceptors to add", &change_members<ChangeKind::kAdd>,
-                   &has_changed<ChangeKind::kAdd>},
+                   &has_changed<ChangeKind::kAdd>, ProtocolAction::Members::kAdded},
     ProtocolAction{"remove_server", "Asks the leader to remove acceptors.",
                    "Lamport 2001, section 3", "the acceptors to remove",
-                   &change_members<ChangeKind::kRemove>,
-                   &has_changed<ChangeKind::kRemove>},
+                   &change_members<ChangeKind::kRemove>, &has_changed<ChangeKind::kRemove>,
+                   ProtocolAction::Members::kRemoved},
     ProtocolAction{"change_membership", "Asks the leader to replace the set of acceptors.",
                    "Lamport 2001, section 3", "the new set of acceptors",
-                   &change_members<ChangeKind::kReplace>,
-                   &has_changed<ChangeKind::kReplace>},
+                   &change_members<ChangeKind::kReplace>, &has_changed<ChangeKind::kReplace>,
+                   ProtocolAction::Members::kReplaced},
     ProtocolAction{"campaign",
                    "Makes replicas start an election, as if their election timeout had expired.",
                    "Lamport 2001, section 3", "the replicas that start an election", &campaign},
@@ -214,39 +214,16 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return std::min(*bound, timeout.max * 8 + learning + world.disk.restart) + next_repeat;
 }
 
-/// A member that lags behind may need the acceptors of any slot that it does not know to be chosen,
-/// so those must have kept both of their quorums. A replica without a vote may never get one while
-/// a member is down.
-std::string cannot_recover(const World& world) {
-  const Servers<Replica> replicas(world);
-  const Replica* informed = nullptr;
-  ServerSet up;
-  ServerSet voters;
-  ServerSet replaced;
-  for (const NodeId n : ServerSet::first(replicas.count())) {
-    const Replica* r = replicas[n];
-    if (r == nullptr) continue;
-    up.insert(n);
-    if (r->has_vote()) voters.insert(n);
-    if (r->is_replaced()) replaced.insert(n);
-    if (informed == nullptr || r->configurations().size() > informed->configurations().size()) {
-      informed = r;
-    }
-  }
-  if (informed == nullptr) return "no replica is up";
-  Slot open = informed->chosen() + 1;
-  for (const NodeId n : informed->configurations().back().members & up) {
-    open = std::min(open, replicas[n]->chosen() + 1);
-  }
-  for (const auto& [first, members] : informed->configurations()) {
-    if (first < open && members != informed->members_of(open)) continue;
-    const ServerSet usable = members & ((members - up).empty() ? up - replaced : voters);
-    const Quorums quorums = informed->quorums_of(first);
-    if (usable.size() >= std::max(quorums.phase1, quorums.phase2)) continue;
-    return fmt::format("only {} of the {} acceptors of slot {} can vote", usable.size(),
-                       members.size(), first);
-  }
-  return "";
+/// A member that lags behind may need both quorums of any configuration.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig& world) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const auto quorum = [p](std::size_t members) {
+    const Quorums quorums = Quorums::of(p, static_cast<std::uint32_t>(members));
+    return std::max(quorums.phase1, quorums.phase2);
+  };
+  return {.quorum = quorum,
+          .needs_all_to_start = true,
+          .settles_in = (p.heartbeat + slowest_message(world) + world.disk.sync.max) * 4};
 }
 
 /// Of any configuration that somebody knows.
@@ -302,9 +279,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Replica>,
     .members = members,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .draws_may_repeat = true,
-    .promise = {.serves_through = faults::only_silence},
+    .promise = {.serves_through = faults::only_silence, .tolerance = tolerance},
 };
 
 }  // namespace seedbed::paxos

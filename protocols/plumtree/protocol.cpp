@@ -8,7 +8,6 @@
 #include "protocols/plumtree/mutants.h"
 #include "protocols/plumtree/rule_invariants.h"
 #include "sim/chaos/fault.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::plumtree {
@@ -65,10 +64,10 @@ constexpr std::array kTopics = {
         "scenarios/plumtree/churn.yaml: every value reaches every node while nodes join and leave"},
 };
 
-std::string loses_writes(std::span<const seedbed::Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (p.durable || seedbed::detail::server_stops(world) == 0) return "";
-  return "`durable: false` keeps values only in memory";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return p.durable ? Tolerance{} : Tolerance{.copies = Copies{.are_in_memory = true}};
 }
 
 }  // namespace
@@ -98,7 +97,7 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Peer>,
     .topics = kTopics,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
     .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
                                 "search follows only those of one seed"},
 };

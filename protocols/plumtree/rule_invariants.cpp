@@ -141,7 +141,7 @@ void OverlayIsRepaired::when_settled(const Servers<Peer>& servers, Report& repor
                   fmt::format("{} retains its neighbour {}, which has been unresponsive for {}",
                               to_text(n), to_text(link.node), to_text(now - link.heard)));
     }
-    const Duration alone = world.now() - std::max(activity.connected, *world.calm_since());
+    const Duration alone = world.now() - std::max(activity.connected, world.settled_since());
     if (alone <= p.suspect * kAttempts) continue;
     report.fail("a node stays outside of the overlay", {n},
                 fmt::format("{} has had no neighbour for {}", to_text(n), to_text(alone)));

@@ -55,7 +55,7 @@ void MassConservation::at_end(const Servers<Summer>& servers, Report& report) {
       fmt::format("the total mass is {}, but was initially {}", text_of(found), text_of(expected)));
 }
 
-void Convergence::at_end(const Servers<Summer>& servers, Report& report) {
+void Convergence::eventually(const Servers<Summer>& servers, Report& report) {
   std::optional<std::int64_t> least;
   std::optional<std::int64_t> most;
   for (std::uint32_t id = 1; id <= servers.count(); ++id) {

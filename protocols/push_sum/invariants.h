@@ -31,7 +31,7 @@ class Convergence {
   static constexpr std::int64_t kPercent = 1;
   bool concerned(NodeId, const Summer&) { return false; }
   void after(const Servers<Summer>&, NodeId, const Summer&, Report&) {}
-  void at_end(const Servers<Summer>& servers, Report& report);
+  void eventually(const Servers<Summer>& servers, Report& report);
 };
 
 }  // namespace seedbed::push_sum

@@ -153,7 +153,7 @@ void StaysDeleted::after(const Servers<Server>& servers, NodeId n, const Server&
   }
 }
 
-void ReplicasAgree::at_end(const Servers<Server>& servers, Report& report) {
+void ReplicasAgree::eventually(const Servers<Server>& servers, Report& report) {
   constexpr std::uint32_t kMinRounds = 5;
   for (std::uint32_t i = 1; i <= servers.count(); ++i) {
     const Server* const one = servers[NodeId{i}];

@@ -123,7 +123,7 @@ class ReplicasAgree {
   static constexpr std::string_view kVacuousIf = "no two live servers replicate the same key";
   bool concerned(NodeId, const Server&) { return false; }
   void after(const Servers<Server>&, NodeId, const Server&, Report&) {}
-  void at_end(const Servers<Server>& servers, Report& report);
+  void eventually(const Servers<Server>& servers, Report& report);
 };
 
 }  // namespace seedbed::quorum_store

@@ -9,7 +9,6 @@
 #include "protocols/quorum_store/mutants.h"
 #include "protocols/quorum_store/rule_invariants.h"
 #include "sim/chaos/fault.h"
-#include "sim/protocol/outages.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::quorum_store {
@@ -117,21 +116,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.give_up * 2 + 3_s + world.disk.restart + (streams ? streams->reset_after : Duration{});
 }
 
-/// Without fallback servers, each key needs R and W live replicas.
-std::string cannot_recover(const World& world) {
-  const Server* any = nullptr;
-  std::uint32_t lost = 0;
-  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
-    const Server* const s = Servers<Server>(world)[n];
-    s != nullptr ? void(any = s) : void(++lost);
-  }
-  if (any == nullptr) return "all servers are permanently lost";
-  const Parameters& p = any->parameters();
-  const bool has_quorums = lost + std::max(p.read, p.write) <= p.copies;
-  return has_quorums ? ""
-                     : "too many servers are permanently lost for `read_quorum` or `write_quorum`";
-}
-
 std::string_view promises(std::span<const Value> values) {
   return bind_parameters<Parameters>(values).atomic ? "linearizable" : "eventual";
 }
@@ -139,16 +123,20 @@ std::string_view promises(std::span<const Value> values) {
 constexpr std::string_view kConditionsBeyondItsModel[] = {"clocks"};
 constexpr std::string_view kUnsupported[] = {"cas"};
 
-std::string loses_writes(std::span<const Value> values, const World& world) {
-  const auto p = bind_parameters<Parameters>(values);
-  if (p.read + p.write <= p.copies && world.now() < Time{} + p.compare * 2) {
-    return "reads can miss writes until anti-entropy has run";
-  }
+/// Without fallback servers, each key needs R and W live replicas.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const std::uint32_t spare = p.copies - std::max(p.read, p.write);
+  Tolerance t{.needs = {{"the ring", server_range(1, d.nodes), d.nodes - std::min(spare, d.nodes)}},
+              .copies = Copies{p.write, p.write}};
   // Sets and transactions read, modify and write, which even an atomic register does not protect.
-  const bool modifies = world.history().of_texts();
-  if (p.resolve == Resolve::kLatest && (modifies || !p.atomic)) return "the last write wins";
-  const bool is_quorum_gone = seedbed::detail::servers_down(world) >= p.write;
-  return is_quorum_gone ? "as many servers are gone as a write waits for" : "";
+  const bool modifies = d.service != "kv";
+  if (p.resolve == Resolve::kLatest && (modifies || !p.atomic))
+    t.loses_writes = "the last write wins";
+  if (p.read + p.write <= p.copies && d.clients_stop < Time{} + p.compare * 2)
+    t.loses_writes = "reads can miss writes until anti-entropy has run";
+  return t;
 }
 
 constexpr Protocol kDescription = {
@@ -172,8 +160,7 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .promises = promises,
     .unsupported = kUnsupported,
-    .cannot_recover = cannot_recover,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
 };
 
 constexpr auto kDefinition =

@@ -189,9 +189,9 @@ std::string_view MemoryMatchesDisk::difference(const World& world, NodeId n, con
 
 void RepairsFinish::after(const Servers<Server>& servers, NodeId, const Server& s, Report&) {
   const World& world = servers.world();
-  if (!world.calm_since()) return;
+  if (world.settled_since() == Time::never()) return;
   const Time now = world.now();
-  const Time quiet_since = std::max({last_operation_, *world.calm_since(), world.backlog_until()});
+  const Time quiet_since = std::max(last_operation_, world.settled_since());
   if (!when_idle_ && now - quiet_since > s.parameters_.compare * 3 + 500_ms) {
     when_idle_ = find_unfinished(servers);
   }

@@ -1,4 +1,4 @@
-// What must have happened by the end of the recovery phase, and when Raft does not guarantee it.
+// What must have happened by the end of the recovery phase.
 #include <algorithm>
 
 #include "protocols/raft/rule_invariants.h"
@@ -13,15 +13,6 @@ ServerSet live_servers(const Servers<Server>& servers) {
     if (servers[n] != nullptr) live.insert(n);
   }
   return live;
-}
-
-/// Whether the live servers would elect `n` if it stood.
-bool can_win(const Servers<Server>& servers, NodeId n) {
-  const Server& s = *servers[n];
-  return is_eligible(n, s) && majority_of(s.configuration(), [&](NodeId voter) {
-           return servers[voter] != nullptr &&
-                  reaches(s.log().last(), promised_end(*servers[voter]));
-         });
 }
 
 void check_member(const RuleStep& step, NodeId leader) {
@@ -64,30 +55,6 @@ void CaughtUp::when_settled(const Servers<Server>& servers, Report& report) {
   for (const NodeId n : s.configuration().members() & live) {
     check_member({servers, n, *servers[n], report, {}, false}, leader);
   }
-}
-
-std::string cannot_recover(const World& world) {
-  const Servers<Server> servers(world);
-  const ServerSet live = live_servers(servers);
-  bool has_losses = false;
-  NodeId winner;
-  for (const NodeId n : ServerSet::first(servers.count())) {
-    const Server* s = servers[n];
-    has_losses |= s == nullptr ? !world.is_spare(n) : promised_end(*s) != s->log().last();
-    if (s == nullptr || !can_win(servers, n)) continue;
-    if (!winner || reaches(s->log().last(), servers[winner]->log().last())) winner = n;
-  }
-  if (!winner) {
-    return has_losses ? "too many voters are down or have lost entries to elect a leader" : "";
-  }
-  const Server& s = *servers[winner];
-  // Section 4.2.3: a removed server receives no heartbeats, so it stands again and again.
-  if (s.parameters().pre_vote || s.parameters().check_quorum) return "";
-  for (const NodeId n : live - s.configuration().members()) {
-    if (!is_eligible(n, *servers[n])) continue;
-    return "without pre-vote or check-quorum, a removed server disrupts the cluster";
-  }
-  return "";
 }
 
 }  // namespace seedbed::raft

@@ -201,6 +201,12 @@ ServerSet members(const World& world) {
   return all;
 }
 
+/// Section 4.2.3: a removed server receives no heartbeats, so it stands again and again.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return {.first_members = p.voters, .removed_members_disrupt = !p.pre_vote && !p.check_quorum};
+}
+
 constexpr std::array kTopics = {
     TopicInfo{"Raft", "", "",
               "scenarios/raft/isolated-leader.yaml: the leader is isolated, the other servers "
@@ -243,9 +249,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .members = members,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .draws_may_repeat = true,
-    .promise = {.serves_through = serves_through},
+    .promise = {.serves_through = serves_through, .tolerance = tolerance},
 };
 
 }  // namespace seedbed::raft

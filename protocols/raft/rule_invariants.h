@@ -199,7 +199,4 @@ class CaughtUp {
 /// This many elections in a row do not all fail, unless messages are lost or votes often split.
 inline constexpr std::int64_t kFewElections = 8;
 
-/// Why Raft does not guarantee a stable leader in this run, or "".
-std::string cannot_recover(const World& world);
-
 }  // namespace seedbed::raft

@@ -83,7 +83,7 @@ void ChainOrder::after(const Servers<ChainServer>& servers, NodeId n, const Chai
                           lacks ? "none" : brief_text(before->log()[at])));
 }
 
-void ReplicasAgree::at_end(const Servers<Server>& servers, Report& report) {
+void ReplicasAgree::eventually(const Servers<Server>& servers, Report& report) {
   constexpr std::uint32_t kMinHeartbeats = 20;
   for (std::uint32_t l = 2; l <= servers.count(); ++l) {
     const Server* const leader = servers[NodeId{l}];

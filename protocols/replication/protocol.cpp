@@ -130,36 +130,6 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return p.give_up * 2 + p.heartbeat * 10 + slowest_message(world) * 50 + world.disk.restart;
 }
 
-/// Which permanent losses stop the service depends on what writes and reads wait for.
-std::string cannot_recover(const World& world) {
-  const Monitor* const monitor = Servers<Monitor>(world)[kMonitorId];
-  const ChainMonitor* const master = Servers<ChainMonitor>(world)[kMonitorId];
-  if (monitor == nullptr && master == nullptr) return "the monitor is permanently lost";
-  std::uint32_t live = 0, complete = 0;
-  for (NodeId n{2}; n.value <= world.initial_servers(); ++n.value) {
-    if (!world.is_up(n)) continue;
-    ++live;
-    const bool is_complete =
-        master != nullptr
-            ? std::ranges::count(master->chain().servers, n) > 0 && master->chain().joins != n
-            : monitor->excused().in[n.value] == 0;
-    complete += is_complete ? 1U : 0U;
-  }
-  const std::uint32_t lost = world.initial_servers() - 1 - live;
-  if (lost == 0) return "";
-  if (complete == 0) return "every server that had all acknowledged writes is permanently lost";
-  if (master != nullptr) return "";
-  const Parameters& p = monitor->parameters();
-  const bool has_quorums =
-      live > p.sync_followers && (lost <= p.sync_followers || !p.failover_quorum);
-  if (p.waits_for == Waits::kAll || (p.waits_for == Waits::kOne && !has_quorums)) {
-    return "too many servers are permanently lost for `waits_for`";
-  }
-  const bool sticks = p.reads == Reads::kSame || p.reads == Reads::kSession;
-  return sticks ? "a server is permanently lost, and its clients do not fail over to another server"
-                : "";
-}
-
 /// Settings that can lose acknowledged writes guarantee no consistency model.
 std::string_view promises(std::span<const Value> values) {
   const auto p = bind_parameters<Parameters>(values);
@@ -175,9 +145,22 @@ std::string_view promises(std::span<const Value> values) {
   return "";
 }
 
-std::string loses_writes(std::span<const Value> values, const World&) {
-  const auto p = bind_parameters<Parameters>(values);
-  return keeps_acknowledged(p) ? "" : "these settings may promote a follower that is behind";
+/// Which permanent losses stop the service depends on what writes and reads wait for.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const std::uint32_t servers = d.nodes - 1, waited = std::min(p.sync_followers, servers);
+  Need replicas{"the replica set", server_range(2, d.nodes)};
+  if (p.waits_for == Waits::kOne)
+    replicas.count = std::max(waited + 1, p.failover_quorum ? servers - waited : 0);
+  if (p.waits_for == Waits::kLiving || p.waits_for == Waits::kChain)
+    replicas.survivor = Need::Survivor::kInSync;
+  // Clients that stay with one server do not fail over.
+  if (p.waits_for == Waits::kAll || p.reads == Reads::kSame || p.reads == Reads::kSession)
+    replicas.count = servers;
+  return {
+      .needs = {Need::all("the monitor", {kMonitorId}), replicas},
+      .loses_writes = keeps_acknowledged(p) ? "" : "these settings may promote a stale follower"};
 }
 
 constexpr Protocol kDescription = {
@@ -200,10 +183,9 @@ constexpr Protocol kDescription = {
     .recovery = recovery,
     .topics = kTopics,
     .promises = promises,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
-    .promise = {.loses_writes = loses_writes},
+    .promise = {.tolerance = tolerance},
 };
 
 constexpr auto kDefinition =

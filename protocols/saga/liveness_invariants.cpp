@@ -51,7 +51,7 @@ void check_finished(NodeId n, const Server& s, Report& report) {
 
 void SagasFinish::when_settled(const Servers<Server>& servers, Report& report) {
   const World& world = servers.world();
-  Time since = std::max(world.calm_since().value_or(world.now()), world.backlog_until());
+  Time since = world.settled_since();
   for (const Operation& op : world.history().operations()) since = std::max(since, op.invoked_at);
   for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
     const Server* s = servers[n];

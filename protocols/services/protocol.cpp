@@ -58,76 +58,32 @@ Duration recovery_under(std::span<const Value> parameters, const WorkloadConfig&
   return longest;
 }
 
-/// A token lasts only as long as it is valid on the clocks of all instances.
-bool clocks_spoil_tokens(const World& world, Duration token_life) {
-  std::vector<Time> clocks;
-  for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {
-    clocks.push_back(world.clock(n).wall(world.now()));
-  }
-  const auto [slowest, fastest] = std::ranges::minmax(clocks);
-  return token_life > Duration{} && fastest - slowest >= token_life / 2;
-}
-
-std::string service_without_majority(const World& world) {
-  const auto& own = static_cast<const Instance&>(world.prototype(NodeId{1})).shared_graph();
-  const ServiceGraph graph = own ? *own : ServiceGraph::gateway(world.initial_servers());
-  std::vector<std::uint32_t> lost(graph.size());
-  for (NodeId n{1}; n.value <= graph.instances(); ++n.value) {
-    const std::uint32_t service = graph.service_of(n);
-    if (world.is_up(n) || 2 * ++lost[service] < graph[service].instances) continue;
-    return fmt::format("the service '{}' permanently lost at least half of its instances",
-                       graph[service].name);
-  }
-  return "";
-}
-
-/// A healthy instance that is still ejected can prevent the ejection of a lost one. A balancer that
-/// ignores load may then have to send half of its calls to lost instances, which opens its breaker.
-bool must_call_lost_instances(const World& world, const Instance& caller) {
-  const traffic::Balance balance = caller.parameters().balance;
-  if (balance != traffic::Balance::kRoundRobin && balance != traffic::Balance::kRandom)
-    return false;
-  return std::ranges::any_of(caller.callees(), [&](const Instance::Callee& callee) {
-    std::uint32_t callable = 0, lost = 0;
-    for (std::uint32_t i = 0; i < callee.instances; ++i) {
-      if (callee.ejection.is_ejected(world.now(), i)) continue;
-      ++callable;
-      lost += world.is_up({caller.graph().first_of(callee.service).value + i}) ? 0U : 1U;
-    }
-    return callee.policy.breaker && callee.connections.empty() && lost > 0 && 2 * lost >= callable;
-  });
-}
-
 /// Callers avoid a lost instance, unless a ring keeps sending them there. The autoscaler replaces
-/// it, but that takes longer than the recovery time.
-std::string cannot_recover(const World& world) {
-  if (std::string why = service_without_majority(world); !why.empty()) return why;
-  // Without a recovery phase, the scenario tests whether its own settings recover.
-  if (!world.calm_since()) return "";
-  const Instance* const first = Servers<Instance>(world)[NodeId{1}];
-  if (first == nullptr) return "an instance of the first service is permanently lost";
-  const Parameters& p = first->parameters();
-  if (clocks_spoil_tokens(world, p.token_life))
-    return "the clocks differ by half of `token_lifetime` or more";
-  const bool is_pinned =
-      p.use || p.balance == traffic::Balance::kRing || p.balance == traffic::Balance::kBoundedRing;
-  const ServiceGraph& graph = first->graph();
-  std::vector<std::uint32_t> lost(graph.size());
-  for (NodeId n{1}; n.value <= graph.instances(); ++n.value) {
-    const Instance* const caller = Servers<Instance>(world)[n];
-    if (caller != nullptr && must_call_lost_instances(world, *caller)) {
-      return "a healthy instance is ejected instead of a lost one, which keeps a breaker open";
-    }
-    if (world.is_up(n)) continue;
-    const std::uint32_t service = graph.service_of(n);
-    if (p.breaker && !p.eject) {
-      return "without ejection, the calls to a lost instance can keep a breaker open";
-    }
-    if (is_pinned || ++lost[service] * 3 > graph[service].instances) {
-      return "a service has permanently lost an instance that its callers cannot avoid";
-    }
+/// it, but that takes longer than the recovery time. A token must be valid on all clocks.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const auto own = d.workload != nullptr ? d.workload->calls.services : nullptr;
+  const ServiceGraph graph = own ? *own : ServiceGraph::gateway(d.nodes);
+  using enum traffic::Balance;
+  const bool cannot_avoid =
+      p.use || p.balance == kRing || p.balance == kBoundedRing || (p.breaker && !p.eject);
+  // A healthy instance may hold the only ejection. One of the others must then stay below half of
+  // the calls, or it keeps the breaker open.
+  const bool is_blind =
+      p.breaker && p.connections == 0 && (p.balance == kRoundRobin || p.balance == kRandom);
+  Tolerance t{.rebuilds_data = true};
+  for (std::uint32_t s = 0; s < graph.size(); ++s) {
+    const std::uint32_t first = graph.first_of(s).value, size = graph[s].instances;
+    Need need = Need::majority(fmt::format("the service '{}'", graph[s].name),
+                               server_range(first, first + size - 1));
+    // Without a recovery phase, the scenario tests whether its own settings recover.
+    if (d.has_recovery_phase)
+      need.count = cannot_avoid || (is_blind && size == 3) ? size : size - size / 3;
+    t.needs.push_back(std::move(need));
   }
-  return "";
+  if (d.has_recovery_phase && p.token_life > Duration{}) t.most_clock_skew = p.token_life / 2;
+  return t;
 }
 
 void deploy(ProcessBase& process, const Deployment& deployment) {
@@ -298,10 +254,9 @@ constexpr Protocol kDescription = {
     .recovery = recovery,
     .deploy = deploy,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .meter = make_meter,
     .recovery_under = recovery_under,
-    .promise = {.sheds_load = true},
+    .promise = {.sheds_load = true, .tolerance = tolerance},
     .hooks = {.not_explorable =
                   "its results depend on CPU time and deadlines, and no time passes in the search"},
 };

@@ -153,7 +153,7 @@ void ShardKept::after(const Servers<Server>& servers, NodeId n, const Server& s,
   before = std::move(now);
 }
 
-void Settled::at_end(const Servers<Server>& servers, Report& report) {
+void Settled::eventually(const Servers<Server>& servers, Report& report) {
   for (std::uint32_t id = 1; id <= servers.count(); ++id) {
     if (servers.incarnation({id}) > 0 && servers[{id}] == nullptr) {
       return report.skip("a server is down at the end of the run");

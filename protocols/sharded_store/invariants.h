@@ -160,7 +160,7 @@ class Settled : public AfterRebalancing {
  public:
   static constexpr std::string_view kName = "settled";
   static constexpr std::string_view kVacuousIf = "there is no shard";
-  void at_end(const Servers<Server>& servers, Report& report);
+  void eventually(const Servers<Server>& servers, Report& report);
 };
 
 }  // namespace seedbed::sharded_store

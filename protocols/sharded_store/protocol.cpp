@@ -145,6 +145,11 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 /// A server cannot know that its disk is a new one, or that a sync lied.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
 
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  return {.needs = {faults::Need::all("a store with one copy of each shard",
+                                      faults::server_range(1, d.servers))}};
+}
+
 constexpr std::array kTopics = {
     TopicInfo{"sharded store", "", "",
               "scenarios/sharded_store/rolling-members.yaml: servers are removed and added back, "
@@ -211,7 +216,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .topics = kTopics,
     .needs_every_server = true,
-    .cannot_recover = cannot_recover,
+    .promise = {.tolerance = tolerance},
 };
 
 }  // namespace seedbed::sharded_store

@@ -148,12 +148,4 @@ void CaughtUp::when_settled(const Servers<Server>& servers, Report& report) cons
   }
 }
 
-std::string cannot_recover(const World& world) {
-  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
-    if (world.is_up(n) || world.is_spare(n)) continue;
-    return fmt::format("{} is permanently down, and a shard has only one copy", to_text(n));
-  }
-  return "";
-}
-
 }  // namespace seedbed::sharded_store

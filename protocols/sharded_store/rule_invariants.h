@@ -73,7 +73,4 @@ class CaughtUp : public AfterRebalancing {
   void when_settled(const Servers<Server>& servers, Report& report) const;
 };
 
-/// Why some shard may be unavailable permanently, or "".
-std::string cannot_recover(const World& world);
-
 }  // namespace seedbed::sharded_store

@@ -77,7 +77,7 @@ void FindsAll::compare(NodeId n, const Step& answer, Report& report) {
   }
 }
 
-void IndexAgrees::at_end(const Servers<Server>& servers, Report& report) {
+void IndexAgrees::eventually(const Servers<Server>& servers, Report& report) {
   for (std::uint32_t id = 1; id <= servers.count(); ++id) {
     if (servers.incarnation({id}) > 0 && servers[{id}] == nullptr) {
       return report.skip("a server is down at the end of the run");

@@ -65,7 +65,7 @@ class IndexAgrees {
   static constexpr std::string_view kVacuousIf = "no row was written";
   bool concerned(NodeId, const Server&) { return false; }
   void after(const Servers<Server>&, NodeId, const Server&, Report&) {}
-  void at_end(const Servers<Server>& servers, Report& report);
+  void eventually(const Servers<Server>& servers, Report& report);
 };
 
 }  // namespace seedbed::shared_tables

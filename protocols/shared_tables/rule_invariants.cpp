@@ -118,9 +118,9 @@ void AnswersMatch::after(const Servers<Server>& servers, NodeId n, const Server&
 void WorkFinishes::after(const Servers<Server>& servers, NodeId n, const Server& s,
                          Report& report) {
   const World& world = servers.world();
-  if (!steps_.any(servers, n, s) || !world.calm_since()) return;
+  if (!steps_.any(servers, n, s) || world.settled_since() == Time::never()) return;
   const Step& step = s.last_step();
-  const Time since = std::max(*world.calm_since(), world.backlog_until()) + 1_s;
+  const Time since = world.settled_since() + 1_s;
   if (step.kind == Step::Kind::kAnswers && open_.erase(step.request) > 0) report.examined();
   if (step.kind == Step::Kind::kBegins && world.now() > since + world.config().disk.restart) {
     open_[step.request] = {n, step.asked, world.now(), refusals(world)};
@@ -128,7 +128,7 @@ void WorkFinishes::after(const Servers<Server>& servers, NodeId n, const Server&
 }
 
 /// This is not `when_settled`, because it also holds while some servers stay down.
-void WorkFinishes::at_end(const Servers<Server>& servers, Report& report) const {
+void WorkFinishes::eventually(const Servers<Server>& servers, Report& report) const {
   const auto is_up = [&](NodeId n) { return servers[n] != nullptr; };
   const auto has_live_copy = [&](const auto& part) {
     return std::ranges::any_of(part.copies, is_up);

@@ -52,7 +52,7 @@ class WorkFinishes {
   static constexpr std::string_view kName = "work_finishes";
   static constexpr std::string_view kVacuousIf = "no request began after the faults";
   void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report);
-  void at_end(const Servers<Server>& servers, Report& report) const;
+  void eventually(const Servers<Server>& servers, Report& report) const;
   static void when_settled(const Servers<Server>& servers, Report& report);
 
  private:

@@ -131,7 +131,7 @@ class AllLearn {
   void after(const Servers<Server>&, NodeId, const Server& s, Report&) {
     processes_ = s.processes();
   }
-  void at_end(const Servers<Server>& servers, Report& report) {
+  void eventually(const Servers<Server>& servers, Report& report) {
     std::uint32_t up = 0;
     std::vector<NodeId> ignorant;
     for (const NodeId n : ServerSet::first(processes_)) {

@@ -119,13 +119,16 @@ std::vector<NodeId> change_members(World& world, const std::vector<NodeId>& who)
 
 constexpr std::array kActions = {
     ProtocolAction{"add_server", "Asks the leader to add acceptors.", "Lamport 2001, section 3",
-                   "the acceptors to add", &change_members<ChangeKind::kAdd>},
+                   "the acceptors to add", &change_members<ChangeKind::kAdd>, nullptr,
+                   ProtocolAction::Members::kAdded},
     ProtocolAction{"remove_server", "Asks the leader to remove acceptors.",
                    "Lamport 2001, section 3", "the acceptors to remove",
-                   &change_members<ChangeKind::kRemove>},
+                   &change_members<ChangeKind::kRemove>, nullptr,
+                   ProtocolAction::Members::kRemoved},
     ProtocolAction{"change_membership", "Asks the leader to replace the set of acceptors.",
                    "Lamport 2001, section 3", "the new set of acceptors",
-                   &change_members<ChangeKind::kReplace>},
+                   &change_members<ChangeKind::kReplace>, nullptr,
+                   ProtocolAction::Members::kReplaced},
     ProtocolAction{"campaign", "Makes replicas take over as the distinguished proposer.",
                    "Lamport 2001, section 2.4", "the replicas that take over", &campaign},
 };
@@ -150,24 +153,8 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return parameters.election_timeout.max * 5 + parameters.heartbeat * 48 + world.disk.restart;
 }
 
-/// A replica that lags behind may need any configuration that the group ever had.
-std::string cannot_recover(const World& world) {
-  const Servers<Replica> replicas(world);
-  const Replica* informed = nullptr;
-  ServerSet up;
-  for (const NodeId n : ServerSet::first(replicas.count())) {
-    if (replicas[n] == nullptr) continue;
-    up.insert(n);
-    if (informed == nullptr || replicas[n]->chosen() > informed->chosen()) informed = replicas[n];
-  }
-  if (informed == nullptr) return "no replica is up";
-  for (const auto& [first, members] : informed->configurations()) {
-    if ((members & up).size() * 2 > members.size()) continue;
-    return fmt::format("the acceptors of slot {} have lost their majority",
-                       std::max<Slot>(first, 1));
-  }
-  return "";
-}
+/// A replica that lags behind may need a majority of any configuration.
+faults::Tolerance tolerance(const Deployment&, const WorldConfig&) { return {}; }
 
 /// An acceptor cannot know that its disk is a new one, or that a sync lied.
 constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
@@ -214,8 +201,8 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Replica>,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .draws_may_repeat = true,
+    .promise = {.tolerance = tolerance},
 };
 
 }  // namespace seedbed::synod

@@ -11,6 +11,7 @@
 #include "protocols/two_phase_commit/lock_invariants.h"
 #include "protocols/two_phase_commit/log_invariants.h"
 #include "sim/chaos/fault.h"
+#include "sim/protocol/tolerance.h"
 
 namespace seedbed::three_phase_commit {
 
@@ -44,25 +45,7 @@ struct ByTermination {
 using TransactionsFinish = tpc::TransactionsFinish<Site, ByTermination>;
 
 /// The protocol is nonblocking only while some node of a transaction has not crashed (Skeen 1981).
-std::string blocked_by_total_failure(const World& world) {
-  const Servers<Site> servers(world);
-  for (NodeId n{1}; n.value <= servers.count(); ++n.value) {
-    if (servers[n] == nullptr) continue;
-    for (const auto& [txn, local] : servers[n]->locals()) {
-      const auto has_survived = [&, &txn = txn](NodeId peer) {
-        const Site::Local* theirs =
-            servers[peer] == nullptr ? nullptr : tpc::entry_of(servers[peer]->locals(), txn);
-        return theirs == nullptr || !theirs->recovered || !tpc::is_in_doubt(theirs->phase);
-      };
-      if (!tpc::is_in_doubt(local.phase) || std::ranges::any_of(local.participants, has_survived) ||
-          !ByTermination::may_block(servers, txn, local)) {
-        continue;
-      }
-      return "all nodes of a transaction crashed in different phases, which blocks it";
-    }
-  }
-  return "";
-}
+faults::Tolerance tolerance(const Deployment&, const WorldConfig&) { return {.most_stops = 1}; }
 
 constexpr std::array kInvariants = {
     InvariantInfo{Agreement::kName,
@@ -188,8 +171,8 @@ constinit const Protocol kProtocol = {
     .make = kMake<Site>,
     .topics = kTopics,
     .needs_every_server = true,
-    .cannot_recover = blocked_by_total_failure,
     .draws_may_repeat = true,
+    .promise = {.tolerance = tolerance},
 };
 
 }  // namespace seedbed::three_phase_commit

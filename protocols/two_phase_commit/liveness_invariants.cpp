@@ -25,7 +25,7 @@ std::optional<Duration> recovers_within(const Parameters& parameters, const Worl
 }
 
 bool has_been_quiet(const World& world, Duration period, Report& report) {
-  Time since = std::max(world.calm_since().value_or(world.now()), world.backlog_until());
+  Time since = world.settled_since();
   const std::vector<Operation> operations = world.history().operations();
   // Each transaction that was open when the faults ended lengthens the interval between retries.
   const auto began_before = [since](const Operation& op) { return op.invoked_at < since; };

@@ -92,7 +92,7 @@ class TransactionsFinish {
   static constexpr std::string_view kName = kTransactionsFinish.name;
   static constexpr std::string_view kVacuousIf = "no transaction began";
 
-  void at_end(const Servers<S>& servers, Report& report) {
+  void eventually(const Servers<S>& servers, Report& report) {
     const World& world = servers.world();
     std::map<NodeId, LogSummary> logs;
     for (NodeId n{1}; n.value <= world.initial_servers(); ++n.value) {

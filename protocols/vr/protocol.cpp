@@ -138,27 +138,17 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return timeout.max * (changes_fail ? 20 : 10) + next_repeat + world.disk.restart;
 }
 
-/// The group needs a majority, and all of its replicas until each has begun its first life.
-std::string cannot_recover(const World& world) {
-  const Servers<Replica> replicas(world);
-  const std::uint32_t members = world.initial_servers();
-  std::uint32_t up = 0;
-  std::uint32_t recovering = 0;
-  bool is_meeting = false;
-  for (const NodeId n : ServerSet::first(members)) {
-    if (replicas[n] == nullptr) continue;
-    ++up;
-    if (replicas[n]->status() == Status::kRecovering) ++recovering;
-    is_meeting |= replicas[n]->status() == Status::kNew;
-  }
-  if (up * 2 <= members) return fmt::format("only {} of {} replicas are up", up, members);
-  // Section 4.3: a replica recovers only with the help of a majority that has its state.
-  if (up < members && (up - recovering) * 2 <= members) {
-    return fmt::format("only {} of {} replicas are up with their state", up - recovering, members);
-  }
-  if (up < members && is_meeting)
-    return "a replica was lost before the group finished its initial handshake";
-  return "";
+/// A replica recovers only with the help of a majority that has its state (section 4.3), and all of
+/// them must meet before their first view.
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig& world) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  const auto group =
+      Need::majority("the group", server_range(1, d.nodes), Need::Survivor::kWithMemory);
+  return {.needs = {group},
+          .rebuilds_data = true,
+          .needs_all_to_start = true,
+          .settles_in = p.view_change_timeout.max * 2 + slowest_message(world) * 10};
 }
 
 /// That there was an earlier life is the one thing that a disk is asked to remember. (An empty or a
@@ -204,9 +194,8 @@ constinit const Protocol kProtocol = {
     .recovery = recovery,
     .make = kMake<Replica>,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .draws_may_repeat = true,
-    .promise = {.serves_through = faults::only_silence},
+    .promise = {.serves_through = faults::only_silence, .tolerance = tolerance},
 };
 
 }  // namespace seedbed::vr

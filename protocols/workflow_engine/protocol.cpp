@@ -86,17 +86,12 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
 }
 
 /// Only workers can replace each other.
-std::string cannot_recover(const World& world) {
-  const Engine* const engine = Servers<Engine>(world)[kEngine];
-  if (engine == nullptr) return "the engine is permanently lost";
-  const Parameters& p = engine->parameters();
-  bool has_worker = false;
-  for (NodeId n{2}; n.value <= world.servers(); ++n.value) {
-    const bool is_worker = n.value > 1 + p.participants;
-    if (!is_worker && !world.is_up(n)) return "a participant is permanently lost";
-    if (is_worker && world.is_up(n)) has_worker = true;
-  }
-  return has_worker ? "" : "all workers are permanently lost";
+faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
+  using namespace faults;
+  const auto p = bind_parameters<Parameters>(d.parameters);
+  return {.needs = {Need::all("the engine", {kEngine}),
+                    Need::all("the group of participants", server_range(2, 1 + p.participants)),
+                    {"the pool of workers", server_range(2 + p.participants, d.servers)}}};
 }
 
 void deploy(ProcessBase& process, const Deployment& deployment) {
@@ -132,10 +127,10 @@ constexpr Protocol kDescription = {
     .recovery = recovery,
     .deploy = deploy,
     .topics = kTopics,
-    .cannot_recover = cannot_recover,
     .count_writes = count_writes,
     .node_classes = kClasses,
     .client = make_engine_client,
+    .promise = {.tolerance = tolerance},
 };
 
 constexpr auto kDefinition =

@@ -216,7 +216,7 @@ void TimersAreKept::after(const Servers<Engine>& servers, NodeId, const Engine& 
 void EveryFlowEnds::when_settled(const Servers<Engine>& servers, Report& report) const {
   const Engine& engine = *servers[kEngine];
   const World& world = servers.world();
-  const Time calm = world.calm_since().value_or(Time{});
+  const Time calm = world.settled_since();
   bool has_long_timer = false;
   for (const auto& [id, flow] : engine.flows()) {
     report.examined();

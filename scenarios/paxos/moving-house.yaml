@@ -11,6 +11,7 @@ duration: 30s
 settle: 10s
 network: { latency: 1ms..5ms, loss: 1% }
 workload: { kind: kv, clients: 5, rate: 80/s, keys: 3 }
+promise: { survives: 3 }  # The first three servers fail long after they were replaced.
 chaos:
   - { at: 2s, join: [n4, n5, n6] }
   - { at: 6s, change_membership: [n4, n5, n6] }

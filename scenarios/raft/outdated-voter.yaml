@@ -10,6 +10,7 @@ spares: 1
 duration: 4s
 calm: auto
 workload: { kind: kv, clients: 2, rate: 20/s, keys: 2, timeout: 1s }
+promise: { survives: 1 }  # n3 has become a voter when the leader fails.
 chaos:
   - { at: 1s, join: n3 }
   - { at: 1.5s, add_learner: n3 }

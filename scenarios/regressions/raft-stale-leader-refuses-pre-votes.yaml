@@ -12,6 +12,7 @@ settle: 4s
 seed: 78
 network: { latency: 1ms }
 disk: { sync: 1ms }
+promise: { survives: 1 }  # The removal of n3 does not take effect.
 chaos:
   - { at: 2.8s, partition: [[n2], [n1, n3]], for: 1s }
   - { at: 3s, remove_server: n3 }

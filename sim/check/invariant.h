@@ -25,6 +25,10 @@
 //   void when_settled(const Servers<Server>&, Report&)
 //       Checks liveness: every live node has caught up, and everything started has finished. It is
 //       called at the end of a run with a calm phase, if the protocol's recovery promise holds.
+//   void eventually(const Servers<Server>&, Report&)
+//       Checks liveness that needs neither a calm phase nor that promise. It is called at the end
+//       of every run in which no fault persists. For both, `World::settled_since` tells when the
+//       faults ended, and a finding counts only after the engine has continued a copy of the run.
 //   void on_fault(const Servers<Server>&, const FaultRecord&, Report&)
 //       Called after each fault or administrative action that took effect. An invariant whose
 //       assumptions the fault breaks calls `report.skip`, and is not evaluated again.
@@ -51,6 +55,7 @@
 
 #include "sim/base/parameters.h"
 #include "sim/base/text.h"
+#include "sim/check/verdict/liveness.h"
 #include "sim/check/verdict/subjects.h"
 #include "sim/world/world.h"
 
@@ -76,6 +81,7 @@ class Report {
     std::string shape;
     std::vector<NodeId> nodes;
     std::string state = {};  // The state of the failing process, if it explains the failure.
+    detail::Liveness liveness = detail::Liveness::kNone;
   };
 
   void fail(std::string shape, std::vector<NodeId> nodes, std::string message,
@@ -227,6 +233,9 @@ class WatchBase {
   virtual void configure(std::span<const Value> /*parameters*/, const WorldConfig& /*world*/) {}
   virtual void fault(const World& /*world*/, const FaultRecord& /*fault*/, Report& /*report*/) {}
   virtual void settled(const World& /*world*/, Report& /*report*/) {}
+  /// Calls `eventually`, or skips the invariants that have it if `why_not_due` is not empty.
+  virtual void eventually(const World& /*world*/, std::string_view /*why_not_due*/,
+                          Report& /*report*/) {}
   /// Whether an invariant that is evaluated has `kSeesMessages`.
   virtual bool sees_messages() const { return false; }
   /// Hashes what the invariants that are evaluated remember (sim/base/identity.h).
@@ -328,6 +337,16 @@ class Watch final : public WatchBase {
       }
     });
   }
+  void eventually(const World& world, std::string_view why_not_due, Report& report) override {
+    for_each([&]<class I>(I& invariant, std::size_t i) {
+      if constexpr (requires { &I::eventually; }) {
+        if (!asked_[i]) return;
+        report.asks(I::kName, &coverage_[i]);
+        if (why_not_due.empty()) invariant.eventually(Servers<P>(world), report);
+        else report.skip(why_not_due);
+      }
+    });
+  }
 
  private:
   template <class I>
@@ -340,7 +359,10 @@ class Watch final : public WatchBase {
   template <class I>
   static constexpr bool kChecksLater = requires { &I::when_settled; } || requires { &I::on_fault; };
   template <class I>
-  static constexpr bool kChecksAtEnd = requires { &I::at_end; };
+  static constexpr bool kChecksAtEnd = requires {
+    &I::at_end;
+  }
+  || requires { &I::eventually; };
   template <class I>
   static constexpr bool kAfterIsCallable = requires(I& i, const Servers<P>& all, const P& one,
                                                     Report& report) {

@@ -12,6 +12,7 @@
 #include <type_traits>
 
 #include "sim/protocol/protocol.h"
+#include "sim/protocol/tolerance.h"
 
 namespace seedbed {
 
@@ -139,7 +140,8 @@ struct ProtocolBuilder {
   constexpr auto invariant(std::string_view about = I::kAbout, std::string_view source = "",
                            InvariantKind kind = InvariantKind::kTheorem) const {
     ProtocolBuilder next = *this;
-    constexpr bool kAtEnd = requires { &I::at_end; };
+    constexpr bool kAtEnd = requires { &I::at_end; }
+    || requires { &I::eventually; };
     next.lists.invariants.add({I::kName, about, source, kAtEnd, kind});
     next.lists.watches.add(&make_watch<Server, I>);
     return next;

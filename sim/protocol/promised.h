@@ -13,7 +13,12 @@
 namespace seedbed {
 
 class World;
+struct Deployment;
 struct FaultInfo;
+struct WorldConfig;
+namespace faults {
+struct Tolerance;
+}
 
 /// Which servers must serve clients at the end of a run.
 enum class PromisedServers : std::uint8_t {
@@ -28,12 +33,15 @@ struct ProtocolPromise {
   /// It may refuse or drop requests by design, as a rate limiter does. Its recovery is then
   /// compared with a run without faults.
   bool sheds_load = false;
-  /// Returns why it may lose acknowledged writes with these parameters and in this run, or "".
+  /// Superseded by `tolerance`. Returns why it may lose acknowledged writes in this run, or "".
   std::string (*loses_writes)(std::span<const Value> parameters, const World& world) = nullptr;
   /// If it serves while a fault of this kind persists at servers whose loss it would survive, this
   /// returns how long it may take to notice the fault. That is added to the recovery time.
   std::optional<Duration> (*serves_through)(std::span<const Value> parameters,
                                             const FaultInfo& kind) = nullptr;
+  /// Returns the faults that it recovers from and keeps its writes through
+  /// (sim/protocol/tolerance.h).
+  faults::Tolerance (*tolerance)(const Deployment& deployment, const WorldConfig& world) = nullptr;
 };
 
 namespace detail {

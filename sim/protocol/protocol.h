@@ -154,6 +154,7 @@ struct Deployment {
   Time clients_stop = {};
   bool watches_logs = false;  // A fault may follow a line of a program's log.
   bool watches_points = false;  // A fault may strike before a system call.
+  bool has_recovery_phase = false;
 };
 
 /// A process class that some servers run instead of the one that `Protocol::make` creates.
@@ -262,8 +263,8 @@ struct Protocol {
   std::string (*unfinished)(const World& world) = nullptr;
   /// It stays safe when a server or its data is lost for good, but not available.
   bool needs_every_server = false;
-  /// Why no liveness can be expected at the end of this run, or "". It replaces the rule that a
-  /// majority of the initial servers must be left.
+  /// Superseded by `promise.tolerance`. Why no liveness can be expected at the end of this run, or
+  /// "". It replaces the rule that a majority of the initial servers must be left.
   std::string (*cannot_recover)(const World& world) = nullptr;
   /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
   std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
@@ -358,7 +359,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 34;
+constexpr unsigned kPluginAbi = 35;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

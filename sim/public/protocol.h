@@ -1,4 +1,4 @@
-// The header to include when writing a protocol. tools/guides/installation.md lists the public API.
+// The header to include when writing a protocol. tools/guides/api.md lists the public API.
 //
 //   #include "sim/public/protocol.h"
 //
@@ -24,5 +24,6 @@
 #include "sim/protocol/calls.h"
 #include "sim/protocol/log_view.h"
 #include "sim/protocol/protocol.h"
+#include "sim/protocol/tolerance.h"
 #include "sim/world/context.h"
 #include "sim/world/process.h"

@@ -25,11 +25,13 @@ Json names(const std::vector<NodeId>& nodes, const NodeNames& name) {
 }
 
 Json violation_json(const Violation& v, const NodeNames& name) {
-  return {{"at_s", seconds(v.at)},
-          {"event", v.event},
-          {"nodes", names(v.nodes, name)},
-          {"message", v.message},
-          {"fingerprint", fmt::format("{:016x}", v.fingerprint())}};
+  Json json{{"at_s", seconds(v.at)},
+            {"event", v.event},
+            {"nodes", names(v.nodes, name)},
+            {"message", v.message},
+            {"fingerprint", fmt::format("{:016x}", v.fingerprint())}};
+  if (const auto kind = diagnosis_name(v.liveness); !kind.empty()) json["liveness"] = kind;
+  return json;
 }
 
 Json fault_json(const FaultRecord& fault, const NodeNames& name) {

@@ -6,11 +6,12 @@
 
 namespace seedbed {
 
+bool expects_other_than_recovery(const Scenario& scenario) {
+  return !scenario.expect_violates.empty() && !detail::expects_built_in(scenario, "recovery") &&
+         !detail::expects_built_in(scenario, "serving");
+}
+
 bool is_audited(const Scenario& scenario) {
-  if (!scenario.expect_violates.empty() && !detail::expects_built_in(scenario, "recovery") &&
-      !detail::expects_built_in(scenario, "serving")) {
-    return false;
-  }
   if (scenario.calm > Duration{} && is_selected(scenario, "recovery")) return true;
   // The scenario of a system that sheds load may be meant to show its collapse.
   return scenario.always_checks_recovery && !scenario.protocol->promise.sheds_load;
@@ -25,7 +26,6 @@ bool checks_recovery(const Scenario& scenario) {
 bool may_extend_recovery(const Scenario& scenario) {
   if (!checks_recovery(scenario) || scenario.schedule) return false;
   if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
-  // `shrink` adds `expect` to the scenario of a real program, which must not change its history.
   if (scenario.calm > Duration{} || scenario.protocol->traits().costly_runs) return true;
   return is_audited(scenario) && !scenario.published;
 }

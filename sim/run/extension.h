@@ -5,8 +5,14 @@
 
 namespace seedbed {
 
+/// When the last fault ended, including the backlog that it left on disks and links.
+Time end_of_faults(const Run& run);
+
 /// Whether the scenario evaluates `recovery`, if its faults leave enough servers.
 bool checks_recovery(const Scenario& scenario);
+/// Whether the scenario demonstrates a different violation. That changes nothing in its run, but
+/// the duties of the audit are then not part of its verdict.
+bool expects_other_than_recovery(const Scenario& scenario);
 /// Whether that check includes the final audit.
 bool is_audited(const Scenario& scenario);
 /// Whether the run decides, when its clients are due to stop, if they should continue.

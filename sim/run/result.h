@@ -30,6 +30,7 @@ struct CheckResult {
   Verdict verdict = Verdict::kPass;
   std::string note;  // why it is unknown, or why a pass says little
   std::vector<Violation> violations;
+  detail::Doubt doubt = {};
 };
 
 /// A check that has no verdict because it did not apply or had nothing to examine.

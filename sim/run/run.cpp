@@ -11,6 +11,7 @@
 
 #include "sim/base/text.h"
 #include "sim/external/running_program.h"
+#include "sim/run/deadline.h"
 #include "sim/run/extension.h"
 #include "sim/run/own_names.h"
 #include "sim/run/result.h"
@@ -42,7 +43,8 @@ bool judges_clients_by(const Scenario& scenario, std::string_view check) {
          (!known->only_if_listed || scenario.checks);
 }
 
-std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant) {
+/// A liveness invariant that only `expect` omits is still watched, because the run may wait for it.
+static std::string reason_not_to_watch(const Scenario& scenario, const InvariantInfo& invariant) {
   if (detail::has_property(scenario, invariant.name)) return "a property replaces it";
   if (invariant.kind == InvariantKind::kTheorem) return "";
   if (invariant.kind == InvariantKind::kLiveness && scenario.calm == Duration{}) {
@@ -50,7 +52,9 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
   }
   if (scenario.names(invariant.name) || scenario.expects_violation_of(invariant.name)) return "";
   if (invariant.kind == InvariantKind::kRule && !scenario.rules) return "`rules: true` is not set";
-  if (!scenario.expect_violates.empty()) return "the scenario expects a different violation";
+  if (invariant.kind == InvariantKind::kRule && !scenario.expect_violates.empty()) {
+    return "the scenario expects a different violation";
+  }
   const Protocol& protocol = *scenario.protocol;
   for (const ChaosEntry& entry : scenario.chaos) {
     for (const Fault& fault : entry.one_of) {
@@ -61,6 +65,14 @@ std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invari
     }
   }
   return "";
+}
+
+std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant) {
+  const std::string reason = reason_not_to_watch(scenario, invariant);
+  const bool is_unexpected = invariant.kind == InvariantKind::kLiveness &&
+                             !scenario.expect_violates.empty() && !scenario.names(invariant.name) &&
+                             !scenario.expects_violation_of(invariant.name);
+  return reason.empty() && is_unexpected ? "the scenario expects a different violation" : reason;
 }
 
 Run::Run(std::shared_ptr<const Scenario> scenario)
@@ -92,10 +104,12 @@ Run::Run(std::shared_ptr<const Scenario> scenario)
     }
   }
   world_.schedule_action(Time{} + scenario_->duration, kHeal);
-  world_.schedule_action(scenario_->end(), kEnd);
-  if (scenario_->calm > Duration{} && may_extend_recovery(*scenario_)) {
-    world_.schedule_action(scenario_->clients_stop(), kClientsStop);
-  }
+  // The audit must precede the end if both are due at once. Otherwise digests fix their order.
+  const bool is_audited_later = scenario_->calm > Duration{} && may_extend_recovery(*scenario_);
+  const bool settles = scenario_->settle > Duration{};
+  if (settles) world_.schedule_action(scenario_->end(), kEnd);
+  if (is_audited_later) world_.schedule_action(scenario_->clients_stop(), kClientsStop);
+  if (!settles) world_.schedule_action(scenario_->end(), kEnd);
   chaos_.start(world_);
   if (scenario_->schedule) begin_schedule();
   if (scenario_->adversary) adversary_ = detail::Adversary::make(*this);
@@ -107,7 +121,7 @@ void Run::watch_invariants() {
     WatchBase& watch = *watches_.emplace_back(make());
     watch.configure(scenario_->parameters, scenario_->world);
     for (const InvariantInfo& info : protocol.invariants) {
-      if (!is_selected(*scenario_, info.name) || !reason_to_omit(*scenario_, info).empty()) {
+      if (!is_selected(*scenario_, info.name) || !reason_not_to_watch(*scenario_, info).empty()) {
         watch.leave_out(info.name);
       } else if (scenario_->names(info.name)) {
         watch.be_strict(info.name);
@@ -327,11 +341,15 @@ bool Run::measured() const {
 void Run::act(std::uint32_t action) {
   runtime_->advance_phases(*this);  // It decides whether a fault must wait.
   if (chaos_.owns(action)) return chaos_.act(world_, action), tell_faults();
+  if (is_continuation_) return;
   if (action == kAdversaryActs) return adversary_->act(*this);
   // Actions cannot be cancelled, so those of a fault phase that was shortened still come.
   if (action == kHeal && world_.now() != Time{} + scenario_->duration) return;
   if (action == kClientsStop && world_.now() != scenario_->clients_stop()) return;
-  if (action == kHeal) chaos_.heal(world_);
+  if (action == kHeal) {
+    chaos_.heal(world_);
+    world_.note_end_of_faults(end_of_faults(*this));
+  }
   if (action == kClientsStop || (action == kHeal && scenario_->calm == Duration{})) {
     stop_or_extend_clients();
   }
@@ -339,7 +357,12 @@ void Run::act(std::uint32_t action) {
     world_.calm_down();
     if (may_extend_recovery(*scenario_)) ping_pong_.start(world_);
   }
-  if (action == kEnd && !is_stale_end() && !extends_settling() && !waits_for_phases()) end();
+  if (action == kHeal || (action == kEnd && is_stale_end()))
+    detail::watch_liveness_deadline(*this);
+  if (action == kEnd && !is_stale_end() && !extends_settling() && !reads_again() &&
+      !waits_for_phases()) {
+    end();
+  }
   if (action > kEnd && scenario_->schedule) act_on_schedule(action);
 }
 
@@ -358,19 +381,6 @@ void Run::tell_faults() {
     for (Cloned<WatchBase>& watch : watches_) watch->fault(world_, fault, report_);
   }
   if (!report_.empty()) found_all(report_.take());
-}
-
-void Run::end() {
-  for (Cloned<MeasureBase>& measure : measures_) {
-    if (!measure->value()) measure->end(world_);
-  }
-  check_final_state(watches_, report_);
-  if (!report_.empty()) found_all(report_.take());
-  if (temporal_) {
-    temporal_->end(world_, report_);
-    found_all(report_.take());
-  }
-  over_ = finished_ = true;
 }
 
 void Run::redraw(std::uint64_t salt) {
@@ -421,6 +431,10 @@ SEEDBED_HOT void Run::finish_exchange(const Step& step) {
 }
 
 void Run::found_all(std::vector<Report::Finding> findings) {
+  for (const InvariantInfo& info : scenario_->protocol->invariants) {
+    if (info.kind != InvariantKind::kLiveness || reason_to_omit(*scenario_, info).empty()) continue;
+    std::erase_if(findings, [&](const auto& finding) { return finding.invariant == info.name; });
+  }
   const bool was_over = over_;
   const bool is_expected = std::ranges::any_of(findings, [this](const Report::Finding& finding) {
     return scenario_->expects_violation_of(finding.invariant);
@@ -448,6 +462,7 @@ void Run::found(Report::Finding finding) {
                            {{}, report_.take_subjects(finding.invariant)}});
     Violation& violation = violations_.back();
     violation.is_message_storm = violation.shape.starts_with(kMessageStorm);
+    violation.liveness = finding.liveness;
     if (!finding.state.empty()) {
       violation.problem = violation.message;
       violation.message += fmt::format(" (its state: {})", world_.names().rewritten(finding.state));

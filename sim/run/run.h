@@ -35,6 +35,12 @@
 
 namespace seedbed {
 
+namespace detail {
+class Continuation;
+/// What the protocol is told before its first node boots. `groups` must outlive the result.
+Deployment deployment_of(const Scenario& scenario, std::span<const std::uint32_t> groups = {});
+}  // namespace detail
+
 class Run {
  public:
   explicit Run(std::shared_ptr<const Scenario> scenario);
@@ -144,6 +150,8 @@ class Run {
   void identify_invariants(StateHasher& h) const;
 
  private:
+  friend class detail::Continuation;
+
   enum Action : std::uint32_t {
     kHeal,
     kEnd,
@@ -181,7 +189,10 @@ class Run {
   void stop_or_extend_clients();
   bool is_stale_end() const;
   bool extends_settling();
-  void check_final_state(std::vector<Cloned<WatchBase>>& watches, Report& report) const;
+  bool reads_again();
+  void extend_clients(detail::Extension next);
+  void check_final_state(std::vector<Cloned<WatchBase>>& watches, Report& report);
+  void check_liveness(std::vector<Cloned<WatchBase>>& watches, Report& report);
   bool has_all_expected_violations() const;
   void end();
   void found_all(std::vector<Report::Finding> findings);
@@ -216,6 +227,7 @@ class Run {
   std::map<OperationId, NodeId> directed_;
   const detail::Runtime* runtime_ = nullptr;
   bool has_phases_ = true;  // Until the runtime says otherwise.
+  bool is_continuation_ = false;  // Such a copy never ends by itself.
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -33,8 +33,10 @@ void Run::shorten_fault_phase(Time end) {
     if (!shorter->workload->rates.empty()) world_.inject(client, {}, NextOperation{});
   }
   world_.schedule_action(end, kHeal);
-  world_.schedule_action(scenario_->end(), kEnd);
+  const bool settles = scenario_->settle > Duration{};  // The order is that of the constructor.
+  if (settles) world_.schedule_action(scenario_->end(), kEnd);
   if (scenario_->calm > Duration{}) world_.schedule_action(scenario_->clients_stop(), kClientsStop);
+  if (!settles) world_.schedule_action(scenario_->end(), kEnd);
 }
 
 }  // namespace seedbed

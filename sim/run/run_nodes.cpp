@@ -67,13 +67,13 @@ static bool has_trigger(const Scenario& scenario, temporal::Happens what) {
                              [&](const Trigger& trigger) { return mentions(trigger.when, what); });
 }
 
-static Deployment deployment_of(const Scenario& scenario,
-                                std::span<const std::uint32_t> groups = {}) {
+Deployment detail::deployment_of(const Scenario& scenario, std::span<const std::uint32_t> groups) {
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
   deployment.groups = groups;
   deployment.application = scenario.application;
   deployment.clients_stop = scenario.clients_stop();
+  deployment.has_recovery_phase = scenario.calm > Duration{};
   deployment.watches_logs = has_trigger(scenario, temporal::Happens::kLogs);
   deployment.watches_points =
       scenario.watches_points || has_trigger(scenario, temporal::Happens::kReaches);
@@ -90,13 +90,14 @@ void Run::add_servers() {
   const Protocol& protocol = *scenario.protocol;
   world_.set_names(scenario.node_names());
   const auto groups = std::make_shared<const std::vector<std::uint32_t>>(scenario.group_sizes());
-  const Deployment deployment = deployment_of(scenario, *groups);
+  const Deployment deployment = detail::deployment_of(scenario, *groups);
   std::vector<std::shared_ptr<const ProcessBase>> servers;
   for (const Make make : makers_of_servers(scenario)) {
     servers.push_back(deployed(make(scenario.parameters), protocol, deployment));
     if (!is_constructed_at_each_boot(scenario)) continue;
     world_.construct_afresh(*servers.back(), [make, shared = scenario_, groups] {
-      return deployed(make(shared->parameters), *shared->protocol, deployment_of(*shared, *groups));
+      return deployed(make(shared->parameters), *shared->protocol,
+                      detail::deployment_of(*shared, *groups));
     });
   }
   for (const TraitorInfo& traitor : protocol.traitors) {
@@ -140,7 +141,7 @@ void Run::add_workload() {
   }
   tells_changes_ = config.kind->of_members;
   world_.history().set_timeout(config.timeout);
-  Deployment deployment = deployment_of(*scenario_);
+  Deployment deployment = detail::deployment_of(*scenario_);
   deployment.workload = &config;
   if (runtime_->add_clients(world_, *scenario_, deployment)) return;
   const auto plan = ClientPlan::make(config, scenario_->world.seed, scenario_->clients_stop(),

@@ -1,14 +1,22 @@
 // How a run was extended beyond its scenario, so that its liveness checks can be decided.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/check/verdict/liveness.h"
 
 namespace seedbed::detail {
+
+/// What became of a failure in the copies of the run that were continued.
+struct Diagnosis {
+  Liveness liveness = Liveness::kUndiagnosed;
+  Time at = {};  // When a slow system recovered. Otherwise, when its copy was given up.
+};
 
 struct Extension {
   Duration calm = {};    // How much longer the clients continue.
@@ -23,7 +31,12 @@ struct Extension {
   std::optional<Time> unloaded_at = {};  // When the clients reduced their load.
   /// The servers that clients were sent to, in order and with repetitions.
   std::vector<NodeId> tried = {};
-  Duration shortened = {};  // How much earlier the adversary has ended the fault phase.
+  Duration shortened = {};         // How much earlier the adversary has ended the fault phase.
+  std::vector<Time> rereads = {};  // When the final reads were repeated. The rounds come in pairs.
+  Diagnosis recovery = {};
+  int second_chances = 0;  // How often the clients continued because a copy had recovered.
+  /// The liveness invariants that held only in a copy, but in time, and when they did.
+  std::map<std::string, Time, std::less<>> held_later = {};
 };
 
 }  // namespace seedbed::detail

@@ -13,6 +13,8 @@
 
 namespace seedbed::verdict {
 
+using detail::Liveness;
+
 /// Fewer failures than this may be bad luck, even if no success came between them.
 inline constexpr std::size_t kFew = 5;
 /// No rule draws a conclusion from a share of fewer operations or messages than this.
@@ -51,6 +53,7 @@ struct Finding {
   NodeId node = kNobody;
   std::vector<OperationId> operations = {};
   std::vector<Violation> violations = {};  // If there are any, they replace the fields above.
+  Liveness liveness = Liveness::kNone;
 };
 using Found = std::optional<Finding>;
 
@@ -76,6 +79,7 @@ Found untaken_step(const Case& c);
 Found invariant_turned_off(const Case& c);
 Found violated_invariant(const Case& c);
 Found omitted_invariant(const Case& c);
+Found invariant_without_server(const Case& c);
 Found liveness_not_due(const Case& c);
 Found unfinished_work(const Case& c);
 Found skipped_invariant(const Case& c);
@@ -120,6 +124,8 @@ Found no_fault_to_blame(const Case& c);
 Found unanswered_operation(const Case& c);
 Found collapse(const Case& c);
 Found broken_duty(const Case& c);
+/// The first of those three.
+Found failure_to_recover(const Case& c);
 Found ineffective_action(const Case& c);
 Found doubtful_duty(const Case& c);
 Found open_action(const Case& c);
@@ -128,6 +134,13 @@ Found too_few_operations(const Case& c);
 bool is_in_breach(const Case& c, const Duty& duty);
 /// Returns "`write` request of c3", for example.
 std::string describe(const Case& c, const Duty& duty);
+
+// diagnosis.cpp
+Found metastable_overload(const Case& c);
+/// Adds to a failure of `recovery` whether the service is stuck, slow or metastable.
+void add_diagnosis(const Case& c, Finding& finding);
+/// Returns a duration in whole tenths of a second, rounded up.
+std::string rounded_text(Duration duration);
 
 // streaks.cpp
 Found late_recovery(const Case& c);

@@ -12,6 +12,13 @@ Found violated_invariant(const Case& c) {
 
 Found omitted_invariant(const Case& c) { return because(c.evidence.invariant.why_omitted); }
 
+Found invariant_without_server(const Case& c) {
+  const NodeId n = c.evidence.invariant.stopped_server;
+  if (!n) return std::nullopt;
+  return Finding{.message = c.evidence.names(n) + " has stopped, although no fault removed it",
+                 .node = n};
+}
+
 Found liveness_not_due(const Case& c) {
   if (!c.evidence.invariant.is_liveness) return std::nullopt;
   if (!c.evidence.conditions.has_recovery_phase)

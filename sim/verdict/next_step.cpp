@@ -28,32 +28,6 @@ bool has_overdue_operation(const Case& c) {
   return has_operation_older_than(c, std::min(usual * 2, c.promise.timeout / 2));
 }
 
-/// Clients that fail over stay with a server that works, so they may never notice a broken one.
-std::vector<NodeId> servers_to_try(const Case& c) {
-  const Evidence& evidence = c.evidence;
-  if (!c.promise.clients_fail_over || !c.promise.is_audited) return {};
-  if (c.promise.serving == PromisedServers::kAny) return {};
-  const bool has_time = evidence.extension.calm < kWaitForAttempt;
-  std::vector<NodeId> servers;
-  for (NodeId n{1}; n.value <= evidence.traffic.size(); ++n.value) {
-    const Server& server = evidence.server(n);
-    const detail::ServerTraffic& traffic = evidence.traffic[n.value - 1];
-    if (!server.is_up || server.is_harmed) continue;
-    const auto is_open = [&](const Duty& duty) {
-      return duty.subject == Subject::kServer && duty.id == n.value &&
-             (duty.is_failing() ||
-              (duty.is_untried() && (server.has_restarted || duty.failed_last) && has_time));
-    };
-    const bool is_quiet = !traffic.has_sent && traffic.from_clients == 0 &&
-                          std::ranges::count(evidence.extension.tried, n) < 2 && has_time;
-    if (is_quiet || std::ranges::any_of(c.duties, is_open)) servers.push_back(n);
-  }
-  // There may be fewer clients than servers, so these take turns.
-  std::ranges::stable_sort(
-      servers, {}, [&](NodeId n) { return std::ranges::count(evidence.extension.tried, n); });
-  return servers;
-}
-
 bool awaits_attempt(const Case& c, const Duty& duty) {
   if (!duty.is_untried() || c.evidence.now >= c.evidence.faults.end + kWaitForAttempt) return false;
   return duty.subject == Subject::kService || duty.subject == Subject::kClient ||
@@ -63,6 +37,16 @@ bool awaits_attempt(const Case& c, const Duty& duty) {
 bool awaits_avoided_server(const Case& c) {
   return c.promise.serving != PromisedServers::kAny && c.evidence.faults.first &&
          c.evidence.now < c.evidence.faults.end + kWaitForSuccess && !avoided_servers(c).empty();
+}
+
+/// A rare kind of operation may have had too few attempts to tell bad luck from a bug. Only a model
+/// can afford to wait for more.
+bool needs_more_attempts(const Case& c) {
+  constexpr std::int64_t kLongestWait = 8;
+  if (!c.evidence.programs.empty() || c.overtime() >= kWaitForSuccess * kLongestWait) return false;
+  return doubtful_duty(c) && std::ranges::all_of(c.duties, [&](const Duty& duty) {
+           return !is_in_breach(c, duty) || duty.failures.size() < kFew;
+         });
 }
 
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
@@ -104,7 +88,7 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
     if (overload.sustains_itself && !next.relieved_at) next.relieved_at = evidence.now;
   }
   if (fails) return with_longer_bound(c, std::move(next));
-  if (has_waited) return next;
+  if (has_waited && !needs_more_attempts(c)) return next;
 
   const auto is_open = [&](const Duty& d) { return is_in_breach(c, d) || awaits_attempt(c, d); };
   const std::vector<NodeId> servers = servers_to_try(c);
@@ -128,7 +112,47 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   return next;
 }
 
+/// Whether these operations would pass on their own, and no duty is failing.
+bool shows_service(const Case& c, Operations recent) {
+  // A lossy network excuses nothing here, because the run can continue on a reliable one.
+  Evidence reliable = c.evidence;
+  reliable.extension.reliable_at = reliable.now;
+  if (auto& usual = reliable.undisturbed_successes) *usual = *usual * recent.size() / c.late.size();
+  Promise unaudited = c.promise;
+  unaudited.is_audited = false;
+  Case early(unaudited, reliable);
+  early.late = std::move(recent);
+  const auto is_failing = [&](const Duty& duty) { return is_in_breach(c, duty); };
+  return !unanswered_operation(early) && !collapse(early) &&
+         std::ranges::none_of(c.duties, is_failing);
+}
+
 }  // namespace
+
+std::vector<NodeId> servers_to_try(const Case& c) {
+  const Evidence& evidence = c.evidence;
+  if (!c.promise.clients_fail_over || !c.promise.is_audited) return {};
+  if (c.promise.serving == PromisedServers::kAny) return {};
+  const bool has_time = evidence.extension.calm < kWaitForAttempt;
+  std::vector<NodeId> servers;
+  for (NodeId n{1}; n.value <= evidence.traffic.size(); ++n.value) {
+    const Server& server = evidence.server(n);
+    const detail::ServerTraffic& traffic = evidence.traffic[n.value - 1];
+    if (!server.is_up || server.is_harmed) continue;
+    const auto is_open = [&](const Duty& duty) {
+      return duty.subject == Subject::kServer && duty.id == n.value &&
+             (duty.is_failing() ||
+              (duty.is_untried() && (server.has_restarted || duty.failed_last) && has_time));
+    };
+    const bool is_quiet = !traffic.has_sent && traffic.from_clients == 0 &&
+                          std::ranges::count(evidence.extension.tried, n) < 2 && has_time;
+    if (is_quiet || std::ranges::any_of(c.duties, is_open)) servers.push_back(n);
+  }
+  // There may be fewer clients than servers, so these take turns.
+  std::ranges::stable_sort(
+      servers, {}, [&](NodeId n) { return std::ranges::count(evidence.extension.tried, n); });
+  return servers;
+}
 
 Extension next_step(const Case& c, const std::function<Overload()>& diagnose) {
   Extension next = decide_next(c, diagnose);
@@ -144,16 +168,23 @@ bool works_again(const Case& c, std::size_t sample) {
     return false;
   const std::size_t kept = std::max(sample, recent.size() / 2);
   recent.erase(recent.begin(), recent.end() - static_cast<std::ptrdiff_t>(kept));
-  // A lossy network excuses nothing here, because the run can continue on a reliable one.
-  Evidence reliable = c.evidence;
-  reliable.extension.reliable_at = reliable.now;
-  Promise unaudited = c.promise;
-  unaudited.is_audited = false;
-  Case early(unaudited, reliable);
-  early.late = std::move(recent);
-  const auto is_failing = [&](const Duty& duty) { return is_in_breach(c, duty); };
-  return !unanswered_operation(early) && !collapse(early) &&
-         std::ranges::none_of(c.duties, is_failing);
+  return shows_service(c, std::move(recent));
+}
+
+std::optional<Time> serves_again(const Case& c, Time after) {
+  const Operations all = c.since(after);
+  auto sample = static_cast<std::ptrdiff_t>(kEnough);
+  if (c.promise.sheds_load) {  // Its failures come in spells, so a short sample shows nothing.
+    const Time from = std::min(c.evidence.now, c.evidence.clients_stop()) - kWaitForSuccess / 2;
+    if (from < after) return std::nullopt;
+    sample = std::max(std::ssize(c.since(from)), static_cast<std::ptrdiff_t>(kMany));
+  }
+  if (std::ssize(all) < sample || !shows_service(c, {all.end() - sample, all.end()}))
+    return std::nullopt;
+  const Operations since_faults = c.since(std::min(after, c.evidence.faults.end));
+  auto first = since_faults.end() - sample;
+  while (first != since_faults.begin() && is_answered(**(first - 1))) --first;
+  return (*first)->invoked_at;
 }
 
 }  // namespace seedbed::verdict

@@ -20,5 +20,12 @@ detail::Extension next_step(const Case& c, const std::function<Overload()>& diag
 /// Whether the service works again, even if its recovery time has not passed. The later half of the
 /// operations after the faults must show it, and these must be at least `sample` operations.
 bool works_again(const Case& c, std::size_t sample);
+/// If the latest of the operations that began after this time show that the service works, this
+/// returns since when it has.
+std::optional<Time> serves_again(const Case& c, Time after);
+
+/// Clients that fail over stay with a server that works, so they may never notice a broken one.
+/// Returns the servers that they should be sent to.
+std::vector<NodeId> servers_to_try(const Case& c);
 
 }  // namespace seedbed::verdict

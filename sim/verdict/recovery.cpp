@@ -217,6 +217,12 @@ Found broken_duty(const Case& c) {
   return std::nullopt;
 }
 
+Found failure_to_recover(const Case& c) {
+  if (Found found = unanswered_operation(c)) return found;
+  if (Found found = collapse(c)) return found;
+  return broken_duty(c);
+}
+
 Found ineffective_action(const Case& c) {
   const std::string& actions = c.evidence.faults.open_actions;
   if (actions.empty() || c.overtime() < kWaitForSuccess) return std::nullopt;

@@ -28,11 +28,13 @@ struct InvariantEvidence {
   bool is_liveness = false;
   bool is_at_end = false;  // It examines the final state.
   bool has_examined = true;
-  bool is_coverage_assumed = false;  // It does not report whether it has examined anything.
-  std::string_view vacuous_if = {};  // The reason to give if it has not.
-  std::string why_skipped = {};      // Its own reason why it cannot pass.
-  std::string why_not_settled = {};  // Why liveness is not due at the end of this run.
-  bool has_work_left = false;        // The protocol says so.
+  bool is_coverage_assumed = false;         // It does not report whether it has examined anything.
+  std::string_view vacuous_if = {};         // The reason to give if it has not.
+  std::string why_skipped = {};             // Its own reason why it cannot pass.
+  std::string why_not_settled = {};         // Why liveness is not due at the end of this run.
+  std::optional<Duration> held_later = {};  // It held only this long after the end of the run.
+  NodeId stopped_server = {};               // The protocol needs it, and no fault has removed it.
+  bool has_work_left = false;               // The protocol says so.
 };
 
 struct HistoryEvidence {

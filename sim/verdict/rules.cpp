@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/verdict/next_step.h"
 
 namespace seedbed::verdict {
 
@@ -32,6 +33,9 @@ std::vector<Rule> rules_of_invariants() {
       {kInvariant, "omitted", kNotChecked, omitted_invariant,
        "The protocol does not guarantee it with these settings or faults, or it is a rule "
        "invariant and `rules` is off."},
+      {kInvariant, "stopped server", kUnknown, invariant_without_server,
+       "It is a liveness invariant, and a server that the protocol needs has stopped, although no "
+       "fault removed it."},
       {kInvariant, "not due", kNotChecked, liveness_not_due,
        "It is a liveness invariant, and the run has no recovery phase, ended within the recovery "
        "time, or had faults from which no recovery is promised."},
@@ -159,6 +163,9 @@ std::vector<Rule> rules_of_recovery() {
        "The service did not survive the loss of a server, and no promise says whether it must."},
       {kRecovery, "no fault to blame", kNotChecked, no_fault_to_blame,
        "Most requests failed in a system that sheds load, but no fault caused that."},
+      {kRecovery, "metastable overload", kFail, metastable_overload,
+       "One of the next three rules applies. A copy of the run does not recover as it is, but one "
+       "on a perfect network at a low load does."},
       {kRecovery, "unanswered operation", kFail, unanswered_operation,
        "After the recovery time, with all servers and on a reliable network, an operation got no "
        "result, although clients retry or none failed before the faults."},
@@ -312,10 +319,12 @@ std::string note_on_recovery(const Case& c) {
   if (extension.recovered_early) return "the run ended once it had recovered";
   std::vector<std::string> notes;
   if (!extension.overload.empty()) {
-    notes.push_back(
-        fmt::format("the servers were overloaded ({}), and recovered within {}{}",
-                    extension.overload, to_text(c.due - c.evidence.faults.end),
-                    extension.unloaded_at ? " only with a lower load and faster hardware" : ""));
+    notes.push_back(fmt::format(
+        "the servers were overloaded ({}), and recovered within {}{}", extension.overload,
+        to_text(c.due - c.evidence.faults.end),
+        extension.unloaded_at
+            ? " only with a lower load and faster hardware, so the overload may be metastable"
+            : ""));
   } else if (extension.relieved_at) {
     notes.emplace_back(
         "only with a faster network and disks, because the protocol's timeouts are too short for "
@@ -323,6 +332,12 @@ std::string note_on_recovery(const Case& c) {
   } else if (extension.calm > Duration{}) {
     notes.push_back(
         fmt::format("the clients continued for {} more to show it", to_text(extension.calm)));
+  }
+  if (extension.examined_from > Time{} && extension.overload.empty() &&
+      !c.promise.declares_recovery_time) {
+    const Time recovered = serves_again(c, c.evidence.faults.end).value_or(c.due);
+    notes.push_back(fmt::format("the service is slow: it took {} to recover, but promises no time",
+                                rounded_text(recovered - c.evidence.faults.end)));
   }
   if (const Found halted = halted_server(c)) notes.push_back(halted->message);
   for (const NodeId n : avoided_servers(c))
@@ -339,6 +354,9 @@ std::string note_on_pass(std::string_view check, const Case& c) {
   if (check == kContainment) return c.evidence.application.outside_changes;
   if (check == kSlo) return describe_objectives(c);
   if (check == kHistory) return c.evidence.history.note;
+  if (const auto later = c.evidence.invariant.held_later; check == kInvariant && later)
+    return fmt::format("only in a copy of the run that continued for {} more",
+                       rounded_text(*later));
   if (check == kInvariant && c.evidence.invariant.is_coverage_assumed) return "(coverage unknown)";
   const bool has_no_workload = check == kProgress && c.promise.workload == nullptr;
   return has_no_workload ? "there is no workload; every fault took effect" : "";
@@ -368,12 +386,16 @@ Decision decide(std::string_view check, const Case& c) {
   for (const Rule& rule : rules()) {
     Found found = rule.check == check ? rule.find(c) : std::nullopt;
     if (!found) continue;
-    if (rule.effect != kFail) return {&rule, std::move(found->message)};
+    const std::vector<NodeId> nodes(found->node ? 1 : 0, found->node);
+    if (rule.effect != kFail)
+      return {&rule, std::move(found->message), {}, {nodes, std::move(found->operations)}};
     if (!found->violations.empty()) return {&rule, "", std::move(found->violations)};
+    if (check == kRecovery && (failure_to_recover(c) || late_recovery(c))) add_diagnosis(c, *found);
+    else if (check == kRecovery || check == kProgress) found->liveness = Liveness::kUndiagnosed;
     Violation violation{std::string(check),        found->at.value_or(c.evidence.now),
-                        c.evidence.events,         {},
+                        c.evidence.events,         nodes,
                         std::move(found->message), std::move(found->shape)};
-    if (found->node) violation.nodes = {found->node};
+    violation.liveness = found->liveness;
     violation.subjects.operations = std::move(found->operations);
     return {&rule, "", {std::move(violation)}};
   }

@@ -54,6 +54,7 @@ struct Decision {
   const Rule* rule = nullptr;  // Null if the check passes.
   std::string note = {};       // The reason, unless it fails.
   std::vector<Violation> violations = {};
+  detail::Doubt doubt = {};
 };
 
 Decision decide(std::string_view check, const Case& c);

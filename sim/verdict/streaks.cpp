@@ -107,6 +107,12 @@ std::string describe_streak(const Case& c, const Operations& streak, NodeId serv
                      to_text(streak.front()->invoked_at), to_text(streak.back()->invoked_at));
 }
 
+Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
+  const char* const remedy =
+      server ? " (if it need not serve, set `promise: { serving: any }`)" : "";
+  return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
+}
+
 }  // namespace
 
 bool owes_recovery(const Case& c) {
@@ -175,8 +181,7 @@ Found failing_service(const Case& c) {
   for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
     if (series.is_flaky || (!series.is_expected && !must_all_serve)) continue;
     if (is_never_served_again(c, series) && key.second)
-      return Finding{describe_streak(c, series.attempts, key.second) +
-                     ", and none succeeded later"};
+      return final_streak(c, series.attempts, key.second);
     const std::vector<Operations> streaks = streaks_in(c, series);
     if (streaks.empty() || streaks.back().back() != series.attempts.back()) continue;
     const Operations& streak = streaks.back();
@@ -190,7 +195,7 @@ Found failing_service(const Case& c) {
     const bool may_be_back =
         is_checked_later && (last_success > streak.front()->invoked_at || !is_called_at_end);
     if (must_all_serve || !may_be_back || streak.back()->invoked_at > c.due)
-      return Finding{describe_streak(c, streak, key.second) + ", and none succeeded later"};
+      return final_streak(c, streak, key.second);
   }
   return std::nullopt;
 }

@@ -46,6 +46,8 @@ struct WorkloadCheck {
   std::string_view examines = {};
   /// The code of a custom check (typed_history.h), which replaces `Workload::judged_as`.
   void (*run)(const ops::History& history, ops::Report& report) = nullptr;
+  /// What must have had the recovery time to converge before it can fail, such as "replicas".
+  std::string_view converging = {};
 };
 
 /// A key of a workload in a scenario, and what it fills, whose type says how the value is written.

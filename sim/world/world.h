@@ -167,6 +167,10 @@ class World {
   const WorldConfig& config() const { return config_; }
   /// When the calm phase began; none before that.
   std::optional<Time> calm_since() const { return calm_since_; }
+  /// When the last fault ended, including the backlog on disks and links. It is in the future while
+  /// a backlog drains, and `never` during the fault phase.
+  Time settled_since() const { return std::max(faults_end_, backlog_until_); }
+  void note_end_of_faults(Time end) { faults_end_ = end; }
 
   /// Call this before the first event. It makes `exchange` and `timer_due` available.
   void record_exchanges() { records_exchanges_ = true; }
@@ -401,6 +405,7 @@ class World {
   NodeNames names_{.servers = servers_};
   LinkLayer links_;
   Time backlog_until_;
+  Time faults_end_ = Time::never();
   std::optional<Time> calm_since_;
   bool records_exchanges_ = false;
   ExchangeRecorder exchanges_;

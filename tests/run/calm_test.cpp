@@ -164,9 +164,11 @@ TEST(Calm, LivenessInvariantsNeedItAndTheirAssumptions) {
     return outcome_of(calm_scenario(kServing, rest), "never_restarted");
   };
   EXPECT_EQ(outcome(kCalm), "pass");
-  EXPECT_EQ(outcome(kCalm + kCrash), "n1 has restarted");
+  EXPECT_THAT(outcome(kCalm + kCrash),
+              ::testing::StartsWith("n1 has restarted; the system is stuck"));
   EXPECT_THAT(outcome(kCrash), HasSubstr("no recovery phase (`calm`)"));
-  EXPECT_EQ(outcome("calm: 1s\n" + kCrash), "n1 has restarted") << "the run extends itself";
+  EXPECT_THAT(outcome("calm: 1s\n" + kCrash), ::testing::StartsWith("n1 has restarted"))
+      << "the run extends itself";
   const auto with_quota = calm_scenario(kServing, "calm: 1s\n" + kCrash);
   with_quota->workload->operations = 50;
   EXPECT_THAT(outcome_of(with_quota, "never_restarted"),

@@ -414,7 +414,7 @@ chaos: [{ at: 2s, leave: n2 }]
   EXPECT_EQ(status(ended(text), "recovery"), "pass") << "it opens a new connection";
   EXPECT_EQ(status(ended(text, {{"with.use", "50%"}}), "recovery"), "fail") << "n2 ran alone";
   EXPECT_THAT(status(ended(text, {{"chaos", "[{ at: 2s, kill: n1 }]"}}), "recovery"),
-              HasSubstr("the service 'client' permanently lost"));
+              HasSubstr("the service 'client' is permanently lost"));
 }
 
 TEST(RecoveryCheck, DoesNotBlameFaultsForARateLimit) {

@@ -34,6 +34,8 @@ inline constexpr Example kExamplesOfReports[] = {
        w.evidence.invariant.is_liveness = w.evidence.conditions.has_recovery_phase = true;
        w.evidence.invariant.why_not_settled = reason_if(n);
      }},
+    {kInvariant, "stopped server", 1, 0,
+     [](Written& w, int n) { w.evidence.invariant.stopped_server = NodeId{n == 1 ? 1U : 0U}; }},
     {kInvariant, "unfinished work", 1, 0,
      [](Written& w, int n) {
        w.evidence.invariant = {

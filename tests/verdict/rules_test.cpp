@@ -95,6 +95,11 @@ constexpr Example kExamples[] = {
        w.add(31, 29_s, "read", Reply::kRefused);
        w.evidence.undisturbed_successes = static_cast<std::size_t>(n);
      }},
+    {kRecovery, "metastable overload", 26, 25,
+     [](Written& w, int n) {
+       w.add(1, 1_s * n, "read", Reply::kNone);
+       w.evidence.extension.recovery.liveness = Liveness::kMetastable;
+     }},
     {kRecovery, "unanswered operation", 26, 25,
      [](Written& w, int n) { w.add(1, 1_s * n, "read", Reply::kNone); }},
     {kRecovery, "collapse", 35, 34,

@@ -8,6 +8,7 @@
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/check/verdict/liveness.h"
 #include "sim/check/verdict/subjects.h"
 
 namespace seedbed {
@@ -34,9 +35,19 @@ struct Violation {
   /// If `message` ends with the state of the failing process, this is the part before that state.
   std::string problem = {};
   bool is_message_storm = false;
+  detail::Liveness liveness = detail::Liveness::kNone;
+  bool is_doubt = false;  // The check has not failed, but is undecided (sim/run/doubt.h).
 
   /// The same way of failing has the same fingerprint, whatever the seed.
   std::uint64_t fingerprint() const;
 };
+
+namespace detail {
+/// What an undecided check is in doubt about, as far as that is known.
+struct Doubt {
+  std::vector<NodeId> nodes = {};
+  std::vector<std::uint64_t> operations = {};
+};
+}  // namespace detail
 
 }  // namespace seedbed

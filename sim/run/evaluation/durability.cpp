@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/run/evaluation/evidence.h"
+#include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/write_audit.h"
 #include "sim/run/own_names.h"
 #include "sim/verdict/durability.h"
@@ -41,6 +42,24 @@ std::string why_writes_may_be_lost(const Run& run) {
   return declared == nullptr ? "" : declared(scenario.parameters, run.world());
 }
 
+/// Returns why the protocol's tolerance excuses every loss. Otherwise the audit's example becomes a
+/// write that it does not excuse.
+std::string why_losses_are_tolerated(const Run& run, const std::vector<Operation>& operations,
+                                     AuditedWrites& audit) {
+  const auto tolerance = audit.counts.lost > 0 ? detail::tolerance_of(run) : std::nullopt;
+  if (!tolerance) return "";
+  const verdict::FaultHistory faults = detail::fault_history(run, *tolerance);
+  for (const auto& [read, write, text] : audit.losses) {
+    const Operation& lost = operations.at(write);
+    if (!why_write_may_be_lost(*tolerance, faults, {{lost.invoked_at, lost.returned_at}}).empty())
+      continue;
+    audit.example = {read, write};
+    audit.example_text = text;
+    return "";
+  }
+  return why_write_may_be_lost(*tolerance, faults, std::nullopt);
+}
+
 }  // namespace
 
 bool has_durability(const Scenario& scenario) {
@@ -61,10 +80,12 @@ void add_writes(const Run& run, const std::vector<Operation>& operations, verdic
                 verdict::Evidence& evidence) {
   const Scenario& scenario = run.scenario();
   const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario);
-  verdict::Promise of_runtime{.writes = {why_writes_may_be_lost(run), forbids}};
+  AuditedWrites audit = write_evidence(run);
+  std::string excuse = why_writes_may_be_lost(run);
+  if (excuse.empty()) excuse = why_losses_are_tolerated(run, operations, audit);
+  verdict::Promise of_runtime{.writes = {std::move(excuse), forbids}};
   detail::runtime_of(scenario).complete_promise(run, of_runtime);
   promise.writes = std::move(of_runtime.writes);
-  const AuditedWrites audit = write_evidence(run);
   evidence.writes = static_cast<const verdict::WriteEvidence&>(audit);
   if (audit.example.empty()) return;
   const Operation& read = operations.at(audit.example.front());

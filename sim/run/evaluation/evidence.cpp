@@ -39,10 +39,8 @@ void add_faults(const Run& run, verdict::Evidence& evidence) {
 
 verdict::Conditions conditions_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
-  const NetworkConfig& network = scenario.world.network;
   return {.audit_begins = scenario.clients_stop(),
-          .is_lossy = network.loss || network.corrupt || !network.links.empty() ||
-                      network.decisions != nullptr,
+          .is_lossy = loses_messages(scenario.world),
           .has_recovery_phase = scenario.calm > Duration{},
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};
@@ -120,8 +118,12 @@ CheckOutcome outcome_of(verdict::Decision decision, std::string_view name, std::
   if (rule != nullptr && rule->effect == verdict::Effect::kNotChecked) {
     return NotChecked{std::string(name), std::string(kind), std::move(decision.note)};
   }
-  CheckResult result{std::string(name), std::string(kind), Verdict::kPass, std::move(decision.note),
-                     std::move(decision.violations)};
+  CheckResult result{std::string(name),
+                     std::string(kind),
+                     Verdict::kPass,
+                     std::move(decision.note),
+                     std::move(decision.violations),
+                     std::move(decision.doubt)};
   if (rule != nullptr) {
     result.verdict = rule->effect == verdict::Effect::kFail ? Verdict::kFail : Verdict::kUnknown;
   }

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/run/evaluation/run_summary.h"
+#include "sim/run/evaluation/workload_checks.h"
 #include "sim/workload/words.h"
 
 namespace seedbed {
@@ -63,7 +64,7 @@ RunHistory history_of(const Run& run) {
   RunHistory history(run.world().history());
   history.ended = run.world().now();
   const Scenario& scenario = run.scenario();
-  history.summary = summary_of(scenario, history.operations);
+  history.summary = summary_of(scenario, history.operations, detail::final_reads_begin(run));
   if (scenario.workload && scenario.workload->kind->of_keys && !run.stopped_early()) {
     history.told = told_of_keys(run, history);
   }

@@ -81,16 +81,16 @@ bool was_abandoned(const Workload& workload, const Operation& op) {
          op.returned_at != Time::never();
 }
 
-/// Whether requests time out even without faults, at the load of clients that retry as often as
-/// they may. If so, an overload sustains itself through no fault of the protocol.
-bool lacks_capacity(const Run& run) {
+/// Whether requests time out even without faults. With `at_all_retries`, the load is that of
+/// clients that retry as often as they may, at which an overload sustains itself.
+bool lacks_capacity(const Run& run, bool at_all_retries = true) {
   Scenario twin = undisturbed(run.as_planned().scenario());
   WorkloadConfig& workload = *twin.workload;
   twin.world = calmed(twin.world);
   // A system may slow down as its state grows, so the twin gets as many requests as the run had.
   twin.duration += twin.calm + surplus_of_peaks(run.as_planned().scenario());
   twin.calm = workload.timeout * 4;
-  if (workload.rate_millihertz && !workload.kind->asks_once) {
+  if (at_all_retries && workload.rate_millihertz && !workload.kind->asks_once) {
     constexpr std::int64_t kMostAttempts = 10;
     const auto attempts = static_cast<std::uint64_t>(std::clamp<std::int64_t>(
         workload.timeout.count() / workload.retry_after().count(), 1, kMostAttempts));
@@ -140,7 +140,10 @@ verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) {
   const std::string sign = evidence_of_overload(run, c.due);
   const bool has_shrunk = !c.promise.retry_after && c.evidence.faults.lost_a_node &&
                           std::ranges::count(c.late, Completion::kOk, &Operation::completion) > 0;
-  if (!has_shrunk && !lacks_capacity(run)) return {sign};
+  // A swarm turns `progress` off, and draws hardware on which any protocol has retry storms.
+  const bool is_bounded = c.promise.is_recovery_time_own;
+  const bool may_storm = !run.scenario().progress && !is_bounded;
+  if (!has_shrunk && !lacks_capacity(run, may_storm)) return {is_bounded ? "" : sign};
   if (!sign.empty()) return {sign, true};
   return {has_shrunk ? "fewer servers were left for the same load"
                      : "requests time out even without faults",

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/persistent_faults.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/runtime.h"
@@ -75,10 +76,14 @@ std::string too_many_lost(const Run& run) {
     if (lost.size() <= *survives) return "";
     return fmt::format("more servers are permanently lost than `survives: {}` allows", *survives);
   }
-  if (!protocol.survives_losses() && !std::ranges::includes(detail::impaired_servers(run), lost)) {
+  const bool has_tolerance = protocol.promise.tolerance != nullptr && !protocol.needs_every_server;
+  if (!protocol.survives_losses() && !has_tolerance &&
+      !std::ranges::includes(detail::impaired_servers(run), lost)) {
     return "the protocol does not promise to recover once a server or its data is lost";
   }
   if (protocol.cannot_recover != nullptr) return objection_of_protocol(run);
+  if (const auto tolerance = detail::tolerance_of(run))
+    return verdict::why_beyond_recovery(*tolerance, detail::fault_history(run, *tolerance));
   if (lost.empty()) return "";
   if (protocol.members != nullptr && had_action(run) && has_calm_phase(run)) {
     return "a server is permanently lost, and the membership may have changed";
@@ -89,6 +94,18 @@ std::string too_many_lost(const Run& run) {
 }
 
 }  // namespace
+
+NodeId stopped_essential_server(const Run& run) {
+  const auto tolerance = detail::tolerance_of(run);
+  if (!tolerance || !why_no_recovery(run).empty()) return kNobody;
+  for (const faults::Need& need : tolerance->needs) {
+    for (const NodeId n : need.servers) {
+      if (need.count >= need.servers.size() && !run.world().is_up(n) && !run.world().is_spare(n))
+        return n;
+    }
+  }
+  return kNobody;
+}
 
 std::optional<Duration> recovery_time(const Run& run) {
   const Scenario& scenario = run.scenario();
@@ -112,7 +129,8 @@ bool has_lost(const Run& run, const FaultRecord& fault, NodeId node) {
 bool has_unstated_loss(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   const Protocol& protocol = *scenario.protocol;
-  const bool declares = protocol.recovery != nullptr || protocol.needs_every_server;
+  const bool declares = protocol.recovery != nullptr || protocol.needs_every_server ||
+                        protocol.promise.tolerance != nullptr;
   if (scenario.promise.survives || (declares && !protocol.real_programs)) return false;
   return is_audited(scenario) &&
          std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
@@ -169,9 +187,27 @@ std::string why_not_settled(const Run& run) {
   if (std::ranges::any_of(run.chaos().records(), detail::still_persists)) {
     return "a fault or an action persists";
   }
+  if (const NodeId n = stopped_essential_server(run))
+    return fmt::format("{} has stopped", run.world().names()(n));
   const Duration bound = recovery_time(run).value_or(Duration{});
   if (run.world().now() - end_of_faults(run) >= bound) return "";
   return fmt::format("the run ended less than {} after the last fault", to_text(bound));
+}
+
+Time liveness_deadline(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const std::optional<Duration> bound = recovery_time(run);
+  if (!bound || (!scenario.promise.recovery_time && scenario.protocol->recovery == nullptr))
+    return Time::never();
+  const Time last_request = scenario.workload ? scenario.clients_stop() : Time{};
+  const bool is_lossy = loses_messages(scenario.world) && !run.world().calm_since();
+  return std::max({end_of_faults(run), last_request, is_lossy ? run.world().now() : Time{}}) +
+         *bound;
+}
+
+bool loses_messages(const WorldConfig& world) {
+  const NetworkConfig& network = world.network;
+  return network.loss || network.corrupt || !network.links.empty() || network.decisions != nullptr;
 }
 
 Duration calm_for(const Scenario& scenario) {

@@ -32,19 +32,26 @@ std::string why_progress_is_off(const Scenario& scenario) {
                   : "`progress: off` is set";
 }
 
-std::string why_recovery_is_off(const Scenario& scenario) {
-  if (checks_recovery(scenario)) return "";
+std::string why_recovery_is_off(const Run& run) {
+  constexpr const char* kExpectsOther = "the scenario expects a different violation";
+  const Scenario& scenario = run.as_planned().scenario();
   if (!scenario.workload) return "there is no workload";
   if (!scenario.promise.recovers) return "`promise: { recovery: none }` is set";
+  if (checks_recovery(scenario) && !expects_other_than_recovery(scenario)) return "";
   if (!is_selected(scenario, verdict::kRecovery)) return kNotListed;
-  return scenario.always_checks_recovery ? "the scenario expects a different violation"
-                                         : "the protocol declares no recovery time";
+  if (scenario.calm > Duration{}) return "";
+  if (scenario.protocol->recovery == nullptr)
+    return scenario.always_checks_recovery ? kExpectsOther
+                                           : "the protocol declares no recovery time";
+  // Only the audit has extended this run of a model, and it is not part of the verdict.
+  const bool is_extended = &run.as_planned() != &run && !scenario.protocol->traits().costly_runs;
+  return is_extended || has_unstated_loss(run) ? kExpectsOther : "";
 }
 
 verdict::Selection selection_of(const Run& run) {
   const Scenario& scenario = run.scenario();
   return {.why_no_progress = why_progress_is_off(scenario),
-          .why_no_recovery = why_recovery_is_off(run.as_planned().scenario()),
+          .why_no_recovery = why_recovery_is_off(run),
           .allows_lost_writes = scenario.allows_lost_writes,
           .expects_other_than_loss = expects_other_than_durability(scenario),
           .availability = scenario.availability.value_or(Probability{}),
@@ -63,14 +70,14 @@ std::string why_no_final_reads(const Run& run, const std::vector<Operation>& ope
 }
 
 /// Replicas may still differ if they are read before the protocol's recovery time has passed.
-std::string why_too_early_to_converge(const Run& run, std::string_view check) {
+std::string why_too_early_to_converge(const Run& run, std::string_view converging = "") {
   const Scenario& scenario = run.scenario();
   const auto judged_as = scenario.workload->kind->judged_as;
   const std::string_view model = judged_as != nullptr ? judged_as(*scenario.workload) : "";
   const bool replicates_later = scenario.protocol->unfinished != nullptr;
   const bool of_data =
       model == "convergence" || (replicates_later && list_contains("counter, set-full", model));
-  if (!of_data && !list_contains("view_agreement, delivery, agreement, lookup", check)) return "";
+  if (!of_data && converging.empty()) return "";
   if (scenario.protocol->real_programs || !scenario.workload->listed.empty()) return "";
   const auto bound = scenario.protocol->recovery ? recovery_time(run) : std::nullopt;
   // Clients change the data until they stop, but only faults change the membership.
@@ -78,7 +85,7 @@ std::string why_too_early_to_converge(const Run& run, std::string_view check) {
       of_data || model == "broadcast" ? scenario.clients_stop() : end_of_faults(run);
   if (!bound || scenario.final_reads_at() - last_change >= *bound) return "";
   return fmt::format("the {} differ, but may need {} to converge; increase `settle`",
-                     check == "view_agreement" ? "views" : "replicas", to_text(*bound));
+                     converging.empty() ? "replicas" : converging, to_text(*bound));
 }
 
 bool has_passed_linearizable(const CheckOutcome& outcome) {
@@ -118,7 +125,8 @@ RunCase::RunCase(const Run& run, const std::vector<Operation>& operations)
     evidence_.conditions.has_recovery_phase = run.as_planned().scenario().calm > Duration{};
   }
   promise_.selection = std::move(selection);
-  is_audited_ = std::exchange(promise_.is_audited, false);
+  is_audited_ =
+      std::exchange(promise_.is_audited, false) && !expects_other_than_recovery(scenario_);
   evidence_.ending = std::move(ending);
   const bool is_extended = &run.as_planned() != &run;
   if (is_extended && (scenario_.progress || scenario_.availability))
@@ -189,7 +197,11 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
   if (seen.is_liveness && ending().is_complete() && evidence_.conditions.has_recovery_phase) {
     if (!why_not_settled_) why_not_settled_ = why_not_settled(run_);
     seen.why_not_settled = *why_not_settled_;
+    if (!seen.why_not_settled.empty()) seen.stopped_server = stopped_essential_server(run_);
   }
+  const auto& later = run_.extension().held_later;
+  if (const auto held = later.find(invariant.name); held != later.end())
+    seen.held_later = held->second - evidence_.now;
   const auto unfinished = scenario_.protocol->unfinished;
   seen.has_work_left = !seen.why_skipped.empty() && seen.is_at_end && unfinished != nullptr &&
                        !unfinished(run_.world()).empty();
@@ -213,7 +225,7 @@ CheckOutcome RunCase::outcome_of(const WorkloadCheck& check) {
     }
   }
   if (seen.verdict == Verdict::kFail && !scenario_.expects_violation_of(check.name))
-    seen.why_too_early = why_too_early_to_converge(run_, check.name);
+    seen.why_too_early = why_too_early_to_converge(run_, check.converging);
   if (seen.verdict == Verdict::kUnknown)
     seen.why_no_final_reads = why_no_final_reads(run_, operations_);
   return seedbed::outcome_of(verdict::decide(verdict::kHistory, *case_), check.name, "history");
@@ -231,7 +243,7 @@ CheckOutcome RunCase::durability_after(const std::vector<CheckOutcome>& earlier)
   if (!asks_for_built_in(scenario_, verdict::kDurability))
     evidence_.loss.earlier_failure = first_failed_check(earlier);
   if (!expects_built_in(scenario_, verdict::kDurability))
-    evidence_.loss.why_too_early = why_too_early_to_converge(run_, verdict::kDurability);
+    evidence_.loss.why_too_early = why_too_early_to_converge(run_);
   return outcome_of(verdict::kDurability);
 }
 

@@ -1,14 +1,16 @@
 // Carries out the extensions that sim/verdict/next_step.h decides on.
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <utility>
 
+#include "sim/run/evaluation/continuation.h"
 #include "sim/run/evaluation/evidence.h"
 #include "sim/run/evaluation/overload.h"
+#include "sim/run/evaluation/persistent_faults.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/extension.h"
 #include "sim/run/figures/measured.h"
-#include "sim/run/own_names.h"
 #include "sim/run/run.h"
 #include "sim/verdict/next_step.h"
 #include "sim/workload/client_timers.h"
@@ -22,15 +24,19 @@ static Duration extra_settling(const Run& run) {
   if (!run.violations().empty() || scenario.schedule) return {};
   const bool had_backlog = run.world().backlog_until() > scenario.clients_stop();
   if (run.as_planned().scenario().calm == Duration{} && !had_backlog) return {};
+  if (scenario.promise.recovery_time && run.world().now() >= liveness_deadline(run)) return {};
   const Duration so_far = run.extension().settle;
   const bool drains = had_backlog && so_far < kWaitForSuccess * 16 &&
                       run.world().backlog_until() + kWaitForSuccess > run.world().now();
   return drains || so_far <= longest_drain(run) ? std::max(1_s, so_far) : Duration{};
 }
 
+static std::string_view why_not_eventually(const Run& run) {
+  return detail::describe_persistent_faults(run).empty() ? "" : "a fault persists";
+}
+
 /// Further operations could hide such a violation, for example by repairing a replica.
 static bool shows_another_violation(const Run& planned) {
-  if (detail::expects_built_in(planned.scenario(), "recovery")) return false;
   return std::ranges::any_of(judge(planned).checks, [](const CheckResult& check) {
     return check.verdict == Verdict::kFail &&
            (check.kind != "run" || check.name.ends_with("durability"));
@@ -46,7 +52,10 @@ void Run::stop_or_extend_clients() {
   evidence.conditions.recovery_time_if_relieved = recovery_time_if_relieved(*this);
   const verdict::Case c(promise, evidence);
   detail::Extension next = verdict::next_step(c, [&] { return diagnose_overload(*this, c); });
-  if (next.calm == extension_.calm) return;
+  if (next.calm == extension_.calm) {
+    next = detail::Continuation::diagnose(*this, promise, evidence);
+    if (next.calm == extension_.calm) return void(extension_ = std::move(next));
+  }
 
   if (!planned_) {
     const auto planned = std::make_shared<Run>(*this);
@@ -61,6 +70,11 @@ void Run::stop_or_extend_clients() {
     }
     planned_ = planned;
   }
+  extend_clients(std::move(next));
+}
+
+void Run::extend_clients(detail::Extension next) {
+  SEEDBED_ASSERT(planned_ != nullptr, "an extended run keeps the run as it was planned");
   const detail::Extension before = std::exchange(extension_, std::move(next));
   detail::Extend extend{extension_.calm - before.calm,
                         extension_.unloaded_at != before.unloaded_at};
@@ -94,8 +108,10 @@ bool Run::end_if_recovered() {
   if (!has_recovered && (has_bound || recovery_time_if_relieved(*this))) return false;
   // The liveness invariants are not due yet, but one that does not hold deserves the full wait.
   Report report;
+  world_.note_end_of_faults(end_of_faults(*this));
   for (Cloned<WatchBase> trial : watches_) {
     trial->end(world_, report);
+    trial->eventually(world_, why_not_eventually(*this), report);
     if (has_recovered && evidence.faults.persistent.empty()) trial->settled(world_, report);
   }
   if (!report.empty()) return false;
@@ -115,15 +131,41 @@ bool Run::extends_settling() {
   std::vector<Cloned<WatchBase>> trial = watches_;
   Report report;
   check_final_state(trial, report);
+  if (!detail::Continuation::is_possible(*this)) check_liveness(trial, report);
   if (report.empty()) return false;
   extension_.settle += more;
   world_.schedule_action(world_.now() + more, kEnd);
   return true;
 }
 
-void Run::check_final_state(std::vector<Cloned<WatchBase>>& watches, Report& report) const {
+void Run::end() {
+  for (Cloned<MeasureBase>& measure : measures_) {
+    if (!measure->value()) measure->end(world_);
+  }
+  check_final_state(watches_, report_);
+  std::vector<Report::Finding> findings = report_.take();
+  check_liveness(watches_, report_);
+  // A state that is unsafe already says nothing about a recovery, so no copy of it is continued.
+  if (findings.empty()) findings = detail::Continuation::diagnose(*this, report_.take());
+  std::ranges::move(report_.take(), std::back_inserter(findings));
+  if (!findings.empty()) found_all(std::move(findings));
+  if (temporal_) {
+    temporal_->end(world_, report_);
+    found_all(report_.take());
+  }
+  over_ = finished_ = true;
+}
+
+void Run::check_final_state(std::vector<Cloned<WatchBase>>& watches, Report& report) {
+  world_.note_end_of_faults(end_of_faults(*this));
+  if (scenario_->schedule && !is_at_rest(world_)) return;
+  for (Cloned<WatchBase>& watch : watches) watch->end(world_, report);
+}
+
+void Run::check_liveness(std::vector<Cloned<WatchBase>>& watches, Report& report) {
   if (!scenario_->schedule || is_at_rest(world_)) {
-    for (Cloned<WatchBase>& watch : watches) watch->end(world_, report);
+    const std::string_view why_not = why_not_eventually(*this);
+    for (Cloned<WatchBase>& watch : watches) watch->eventually(world_, why_not, report);
   }
   if (scenario_->calm > Duration{} && why_not_settled(*this).empty()) {
     for (Cloned<WatchBase>& watch : watches) watch->settled(world_, report);

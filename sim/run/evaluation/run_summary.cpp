@@ -21,13 +21,14 @@ Time final_reads_from(const Scenario& scenario, std::span<const Operation> opera
 }
 
 /// The levels of `model` at which the scenario checks its history, or else the workload's defaults.
-std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryCheck& model) {
+std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryCheck& model,
+                                        std::optional<Time> final_reads) {
   const WorkloadConfig& config = *scenario.workload;
   std::vector<std::string> selected;
   std::vector<std::string> defaults;
   for (const WorkloadCheck& check : config.kind->checks) {
     if (check.run != nullptr) continue;
-    const std::string level = level_checked(scenario, check, model);
+    const std::string level = level_checked(scenario, check, model, final_reads);
     if (level.empty()) continue;
     if (judges_clients_by(scenario, check.name)) selected.push_back(level);
     if (!check.only_if_listed) defaults.push_back(level);
@@ -38,15 +39,17 @@ std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryC
 }  // namespace
 
 std::string level_checked(const Scenario& scenario, const WorkloadCheck& check,
-                          const HistoryCheck& model) {
+                          const HistoryCheck& model, std::optional<Time> final_reads) {
   const WorkloadConfig& config = *scenario.workload;
-  if (check.level_of != nullptr) return check.level_of(config, scenario.final_reads_at());
+  if (check.level_of != nullptr)
+    return check.level_of(config, final_reads.value_or(scenario.final_reads_at()));
   const std::string_view level = config.kind->judged_as == nullptr ? check.name : check.level;
   return std::string(level.empty() && !model.levels.empty() ? model.levels.front() : level);
 }
 
 std::optional<RunSummary> summary_of(const Scenario& scenario,
-                                     std::span<const Operation> operations) {
+                                     std::span<const Operation> operations,
+                                     std::optional<Time> final_reads) {
   if (!scenario.workload) return std::nullopt;
   const WorkloadConfig& config = *scenario.workload;
   const Workload& workload = *config.kind;
@@ -59,7 +62,7 @@ std::optional<RunSummary> summary_of(const Scenario& scenario,
                  "this program lacks the history check {}", name);
   if (model == nullptr) return std::nullopt;
   RunSummary summary{.model = std::string(name),
-                     .levels = levels_checked(scenario, *model),
+                     .levels = levels_checked(scenario, *model, final_reads),
                      .settled = final_reads_from(scenario, operations)};
   if (workload.initial != nullptr) summary.init = workload.initial(config);
   return summary;

@@ -16,10 +16,11 @@ struct WorkloadCheck;
 
 /// Returns the level of `model` that a check of the scenario's workload stands for, or "".
 std::string level_checked(const Scenario& scenario, const WorkloadCheck& check,
-                          const HistoryCheck& model);
+                          const HistoryCheck& model, std::optional<Time> final_reads = {});
 
 /// Returns nothing if the scenario has no workload, or if no check reads the workload's history.
 std::optional<RunSummary> summary_of(const Scenario& scenario,
-                                     std::span<const Operation> operations);
+                                     std::span<const Operation> operations,
+                                     std::optional<Time> final_reads = {});
 
 }  // namespace seedbed

@@ -56,7 +56,7 @@ CheckOutcome WorkloadChecks::evaluate(const WorkloadCheck& check) const {
   const Workload& workload = *scenario.workload->kind;
   std::string level(check.level);
   if (check.level_of != nullptr) {
-    level = check.level_of(*scenario.workload, scenario.final_reads_at());
+    level = check.level_of(*scenario.workload, detail::final_reads_begin(run_));
     if (level.empty()) return because(check.without_level);
   }
   const bool is_kv = workload.judged_as == nullptr && check.run == nullptr;

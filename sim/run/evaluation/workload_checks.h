@@ -14,6 +14,11 @@
 
 namespace seedbed {
 
+namespace detail {
+/// Returns when the last two rounds of final reads began.
+Time final_reads_begin(const Run& run);
+}  // namespace detail
+
 class WorkloadChecks {
  public:
   explicit WorkloadChecks(const Run& run);

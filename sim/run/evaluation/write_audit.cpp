@@ -403,6 +403,9 @@ AuditedWrites audit_run(const Run& run, bool may_linearize) {
     remove_ignored_text(scenario, history);
     audit = audit_history(run, history, may_linearize);
     for (OperationId& id : audit.example) id = history.operations.at(id).id;
+    for (AuditedWrites::Loss& loss : audit.losses) {
+      for (OperationId* id : {&loss.read, &loss.write}) *id = history.operations.at(*id).id;
+    }
   }
   WriteCounts counts = audit.counts;
   const auto refine = scenario.protocol->count_writes;
@@ -416,6 +419,7 @@ AuditedWrites audit_run(const Run& run, bool may_linearize) {
   audit.counts = counts;
   audit.conflicts = 0;
   audit.example.clear();
+  audit.losses.clear();
   return audit;
 }
 

@@ -23,6 +23,12 @@ metrics::WriteCounts audit_writes(const Run& run);
 struct AuditedWrites : verdict::WriteEvidence {
   std::vector<OperationId> example;  // A read that shows a loss, and the write, if they are known.
   std::string example_text;
+
+  struct Loss {
+    OperationId read, write;
+    std::string text;
+  };
+  std::vector<Loss> losses;  // It is empty if only the number of lost writes is known.
 };
 
 /// Finds the same losses as `audit_writes`, but does not search for a linearization, so writes

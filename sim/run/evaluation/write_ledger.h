@@ -60,10 +60,14 @@ class WriteLedger {
     ++audit.counts.acknowledged;
     const bool is_lost = read != nullptr && write.returned < read->invoked;
     ++(is_lost ? audit.counts.lost : audit.counts.unverified);
-    if (!is_lost || !audit.example.empty()) return;
+    if (!is_lost) return;
+    audit.losses.push_back({static_cast<OperationId>(read->offset()),
+                            static_cast<OperationId>(write.offset()),
+                            fmt::format("`{}` lacks `{}` from {}", brief(*read), brief(write),
+                                        to_text(Time{} + Duration(write.returned_time)))});
+    if (!audit.example.empty()) return;
     audit.example = {read->offset(), write.offset()};
-    audit.example_text = fmt::format("`{}` lacks `{}` from {}", brief(*read), brief(write),
-                                     to_text(Time{} + Duration(write.returned_time)));
+    audit.example_text = audit.losses.back().text;
   }
   /// Records that the result of `read` lacks at least this many of the unverified writes.
   void falls_short(const RecordedOp& read, std::uint64_t writes) {

@@ -1,0 +1,57 @@
+// Repeats the final reads while a write with an unknown outcome may explain why they disagree.
+#include <map>
+
+#include "sim/run/evaluation/overload.h"
+#include "sim/run/evaluation/recovery.h"
+#include "sim/run/evaluation/workload_checks.h"
+#include "sim/workload/client_timers.h"
+
+namespace seedbed {
+
+static bool final_reads_disagree(const Run& run) {
+  const Time from = detail::final_reads_begin(run);
+  std::map<kv::Key, kv::Value> seen;
+  return std::ranges::any_of(run.world().history().operations(), [&](const Operation& op) {
+    return op.invoked_at >= from && op.completion == Completion::kOk &&
+           seen.try_emplace(op.command.key, op.result).first->second != op.result;
+  });
+}
+
+/// A violation is final: further reads could hide it, for example by repairing a replica.
+static bool needs_another_round(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  if (!scenario.workload || scenario.workload->kind != &kKvWorkload ||
+      !scenario.workload->listed.empty() || scenario.schedule || !run.violations().empty() ||
+      scenario.protocol->client != nullptr || scenario.protocol->traits().costly_runs) {
+    return false;
+  }
+  const auto& eventual = *std::ranges::find(kKvWorkload.checks, "eventual", &WorkloadCheck::name);
+  if (run.extension().rereads.size() % 2 == 1) return true;
+  if (!judges_clients_by(scenario, eventual.name) || run.extension().settle > longest_drain(run) ||
+      !final_reads_disagree(run)) {
+    return false;
+  }
+  const CheckOutcome outcome = WorkloadChecks(run).evaluate(eventual);
+  const auto* const result = std::get_if<CheckResult>(&outcome);
+  return result != nullptr && result->verdict == Verdict::kUnknown;
+}
+
+Time detail::final_reads_begin(const Run& run) {
+  const std::vector<Time>& rounds = run.extension().rereads;
+  return rounds.size() < 2 ? run.scenario().final_reads_at() : rounds[rounds.size() - 2];
+}
+
+bool Run::reads_again() {
+  if (world_.now() >= cut_off_at_ || !needs_another_round(*this)) return false;
+  for (std::uint32_t i = 1; i <= scenario_->workload->clients; ++i) {
+    const NodeId client{world_.servers() + i};
+    if (world_.is_up(client)) world_.tell(client, ReadBack{});
+  }
+  const Duration round = std::max(scenario_->workload->timeout, scenario_->settle / 4);
+  extension_.rereads.push_back(world_.now());
+  extension_.settle += round;
+  world_.schedule_action(world_.now() + round, kEnd);
+  return true;
+}
+
+}  // namespace seedbed
