@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -138,18 +139,37 @@ std::string replayed(std::shared_ptr<const Scenario> scenario) {
   return text_of(run, result) + picture_of(run, result);
 }
 
+/// A long scenario would bury the failure in a test's log, so it goes into the current folder.
+std::string inline_or_in_file(const std::string& document, const Scenario& origin) {
+  constexpr std::ptrdiff_t kMostLines = 60;
+  const std::ptrdiff_t lines = std::ranges::count(document, '\n');
+  if (lines <= kMostLines) return document;
+  const std::string file =
+      std::filesystem::absolute(fmt::format("shrunk-{:08x}.yaml", hash_text(document) >> 32));
+  try {
+    host::OutputGuard(host::inputs_of(origin)).open("", file, host::FileKind::kScenario);
+    host::write_file(file, document);
+  } catch (const std::exception&) {
+    return document;
+  }
+  return fmt::format("the shrunk scenario has {} lines: {}\n", lines, file);
+}
+
 /// Describes the smallest scenario found with the same failure, and its result.
 std::string smallest_of(const Source& source, std::uint64_t seed, const Tries& tries) {
   const RunRow failure = host::outcome_of(with_seed(source.scenario, seed), pool_of(tries));
   if (!failure.fingerprint) return "\nthe failure did not recur in a second run\n";
   const Reproduction start{source.file, *source.root, seed, nullptr};
-  const host::Shrunk shrunk =
-      host::shrink_failure(start, failure, pool_of(tries), {.time = tries.budget});
+  constexpr std::uint64_t kEventsPerMillisecond = 5'000;
+  const auto events = kEventsPerMillisecond * static_cast<std::uint64_t>(tries.budget.count());
+  host::ShrinkBudget budget{.events = events};
+  if (!host::can_be_written_down(failure)) budget.time = tries.budget;
+  const host::Shrunk shrunk = host::shrink_failure(start, failure, pool_of(tries), budget);
   const bool crashed = has_crashed(shrunk.failure);
-  const Reproduction small = crashed ? shrunk.found : expecting_its_violations(shrunk.found);
+  const Reproduction& small = shrunk.found;
   return fmt::format("\nin the shrunk scenario: {}\n{}",
                      crashed ? crash_text(shrunk.failure) : replayed(scenario_of(small)),
-                     document_of(small));
+                     inline_or_in_file(document_of(small), source.scenario));
 }
 
 /// Writes the HTML report of a seed, if one is wanted. Returns a line that says where it is.

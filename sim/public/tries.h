@@ -24,7 +24,7 @@ struct Tries {
   SeedRange seeds{1, 100};
   /// Regression seeds, which run first regardless of the budget.
   std::vector<std::uint64_t> pinned = {};
-  /// The time after which no new seed starts. Shrinking gets the same budget again.
+  /// The time after which no new seed starts. Shrinking gets 5 million events for each second.
   std::chrono::milliseconds budget{10'000};
   std::vector<Setting> settings = {};  // Overrides for the file, such as {"nodes", "5"}.
   /// The number of worker processes; 0 means one per CPU. In a worker, a crash or a hang is a

@@ -38,7 +38,7 @@ TEST(ShrinkPrograms, KeepsTheOneFaultThatMattersAndMovesItForward) {
                                   const auto& make) -> std::optional<std::size_t> {
     for (std::size_t i = 0; i < count; ++i) {
       ++runs;
-      const auto scenario = make(i);
+      const auto scenario = make(i).scenario;
       const auto is_pause = [](const ChaosEntry& e) { return e.one_of[0].info == &faults::kPause; };
       if (scenario == nullptr || !scenario->workload || scenario->workload->clients < 2) continue;
       if (std::ranges::any_of(scenario->chaos, is_pause)) return i;

@@ -71,7 +71,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
         {"create_symlink", 1}}},
       // It writes only to Seedbed's own cache.
       {"sim/host/pilot_process.cpp", {{"create_directories", 1}, {"ofstream", 1}, {"remove", 1}}},
-      {"sim/public/tries.cpp", {{"write_file", 1}}},
+      {"sim/public/tries.cpp", {{"write_file", 2}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},

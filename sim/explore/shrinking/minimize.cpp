@@ -23,6 +23,11 @@ constexpr int kMostRoundsOfAll = 6;
 constexpr std::size_t kTriesARound = 2'000;
 constexpr std::size_t kSeedsOfADisk = 100;
 
+shrinking::Candidate candidate_of(Reproduction r, const Scenario& base) {
+  std::shared_ptr<const Scenario> scenario = scenario_of(r, base);
+  return {std::move(r), std::move(scenario)};
+}
+
 /// One that is written down, and what its tree alone means.
 class Minimizer {
  public:
@@ -83,7 +88,7 @@ class Minimizer {
       return r;
     };
     const auto found =
-        failing_(count * tries, [&](std::size_t i) { return scenario_of(candidate(i), *base_); });
+        failing_(count * tries, [&](std::size_t i) { return candidate_of(candidate(i), *base_); });
     if (!found) return std::nullopt;
     now_ = candidate(*found);
     return *found / tries;
@@ -114,7 +119,7 @@ class Minimizer {
       return Reproduction{bare.file, bare.root, i == 0 ? bare.seed : i, lists};
     };
     const auto found =
-        failing_(1 + others, [&](std::size_t i) { return scenario_of(candidate(i), *base); });
+        failing_(1 + others, [&](std::size_t i) { return candidate_of(candidate(i), *base); });
     if (!found) return false;
     now_ = candidate(*found);
     base_ = std::move(base);
@@ -158,9 +163,8 @@ class Minimizer {
       std::erase_if(lists->chaos,
                     [&](const ChaosEntry& entry) { return *entry.at >= Time{} + length; });
       std::erase_if(lists->operations, [&](const auto& op) { return op.at >= Time{} + length; });
-      const YamlNode shorter =
-          with(with(without(now_.root, "calm"), "duration", to_text(length)), "settle", "0s");
-      if (adopt_tree(shorter, std::move(lists))) return;
+      const YamlNode shorter = with(without(now_.root, "calm"), "duration", to_text(length));
+      if (adopt_tree(with(shorter, "settle", "0s"), lists) || adopt_tree(shorter, lists)) return;
     }
   }
 
@@ -274,7 +278,8 @@ class Minimizer {
             [i, rewrite](Lists& l, Duration d) {
               l.chaos[i].at = Time{} + d;
               rewrite(l.chaos[i]);
-            });
+            },
+            base_->duration);
       if (!now_.lists->chaos[i].one_of[0].lasts) continue;
       round([i](Lists& l) { return l.chaos[i].one_of[0].lasts->min; },
             [i, rewrite](Lists& l, Duration d) {

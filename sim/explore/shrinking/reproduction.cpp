@@ -53,7 +53,7 @@ YamlNode whole_tree(const Reproduction& r, const NodeNames& names) {
   for (const ListedOperation& op : r.lists->operations) operations.push_back(line_of(op, names));
   for (const Decision& d : r.lists->decisions) decisions.push_back(line_of(d, names));
   if (operations.empty()) {
-    root = without(std::move(root), "workload");
+    if (!r.lists->keeps_workload) root = without(std::move(root), "workload");
   } else if (const YamlNode* workload = root.find("workload")) {
     const YamlNode listed = with(*workload, "operations", list_of(operations));
     root = with(std::move(root), "workload", to_line(listed));
@@ -105,7 +105,7 @@ std::shared_ptr<Scenario> scenario_of(const Reproduction& r, const Scenario& bas
   name_streams(scenario->chaos);
   scenario->world.network.decisions = sorted(r.lists->decisions);
   if (r.lists->operations.empty()) {
-    scenario->workload.reset();
+    if (!r.lists->keeps_workload) scenario->workload.reset();
   } else if (scenario->workload) {
     scenario->workload->listed = r.lists->operations;
   }

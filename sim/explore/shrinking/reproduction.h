@@ -26,6 +26,7 @@ struct Reproduction {
     ChaosPlan chaos;
     std::vector<ListedOperation> operations;
     std::vector<Decision> decisions;
+    bool keeps_workload = false;  // The tree still describes its operations, so none is listed.
   };
   std::shared_ptr<const Lists> lists;  // null: not written down
 };

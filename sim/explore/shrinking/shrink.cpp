@@ -3,9 +3,6 @@
 
 #include <algorithm>
 
-#include "sim/run/result.h"
-#include "sim/run/run.h"
-
 namespace seedbed {
 
 namespace {
@@ -18,14 +15,6 @@ constexpr std::size_t kSmallEnough = 8;  // faults, operations and decisions tog
 constexpr std::size_t kMostFaults = 5;
 constexpr std::size_t kMostOperations = 10;
 constexpr std::size_t kTooMuch = 20'000;  // more than anybody reads
-
-std::optional<std::uint64_t> fingerprint_of(std::shared_ptr<const Scenario> scenario) {
-  Run run(std::move(scenario));
-  run.to_end();
-  const Result result = judge(run);
-  if (!result.first_violation) return std::nullopt;
-  return result.first_violation->fingerprint();
-}
 
 bool has_many_operations(const Reproduction& r) {
   return r.lists == nullptr || r.lists->operations.size() > kMostOperations;
@@ -43,7 +32,8 @@ std::size_t weight(const Reproduction& r) {
   const std::size_t faults = r.lists->chaos.size();
   return faults + r.lists->operations.size() + r.lists->decisions.size() +
          (faults > kMostFaults ? 10 * faults : 0) + (has_many_operations(r) ? 100 : 0) +
-         (draws_no_fates(r) ? 0 : kTooMuch) + (draws_syncs(r) ? 50 : 0);
+         (r.lists->keeps_workload ? 200 : 0) + (draws_no_fates(r) ? 0 : kTooMuch) +
+         (draws_syncs(r) ? 50 : 0);
 }
 
 /// So much is worth writing down.
@@ -54,14 +44,6 @@ bool fits(const Reproduction& r) {
 }
 
 }  // namespace
-
-bool fails_so(const std::shared_ptr<const Scenario>& scenario, std::uint64_t fingerprint) {
-  if (fingerprint_of(scenario) != fingerprint) return false;
-  if (scenario->mutant.empty()) return true;
-  auto sound = std::make_shared<Scenario>(*scenario);
-  sound->mutant.clear();
-  return fingerprint_of(sound) != fingerprint;
-}
 
 Failing at_most(std::size_t runs, Failing failing, bool* ran_out) {
   const auto left = std::make_shared<std::size_t>(runs);
@@ -108,7 +90,7 @@ class Descent {
       const auto next = failing_(kSeedsAStart, [&](std::size_t k) {
         Reproduction other = start_;
         other.seed = tried + k + 1;
-        return scenario_of(other, *base);
+        return shrinking::Candidate{other, scenario_of(other, *base)};
       });
       if (!next) break;
       start_.seed = tried += *next + 1;
@@ -119,7 +101,8 @@ class Descent {
 
  private:
   void go_down(const Reproduction& from, std::size_t effort) {
-    std::optional<Reproduction> found = minimize(from, failing_, effort);
+    // Other seeds multiply the cost of each step, and most entries can go without their help.
+    std::optional<Reproduction> found = minimize(minimize(from, failing_, 0), failing_, effort);
     if (weight(*found) < weight(listed_)) listed_ = *found;
     if (!draws_no_fates(*found)) {
       consider(*found);

@@ -18,19 +18,15 @@
 #include <memory>
 #include <optional>
 
+#include "sim/explore/shrinking/cause.h"
 #include "sim/explore/shrinking/reproduction.h"
 
 namespace seedbed {
 
 /// The first of the candidates 0 to count - 1 that fails in the same way; nothing where none does,
-/// or there is no time left. `make` gives null for what is no scenario; it may be called in another
-/// process.
+/// or there is no time left. `make` may be called in another process.
 using Failing = std::function<std::optional<std::size_t>(
-    std::size_t count, const std::function<std::shared_ptr<const Scenario>(std::size_t)>& make)>;
-
-/// Whether it fails so. A mutant must do what the protocol as it should be does not: else the
-/// failure is none of its rule's.
-bool fails_so(const std::shared_ptr<const Scenario>& scenario, std::uint64_t fingerprint);
+    std::size_t count, const std::function<shrinking::Candidate(std::size_t)>& make)>;
 
 /// Tries no more candidates once `runs` have been tried. It counts them in order, up to the first
 /// that fails, so the result does not depend on how many run in parallel. Sets `*ran_out` if a
@@ -43,7 +39,8 @@ YamlNode cut_to(YamlNode root, const Scenario& scenario, Duration length);
 Reproduction simplify(Reproduction start, const Failing& failing);
 /// With so few operations, under whichever of many seeds still fails; else as it is.
 Reproduction tighten(Reproduction drawn, std::size_t operations, const Failing& failing);
-/// The faults and operations of its run as lists; nothing where that does not fail any more.
+/// The faults and operations of its run as lists, or else only its faults; nothing where neither
+/// fails any more.
 std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing& failing);
 /// And what became of each message, in a network with a constant latency.
 std::optional<Reproduction> decide(const Reproduction& listed, const Failing& failing);

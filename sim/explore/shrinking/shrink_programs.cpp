@@ -88,7 +88,10 @@ class ProgramShrinker {
         if (auto scenario = scenario_of(r)) tries.emplace_back(i, std::move(scenario));
       }
     }
-    const auto found = failing_(tries.size(), [&](std::size_t i) { return tries[i].second; });
+    const auto found = failing_(tries.size(), [&](std::size_t i) -> shrinking::Candidate {
+      const auto& [which, scenario] = tries[i];
+      return {{now_.file, candidates[which], scenario->world.seed, nullptr}, scenario};
+    });
     for (std::size_t i = 0; i < found.value_or(tries.size()); ++i) {
       passed_.emplace(to_line(candidates[tries[i].first]), tries[i].second->world.seed);
     }
@@ -277,7 +280,7 @@ class ProgramShrinker {
 
   void list_operations() {
     const std::optional<Reproduction> listed = write_down(now_, failing_);
-    if (!listed) return;
+    if (!listed || listed->lists->keeps_workload) return;
     Reproduction few = minimize_operations(*listed, failing_);
     if (few.lists->operations.size() <= kMostListedOperations) now_ = std::move(few);
   }

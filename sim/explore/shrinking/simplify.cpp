@@ -31,7 +31,11 @@ class Simplifier {
 
   Reproduction run() {
     now_.root = without(std::move(now_.root), "swarm");
-    if (now_.root.find("calm") != nullptr) adopt({without(now_.root, "calm")}, 0);
+    if (now_.root.find("calm") != nullptr && !adopt({without(now_.root, "calm")}, 0)) {
+      // With `auto`, simpler settings would shorten it.
+      now_.root = with(now_.root, "calm", to_text(scenario_of(now_)->calm));
+    }
+    without_progress();
     shorten();
     for (int round = 0; round < kMostRoundsOfSteps; ++round) {
       const YamlNode before = now_.root;
@@ -74,15 +78,23 @@ class Simplifier {
     };
     std::shared_ptr<Scenario> read;  // the seeds of a candidate come one after the other
     std::size_t which = candidates.size();
-    const auto make = [&](std::size_t i) -> std::shared_ptr<const Scenario> {
+    const auto make = [&](std::size_t i) -> shrinking::Candidate {
       const Reproduction r = candidate(i);
       if (which != i / tries) read = scenario_of(r);
       which = i / tries;
-      return read == nullptr ? nullptr : scenario_of(r, *read);
+      return {r, read == nullptr ? nullptr : scenario_of(r, *read)};
     };
     const auto found = failing_(candidates.size() * tries, make);
     if (found) now_ = candidate(*found);
     return found.has_value();
+  }
+
+  /// A correct system need not acknowledge any of the few operations that will be left.
+  void without_progress() {
+    const std::shared_ptr<const Scenario> scenario = scenario_of(now_);
+    if (!scenario->progress || !scenario->workload) return;
+    const YamlNode root = with(now_.root, "progress", "off");
+    adopt({root.find("about") != nullptr ? root : with(root, "about", "A shrunk failure.")}, 0);
   }
 
   std::vector<std::string> keys_of(std::string_view map) const {

@@ -36,7 +36,11 @@ Concrete done_by(const Reproduction& r) {
 }
 
 bool still_fails(const Reproduction& r, const Failing& failing) {
-  return failing(1, [&](std::size_t) { return scenario_of(r); }).has_value();
+  return failing(1,
+                 [&](std::size_t) {
+                   return shrinking::Candidate{r, scenario_of(r)};
+                 })
+      .has_value();
 }
 
 /// All messages are lost, or late by so much.
@@ -63,7 +67,6 @@ bool draws_no_fates(const Reproduction& r) {
 
 std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing& failing) {
   const std::shared_ptr<const Scenario> as_drawn = scenario_of(drawn);
-  if (as_drawn->workload && !as_drawn->workload->kind->listable) return std::nullopt;
   const Concrete done = write_down(as_drawn);
   Reproduction r = drawn;
   r.root = without(without(without(std::move(r.root), "chaos"), "adversary"), "decisions");
@@ -72,21 +75,29 @@ std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing&
   }
   if (done.duration != as_drawn->duration)
     r.root = with(r.root, "duration", to_text(done.duration));
-  if (done.calm > Duration{}) r.root = with(r.root, "calm", to_text(done.calm));
-  if (const YamlNode* workload = r.root.find("workload")) {
-    r.root = with(r.root, "workload", to_line(without_draws(*workload, *as_drawn->workload->kind)));
-  }
   Reproduction whole = r;
   if (!done.faults.empty()) {
     whole.root = with(r.root, "chaos", fmt::format("[{}]", fmt::join(done.faults, ", ")));
   }
   const auto scenario = scenario_of(whole);
   if (scenario == nullptr) return std::nullopt;
-  Lists lists{scenario->chaos, done.operations, {}};
+  Lists lists{scenario->chaos, {}, {}, /*keeps_workload=*/true};
   const Decisions decided = as_drawn->world.network.decisions;
   if (decided != nullptr) lists.decisions = *decided;
-  r.lists = std::make_shared<const Lists>(std::move(lists));
-  return still_fails(r, failing) ? std::optional(r) : std::nullopt;
+  r.lists = std::make_shared<const Lists>(lists);
+
+  if (!as_drawn->workload || as_drawn->workload->kind->listable) {
+    Reproduction listed = r;
+    if (done.calm > Duration{}) listed.root = with(r.root, "calm", to_text(done.calm));
+    if (const YamlNode* workload = r.root.find("workload")) {
+      listed.root = with(listed.root, "workload",
+                         to_line(without_draws(*workload, *as_drawn->workload->kind)));
+    }
+    listed.lists =
+        std::make_shared<const Lists>(Lists{lists.chaos, done.operations, lists.decisions});
+    if (still_fails(listed, failing)) return listed;
+  }
+  return as_drawn->workload && still_fails(r, failing) ? std::optional(r) : std::nullopt;
 }
 
 std::optional<Reproduction> decide(const Reproduction& listed, const Failing& failing) {

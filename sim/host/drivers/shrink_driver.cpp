@@ -1,15 +1,22 @@
 #include "sim/host/drivers/shrink_driver.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/explore/shrinking/shrink.h"
+#include "sim/host/errors.h"
 #include "sim/host/interrupts.h"
+#include "sim/run/doubt.h"
+#include "sim/verdict/rules.h"
 
 namespace seedbed::host {
 
 namespace {
 
 using Clock = std::chrono::steady_clock;
+using shrinking::Candidate;
+using shrinking::Cause;
 
 /// Many candidates may hang in an event, so they are abandoned sooner than in a sweep. A real
 /// program may need seconds for one event, such as its boot.
@@ -19,98 +26,157 @@ Pool with_short_events(Pool pool, const Scenario& scenario) {
   return pool;
 }
 
-RunRow run_in(Workplace& place, Job job, std::shared_ptr<const Scenario> scenario) {
+/// The workplace removes the programs' files if this run is cancelled.
+Result run_in(Workplace& place, std::shared_ptr<const Scenario> scenario) {
   Run& run = place.begin(std::move(scenario));
   run.to_end();
-  return row_of(job, judge(run));
+  return judge(run);
 }
 
-/// Implements `Failing` until a deadline.
+/// Implements `Failing` until a deadline, or until its events are used up.
 struct Attempts {
   Pool pool;
+  const Cause& cause;
   std::uint64_t fingerprint = 0;
-  Clock::time_point deadline;
   std::function<void(std::uint64_t runs, std::uint64_t failures)> tick;
+  std::uint64_t events_of_a_run = 0;  // Those of the latest failing candidate.
+  Clock::time_point deadline = {};
+  std::uint64_t events_left = 0;
   std::uint64_t runs = 0, failures = 0;
+  bool ran_out = false;
 
   bool out_of_time() const { return interrupted() || Clock::now() >= deadline; }
 
-  std::optional<std::size_t> operator()(
-      std::size_t count, const std::function<std::shared_ptr<const Scenario>(std::size_t)>& make) {
-    if (out_of_time()) return std::nullopt;
-    const auto run = [&](Job job, Workplace& place) {
-      RunRow row{.job = job};
-      const auto scenario = make(job.seed);
-      if (scenario == nullptr) return row;
-      // The workplace removes the programs' files if this candidate is cancelled.
-      if (scenario->protocol->traits().costly_runs) return run_in(place, job, scenario);
-      if (fails_so(scenario, fingerprint)) row.fingerprint = fingerprint;
-      return row;
+  RunRow attempt(Job job, Workplace& place, const Candidate& candidate) const {
+    RunRow row{.job = job};
+    const auto run = [&](const std::shared_ptr<const Scenario>& scenario) {
+      const bool is_costly = scenario->protocol->traits().costly_runs;
+      Result result = is_costly ? run_in(place, scenario) : shrinking::run_here(scenario);
+      if (row.events == 0) row.events = result.events;
+      return result;
     };
+    if (cause.is_shown_by(candidate, run)) row.fingerprint = fingerprint;
+    return row;
+  }
+
+  std::optional<std::size_t> operator()(std::size_t count,
+                                        const std::function<Candidate(std::size_t)>& make) {
+    constexpr std::uint64_t kOverhead = 1'000;  // Starting and checking a run cost about so many.
+    if (out_of_time()) return std::nullopt;
+    const std::uint64_t cost = events_of_a_run + kOverhead;
+    const std::uint64_t allowed = std::min<std::uint64_t>(count, events_left / cost);
+    const auto run = [&](Job job, Workplace& place) { return attempt(job, place, make(job.seed)); };
     const auto matches = [&](const RunRow& row) {
       const bool fails = row.fingerprint == fingerprint;
       tick(++runs, failures += fails ? 1 : 0);
       return fails;
     };
-    const auto first = first_match(pool, {[&](std::uint64_t i) { return i < count; }, run, matches,
-                                          [&] { return out_of_time(); }});
-    return first ? std::optional<std::size_t>(first->job.seed) : std::nullopt;
+    const auto first = first_match(pool, {[&](std::uint64_t i) { return i < allowed; }, run,
+                                          matches, [&] { return out_of_time(); }});
+    events_left -= cost * (first ? first->job.seed + 1 : allowed);
+    ran_out |= !first && allowed < count;
+    if (!first) return std::nullopt;
+    events_of_a_run = first->events;
+    return first->job.seed;
   }
 };
+
+/// A run that ends normally can be repeated in this process. One of real programs is repeated only
+/// if the diagnosis of a liveness failure or a fix requires it.
+Cause cause_of(const Reproduction& start, const RunRow& failure, const shrinking::Fix& fix) {
+  const std::shared_ptr<const Scenario> origin = scenario_of(start);
+  const bool is_liveness = failure.ending == Ending::kUnknown ||
+                           failure.check == verdict::kRecovery ||
+                           failure.check == verdict::kProgress;
+  const bool is_examined =
+      can_be_written_down(failure) && (is_liveness || !origin->protocol->traits().costly_runs);
+  Cause cause(start, failure.fingerprint.value(),
+              is_examined ? detail::violation_or_doubt(shrinking::run_here(origin)) : std::nullopt,
+              fix);
+  if ((fix || can_be_written_down(failure)) && !cause.learn_fixes(shrinking::run_here)) {
+    throw BadInput(fmt::format(
+        "seed {} does not pass with the fix either, or the fix is not valid for this scenario",
+        start.seed));
+  }
+  return cause;
+}
+
+/// Returns the first of these whose final document has the failure.
+std::optional<std::pair<Reproduction, RunRow>> first_that_reproduces(
+    std::initializer_list<Reproduction> stages, const RunRow& failure, const Pool& pool) {
+  for (Reproduction stage : stages) {
+    if (failure.ending == Ending::kFail) stage = expecting_its_violations(std::move(stage));
+    else stage.root = without(std::move(stage.root), "expect");  // Nothing else can be expected.
+    const std::shared_ptr<const Scenario> written = shrinking::as_written(stage);
+    if (written == nullptr) continue;
+    RunRow again = outcome_of(written, pool);
+    if (again.fingerprint == failure.fingerprint) return {{std::move(stage), std::move(again)}};
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
 RunRow outcome_of(const std::shared_ptr<const Scenario>& scenario, const Pool& pool) {
-  return run_once(with_short_events(pool, *scenario),
-                  [&](Job job, Workplace& place) { return run_in(place, job, scenario); });
+  return run_once(with_short_events(pool, *scenario), [&](Job job, Workplace& place) {
+    const Result result = run_in(place, scenario);
+    RunRow row = row_of(job, result);
+    if (const auto found = detail::violation_or_doubt(result))
+      row.fingerprint = found->fingerprint();
+    return row;
+  });
 }
 
 bool can_be_written_down(const RunRow& failure) {
-  return failure.ending == Ending::kFail && !is_storm(failure);
+  return failure.ending == Ending::kUnknown ||
+         (failure.ending == Ending::kFail && !is_storm(failure));
 }
 
 Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Pool& pool,
-                      const ShrinkBudget& budget, Listener* listener) {
+                      const ShrinkBudget& budget, Listener* listener, const shrinking::Fix& fix) {
   const std::shared_ptr<const Scenario> origin = scenario_of(start);
   const bool is_costly = origin->protocol->traits().costly_runs;
   Pool candidates = with_short_events(pool, *origin);
   if (failure.ending != Ending::kTimeout && !budget.keep_timeout && !is_costly) {
-    const auto enough = std::chrono::seconds(20) + 2 * std::chrono::microseconds(failure.wall_us);
+    // A candidate that fails is run again with each fix, for several seeds.
+    const auto enough = std::chrono::seconds(20) + 30 * std::chrono::microseconds(failure.wall_us);
     candidates.limits.timeout = std::min<std::chrono::nanoseconds>(pool.limits.timeout, enough);
   }
-  const std::size_t runs = budget.runs.value_or(is_costly ? kRunsOfPrograms : SIZE_MAX);
-  const std::chrono::nanoseconds time = budget.time.value_or(std::chrono::hours(24 * 365));
+  // The events of a run say nothing about the cost of a check that reaches its limit.
+  constexpr std::size_t kRunsOfDoubts = 1'000;
+  const std::size_t of_models = failure.ending == Ending::kUnknown ? kRunsOfDoubts : SIZE_MAX;
+  const std::size_t runs = budget.runs.value_or(is_costly ? kRunsOfPrograms : of_models);
+  // A run that exceeds a limit takes its time whatever its events are.
+  const bool is_timed = budget.time || (runs == SIZE_MAX && !can_be_written_down(failure));
+  const std::chrono::nanoseconds time =
+      budget.time.value_or(is_timed ? std::chrono::minutes(1) : std::chrono::hours(24 * 365));
+  const std::uint64_t events = runs == SIZE_MAX && !is_timed ? budget.events : UINT64_MAX;
   const bool shows_progress = listener != nullptr && runs != SIZE_MAX;
-  if (shows_progress) listener->begin(runs, 0, budget.time);
   const auto tick = [&](std::uint64_t done, std::uint64_t failures) {
     // Parallel workers also finish candidates after the first that fails, which are not counted.
     if (shows_progress) listener->tick(std::min<std::uint64_t>(done, runs), failures);
   };
   const auto begun = Clock::now();
-  Attempts attempts{candidates, failure.fingerprint.value(), begun + time, tick};
-  bool ran_out = false;
-  const Failing failing = at_most(runs, std::ref(attempts), &ran_out);
-  Reproduction found;
-  if (is_costly) {
-    found = shrink_programs(start, failing, runs, can_be_written_down(failure));
-  } else {
-    attempts.deadline = begun + time / 2;
-    found = simplify(start, failing);
-    attempts.deadline = begun + time;
-    if (can_be_written_down(failure)) found = smallest(found, failing);
-  }
+  const Cause cause = cause_of(start, failure, fix);
+  if (shows_progress) listener->begin(runs, 0, budget.time);
+  Attempts attempts{candidates, cause, failure.fingerprint.value(), tick, failure.events};
+  const Failing failing = at_most(runs, std::ref(attempts), &attempts.ran_out);
+  attempts.deadline = begun + (is_costly ? time : time / 2);
+  attempts.events_left = events / 2;
+  const Reproduction simpler =
+      is_costly ? shrink_programs(start, failing, runs, can_be_written_down(failure))
+                : simplify(start, failing);
+  attempts.deadline = begun + time;
+  attempts.events_left += events / 2;
+  const bool is_listed = !is_costly && can_be_written_down(failure);
+  const Reproduction found = is_listed ? smallest(simpler, failing) : simpler;
   if (shows_progress) listener->end();
-  Shrunk shrunk{std::move(found),
-                {},
-                attempts.runs,
-                std::chrono::duration<double>(Clock::now() - begun).count(),
-                ran_out || attempts.out_of_time()};
-  shrunk.failure = outcome_of(scenario_of(shrunk.found), pool);
-  if (!shrunk.failure.fingerprint) {  // It was close to a limit, and stayed below it this time.
-    shrunk.found = start;
-    shrunk.failure = failure;
-  }
-  return shrunk;
+  // A failure that is close to a limit may stay below it this time.
+  auto [last, outcome] = first_that_reproduces({found, simpler, start}, failure, pool)
+                             .value_or(std::pair(start, failure));
+  return {std::move(last), std::move(outcome), attempts.runs,
+          std::chrono::duration<double>(Clock::now() - begun).count(),
+          attempts.ran_out || attempts.out_of_time()};
 }
 
 }  // namespace seedbed::host

@@ -10,7 +10,7 @@
 #include <memory>
 #include <optional>
 
-#include "sim/explore/shrinking/reproduction.h"
+#include "sim/explore/shrinking/cause.h"
 #include "sim/host/drivers/pool.h"
 #include "sim/host/listener.h"
 
@@ -19,12 +19,18 @@ namespace seedbed::host {
 /// The default number of candidates for real programs.
 inline constexpr std::size_t kRunsOfPrograms = 100;
 
+/// About a minute of one processor.
+inline constexpr std::uint64_t kEventsOfModels = 200'000'000;
+
+/// Without `time`, the result depends neither on the machine nor on the number of processes.
 struct ShrinkBudget {
   std::optional<std::chrono::nanoseconds> time = {};
-  std::optional<std::size_t> runs =
-      {};  // Candidates; by default unlimited for simulated protocols.
+  std::optional<std::size_t> runs = {};  // The number of candidates.
   /// Otherwise, simulated candidates that are far slower than the original are abandoned.
   bool keep_timeout = false;
+  /// Without `runs` and `time`, a model gets as many runs as have this many events together. Each
+  /// counts as long as the smallest failing run so far.
+  std::uint64_t events = kEventsOfModels;
 };
 
 struct Shrunk {
@@ -42,8 +48,10 @@ RunRow outcome_of(const std::shared_ptr<const Scenario>& scenario, const Pool& p
 bool can_be_written_down(const RunRow& failure);
 
 /// Returns the smallest scenario found with the fingerprint of `failure`, the outcome of `start`.
-/// If the number of runs is limited, it tells `listener` of its progress.
+/// If the number of runs is limited, it tells `listener` of its progress. The result expects its
+/// violations, and its document reproduces them. Throws BadInput if `start` fails despite `fix`.
 Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Pool& pool,
-                      const ShrinkBudget& budget, Listener* listener = nullptr);
+                      const ShrinkBudget& budget, Listener* listener = nullptr,
+                      const shrinking::Fix& fix = {});
 
 }  // namespace seedbed::host

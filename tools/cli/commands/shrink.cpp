@@ -14,6 +14,7 @@
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "tools/cli/commands/fixes.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
@@ -29,17 +30,14 @@ struct ShrinkOptions {
   std::optional<std::size_t> runs;
   unsigned jobs = 0;
   bool json = false;
+  std::vector<std::string> passes_with;
+  std::string passes_with_plugin;
 };
 
 using Json = nlohmann::ordered_json;
 
 /// Says of itself what it is, once it is found.
 void describe(Reproduction& r, const Scenario& origin, const RunRow& failure) {
-  if (failure.ending == Ending::kFail) {
-    r = expecting_its_violations(std::move(r));
-  } else {
-    r.root = without(std::move(r.root), "expect");  // nobody can expect a crash
-  }
   r.root = with(std::move(r.root), "name",
                 fmt::format("{}-{:08x}", origin.name, *failure.fingerprint >> 32));
   r.root = with(std::move(r.root), "about",
@@ -81,14 +79,9 @@ std::string size_text(const ReproductionSize& size) {
                      size.decisions == 0 ? "" : ", " + count_of(size.decisions, "message fault"));
 }
 
-/// A limit on runs alone makes the result independent of the machine's speed.
-ShrinkBudget budget_of(const ShrinkOptions& options, const Scenario& scenario) {
+ShrinkBudget budget_of(const ShrinkOptions& options) {
   ShrinkBudget budget{.runs = options.runs, .keep_timeout = !options.scenario.timeout.empty()};
-  if (options.budget) {
-    budget.time = duration_of(*options.budget, "--budget");
-  } else if (!options.runs && !scenario.protocol->traits().costly_runs) {
-    budget.time = std::chrono::seconds(60);
-  }
+  if (options.budget) budget.time = duration_of(*options.budget, "--budget");
   return budget;
 }
 
@@ -123,7 +116,9 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
   fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
              s.shrunk.cut_short ? "; the budget expired, so a smaller scenario may exist" : "");
-  if (out.is_file()) {
+  if (out.is_file() && s.failure.ending == Ending::kUnknown) {
+    fmt::print(stderr, "{}: leaves the check unknown for the same reason\n", options.out);
+  } else if (out.is_file()) {
     fmt::print(stderr, "{}: reproduces the failure in a fresh process\n", options.out);
   }
 }
@@ -148,12 +143,14 @@ static int shrink(const ShrinkOptions& options) {
   }
   heed_interrupts();
   Console console;
-  s.shrunk = shrink_failure(s.start, s.failure, pool, budget_of(options, *origin), &console);
+  s.shrunk =
+      shrink_failure(s.start, s.failure, pool, budget_of(options), &console,
+                     fix_of(options.passes_with, options.passes_with_plugin, *origin, s.start));
   Reproduction& found = s.shrunk.found;
   describe(found, *origin, s.shrunk.failure);
   const std::string document = document_for(out.is_file() ? options.out : "", *origin, found);
   if (out) out.write(document);
-  if (out.is_file()) {
+  if (out.is_file() && s.failure.ending != Ending::kUnknown) {
     const auto again = fingerprint_in_fresh_process(options.out, options, found.seed);
     const bool same = again == fmt::format("{:016x}", *s.failure.fingerprint);
     if (!same && s.failure.ending != Ending::kFail && s.failure.ending != Ending::kCrash) {
@@ -185,11 +182,23 @@ void add_shrink_command(CLI::App& app, int& exit_code) {
       ->type_name("FILE.yaml");
   command->add_option("--budget", options.budget,
                       "time limit; when it expires, write the smallest scenario found (default: "
-                      "60s, or none if the number of runs is limited)");
+                      "none)");
+  command
+      ->add_option("--passes-with", options.passes_with,
+                   "setting that fixes the bug, such as with.retries=0; every candidate must pass "
+                   "with it; repeatable")
+      ->type_name("PATH=VALUE")
+      ->allow_extra_args(false)
+      ->take_all();
+  command
+      ->add_option(
+          "--passes-with-plugin", options.passes_with_plugin,
+          "build of the plugin in which the bug is fixed; every candidate must pass with it")
+      ->type_name("FILE");
   command
       ->add_option("--runs", options.runs,
                    "number of smaller scenarios to try (default: 100 for external programs, "
-                   "otherwise unlimited)")
+                   "otherwise as many as have 200 million events)")
       ->check(CLI::Range(1U, 1'000'000'000U));
   command->add_option("--jobs,-j", options.jobs, kJobsHelp)->check(CLI::Range(1U, 4096U));
   command->add_flag("--json", options.json, kJsonHelp);

@@ -35,7 +35,8 @@ void list_faults_of_adversary(Session& session) {
   const std::size_t faults = drawn.faults.size();
   const Failing accepts = [](std::size_t, const auto&) { return std::optional<std::size_t>(0); };
   std::optional<Reproduction> listed = write_down(drawn.source, accepts);
-  if (!listed) throw BadInput("the operations of this workload cannot be listed in a scenario");
+  if (!listed || listed->lists->keeps_workload)
+    throw BadInput("the operations of this workload cannot be listed in a scenario");
   listed->root = tree_of(document_of(*listed), "", *drawn.scenario);
   listed->lists = nullptr;
   session.change_to(std::move(*listed));

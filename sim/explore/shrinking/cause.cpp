@@ -1,0 +1,127 @@
+#include "sim/explore/shrinking/cause.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/run/doubt.h"
+#include "sim/run/run.h"
+#include "sim/scenario/scenario_reader.h"
+#include "sim/verdict/rules.h"
+
+namespace seedbed::shrinking {
+
+namespace {
+
+constexpr std::uint64_t kOwnSeed = 0, kOtherSeeds = 10;
+
+/// A regression test of a fixed bug expects no violation.
+Reproduction as_regression_test(Reproduction source) {
+  source.root = without(std::move(source.root), "expect");
+  return source;
+}
+
+bool passes_with_seed(const std::shared_ptr<Scenario>& scenario, std::uint64_t seed,
+                      const Runner& run) {
+  if (scenario == nullptr) return false;
+  if (seed != kOwnSeed) scenario->world.seed = seed;
+  return run(scenario).verdict == Verdict::kPass;
+}
+
+bool passes_without_mutant(const Reproduction& source, std::uint64_t seed, const Runner& run) {
+  Reproduction correct = as_regression_test(source);
+  correct.root = without(std::move(correct.root), "mutant");
+  return passes_with_seed(as_written(correct), seed, run);
+}
+
+bool has_fixed_operations(const Scenario& scenario) {
+  const auto& workload = scenario.workload;
+  return !workload || !workload->listed.empty() || workload->operations;
+}
+
+}  // namespace
+
+Result run_here(std::shared_ptr<const Scenario> scenario) {
+  Run run(std::move(scenario));
+  run.to_end();
+  return judge(run);
+}
+
+std::shared_ptr<Scenario> as_written(const Reproduction& source,
+                                     std::span<const Setting> settings) {
+  if (scenario_of({source.file, source.root, source.seed, nullptr}) == nullptr) return nullptr;
+  ReadResult read = read_scenario(source.file, document_of(source), settings);
+  return read.scenario ? std::make_shared<Scenario>(std::move(*read.scenario)) : nullptr;
+}
+
+Cause::Cause(const Reproduction& start, std::uint64_t fingerprint,
+             std::optional<Violation> violation, Fix fix)
+    : start_(start),
+      original_(scenario_of(start)),
+      fingerprint_(fingerprint),
+      violation_(std::move(violation)),
+      fix_(std::move(fix)) {
+  SEEDBED_ASSERT(original_ != nullptr, "a scenario that has failed is valid");
+}
+
+bool Cause::passes_with_fix(const Reproduction& source, std::uint64_t seed,
+                            const Runner& run) const {
+  const Reproduction test = as_regression_test(source);
+  if (!fix_.passes_elsewhere) return passes_with_seed(as_written(test, fix_.settings), seed, run);
+  return fix_.passes_elsewhere(test, seed == kOwnSeed ? test.seed : seed);
+}
+
+bool Cause::learn_fixes(const Runner& run) {
+  const std::uint64_t last = original_->protocol->traits().costly_runs ? kOwnSeed : kOtherSeeds;
+  for (std::uint64_t seed = kOwnSeed; seed <= last; ++seed) {
+    if (fix_ && passes_with_fix(start_, seed, run)) seeds_with_fix_.push_back(seed);
+    if (fix_ && seeds_with_fix_.empty()) return false;
+    if (!original_->mutant.empty() && passes_without_mutant(start_, seed, run))
+      seeds_without_mutant_.push_back(seed);
+  }
+  return true;
+}
+
+bool Cause::leaves_time(const Scenario& candidate) const {
+  if (!violation_) return true;
+  const bool is_liveness = violation_->liveness != detail::Liveness::kNone;
+  const bool is_found_at_the_end = violation_->at >= original_->clients_stop();
+  if ((is_liveness || is_found_at_the_end) && candidate.settle < original_->settle) return false;
+  if (!is_liveness) return true;
+  // With other settings, even the fixed system may be too slow. Only a fix can tell.
+  const bool has_fix = !seeds_with_fix_.empty() || !seeds_without_mutant_.empty();
+  if (!has_fix && candidate.parameters != original_->parameters) return false;
+  const bool is_progress = violation_->check == verdict::kProgress;
+  if (is_progress && candidate.duration < original_->duration) return false;
+  // Only clients that keep sending requests can show that a service does not come back.
+  const bool needs_clients =
+      is_progress || violation_->is_doubt || violation_->check == verdict::kRecovery;
+  return candidate.calm >= original_->calm &&
+         (!needs_clients || has_fixed_operations(*original_) || !has_fixed_operations(candidate));
+}
+
+bool Cause::is_failure_of(const Result& result) const {
+  const std::optional<Violation> found = detail::violation_or_doubt(result);
+  return found && found->fingerprint() == fingerprint_ &&
+         (!violation_ || found->liveness == violation_->liveness);
+}
+
+bool Cause::is_shown_by(const Candidate& candidate, const Runner& run) const {
+  if (candidate.scenario == nullptr || !leaves_time(*candidate.scenario)) return false;
+  // Most candidates pass, and to find that out a model needs no document.
+  const bool is_cheap = !original_->protocol->traits().costly_runs;
+  if (is_cheap && !is_failure_of(run(candidate.scenario))) return false;
+  const std::shared_ptr<Scenario> written = as_written(candidate.source);
+  if (written == nullptr || !is_failure_of(run(written))) return false;
+  if (!written->mutant.empty()) {
+    const auto correct = std::make_shared<Scenario>(*written);
+    correct->mutant.clear();
+    if (is_failure_of(run(correct))) return false;
+  }
+  const Reproduction& source = candidate.source;
+  return std::ranges::all_of(seeds_with_fix_,
+                             [&](auto seed) { return passes_with_fix(source, seed, run); }) &&
+         std::ranges::all_of(seeds_without_mutant_,
+                             [&](auto seed) { return passes_without_mutant(source, seed, run); });
+}
+
+}  // namespace seedbed::shrinking
