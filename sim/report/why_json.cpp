@@ -101,6 +101,7 @@ std::string why_json(const WhyStory& story) {
   json["violation"] = nullptr;
   if (const auto& v = story.violation) {
     json["violation"] = {{"check", check}, {"at_s", at_seconds(v->at)}, {"message", v->message}};
+    json["verdict"] = name_of(v->is_doubt ? Verdict::kUnknown : Verdict::kFail);
     json["subjects"] = subjects_json(story, *v);
   }
   if (!story.shrunk.empty()) json["shrunk"] = story.shrunk;

@@ -156,5 +156,23 @@ TEST_F(WhyCommand, JsonHasSubjectsLeavesAndStates) {
   EXPECT_EQ(json["states"][0]["fields"]["role"], "leader");
 }
 
+TEST_F(WhyCommand, ShowsTheStepThatALaterOneReveals) {
+  const std::string out = explain("tests/cli/testdata/truncates.yaml");
+  EXPECT_THAT(out, HasSubstr("goes backwards: last.index"));
+  EXPECT_THAT(out, HasSubstr("n1  RequestVote from n2")) << "it sent the last message";
+}
+
+TEST_F(WhyCommand, NamesFaultsAsTheScenarioDoes) {
+  const std::string out = explain(scenario(R"(
+protocol: raft
+nodes: 3
+duration: 1s
+chaos: [{ at: 500ms, fail_permanently: n1 }, { at: 600ms, pause: n2, for: 2s }]
+check: [{ name: early, always: not over pause or up == 3 }])") +
+                                  " --no-shrink");
+  EXPECT_THAT(out, HasSubstr("`fail_permanently n1`"));
+  EXPECT_THAT(out, HasSubstr("pause for 400ms (until the end of `duration`)"));
+}
+
 }  // namespace
 }  // namespace seedbed::testing

@@ -148,6 +148,11 @@ StoryLine line_of_fault(const Record& record, std::size_t f) {
   }
   if (!fault.detail.empty()) line.what += " " + fault.detail;
   if (fault.until) line.what += " for " + rounded(*fault.until - fault.at);
+  if (const auto& planned = fault.exact->lasts;
+      planned && fault.until && *fault.until - fault.at < planned->min) {
+    const bool is_cut = *fault.until == Time{} + record.scenario().duration;
+    line.what += is_cut ? " (until the end of `duration`)" : " (ended early)";
+  }
   if (fault.exact->persists && !fault.until) line.what += " (persists)";
   for (const std::size_t h : record.unsynced_at(f)) {
     const Record::Handler& writer = record.handlers()[h];
@@ -165,7 +170,7 @@ StoryLine line_of_last(const Record& record, std::uint64_t event) {
   for (std::size_t f = 0; f < record.faults().size(); ++f) {
     if (record.event_of(f) == event) return line_of_fault(record, f);
     if (record.faults()[f].until == line.at)
-      line.what = fmt::format("end of {}", record.faults()[f].name);
+      line.what = fmt::format("end of {}", standard_fault_name(record.faults()[f].name));
   }
   if (const std::size_t h = record.handler_of(event); h != Record::kNone)
     line = line_of_handler(record, h);

@@ -6,7 +6,7 @@
 
 #include "sim/explore/delta_debugging.h"
 #include "sim/explore/why/record.h"
-#include "sim/run/result.h"
+#include "sim/run/doubt.h"
 
 namespace seedbed {
 
@@ -29,6 +29,10 @@ bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario>
     if (!std::ranges::binary_search(faults, next)) run.leave_out_fault(next);
   } while (run.step());
   const Result result = judge(run);
+  if (original.is_doubt) {
+    const std::optional<Violation> doubt = detail::violation_or_doubt(result, original.check);
+    return doubt && doubt->shape == original.shape;
+  }
   for (const CheckResult& check : result.checks) {
     for (const Violation& violation : check.violations) {
       if (is_same_violation(violation, original)) return true;

@@ -19,7 +19,8 @@ constexpr std::size_t kNowhere = Record::kNone;
 
 // How much an event explains. It has the greatest of the weights that apply to it.
 constexpr int kTheEnd = 10'000;
-constexpr int kRequestOrReply = 140;  // The two ends of an operation among the subjects.
+constexpr int kUndoesSubject = 1'000;  // A field that the violation is about goes backwards.
+constexpr int kRequestOrReply = 140;   // The two ends of an operation among the subjects.
 constexpr int kNeededFault = 130;
 constexpr int kBeforeTheEnd = 110;  // The direct cause of the end. Earlier causes weigh less.
 constexpr int kSetsSubject = 100;   // The first to give a field a subject's value.
@@ -42,7 +43,7 @@ struct Candidate {
   enum class Kind : std::uint8_t { kHandler, kLoss, kFault };
   Kind kind = Kind::kHandler;
   std::size_t index = 0;
-  std::string name;  // The nth candidate with a name counts for less.
+  std::string name = {};  // The nth candidate with a name counts for less.
   int weight = 0;
 };
 
@@ -65,7 +66,13 @@ class Teller {
     std::map<std::string, int> told;
     const auto worth = [&](const Candidate& c) { return c.weight * 8 / (8 + told[c.name]); };
     std::vector<StoryLine> story;
-    for (std::size_t rows = 0; !left.empty() && story.size() < most && rows < most_rows;) {
+    std::set<std::size_t> shown;
+    std::size_t rows = 0;
+    const auto add = [&](StoryLine line) {
+      rows += line.content.empty() || line.changes.empty() ? 1U : 2U;
+      story.push_back(std::move(line));
+    };
+    while (!left.empty() && story.size() < most && rows < most_rows) {
       const auto best = std::ranges::max_element(left, {}, worth);
       if (worth(*best) <= kIrrelevant) break;
       StoryLine line = line_of(*best);
@@ -73,11 +80,17 @@ class Teller {
       const auto repeats = [&](const StoryLine& l) { return is_repetition(l, line); };
       const bool is_new = std::ranges::none_of(story, repeats);
       if (best->kind != Candidate::Kind::kFault) told[best->name] += is_new ? 4 : 1;
-      if (is_new) {
-        rows += line.content.empty() || line.changes.empty() ? 1U : 2U;
-        story.push_back(std::move(line));
-      }
+      const Candidate taken = *best;
       left.erase(best);
+      if (!is_new || (taken.kind == Candidate::Kind::kHandler && !shown.insert(taken.index).second))
+        continue;
+      const std::size_t sender = sender_of(taken, line);
+      const int weight = std::min(line.weight, kRequestOrReply);
+      add(std::move(line));
+      if (sender == kNowhere || story.size() == most || !shown.insert(sender).second) continue;
+      add(line_of({.index = sender}));
+      story.back().weight =
+          std::max(weights_[sender], weight + 1);  // Its receiver is dropped first.
     }
     std::ranges::stable_sort(story, {}, [](const StoryLine& line) {
       return std::pair(line.event, line.message && line.message->lost);
@@ -121,6 +134,7 @@ class Teller {
     }
     weigh_senders();
     if (has_kinds_) weigh_data();
+    if (has_kinds_) weigh_reversals_of_subjects();
     const std::set<std::size_t> examples = has_kinds_ ? weigh_kinds() : std::set<std::size_t>{};
     std::vector<Candidate> all;
     add_faults(all);
@@ -209,6 +223,29 @@ class Teller {
         raise(handler(h).cause, kPassing);
       }
     }
+  }
+
+  /// The step that undoes something is often the bug, which only a later step reveals.
+  void weigh_reversals_of_subjects() {
+    constexpr std::size_t kMost = 3;
+    auto steps = detail::reversals_of_subjects(record_, focus_);
+    while (steps.size() > kMost) steps.erase(steps.begin());
+    for (auto& [h, fields] : steps) {
+      raise(h, kUndoesSubject);
+      for (std::string& field : fields) {
+        if (std::ranges::count(reversals_[h], field) == 0)
+          reversals_[h].push_back(std::move(field));
+      }
+    }
+  }
+
+  /// Returns the step of a server that sent the message of a marked line.
+  std::size_t sender_of(const Candidate& c, const StoryLine& line) const {
+    if (!has_kinds_ || !line.message || line.reason == Reason::kLed) return kNowhere;
+    const std::size_t message =
+        c.kind == Candidate::Kind::kLoss ? c.index : handler(c.index).message;
+    const std::size_t h = record_.messages()[message].handler;
+    return h < weights_.size() && record_.is_server(handler(h).node) ? h : kNowhere;
   }
 
   /// Returns the handler that stands for each kind of step. Where none is related to the violation,

@@ -13,6 +13,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/why/values.h"
+#include "sim/scenario/forms/aliases.h"
 
 namespace seedbed {
 
@@ -36,7 +37,7 @@ std::string operation_text(const Record& record, const Operation& op) {
 
 /// "`crash n1` at 1.500s".
 std::string fault_text(const Record& record, const FaultRecord& fault) {
-  std::string text(fault.name);
+  std::string text(standard_fault_name(fault.name));
   for (const NodeId n : fault.on)
     text += fault.info == &faults::kPartition ? "" : " " + record.name(n);
   return fmt::format("`{}{}{}` at {}", text, fault.detail.empty() ? "" : " ", fault.detail,
@@ -198,6 +199,7 @@ std::vector<std::string> causes_of(const Record& record, const Focus& focus,
 }
 
 bool is_liveness(const Scenario& scenario, const Violation& violation) {
+  if (violation.liveness != detail::Liveness::kNone) return true;
   if (violation.check == "progress" || violation.check == "recovery") return true;
   return std::ranges::any_of(scenario.protocol->invariants, [&](const InvariantInfo& info) {
     const bool failed_at_end = violation.at >= scenario.end();

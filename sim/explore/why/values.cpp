@@ -134,6 +134,37 @@ std::map<std::size_t, std::vector<std::string>> reversals_in(const Record& recor
   return reversals;
 }
 
+std::map<std::size_t, std::vector<std::string>> reversals_of_subjects(const Record& record,
+                                                                      const Focus& focus) {
+  std::set<std::int64_t> named;
+  for (const std::string& word : word_set(focus.violation().message)) {
+    if (const auto number = whole_number(word)) named.insert(*number);
+  }
+  std::map<std::string, int>
+      trend;  // It is negative unless the field rises twice as often as it falls.
+  std::map<std::pair<NodeId, std::string>, std::size_t> latest;
+  for (std::size_t h = 0; h < record.handlers().size(); ++h) {
+    const Record::Handler& step = record.handlers()[h];
+    for (const Change& change : record.effects(h).changes) {
+      const auto before = whole_number(change.before), after = whole_number(change.after);
+      if (!before || !after || is_hash(change.field)) continue;
+      if (step.kind != "boot") trend[change.field] += *after > *before ? 1 : -2;
+      if (*after > *before || !focus.involves(step.node)) continue;
+      const bool drops_named = named.upper_bound(*after) != named.upper_bound(*before);
+      if (focus.is_about(change.field) || focus.is_subject(change.field, change.before) ||
+          (drops_named && focus.operations().empty() && step.kind != "boot")) {
+        latest[{step.node, change.field}] = h;
+      }
+    }
+  }
+  std::map<std::size_t, std::vector<std::string>> reversals;
+  for (const auto& [where, h] : latest) {
+    if (trend[where.second] >= 0 || focus.is_about(where.second))
+      reversals[h].push_back(where.second);
+  }
+  return reversals;
+}
+
 std::string difference_in(const Record& record, const Focus& focus) {
   constexpr std::size_t kMostLeaves = 3, kLongestValue = 60;
   std::vector<NodeId> nodes = focus.violation().nodes;

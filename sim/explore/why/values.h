@@ -18,6 +18,10 @@ seedbed::Fields held_during(const Record& record, const Focus& focus, std::size_
 /// Returns, by handler, the numbers that it lowered although they otherwise only grow. A restart is
 /// compared with the state before the crash.
 std::map<std::size_t, std::vector<std::string>> reversals_in(const Record& record);
+/// Returns the last decrease of each field that the violation is about, on each of its servers. A
+/// field that mostly grows also counts if it fell below a number that the violation names.
+std::map<std::size_t, std::vector<std::string>> reversals_of_subjects(const Record& record,
+                                                                      const Focus& focus);
 
 /// Returns a sentence about the elements that two servers of the violation both have, but with
 /// different values; or "".

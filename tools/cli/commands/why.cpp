@@ -5,7 +5,7 @@
 #include "sim/explore/why/why.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/limits.h"
-#include "sim/run/result.h"
+#include "sim/run/doubt.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/commands/why_faults.h"
 #include "tools/cli/common/command.h"
@@ -21,21 +21,19 @@ struct WhyOptions {
   std::string check;                   // "": what was violated first
   std::optional<std::uint64_t> event;  // instead of a violation
   std::optional<bool> shrink;          // By default, only a long run is shrunk.
-  std::string budget = "20s";
+  std::optional<std::string> budget;
   std::size_t runs = 20;
   unsigned jobs = 0;
   bool json = false;
 };
 
-/// Returns the first violation of `check`, or the first of any check if it is empty.
 Violation wanted_violation(const Result& result, const std::string& check) {
+  if (const auto found = detail::violation_or_doubt(result, check)) return *found;
   std::string failed;
   for (const CheckResult& c : result.checks) {
     if (c.violations.empty()) continue;
-    if (c.name == check) return c.violations.front();
     failed += (failed.empty() ? "" : ", ") + c.name;
   }
-  if (check.empty() && result.first_violation) return *result.first_violation;
   const std::string found = failed.empty() ? "no check failed" : "the failed checks are: " + failed;
   throw BadInput(check.empty() ? fmt::format("seed {}: {}; use --event N to explain any event",
                                              result.seed, found)
@@ -43,9 +41,10 @@ Violation wanted_violation(const Result& result, const std::string& check) {
 }
 
 /// Whether shrinking is likely to pay. It cannot help if the scenario already lists its operations
-/// or steps, or if the failure is an overload.
+/// or steps, or if the failure is an overload. A check that reached its limit is slow in each run.
 bool is_worth_shrinking(const Scenario& scenario, const RunRow& failure) {
   constexpr std::uint64_t kFewEvents = 300;
+  if (failure.ending == Ending::kUnknown) return false;
   if (scenario.schedule || failure.events <= kFewEvents) return false;
   if (!scenario.workload) return true;
   return scenario.workload->listed.empty() &&
@@ -60,7 +59,8 @@ struct RunToExplain {
 
 RunToExplain shrink_first(const WhyOptions& options,
                           const std::shared_ptr<const Scenario>& scenario) {
-  const auto budget = duration_of(options.budget, "--budget");
+  ShrinkBudget budget{.events = kEventsOfModels / 4};
+  if (options.budget) budget.time = duration_of(*options.budget, "--budget");
   // Scripts rely on the event numbers in the JSON being those of the run that they asked for,
   // and each run of a real program takes seconds.
   const bool by_default = !options.json && !options.event && options.check.empty() &&
@@ -75,7 +75,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   std::vector<Setting> drawn;
   if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
   const Shrunk shrunk = shrink_failure({options.scenario.file, source.tree(drawn), seed, nullptr},
-                                       failure, pool, {.time = budget});
+                                       failure, pool, budget);
   if (shrunk.failure.fingerprint != failure.fingerprint || shrunk.failure.events >= failure.events)
     return {scenario, ""};
   const ReproductionSize size = size_of(shrunk.found);
@@ -83,7 +83,7 @@ RunToExplain shrink_first(const WhyOptions& options,
           fmt::format("Shrunk from {} to {}, with {} and {}{}.", grouped(failure.events),
                       count_of(shrunk.failure.events, "event"),
                       count_of(size.operations, "operation"), count_of(size.faults, "fault"),
-                      shrunk.cut_short ? "; a larger --budget may shrink it further" : "")};
+                      shrunk.cut_short ? "; `shrink` or --budget may shrink it further" : "")};
 }
 
 int print_why(const WhyOptions& options, Run& simulation, const std::string& command,
@@ -108,9 +108,8 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
   } else {
     story.violation = wanted_violation(judge(simulation), options.check);
     // Replays of a run that crashed or exceeded a limit would only do so again.
-    const bool broke_down = breakdown_of(simulation) != nullptr;
-    story.found =
-        seedbed::why(scenario, *story.violation, broke_down ? WhyBudget{0, 0} : WhyBudget{});
+    const bool replays = breakdown_of(simulation) == nullptr && !story.violation->is_doubt;
+    story.found = seedbed::why(scenario, *story.violation, replays ? WhyBudget{} : WhyBudget{0, 0});
   }
   fmt::print("{}", options.json ? why_json(story) : why_text(story));
   return kAsExpected;
@@ -150,8 +149,8 @@ void add_why_command(CLI::App& app, int& exit_code) {
           "--no-shrink", [shrink = &options.shrink] { *shrink = false; },
           "explain the run as it is")
       ->excludes("--shrink");
-  command->add_option("--budget", options.budget, "time limit for shrinking")
-      ->capture_default_str();
+  command->add_option("--budget", options.budget,
+                      "time limit for shrinking (default: a quarter of the runs of `shrink`)");
   command
       ->add_option("--runs", options.runs, "with real servers: number of replays with fewer faults")
       ->capture_default_str();

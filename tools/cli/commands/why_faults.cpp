@@ -44,12 +44,14 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
   return faults;
 }
 
-std::string conclusion_of(const NeededFaults& found, std::size_t faults) {
+std::string conclusion_of(const NeededFaults& found, std::size_t faults, bool is_doubt) {
+  const std::string finding = is_doubt ? "unknown verdict" : "violation";
   if (faults == 0) return "No fault was injected.\n";
-  if (found.needed.empty()) return "The violation also occurs without these faults.\n";
-  std::string text = found.is_cut_short
-                         ? "! these faults suffice; with more --runs, fewer of them may\n"
-                         : "! without this fault, the violation does not occur with this seed\n";
+  if (found.needed.empty()) return "The " + finding + " also occurs without these faults.\n";
+  std::string text =
+      found.is_cut_short
+          ? "! these faults suffice; with more --runs, fewer of them may\n"
+          : "! without this fault, the " + finding + " does not occur with this seed\n";
   if (found.needed.size() == faults) return text;
   return text + fmt::format("  {} of the run's {} faults can be omitted\n",
                             faults - found.needed.size(), faults);
@@ -90,16 +92,18 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
     }
     const Document told = Document::parse(
         why_json({.run = failed, .command = command, .violation = violation, .found = story}));
-    document.update({{"cut_short", found.is_cut_short},
+    document.update({{"verdict", told["verdict"]},
+                     {"cut_short", found.is_cut_short},
                      {"summary", told["summary"]},
                      {"story", told["story"]}});
     return fmt::print("{}\n", document.dump(2, ' ', false, Document::error_handler_t::replace));
   }
-  const std::string headline =
-      fmt::format("{} at {}: {}", styled(Style::kBold, shown(violation.check)),
-                  to_text(violation.at), shown(violation.message));
+  const std::string headline = fmt::format(
+      "{}{} at {}: {}", styled(Style::kBold, shown(violation.check)),
+      violation.is_doubt ? " is unknown" : "", to_text(violation.at), shown(violation.message));
   fmt::print("{}\n\n{}\n{}", wrapped(headline, kUsualWidth),
-             why_of_servers(story, failed.world().names()), conclusion_of(found, faults.size()));
+             why_of_servers(story, failed.world().names()),
+             conclusion_of(found, faults.size(), violation.is_doubt));
   fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
 }
 

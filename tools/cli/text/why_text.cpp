@@ -158,7 +158,7 @@ std::string story_text(std::vector<StoryLine> lines, const NodeNames& names,
 }
 
 /// Returns one row per server, with the fields in columns.
-std::string states_text(const States& states, const NodeNames& names) {
+std::string states_text(const States& states, const NodeNames& names, bool is_doubt) {
   if (states.empty()) return "";
   std::vector<std::string> rows;
   for (const auto& state : states) rows.push_back("  " + names(state.first));
@@ -174,7 +174,7 @@ std::string states_text(const States& states, const NodeNames& names) {
       ++more;
     }
   }
-  std::string text = "\nState at the violation:\n";
+  std::string text = is_doubt ? "\nState at the end:\n" : "\nState at the violation:\n";
   for (const std::string& row : rows) text += paragraph(row);
   return text;
 }
@@ -215,8 +215,9 @@ std::string why_text(const WhyStory& story) {
   const Why& found = story.found;
   std::string text;
   if (const auto& v = story.violation) {
-    text = paragraph(fmt::format("{} at {}: {}", styled(Style::kBold, shown(v->check)),
-                                 time_text(v->at), shown(v->message)));
+    text = paragraph(fmt::format("{}{} at {}: {}", styled(Style::kBold, shown(v->check)),
+                                 v->is_doubt ? " is unknown" : "", time_text(v->at),
+                                 shown(v->message)));
     text += summary_text(found) + critical_text(found) + '\n';
   }
   if (!story.shrunk.empty()) text = paragraph(story.shrunk) + '\n' + text;
@@ -226,7 +227,8 @@ std::string why_text(const WhyStory& story) {
   const auto rows_of = [](const std::string& lines) { return std::ranges::count(lines, '\n'); };
   const auto command_rows = static_cast<std::ptrdiff_t>((command.size() - 1) / trace_width() + 1);
   const std::ptrdiff_t room = kMostRows - rows_of(text + legend(found.story)) - command_rows;
-  std::string states = states_text(found.states, names);
+  std::string states =
+      states_text(found.states, names, story.violation && story.violation->is_doubt);
   const std::ptrdiff_t needed = std::min(rows_of(lines_text(found.story, names)), kEnoughForStory);
   if (room - rows_of(states) < needed) states.clear();
   text += story_text(found.story, names, std::max(room - rows_of(states), kFewestOfStory));
