@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Counts the mutants that a swarm finds without rule invariants. It needs two idle cores.
 
+A failing seed counts only if it passes without the mutant.
 Other options, such as `--set adversary.walk=false`, are passed to each sweep.
 """
 import argparse
@@ -33,10 +34,15 @@ def main() -> None:
                if not options.protocols or mutant["protocol"] in options.protocols.split(",")]
 
     def is_found(mutant: tuple[str, str]) -> bool:
-        return bool(output_of(
-            options.program, "sweep", f"scenarios/{mutant[0]}/swarm.yaml", "--swarm", "--mutant", mutant[1],
-            "--set", "rules=false", "--until-failure", "--jobs", "1", "--budget", options.budget,
-            "--seeds", f"{options.first_seed}..{options.first_seed + 999_999}", *others)["failures"])
+        sweep = [options.program, "sweep", f"scenarios/{mutant[0]}/swarm.yaml", "--swarm", "--jobs", "1",
+                 "--set", "rules=false", *others]
+        failures = output_of(*sweep, "--mutant", mutant[1], "--until-failure", "--budget", options.budget,
+                             "--seeds", f"{options.first_seed}..{options.first_seed + 999_999}")["failures"]
+        for seed in (failure["seed"] for failure in failures):
+            if output_of(*sweep, "--seeds", f"{seed}..{seed}")["verdict"] == "pass":
+                return True
+            print(f"seed {seed} of {mutant[0]} does not pass without {mutant[1]} either", flush=True)
+        return False
 
     with ThreadPoolExecutor(2) as pool:
         missed = [mutant for mutant, found in zip(mutants, pool.map(is_found, mutants)) if not found]
