@@ -71,6 +71,12 @@ void use_mutant(Scenario& scenario, const std::string& name) {
 ScenarioSource::ScenarioSource(ScenarioOptions options)
     : options_(std::move(options)), path_(installed_or_here(options_.file)) {
   FileText file = read_text_file(path_ == "-" ? "/dev/stdin" : path_, kMostBytes);
+  if (!file.error.empty() && find_protocol(path_) != nullptr) {
+    throw BadInput(fmt::format(
+        "{0}: expected a scenario file, but this is a protocol; `seedbed list scenarios {0}` lists "
+        "its examples",
+        path_));
+  }
   if (!file.error.empty()) throw BadInput(fmt::format("{}: {}", path_, file.error));
   text_ = std::move(file.text);
   Errors errors({path_});

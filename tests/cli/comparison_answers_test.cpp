@@ -260,5 +260,12 @@ TEST(StatedAnswerOfSqlOrNosql, OnlyTransactionsKeepTheBalances) {
   EXPECT_EQ(t.row("quorum_store")["fail"], 3);
 }
 
+TEST(GossipComparison, MeasuresDisseminationAndExplainsAMissingMetric) {
+  const std::string bench = "bench scenarios/gossip/partitions.yaml --seeds 1..2";
+  EXPECT_THAT(seedbed(bench).out, ::testing::ContainsRegex("dissemination\n +partitions +1.93s"));
+  EXPECT_THAT(seedbed(bench + " --measure last_delay").out,
+              ::testing::HasSubstr("No run had what `last_delay` measures"));
+}
+
 }  // namespace
 }  // namespace seedbed::testing::answers

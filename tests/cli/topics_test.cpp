@@ -227,5 +227,14 @@ TEST(Explain, TellsOfAProtocolsTopics) {
   EXPECT_THAT(seedbed("explain vr").out, Not(HasSubstr("\ntopics\n"))) << "but for its own names";
 }
 
+TEST(ListOfOneProtocol, IsSuggestedInPlaceOfAFile) {
+  using ::testing::HasSubstr;
+  EXPECT_THAT(seedbed("run raft").err, HasSubstr("seedbed list scenarios raft"));
+  const std::string listed = seedbed("list scenarios raft").out;
+  EXPECT_THAT(listed, HasSubstr("scenarios/raft/swarm.yaml"));
+  EXPECT_THAT(listed, ::testing::Not(HasSubstr("scenarios/chord/")));
+  EXPECT_EQ(seedbed("list mutants rafts").code, 2);
+}
+
 }  // namespace
 }  // namespace seedbed::testing

@@ -4,7 +4,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "sim/scenario/forms/aliases.h"
 #include "tools/cli/common/command.h"
@@ -18,15 +20,46 @@ namespace {
 
 struct ListOptions {
   std::string what;
+  std::string of;  // A protocol, or a folder of scenarios.
   bool json = false;
   std::vector<std::string> plugins;
 };
+
+/// Returns the protocol that a thing belongs to, or the folder of a scenario.
+std::string group_of(const NamedThing& thing) {
+  constexpr std::string_view kTop = "scenarios/";
+  if (!thing.name.starts_with(kTop)) return thing.protocol;
+  return thing.name.substr(kTop.size(), thing.name.find('/', kTop.size()) - kTop.size());
+}
+
+void keep_group(const ListOptions& options, std::vector<NamedThing>& things) {
+  std::set<std::string> groups;
+  for (const NamedThing& thing : things) groups.insert(group_of(thing));
+  groups.erase("");
+  if (groups.empty()) throw BadInput(fmt::format("list {} takes no further name", options.what));
+  if (!groups.contains(options.of)) {
+    throw BadInput(fmt::format("there are no {} of '{}'; expected one of: {}", options.what,
+                               shown(options.of), fmt::join(groups, ", ")));
+  }
+  // What belongs to no protocol is common to all.
+  std::erase_if(things, [&](const NamedThing& thing) {
+    return !group_of(thing).empty() && group_of(thing) != options.of;
+  });
+}
+
+void print_folders(const std::vector<NamedThing>& scenarios) {
+  std::map<std::string, std::size_t> counts;
+  for (const NamedThing& scenario : scenarios) ++counts[group_of(scenario)];
+  for (const auto& [folder, count] : counts) fmt::print("{:5}  {}\n", count, shown(folder));
+  fmt::print("`seedbed list scenarios FOLDER` describes the scenarios of one folder.\n");
+}
 
 }  // namespace
 
 static int list(const ListOptions& options) {
   load_plugins(options.plugins);
   std::vector<NamedThing> things = catalogue(options.what);
+  if (!options.of.empty()) keep_group(options, things);
   if (options.json) {
     auto array = nlohmann::ordered_json::array();
     for (const NamedThing& t : things) {
@@ -41,6 +74,11 @@ static int list(const ListOptions& options) {
       array.push_back(std::move(item));
     }
     fmt::print("{}\n", array.dump(2));
+    return kAsExpected;
+  }
+  // Scripts rely on the complete list.
+  if (options.what == "scenarios" && options.of.empty() && screen_width(stdout) > 0) {
+    print_folders(things);
     return kAsExpected;
   }
   if (options.what == "faults") {
@@ -62,6 +100,7 @@ void add_list_command(CLI::App& app, int& exit_code) {
   const std::string kinds = "protocols, mutants, faults, checks, workloads, scenarios or topics";
   auto [command, options] = add_command(app, "list", "List " + kinds, list, exit_code);
   command->add_option("what", options.what, kinds + " (default: list these categories)");
+  command->add_option("of", options.of, "only those of this protocol, or folder of scenarios");
   command->add_flag("--json", options.json, "print a JSON array");
   add_plugins(*command, options.plugins);
 }

@@ -103,6 +103,24 @@ std::string finding_text(const Finding& finding) {
   return text;
 }
 
+/// Says what each measure needs that no run has a value for.
+std::string notes_on_unmeasured(const std::vector<BenchRow>& rows) {
+  std::string text;
+  for (const std::string_view name : sample_names(rows)) {
+    std::string_view about;
+    bool has_value = false;
+    for (const BenchRow* row : by_case(rows)) {
+      for (const Sample& sample : row->survey->samples) {
+        if (sample.what.name != name) continue;
+        about = sample.what.about;
+        has_value |= !sample.values.empty();
+      }
+    }
+    if (!has_value) text += fmt::format("No run had what `{}` measures: {}.\n", name, about);
+  }
+  return text;
+}
+
 /// A column for each measure, whatever protocol has it.
 std::string measures_table(const std::vector<BenchRow>& rows, std::size_t width) {
   const std::vector<std::string_view> measures = sample_names(rows);
@@ -115,7 +133,7 @@ std::string measures_table(const std::vector<BenchRow>& rows, std::size_t width)
       lines.back().push_back(sample_text(*row->survey, m) + mark_of(row->estimate(key_of({m}))));
     }
   }
-  return "\n" + table(lines, width, 1);
+  return "\n" + table(lines, width, 1) + notes_on_unmeasured(rows);
 }
 
 std::string curves_table(const std::vector<BenchRow>& rows) {
