@@ -73,6 +73,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       {"sim/host/pilot_process.cpp", {{"create_directories", 1}, {"ofstream", 1}, {"remove", 1}}},
       {"sim/public/tries.cpp", {{"write_file", 2}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
+      {"tools/cli/commands/bundle.cpp", {{"remove", 1}}},  // The core files of its own replay.
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
       {"tools/cli/common/standard_streams.h", {{"O_RDWR", 1}}},  // It opens only /dev/null.

@@ -103,7 +103,7 @@ TEST_F(Administration, APilotKnowsThePointsOfAssertions) {
       detail::run_pilot(pilot_run).points,
       ::testing::Contains(::testing::Field(&detail::Pilot::Point::name, "assert the log grows")));
   service("none", R"({ after: reaches "assert the log grows", terminate: it, for: 10ms })");
-  EXPECT_THAT(run(), Ends(0, "terminate"));
+  EXPECT_THAT(run(), Ends(0, "sigkill n1 for 10ms"));
 }
 
 TEST_F(Administration, AHuntRunsActionsAndSkipsOnlyWhatTheUserDidNotName) {

@@ -125,6 +125,7 @@ services:
   EXPECT_THAT(call("bundle", "-o " + folder_ / "b"),
               ::testing::AllOf(Ends(0, "test/.env"), Ends(0, "not in the bundle: OF_THE_SHELL.")));
   unsetenv("OF_THE_SHELL");
+  EXPECT_FALSE(std::filesystem::exists(folder_ / "b/logs/api.core"));
   for (const char* file : {"run.html", "junit.xml", "b/report.html", "b/logs/api.log"})
     EXPECT_EQ(slurp(folder_ / file).find("S3CRT"), std::string::npos) << file;
   EXPECT_THAT(slurp(folder_ / "b/logs/api.log"), HasSubstr("using *** *** ***"));

@@ -84,8 +84,11 @@ class Bundler {
     }
     add("result.txt", without_host(masker_.text(result)));
     add("why.txt", without_host(masker_.text(why)));
-    for (const fs::directory_entry& log : fs::directory_iterator("logs"))
-      clean(log.path(), FileKind::kNodeLog);
+    for (const fs::directory_entry& log : fs::directory_iterator("logs")) {
+      // A core file holds the whole memory of a process, in which nothing can be masked.
+      if (log.path().extension() == ".core") fs::remove(log.path());
+      else clean(log.path(), FileKind::kNodeLog);
+    }
     clean("report.html", FileKind::kReport);
     add("README.md", without_host(readme(scenario, violation,
                                          note_on_credentials() + "\n" + images +
