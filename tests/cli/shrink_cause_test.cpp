@@ -91,6 +91,13 @@ TEST_F(ShrunkFile, OfALivenessFailureKeepsItsRecoveryPhase) {
   expect_passes("");
 }
 
+TEST_F(ShrunkFile, OfALivenessFailureKeepsTheSettingsThatProtectTheFixedSystem) {
+  shrink(
+      "scenarios/gossip/swarm.yaml --swarm --mutant sleeps-on --set rules=false --seed 939972570 "
+      "--runs 1000");
+  expect_passes("", 939'972'570);
+}
+
 TEST_F(ShrunkFile, HasNoFaultAfterItsEnd) {
   shrink(
       "scenarios/two_phase_commit/swarm.yaml --swarm --mutant presumes-commit --set rules=false "

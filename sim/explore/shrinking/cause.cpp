@@ -87,9 +87,8 @@ bool Cause::leaves_time(const Scenario& candidate) const {
   const bool is_found_at_the_end = violation_->at >= original_->clients_stop();
   if ((is_liveness || is_found_at_the_end) && candidate.settle < original_->settle) return false;
   if (!is_liveness) return true;
-  // With other settings, even the fixed system may be too slow. Only a fix can tell.
-  const bool has_fix = !seeds_with_fix_.empty() || !seeds_without_mutant_.empty();
-  if (!has_fix && candidate.parameters != original_->parameters) return false;
+  // With other settings, even the fixed system may fail, and too rarely for ten seeds to show it.
+  if (candidate.parameters != original_->parameters) return false;
   const bool is_progress = violation_->check == verdict::kProgress;
   if (is_progress && candidate.duration < original_->duration) return false;
   // Only clients that keep sending requests can show that a service does not come back.
