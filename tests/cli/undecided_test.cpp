@@ -39,6 +39,7 @@ TEST(HardSeeds, OfCorrectModelsPass) {
            std::pair{"event_log", 5210362},  // A backlog outlasts its fault by 20 s.
            {"services", 4507560},            // The run ends in a spell of shed load.
            {"sharded_store", 6004036},       // The coordinator has no reason to respond.
+           {"sharded_store", 939281803},     // It ends before a halted server restarts.
            {"quorum_store", 2763498},        // A write takes effect between the final reads.
            {"quorum_store", 8415127},
            {"quorum_store", 6729428},

@@ -66,7 +66,8 @@ void add_stops(const Run& run, FaultHistory& history) {
 
 /// Whether the fault may keep a server from learning of a write in time.
 bool may_hold_back(const FaultRecord& fault) {
-  constexpr std::int64_t kSlightDrift = 10'000'000;  // One percent changes no timeout much.
+  constexpr std::int64_t kSlightDrift = 10'000'000;   // One percent changes no timeout much.
+  if (fault.info == &faults::kDiskFull) return true;  // It also fails a sync of earlier writes.
   if (fault.touched == std::uint64_t{0} || fault.info == &faults::kDuplicate) return false;
   const Range<std::int64_t> drift = fault.exact->drift_ppb;
   return fault.info != &faults::kClockDrift || std::max(-drift.min, drift.max) > kSlightDrift;

@@ -197,7 +197,10 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
   if (seen.is_liveness && ending().is_complete() && evidence_.conditions.has_recovery_phase) {
     if (!why_not_settled_) why_not_settled_ = why_not_settled(run_);
     seen.why_not_settled = *why_not_settled_;
-    if (!seen.why_not_settled.empty()) seen.stopped_server = stopped_essential_server(run_);
+    // A server that an error of its disk has stopped restarts after a delay.
+    const bool may_restart = evidence_.now - end_of_faults(run_) <= scenario_.world.disk.restart;
+    if (!seen.why_not_settled.empty() && !may_restart)
+      seen.stopped_server = stopped_essential_server(run_);
   }
   const auto& later = run_.extension().held_later;
   if (const auto held = later.find(invariant.name); held != later.end())
