@@ -128,18 +128,18 @@ TEST(Continuation, ARunWithoutTimeToSettleIsAuditedToo) {
   EXPECT_EQ(run_drowsy(kDrowsyProtocol<8>, kClients + "calm: 2s", 0_s).verdict, Verdict::kPass);
 }
 
-struct WakesBriefly {
+struct NodsOff {
   static constexpr std::string_view kName = "wakes_up";
   static void eventually(const Servers<Drowsy<8>>& servers, Report& report) {
     const Duration now = servers.world().now() - Time{};
     report.examined();
-    if (now < 5'100_ms || now > 5'400_ms) report.fail("asleep", {}, "n1 is asleep");
+    if (now.count() % (200_ms).count() < (10_ms).count()) report.fail("asleep", {}, "n1 is asleep");
   }
 };
 constexpr auto kBrief = define_protocol<Drowsy<8>>({.name = "brief", .workload = "kv"})
-                            .invariant<WakesBriefly>("it wakes up");
+                            .invariant<NodsOff>("it wakes up");
 
-TEST(Continuation, AnInvariantThatHoldsOnlyForAMomentIsStuck) {
+TEST(Continuation, AnInvariantThatKeepsBreakingIsStuck) {
   expect_diagnosis(run_drowsy(kBrief, ""), Liveness::kStuck, "is stuck");
 }
 

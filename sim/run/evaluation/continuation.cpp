@@ -19,6 +19,11 @@ namespace seedbed::detail {
 
 namespace {
 
+/// A system that oscillates may be right most of the time, so an invariant must keep holding. The
+/// interval is odd, so that the samples do not fall into step with a timer.
+constexpr std::size_t kSamplesInARow = 200;
+constexpr Duration kSampleInterval = 12'361_us;
+
 /// A protocol's recovery time assumes that its hardware keeps up, so the copy gets all of that
 /// time.
 Time deadline_of_copy(const Run& run) {
@@ -156,8 +161,7 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
   struct Seen {
     Time failed_at;
     std::vector<Time> held_at = {};  // The samples since then.
-    /// A system that oscillates may be right for a moment.
-    bool holds() const { return held_at.size() >= 3; }
+    bool holds() const { return held_at.size() >= kSamplesInARow; }
   };
   std::map<std::string_view, Seen> seen;
   for (const Report::Finding& finding : findings) seen[finding.invariant] = {run.world().now()};
@@ -167,7 +171,12 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
   const auto is_open = [&](const auto& entry) {
     return !entry.second.holds() && (!perfect.has_waited() || !entry.second.held_at.empty());
   };
-  while (std::ranges::any_of(seen, is_open) && perfect.advance(deadline)) {
+  const auto is_on_trial = [](const auto& entry) {
+    return !entry.second.holds() && !entry.second.held_at.empty();
+  };
+  while (std::ranges::any_of(seen, is_open)) {
+    const bool is_dense = std::ranges::any_of(seen, is_on_trial);
+    if (!perfect.advance(is_dense ? perfect.now() + kSampleInterval : deadline)) break;
     std::vector<Cloned<WatchBase>> trial = perfect.copy_.watches_;
     Report report;
     perfect.copy_.check_liveness(trial, report);
