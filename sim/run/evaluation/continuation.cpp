@@ -25,11 +25,13 @@ constexpr std::size_t kSamplesInARow = 200;
 constexpr Duration kSampleInterval = 12'361_us;
 
 /// A protocol's recovery time assumes that its hardware keeps up, so the copy gets all of that
-/// time.
+/// time. Before it counts, the servers may work off the clients' requests at the clients' pace.
 Time deadline_of_copy(const Run& run) {
+  const Scenario& scenario = run.scenario();
   const Time deadline = liveness_deadline(run);
-  if (deadline == Time::never() || run.scenario().promise.recovery_time) return deadline;
-  return std::max(deadline, run.world().now() + recovery_time(run).value());
+  if (deadline == Time::never() || scenario.promise.recovery_time) return deadline;
+  const Duration backlog = scenario.workload ? scenario.clients_stop() - Time{} : Duration{};
+  return std::max(deadline, run.world().now() + backlog + recovery_time(run).value());
 }
 
 bool has_skipped(const std::vector<Cloned<WatchBase>>& watches, std::string_view invariant) {
