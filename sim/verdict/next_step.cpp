@@ -81,9 +81,11 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const bool is_overdue = has_overdue_operation(c);
   const bool fails = !is_lossy && (unanswered_operation(c) || collapse(c) || late_recovery(c) ||
                                    (c.overtime() >= kWaitForAttempt && broken_duty(c)));
-  if (fails && next.overload.empty()) {
+  // While a backlog had its time to drain, the state may have outgrown the hardware.
+  const bool has_not_drained = !next.unloaded_at && with_longer_bound(c, next).calm == next.calm;
+  if (fails && (next.overload.empty() || has_not_drained)) {
     Overload overload = diagnose();
-    next.overload = std::move(overload.sign);
+    if (next.overload.empty()) next.overload = std::move(overload.sign);
     if (overload.sustains_itself) next.unloaded_at = evidence.now;
     if (overload.sustains_itself && !next.relieved_at) next.relieved_at = evidence.now;
   }

@@ -37,6 +37,8 @@ check: [{ name: pending, leads_to: { from: fault crash, to: up == 9, within: 1h 
 TEST(HardSeeds, OfCorrectModelsPass) {
   for (const auto& [protocol, seed] : {
            std::pair{"event_log", 5210362},  // A backlog outlasts its fault by 20 s.
+           {"event_log", 130547437},         // The consumers are far behind.
+           {"crdt", 130547845},              // The state outgrows the disk during the audit.
            {"services", 4507560},            // The run ends in a spell of shed load.
            {"sharded_store", 6004036},       // The coordinator has no reason to respond.
            {"sharded_store", 939281803},     // It ends before a halted server restarts.

@@ -89,6 +89,7 @@ bool lacks_capacity(const Run& run, bool at_all_retries = true) {
   twin.world = calmed(twin.world);
   // A system may slow down as its state grows, so the twin gets as many requests as the run had.
   twin.duration += twin.calm + surplus_of_peaks(run.as_planned().scenario());
+  if (!run.extension().overload.empty()) twin.duration += run.extension().calm;
   twin.calm = workload.timeout * 4;
   if (at_all_retries && workload.rate_millihertz && !workload.kind->asks_once) {
     constexpr std::int64_t kMostAttempts = 10;
