@@ -159,6 +159,8 @@ Found avoided_server(const Case& c);
 
 // intermittent.cpp
 Found intermittent_errors(const Case& c);
+/// Whether a service that had always failed at this rate would hardly have had its clean start.
+bool is_new_rate(std::size_t failures, std::size_t attempts, std::size_t served_at_first);
 /// Whether clients should go on, because such errors may still end in time.
 bool awaits_end_of_errors(const Case& c);
 

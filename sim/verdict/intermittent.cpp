@@ -55,14 +55,9 @@ struct Errors {
     }
   }
 
-  /// Whether a service that had always failed at this rate would hardly have had its clean start.
   /// A slow recovery has no relapse, so it does not count here.
   bool are_new() const {
-    constexpr std::uint64_t kCertain = 100'000'000;
-    std::uint64_t chance = kCertain;
-    for (std::size_t i = 0; i < served_at_first && relapses > 0 && chance > 0; ++i)
-      chance = chance * (attempts.size() - failures) / attempts.size();
-    return chance * 100 <= kCertain * kChancePercent;
+    return relapses > 0 && is_new_rate(failures, attempts.size(), served_at_first);
   }
 
   Found as_finding() const {
@@ -87,6 +82,14 @@ Errors latest_errors(const Reliability& kind) {
 }
 
 }  // namespace
+
+bool is_new_rate(std::size_t failures, std::size_t attempts, std::size_t served_at_first) {
+  constexpr std::uint64_t kCertain = 100'000'000;
+  std::uint64_t chance = kCertain;
+  for (std::size_t i = 0; i < served_at_first && chance > 0; ++i)
+    chance = chance * (attempts - failures) / attempts;
+  return chance * 100 <= kCertain * kChancePercent;
+}
 
 Found intermittent_errors(const Case& c) {
   for (const auto& [function, kind] : reliability_by_kind(c)) {

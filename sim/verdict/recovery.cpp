@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "sim/base/text.h"
@@ -30,6 +31,18 @@ Operations baseline(const Case& c) {
   }
   early.erase(early.begin(), early.begin() + std::ssize(early) / 2);
   return early;
+}
+
+/// Whether each late operation that was not served got a response, and followed one of its client
+/// that was served. A slow recovery begins with failures instead.
+bool has_only_sporadic_refusals(const Case& c) {
+  std::map<NodeId, bool> was_served;
+  for (const Operation* op : c.since(c.evidence.faults.end)) {
+    const bool follows_success = std::exchange(was_served[op->client], is_answered(*op));
+    if (op->invoked_at <= c.due || is_answered(*op)) continue;
+    if (lacks_response(*op) || !follows_success) return false;
+  }
+  return true;
 }
 
 /// The audit may send an operation that cannot fail over to a server that is passive by design.
@@ -173,6 +186,9 @@ Found unanswered_operation(const Case& c) {
   if (!c.promise.retry_after) {
     const Operations early = baseline(c);
     if (early.empty() || count_of(early, metrics::is_served) < early.size()) return std::nullopt;
+    // A short baseline may have missed the refusals that contention causes now and then.
+    if (has_only_sporadic_refusals(c) && !is_new_rate(unanswered, c.late.size(), early.size()))
+      return std::nullopt;
   }
   const Operation& first =
       **std::ranges::find_if(c.late, [&](const Operation* op) { return is_unanswered(*op); });

@@ -370,6 +370,20 @@ TEST(NextStep, ContinuesUntilEachDutyIsMetOrItsTimeIsUp) {
   EXPECT_EQ(w.next().calm, 2_s);
 }
 
+TEST(Recovery, ARareRefusalAmongSuccessesIsNoOutage) {
+  const auto is_outage = [](int count, Duration at, Reply reply) {
+    Written w;
+    w.promise.retry_after.reset();
+    w.add(count, at, "read", reply);
+    w.add(1, 32_s, "read", Reply::kOk);
+    return unanswered_operation(w.as_case()).has_value();
+  };
+  EXPECT_FALSE(is_outage(1, 31_s, Reply::kRefused));
+  EXPECT_TRUE(is_outage(2, 31_s, Reply::kRefused));
+  EXPECT_TRUE(is_outage(1, 26_s, Reply::kRefused)) << "the service had not yet recovered";
+  EXPECT_TRUE(is_outage(1, 31_s, Reply::kNone));
+}
+
 TEST(NextStep, TriesAReliableNetworkBeforeItExcusesAFailure) {
   Written w;
   w.evidence.conditions.is_lossy = true;
