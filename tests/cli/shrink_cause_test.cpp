@@ -104,6 +104,15 @@ TEST_F(ShrunkFile, HasNoFaultAfterItsEnd) {
       "--seed 7380228");
 }
 
+TEST_F(ShrunkFile, LeavesTheFixedSystemTimeForActionsAndFinalReads) {
+  for (const auto& [find, seed] :
+       {std::pair{"paxos/swarm.yaml --mutant learns-old-ballots", 699375583U},
+        {"chord/swarm.yaml --mutant takes-any-candidate", 747301653U}}) {
+    shrink(fmt::format("scenarios/{} --swarm --set rules=false --seed {} --runs 1000", find, seed));
+    expect_passes("", seed);
+  }
+}
+
 /// SEEDBED_SHRINK_FINDS sets the number of finds, and SEEDBED_SOAK_SEED another first seed.
 TEST_F(ShrunkFile, OfAnyMutantPassesWithoutIt) {
   constexpr const char* kProtocols[] = {"raft",   "paxos", "two_phase_commit",

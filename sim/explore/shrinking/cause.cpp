@@ -86,6 +86,13 @@ bool Cause::leaves_time(const Scenario& candidate) const {
   const bool is_liveness = violation_->liveness != detail::Liveness::kNone;
   const bool is_found_at_the_end = violation_->at >= original_->clients_stop();
   if ((is_liveness || is_found_at_the_end) && candidate.settle < original_->settle) return false;
+  // Final reads that come too early may miss a write, even in the fixed system.
+  const bool hurries_reads = candidate.workload && candidate.workload->listed.empty() &&
+                             candidate.settle > Duration{} && candidate.settle < original_->settle;
+  if (hurries_reads && !candidate.protocol->traits().costly_runs) return false;
+  // With another seed, the adversary may begin an action for which the run must be extended.
+  if (candidate.adversary && has_fixed_operations(candidate) && !has_fixed_operations(*original_))
+    return false;
   if (!is_liveness) return true;
   // With other settings, even the fixed system may fail, and too rarely for ten seeds to show it.
   if (candidate.parameters != original_->parameters) return false;
