@@ -275,6 +275,16 @@ void Injector::end_all(World& world) {
   }
 }
 
+void Injector::resume(World& world) {
+  if (!std::exchange(healed_, false)) return;
+  for (std::size_t i = 0; i < plan_->size(); ++i) {
+    Wait& wait = waits_[i];
+    if (std::exchange(wait.is_triggered, false)) wait.is_armed = true;
+    if ((*plan_)[i].episode == 0 && !wait.is_armed && wait.due < world.now())
+      schedule(world, i, world.now());
+  }
+}
+
 void Injector::heal(World& world) {
   end_all(world);
   healed_ = true;

@@ -55,8 +55,8 @@ class Injector {
   void end_all(World& world);
   /// Ends every active fault that does not persist, and fires no more.
   void heal(World& world);
-  /// Lets faults begin again after `heal`.
-  void resume() { healed_ = false; }
+  /// Lets faults begin again after `heal`, including those that have become due since.
+  void resume(World& world);
   /// Whom it hits and when, from here on, is drawn anew; when each entry's next firing comes,
   /// stays.
   void redraw(std::uint64_t salt);

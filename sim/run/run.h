@@ -124,6 +124,11 @@ class Run {
   Injector& chaos() { return chaos_; }
   /// Makes an event happen at this time.
   void wake_at(Time at) { world_.schedule_action(at, kWake); }
+  /// Lets the fault phase end at this time, followed by `calm` and `settle` as they were written.
+  /// If the phase is over, it begins again, and so do the clients. This replaces scenario().
+  void move_end_of_faults(Time end);
+  /// The scenario that the run began with, from which it can be repeated.
+  const std::shared_ptr<const Scenario>& as_written() const { return written_; }
 
   // --- other futures: of a copy, taken where its own begins
 
@@ -186,6 +191,7 @@ class Run {
   void fire_triggers(const Step& step);
   void tell_faults();
   bool waits_for_phases();
+  void schedule_phases();
   void stop_or_extend_clients();
   bool is_stale_end() const;
   bool extends_settling();
@@ -228,6 +234,7 @@ class Run {
   const detail::Runtime* runtime_ = nullptr;
   bool has_phases_ = true;  // Until the runtime says otherwise.
   bool is_continuation_ = false;  // Such a copy never ends by itself.
+  std::shared_ptr<const Scenario> written_ = scenario_;
 };
 
 /// In a GoogleTest's TEST, `Run` is a member of the test.

@@ -24,7 +24,6 @@ void Run::shorten_fault_phase(Time end) {
   const auto shorter = std::make_shared<Scenario>(*scenario_);
   shorter->duration = end - Time{};
   scenario_ = shorter;
-  extension_.shortened += by;
   for (NodeId client{world_.servers() + 1};
        client.value <= world_.servers() + shorter->workload->clients; ++client.value) {
     if (!world_.is_up(client)) continue;
@@ -32,7 +31,28 @@ void Run::shorten_fault_phase(Time end) {
     // Its next operation was planned for the rate of a phase that is now over.
     if (!shorter->workload->rates.empty()) world_.inject(client, {}, NextOperation{});
   }
-  world_.schedule_action(end, kHeal);
+  schedule_phases();
+}
+
+void Run::move_end_of_faults(Time end) {
+  SEEDBED_ASSERT(end >= world_.now() && !over_, "the faults cannot end in the past");
+  const auto moved = std::make_shared<Scenario>(*scenario_);
+  moved->duration = end - Time{};
+  moved->calm = written_->calm;
+  const Duration by = moved->clients_stop() - scenario_->clients_stop();
+  scenario_ = moved;
+  extension_ = {};
+  planned_.reset();
+  chaos_.resume(world_);
+  for (std::uint32_t i = 1; moved->workload && i <= moved->workload->clients; ++i) {
+    const NodeId client{world_.servers() + i};
+    if (world_.is_up(client)) world_.tell(client, detail::Extend{.by = by, .moves_faults = true});
+  }
+  schedule_phases();
+}
+
+void Run::schedule_phases() {
+  world_.schedule_action(Time{} + scenario_->duration, kHeal);
   const bool settles = scenario_->settle > Duration{};  // The order is that of the constructor.
   if (settles) world_.schedule_action(scenario_->end(), kEnd);
   if (scenario_->calm > Duration{}) world_.schedule_action(scenario_->clients_stop(), kClientsStop);

@@ -31,7 +31,6 @@ struct Extension {
   std::optional<Time> unloaded_at = {};  // When the clients reduced their load.
   /// The servers that clients were sent to, in order and with repetitions.
   std::vector<NodeId> tried = {};
-  Duration shortened = {};         // How much earlier the adversary has ended the fault phase.
   std::vector<Time> rereads = {};  // When the final reads were repeated. The rounds come in pairs.
   Diagnosis recovery = {};
   int second_chances = 0;  // How often the clients continued because a copy had recovered.

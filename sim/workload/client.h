@@ -64,8 +64,14 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
     if (open_.find(m.sequence) != nullptr) derived().on(ctx, GiveUp{m.sequence});
   }
   void on(Context& ctx, const detail::Extend& extension) {
+    const bool resumes = extension.moves_faults && ctx.true_now() > plan_->until;
     plan_ = plan_->extended(extension);
-    if (ctx.cancel(read_back_)) await_read_back(ctx);
+    if (ctx.cancel(read_back_) || (resumes && reading_back_)) await_read_back(ctx);
+    if (resumes) {
+      reading_back_ = false;
+      ctx.cancel(next_operation_);
+      next_operation_ = ctx.after({}, NextOperation{});
+    }
     audited_server_ = extension.try_server;
     if (audited_server_) preferring().prefer(audited_server_);
   }
@@ -152,7 +158,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   }
   /// In a closed loop, schedules the next operation.
   void think(Context& ctx) const {
-    if (!plan_->open_loop() && !reading_back_) ctx.after(plan_->config.think, NextOperation{});
+    if (plan_->open_loop() || reading_back_) return;
+    next_operation_ = ctx.after(plan_->config.think, NextOperation{});
   }
   /// Finishes an operation and continues the loop. A late or duplicate response has no effect.
   void complete(Context& ctx, std::uint64_t sequence, Completion completion,
@@ -178,7 +185,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   OpenOperations<Open> open_;
 
  private:
-  mutable TimerId read_back_;
+  mutable TimerId read_back_, next_operation_;
   NodeId audited_server_;  // The next operation goes there, if it is set.
 
   Derived& derived() { return static_cast<Derived&>(*this); }
@@ -186,7 +193,8 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   /// In an open loop, the next operation starts on schedule, regardless of responses.
   void await_arrival(Context& ctx) {
     if (plan_->is_listed() && next_sequence_ >= plan_->quota(number_)) return;
-    ctx.after(plan_->wait(ctx.true_now(), number_, derived().next_arrival()), NextOperation{});
+    next_operation_ =
+        ctx.after(plan_->wait(ctx.true_now(), number_, derived().next_arrival()), NextOperation{});
   }
 };
 

@@ -35,8 +35,11 @@ struct Extend {
   Duration by;                // The end of the operations and the final reads are this much later.
   bool reduces_load = false;  // From now on the client sends a fraction of its load.
   NodeId try_server = {};     // If set, the client sends its next request there.
+  /// The end of the faults moves too. A client that has done its final reads begins again.
+  bool moves_faults = false;
   constexpr void describe(auto& d) const {
     d("by", by)("reduces_load", reduces_load)("try_server", try_server);
+    d("moves_faults", moves_faults);
   }
 };
 }  // namespace detail

@@ -76,7 +76,8 @@ std::shared_ptr<const ClientPlan> ClientPlan::extended(const detail::Extend& ext
   auto plan = std::make_shared<ClientPlan>(*this);
   plan->until = until + extension.by;
   plan->read_back_at = read_back_at + extension.by;
-  if (extension.by < Duration{} && config.rates.size() > 1) {  // The last rate begins earlier.
+  if (extension.by < Duration{} && !extension.moves_faults && config.rates.size() > 1) {
+    // The last rate begins earlier.
     const Duration from = std::max(config.rates.back().from + extension.by, Duration{});
     std::erase_if(plan->config.rates, [&](const auto& rate) { return rate.from >= from; });
     plan->config.rates.push_back({from, config.rates.back().millihertz});

@@ -39,14 +39,14 @@ TEST_F(TestCommands, FaultsRecoveryAndAuditCanBeRepeatedInOneRun) {
     return server_journal(simulation.world()).tests.commands.at("eventually_e").finished;
   };
   ASSERT_EQ(finish_round(), 1U);
-  detail::repeat_phases(simulation, 1_s);
+  detail::move_end_of_faults(simulation, simulation.world().now() + 1_s);
   Fault crash;
   crash.info = &faults::kCrash;
   ASSERT_TRUE(simulation.begin_fault(crash));
   ASSERT_EQ(finish_round(), 2U);
   EXPECT_TRUE(simulation.violations().empty());
   EXPECT_EQ(server_journal(simulation.world()).servers[0].starts, 2U);
-  detail::repeat_phases(simulation, 1_s);
+  detail::move_end_of_faults(simulation, simulation.world().now() + 1_s);
   ASSERT_EQ(finish_round(), 3U);
   ASSERT_EQ(simulation.violations().size(), 1U);
   EXPECT_EQ(simulation.violations()[0].check, "eventually_e");

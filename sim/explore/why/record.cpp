@@ -15,8 +15,8 @@ DescribedState state_of(const Run& run, NodeId server) {
 
 std::shared_ptr<Scenario> initial_scenario(const Run& run) {
   auto scenario = std::make_shared<Scenario>(run.scenario());
-  scenario->calm = scenario->calm - run.extension().calm;
-  scenario->duration += run.extension().shortened;
+  scenario->calm = run.as_written()->calm;
+  scenario->duration = run.as_written()->duration;
   return scenario;
 }
 

@@ -20,7 +20,7 @@ namespace seedbed::detail {
 namespace {
 
 Time end_of_last_fault(const Run& run, const ServerJournal& journal) {
-  const Time healed = journal.phases.faults_end.value_or(Time{} + run.scenario().duration);
+  const Time healed = Time{} + run.scenario().duration;
   Time end = std::max(journal.stops_ended_at, journal.request_struck_at);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (!fault.on.empty()) end = std::max(end, std::min(fault.until.value_or(fault.at), healed));

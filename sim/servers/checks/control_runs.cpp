@@ -52,9 +52,12 @@ std::optional<Time> later_setup(const Run& run) {
 }
 
 bool passes_on_its_own(const Run& run, const std::string& command) {
-  Run control(std::make_shared<const Scenario>(run.scenario()));
+  Run control(run.as_written());
   ServerJournal& journal = journal_in(control.world());
   journal.phases.is_control = true;
+  const std::uint32_t episode = server_journal(run.world()).episodes.number;
+  while (journal.episodes.number != episode && control.step()) continue;
+  journal.is_audit_repeatable = false;
   journal.tests.only_final_command = command;
   while (journal.phases.phase != Phase::kDone && control.step()) continue;
   // A run that does not replay exactly shows nothing about the other.

@@ -11,6 +11,8 @@ namespace seedbed::detail {
 
 namespace {
 
+constexpr Duration kLongestWaitInEpisode = 120_s;
+
 class Episodes {
  public:
   Episodes(Run& run, ServerJournal& journal)
@@ -33,6 +35,11 @@ class Episodes {
  private:
   using Stage = EpisodeState::Stage;
 
+  /// `duration` does not limit an audited episode, so this ends a wait that has no other bound.
+  bool has_waited_too_long() const {
+    return journal_.audits_episodes && now_ - state_.since > kLongestWaitInEpisode;
+  }
+
   std::span<const FaultRecord> records() const {
     return std::span(run_.chaos().records()).subspan(state_.first_record);
   }
@@ -53,7 +60,7 @@ class Episodes {
     if (state_.stage == Stage::kOver) return;
     state_.number = plan_[state_.step].episode;
     state_.first_record = run_.chaos().records().size();
-    begin_step(state_.step, {});
+    begin_step(state_.step, std::exchange(state_.subjects, {}));
   }
 
   void begin_step(std::size_t entry, std::vector<NodeId> subjects) {
@@ -65,14 +72,15 @@ class Episodes {
   void strike() {
     const ChaosEntry& step = plan_[state_.step];
     if (!run_.chaos().has_fired(state_.step)) {
-      if (step.after.empty() || now_ - state_.since < *step.at - Time{} + step.spread + step.wait)
-        return;
+      if (now_ - state_.since < *step.at - Time{} + step.spread + step.wait) return;
+      if (step.after.empty() && !has_waited_too_long()) return;
     } else {
       const std::span<const FaultRecord> fired = records();
       const auto own = std::ranges::find(fired, state_.step, &FaultRecord::entry);
       for (std::size_t next = state_.step + 1; next < plan_.size() && !own->on.empty(); ++next) {
         if (plan_[next].episode == state_.number) return begin_step(next, own->on);
       }
+      state_.subjects = own->on;
     }
     run_.chaos().cancel_step();
     state_.stage = Stage::kEnding;
@@ -81,7 +89,7 @@ class Episodes {
   bool have_faults_ended() const {
     return std::ranges::none_of(records(), [this](const FaultRecord& record) {
       return is_own(record) && record.info->end != nullptr &&
-             record.until.value_or(Time::never()) >= now_;
+             (record.until ? record.until >= now_ : !has_waited_too_long());
     });
   }
 
@@ -100,18 +108,30 @@ class Episodes {
       const auto op = history.completed(state_.completions);
       state_.successes += op.completion == Completion::kOk && op.invoked_at >= state_.since;
     }
-    if (has_recovered()) return begin_next_episode();
+    const bool works = has_recovered();
+    if (!works && !is_recovery_overdue()) return;
+    if (journal_.audits_episodes) state_.stage = Stage::kAudit;
+    else if (works) begin_next_episode();
+    else state_.stage = Stage::kOver;
+  }
+
+  bool is_recovery_overdue() const {
     // With test commands, no audit would report a late recovery unless the promise bounds it.
     const Scenario& s = run_.scenario();
-    if (now_ < state_.wakes_at || (runs_commands(s.workload) && !s.promise.recovery_time)) return;
-    if (now_ - state_.since > recovery_time(run_).value_or(Duration{})) state_.stage = Stage::kOver;
+    if (runs_commands(s.workload) && !s.promise.recovery_time) return has_waited_too_long();
+    return now_ >= state_.wakes_at &&
+           now_ - state_.since > recovery_time(run_).value_or(Duration{});
   }
 
   bool has_recovered() const {
     constexpr Duration kPause = 300_ms, kLongestReturn = 5_s;
     const std::optional<WorkloadConfig>& workload = run_.scenario().workload;
-    if (!workload || runs_commands(workload))
-      return now_ - state_.since >= kPause && are_servers_available(run_.world(), kTimeToStart);
+    if (!workload || runs_commands(workload)) {
+      // An audit stops the drivers, so one of them should have used the service again before.
+      const bool awaits_driver = workload && journal_.audits_episodes && state_.successes == 0;
+      return now_ - state_.since >= (awaits_driver ? kLongestReturn : kPause) &&
+             are_servers_available(run_.world(), kTimeToStart);
+    }
     // A client that has met an error reads each key before it writes again.
     const std::uint32_t needed = workload->kind == &kKvWorkload ? std::max(workload->keys, 2U) : 2;
     if (state_.successes < needed || !are_servers_available(run_.world(), {})) return false;

@@ -3,7 +3,7 @@
 //   strike, step by step -> let the faults end -> wait until the service works -> next episode
 //
 // A service that does not recover is struck no more. A later restart could hide that failure, which
-// the final audit reports.
+// the final audit reports. episode_audits.h puts that audit before each next episode.
 #pragma once
 
 #include "sim/run/run.h"

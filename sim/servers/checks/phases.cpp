@@ -10,6 +10,7 @@
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"
+#include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/episodes.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/node/server_journal.h"
@@ -68,21 +69,21 @@ class Phases {
     if (scenario_.application && state_.phase == Phase::kBoot) hasten_boot(run_, journal_);
   }
 
+ private:
   void begin(Phase phase) {
     if (state_.phase == Phase::kSetUp) state_.faults_began_at = world_.now();
     state_.phase = phase;
     if (phase == Phase::kSetUp) end_boot();
-    if (phase == Phase::kFaults) state_.health_checked_at.reset();
-    if (phase == Phase::kRecover && (has_commands_ || state_.faults_end)) {
+    if (phase == Phase::kRecover && has_commands_) {
       run_.chaos().heal(world_);
       world_.calm_down();
     }
     if (phase == Phase::kAudit) state_.digest_at_audit = world_.digest();
-    if (phase == Phase::kDone && !has_commands_) run_.end_at(world_.now());
+    if (phase == Phase::kDone && !has_commands_ && !is_in_episode_audit(journal_))
+      run_.end_at(world_.now());
   }
 
- private:
-  Time faults_end() const { return state_.faults_end.value_or(Time{} + scenario_.duration); }
+  Time faults_end() const { return Time{} + scenario_.duration; }
   bool have_commands_finished() const {
     return !has_commands_ || journal_.tests.finished == state_.phase;
   }
@@ -243,7 +244,10 @@ class Phases {
 
 }  // namespace
 
-void advance_phases(Run& run) { Phases(run).advance(); }
+void advance_phases(Run& run) {
+  Phases(run).advance();
+  if (!run.over()) advance_episode_audits(run);
+}
 
 bool has_open_phase(const Run& run) {
   const Phase phase = server_journal(run.world()).phases.phase;
@@ -251,13 +255,22 @@ bool has_open_phase(const Run& run) {
   return run.scenario().application && phase < Phase::kAudit;
 }
 
-void repeat_phases(Run& run, Duration length) {
-  PhaseState& state = run.world().history().shared<ServerJournal>().phases;
-  SEEDBED_ASSERT(state.phase >= Phase::kAudit && !run.over(), "a round follows an audit");
-  state.faults_end = run.world().now() + length;
-  run.chaos().resume();
-  Phases(run).begin(Phase::kFaults);
-  advance_phases(run);
+void move_end_of_faults(Run& run, Time end) {
+  ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  PhaseState& state = journal.phases;
+  SEEDBED_ASSERT(state.phase == Phase::kFaults || !has_open_phase(run), "an audit is under way");
+  run.move_end_of_faults(end);
+  const Time now = run.world().now();
+  if (state.phase != Phase::kFaults) {
+    state = {.phase = Phase::kFaults,
+             .faults_began_at = state.faults_began_at,
+             .resumed_at = now,
+             .is_control = state.is_control};
+    journal.tests.has_passed_final_check = false;
+    run.wake_at(now);
+  }
+  state.wakes_at = now;
+  if (state.told == Phase::kFaults) run.wake_at(state.drivers_stop = end + run.scenario().calm);
 }
 
 }  // namespace seedbed::detail

@@ -16,7 +16,8 @@ namespace seedbed::detail {
 void advance_phases(Run& run);
 /// Whether the run must go on beyond its planned end.
 bool has_open_phase(const Run& run);
-/// Begins another round after an audit, in which the caller injects faults for this long.
-void repeat_phases(Run& run, Duration length);
+/// Lets the phase `faults` end at this time. After an audit, that phase begins again. References to
+/// the run's scenario become invalid.
+void move_end_of_faults(Run& run, Time end);
 
 }  // namespace seedbed::detail

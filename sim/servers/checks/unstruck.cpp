@@ -31,7 +31,17 @@ bool has_any_fault_struck(const Run& run) {
 
 std::vector<std::string> notes_on_unstruck(const Run& run) {
   const ServerJournal journal = server_journal(run.world());
-  if (journal.phases.phase <= Phase::kFaults) return {};  // The run has stopped at a violation.
+  std::vector<std::string> notes;
+  if (const EpisodeState& state = journal.episodes; state.passed > 0) {
+    notes.push_back(
+        fmt::format("the audits up to episode {} passed, and the run ended in episode {}",
+                    state.passed, state.number));
+  }
+  if (journal.phases.phase <= Phase::kFaults) return notes;  // The run has stopped at a violation.
+  const char* const never_began =
+      journal.audits_episodes
+          ? "episodes that never began, because the run could not go on after an audit"
+          : "episodes that never began, because the earlier ones took too long";
   const ChaosPlan& plan = run.scenario().chaos;
   std::map<std::string_view, std::vector<std::string>> groups;
   std::set<std::uint32_t> named;
@@ -42,14 +52,11 @@ std::vector<std::string> notes_on_unstruck(const Run& run) {
     if (entry.episode == 0) {
       groups["faults that never struck"].push_back(entry.is_generated ? fault : entry.spelled);
     } else if (named.insert(entry.episode).second) {
-      groups[entry.episode > journal.episodes.number
-                 ? "episodes that never began, because the earlier ones took too long"
-                 : "episodes with a fault that never struck"]
+      groups[entry.episode > journal.episodes.number ? never_began
+                                                     : "episodes with a fault that never struck"]
           .push_back(fmt::format("{} ({})", entry.episode, fault));
     }
   }
-  std::vector<std::string> notes;
-  notes.reserve(groups.size());
   for (const auto& [title, names] : groups)
     notes.push_back(fmt::format("{}: {}", title, fmt::join(names, ", ")));
   if (plan.empty() && !run.scenario().progress) notes.emplace_back("this run has no fault");

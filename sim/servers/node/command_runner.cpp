@@ -120,8 +120,11 @@ void CommandRunner::advance(Context& ctx) {
 
 /// A singleton is the only driver of its run.
 void CommandRunner::begin_driving(Context& ctx) {
-  loops_.clear();
-  has_killed_ = false;
+  SEEDBED_ASSERT(running_.empty(), "the commands of the previous phase have ended");
+  // The loops count on after an audit, so that they do not repeat their draws.
+  std::uint64_t count = 0;
+  for (const Loop& loop : std::exchange(loops_, {})) count = std::max(count, loop.count);
+  has_killed_ = is_extended_ = has_begun_audit_ = false;
   if (!config_->listed.empty()) return;
   std::vector<const Command*> drivers = commands_of(Kind::kParallelDriver);
   for (const Command* serial : commands_of(Kind::kSerialDriver)) drivers.push_back(serial);
@@ -135,6 +138,7 @@ void CommandRunner::begin_driving(Context& ctx) {
     loops_.push_back({std::move(anytime), {}});
   }
   for (std::size_t i = 0; i < loops_.size(); ++i) {
+    loops_[i].count = count;
     loops_[i].due = ctx.true_now() + (i == 0 ? Duration{} : pause(ctx, i) / 2);
   }
 }

@@ -55,6 +55,7 @@ struct Parameters {
   TextMap actions;
   Duration processing;
   bool ends_early = false;
+  bool audits_episodes = false, repeatable_audit = true;
   Duration setup_timeout;
   CommandLine routes, waive;
 
@@ -117,6 +118,7 @@ struct Parameters {
       "whether the run ends as soon as its verdict is known: `calm` is extended only until clients "
       "are served again, and `settle` ends after the final reads; swarms set it",
       "true");
+    audit_parameters(p);
     p("setup_timeout", setup_timeout,
       "if set, an application's faults and tests wait until a service reports Antithesis's "
       "`setup_complete`, which must happen within this time; the wait is not part of `duration`",
@@ -155,6 +157,17 @@ struct Parameters {
       "whether syncs take no time during the warm-up; swarms set it, so that a slow disk does not "
       "keep a server from booting",
       "true");
+  }
+
+  constexpr void audit_parameters(auto& p) {
+    p("audits_episodes", audits_episodes,
+      "whether each episode is followed by the final audit; the episodes then take as long as they "
+      "need, regardless of `duration`; swarms set it",
+      kNotDrawn);
+    p("repeatable_audit", repeatable_audit,
+      "whether the workload can go on after the final commands; if not, a swarm boots the servers "
+      "for each experiment",
+      kNotDrawn);
   }
 };
 

@@ -34,6 +34,7 @@ Completion CommandRunner::end_round(Context& ctx, const Invocation& round) const
 void CommandRunner::on(Context& ctx, const detail::Extend& m) {
   if (phase_ != Phase::kFaults) return;  // A later BeginPhase has the new time.
   stops_at_ = stops_at_ + m.by;
+  if (m.moves_faults) return on(ctx, NextCommand{});
   if (m.reduces_load) slowdown_ = 10;
   const auto round = std::ranges::find_if(*template_, &Command::is_round);
   if (round != template_->end() && !std::exchange(is_extended_, true)) {

@@ -81,7 +81,7 @@ struct BootState {
 
 /// sim/servers/checks/episodes.h describes it.
 struct EpisodeState {
-  enum class Stage : std::uint8_t { kNotBegun, kStriking, kEnding, kWaiting, kOver };
+  enum class Stage : std::uint8_t { kNotBegun, kStriking, kEnding, kWaiting, kAudit, kOver };
   Stage stage = Stage::kNotBegun;
   std::uint32_t number = 0;
   std::size_t step = 0;          // The entry of the plan that may fire.
@@ -89,18 +89,20 @@ struct EpisodeState {
   Time since, wakes_at;          // The first is when the step or the recovery began.
   std::size_t completions = 0;   // How many of the history's it has looked at.
   std::uint32_t successes = 0;   // During the recovery.
+  std::vector<NodeId> subjects;  // Those of the last step, if the latest episode got that far.
+  std::uint32_t passed = 0;      // The latest episode that has passed an audit of its own.
 };
 
 /// Only the owner of the phases changes this.
 struct PhaseState {
   detail::Phase phase = {}, told = {};  // The second is what the test commands know.
-  std::optional<Time> faults_end;       // It replaces `duration` in a later round.
-  Time wakes_at;
-  Time drivers_stop = Time::never();      // It is `never` again once they have.
-  Time faults_began_at;                   // The end of the set-up.
-  std::optional<Time> health_checked_at;  // When this round began to run the health checks again.
+  Time wakes_at = {};
+  Time drivers_stop = Time::never();           // It is `never` again once they have.
+  Time faults_began_at;                        // The end of the set-up.
+  Time resumed_at;                             // When that phase last began again after an audit.
+  std::optional<Time> health_checked_at = {};  // When the health checks began to run again.
   /// When the servers were available after the faults, or the wait for that was over.
-  std::optional<Time> back_at;
+  std::optional<Time> back_at = {};
   std::uint64_t digest_at_audit = 0;
   bool is_control = false;  // The run is one of sim/servers/checks/control_runs.h.
 };
@@ -109,7 +111,7 @@ struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
-  bool ends_early = false;
+  bool ends_early = false, audits_episodes = false, is_audit_repeatable = true;
   std::optional<Time> ready_at;                         // When all health checks had passed.
   std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
   Observations observations;                            // They include those of the adapters.

@@ -1,0 +1,84 @@
+#include "sim/servers/checks/episode_audits.h"
+
+#include <algorithm>
+
+#include "sim/servers/checks/phases.h"
+#include "sim/servers/spec/commands.h"
+#include "sim/verdict/rules.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// The end of the faults stays this far ahead of an episode. Its state is polled more often.
+constexpr Duration kLeastLead = 100_ms, kUsualLead = 10_s;
+
+bool is_about_whole_run(const CheckResult& check) {
+  constexpr std::string_view kOfWholeRun[] = {verdict::kProgress, verdict::kAvailability,
+                                              verdict::kSlo,      verdict::kActions,
+                                              verdict::kUpgrades, verdict::kRequests};
+  if (check.kind == "temporal") return check.verdict != Verdict::kFail;
+  return check.kind == "run" && std::ranges::count(kOfWholeRun, check.name) > 0;
+}
+
+void follow_episode(Run& run, const ServerJournal& journal) {
+  const Time now = run.world().now();
+  // The clients may not yet know that the phase has begun.
+  if (now == std::max(journal.phases.faults_began_at, journal.phases.resumed_at)) return;
+  const Duration lead = Time{} + run.scenario().duration - now;
+  if (journal.episodes.stage < EpisodeState::Stage::kAudit) {
+    if (lead < kLeastLead) move_end_of_faults(run, now + kUsualLead);
+  } else if (lead > 1_ms) {
+    move_end_of_faults(run, now + 1_ms);
+  }
+}
+
+bool is_audit_over(const Run& run, const ServerJournal& journal) {
+  if (journal.phases.phase == Phase::kDone && !runs_commands(run.scenario().workload)) return true;
+  return run.world().now() >= run.scenario().end() && !has_open_phase(run);
+}
+
+/// Clients that have reduced their load, or that still wait for a response, cannot begin again.
+bool can_go_on(const Run& run, const ServerJournal& journal) {
+  const Scenario& s = run.scenario();
+  // The silence of an audit would count against these targets.
+  if (s.steady || s.availability || !s.slo.empty()) return false;
+  const History& history = run.world().history();
+  const auto is_later = [&](const ChaosEntry& e) { return e.episode > journal.episodes.number; };
+  return std::ranges::any_of(s.chaos, is_later) && journal.is_audit_repeatable &&
+         can_repeat_workload(s) && !run.extension().unloaded_at &&
+         history.completions() == history.invocations();
+}
+
+}  // namespace
+
+void advance_episode_audits(Run& run) {
+  ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  EpisodeState& state = journal.episodes;
+  if (!journal.audits_episodes || state.number == 0) return;
+  if (journal.phases.phase == Phase::kFaults) return follow_episode(run, journal);
+  if (!is_in_episode_audit(journal) || !is_audit_over(run, journal)) return;
+  if (!can_go_on(run, journal) || verdict_of_audit(judge(run)) != Verdict::kPass) {
+    state.stage = EpisodeState::Stage::kOver;
+    return run.end_at(run.world().now());
+  }
+  state.passed = state.number;
+  state.stage = EpisodeState::Stage::kNotBegun;
+  move_end_of_faults(run, run.world().now() + kUsualLead);
+}
+
+Verdict verdict_of_audit(const Result& result) {
+  Verdict verdict = Verdict::kPass;
+  for (const CheckResult& check : result.checks) {
+    if (!is_about_whole_run(check)) verdict = worse(verdict, check.verdict);
+  }
+  return verdict;
+}
+
+bool can_repeat_workload(const Scenario& s) {
+  if (!s.workload) return true;
+  if (!s.workload->listed.empty() || s.workload->operations) return false;
+  return !s.workload->suite || !s.workload->suite->has(TestCommand::Kind::kSingletonDriver);
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,29 @@
+// Implements `with.audits_episodes`. The audit of an episode is the ordinary end of a run:
+//
+//   episode -> the faults end -> calm -> final reads or commands -> all checks
+//      ^------------------------------------------------------------ pass
+//
+// Any other verdict ends the run, so no later restart can heal what an episode has broken, and no
+// later write can hide a loss. The run's result is then that of this audit.
+#pragma once
+
+#include "sim/run/result.h"
+#include "sim/run/run.h"
+#include "sim/servers/node/server_journal.h"
+
+namespace seedbed::detail {
+
+/// Call it after each event. References to the run's scenario become invalid.
+void advance_episode_audits(Run& run);
+
+inline bool is_in_episode_audit(const ServerJournal& journal) {
+  return journal.episodes.stage == EpisodeState::Stage::kAudit;
+}
+
+/// The verdict without the checks that only a whole run can decide, such as its objectives.
+Verdict verdict_of_audit(const Result& result);
+
+/// Whether the scenario lets its workload stop for an audit, and go on afterwards.
+bool can_repeat_workload(const Scenario& scenario);
+
+}  // namespace seedbed::detail
