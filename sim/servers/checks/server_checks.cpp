@@ -66,6 +66,31 @@ void doubt_empty_histories(const Run& run, std::vector<CheckOutcome>& outcomes) 
   }
 }
 
+/// A cluster that waits for an operator shows no loss of data, because nothing can be read.
+void name_blind_audit(const Run& run, const std::vector<Operation>& operations,
+                      std::vector<CheckOutcome>& outcomes) {
+  const Scenario& s = run.scenario();
+  if (s.nodes == 1 || s.application || !s.promise.repair.empty() || operations.empty()) return;
+  Time last_success;
+  for (const Operation& op : operations) {
+    if (op.completion == Completion::kOk) last_success = std::max(last_success, op.invoked_at);
+  }
+  const ServerJournal journal = server_journal(run.world());
+  const auto restarted = std::ranges::count_if(journal.servers, [&](const ServerRecord& server) {
+    return server.starts > 1 && server.started_at > last_success;
+  });
+  if (last_success == Time{} || restarted * 2 <= s.nodes) return;
+  for (CheckOutcome& outcome : outcomes) {
+    auto* const check = std::get_if<CheckResult>(&outcome);
+    if (check == nullptr || check->violations.empty()) continue;
+    if (check->name != verdict::kRunning && check->name != verdict::kRecovery) continue;
+    check->violations.front().message +=
+        "\nthe audit was blind: nothing could be read after a majority of the servers had "
+        "restarted; if the cluster then needs an operator, name that action in `promise.repair`";
+    return;
+  }
+}
+
 }  // namespace
 
 std::vector<ServerStatus> server_statuses(const Run& run) {
@@ -124,6 +149,7 @@ void add_server_outcomes(const Run& run, const detail::ApplicationCase& applicat
       return other.name == kServingCheck.name && scenario.expects_violation_of(other.name);
     });
   }
+  name_blind_audit(run, operations, outcomes);
   outcomes.emplace_back(check_containment(run).value_or(
       CheckResult{std::string(verdict::kContainment), "run", Verdict::kPass, "", {}}));
   if (application.rule_of(verdict::kRequests) != nullptr)
