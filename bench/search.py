@@ -76,7 +76,7 @@ class Search:
     verdict: str
     runs: int
     cpu: float
-    failures: dict[str, int]  # The first seed at which each check has failed.
+    failures: dict[str, str]  # For each check that has failed, the command that shows it.
 
 
 def cpu_of_tree(root: psutil.Process) -> float:
@@ -87,9 +87,11 @@ def cpu_of_tree(root: psutil.Process) -> float:
     return total
 
 
-def search(program: str, scenario: Path, settings: list[str], first: int, budget: float) -> Search:
+def search(program: str, scenario: Path, settings: list[str], first: int, budget: float,
+           database: Path) -> Search:
     """Interrupts the sweep once it has used its CPU time, however busy the machine is."""
     command = [program, "sweep", str(scenario), "--swarm", "--seeds", f"{first}..{first + 99_999}",
+               "--out", str(database), "--resume",
                "--until-failure", "--jobs", "1", "--json", *(w for s in settings for w in ("--set", s))]
     with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as err:
         sweep, cpu = psutil.Popen(command, stdout=out, stderr=err), 0.0
@@ -108,7 +110,7 @@ def search(program: str, scenario: Path, settings: list[str], first: int, budget
         out.seek(0)
         result = json.load(out)
     is_open = result["unknown"] > 0 or result["runs"] == 0 or result["scenarios"][0]["unmet_duties"]
-    failures = {group["check"]: group["seed"] for group in result["failures"]}
+    failures = {group["check"]: group["command"] for group in result["failures"]}
     return Search("fail" if failures else "unknown" if is_open else "pass", result["runs"], cpu, failures)
 
 
@@ -122,22 +124,27 @@ def measure(case: Case, options: argparse.Namespace) -> bool:
     settings = [re.sub(r"{(\w+) (\S+)}", folder_of, setting) for setting in settings]
     budget = options.budget or case.budget
     scenario, checks = scenario_of(case, options.packages), set(case.checks.split())
-    found = search(options.program, scenario, settings, options.first, budget)
-    # The system may have other weaknesses, so the search goes on after them.
-    while not options.controls and found.failures and not checks & found.failures.keys():
-        more = search(options.program, scenario, settings, options.first + found.runs, budget - found.cpu)
-        found = Search(more.verdict, found.runs + more.runs, found.cpu + more.cpu,
-                       more.failures | found.failures)
-        if not more.failures:
-            break
+    with tempfile.TemporaryDirectory() as folder:
+        database = Path(folder) / "sweep.db"
+        found = search(options.program, scenario, settings, options.first, budget, database)
+        # The system may have other weaknesses, so the search goes on after them.
+        while found.cpu < budget and found.failures and not checks & found.failures.keys():
+            if options.controls:
+                break
+            more = search(options.program, scenario, settings, options.first, budget - found.cpu, database)
+            found = Search(more.verdict, max(found.runs, more.runs), found.cpu + more.cpu,
+                           more.failures | found.failures)
     if options.controls:
         is_right = found.verdict == "pass"
         outcome = found.verdict
     else:
         is_right = found.cpu < budget and bool(checks & found.failures.keys())
         outcome = "found" if is_right else "missed"
-    failures = ", ".join(f"{check} at seed {seed}" for check, seed in found.failures.items())
+    failures = ", ".join(found.failures)
     print(f"{case.name:<25} {outcome:<8} {found.runs:>5} {found.cpu:>6.1f}  {failures}", flush=True)
+    for check, command in found.failures.items():
+        if options.controls or check not in checks:
+            print(f"  {check}: {command}", flush=True)
     return is_right
 
 

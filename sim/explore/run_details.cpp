@@ -123,6 +123,9 @@ std::string record_of(const RunDetails& details) {
     for (const auto& [fault, is_done] : faults) record += fmt::format("\t{:d}{}", is_done, fault);
     record += '\n';
   }
+  for (const std::string& experiment : details.dealt)
+    record += "dealt " + one_line(experiment) + '\n';
+  record += encode_experiments(details.outcomes);
   for (LaterFailure later : details.later_failures) {
     std::ranges::replace(later.message, '\n', '\v');
     record += fmt::format("later {} {}\t{}\n", later.fingerprint, later.check, later.message);
@@ -139,6 +142,7 @@ std::string record_of(const RunDetails& details) {
 RunDetails parse_details(std::string_view record) {
   RunDetails details;
   if (record.empty()) return details;
+  details.outcomes = decode_experiments(record);
   std::istringstream lines{std::string(record)};
   for (std::string line; std::getline(lines, line);) {
     std::istringstream in(line);
@@ -165,6 +169,7 @@ RunDetails parse_details(std::string_view record) {
       for (std::string cell; std::getline(in, cell, '\t') && !cell.empty();)
         details.experiments[trigger][cell.substr(1)] = cell[0] == '1';
     }
+    if (key == "dealt") std::getline(in.ignore(), details.dealt.emplace_back());
     if (key == "later" && in >> entry) {
       LaterFailure& later = details.later_failures.emplace_back(LaterFailure{entry, "", ""});
       std::getline(std::getline(in.ignore(), later.check, '\t'), later.message);

@@ -10,7 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/run/experiment_tally.h"
+#include "sim/explore/experiment_journal.h"
+#include "sim/explore/sweep_plan.h"
 #include "sim/run/runtime.h"
 
 namespace seedbed {
@@ -52,12 +53,17 @@ class RuntimeSearch {
   }
   /// Fills in this seed's part of a systematic search, or returns false to draw a random schedule.
   virtual bool draw_experiments(const Scenario&, const Pilot*, std::uint64_t /*seed*/,
-                                const Words& /*without*/, SwarmExperiments&) const {
+                                const Words& /*without*/, const Words& /*experiments*/,
+                                SwarmExperiments&) const {
     return false;
   }
-  /// The run is one that a swarm has drawn from the scenario.
-  virtual ExperimentTally tally_experiments(const Scenario&, const Pilot*, const Run&) const {
-    return {};
+  /// Returns null if there is no systematic search.
+  virtual std::unique_ptr<ExperimentJournal> make_journal(const Scenario&, const Pilot*,
+                                                          Shard) const {
+    return nullptr;
+  }
+  virtual std::unique_ptr<ExperimentWatch> watch(Run&, const Words& /*experiments*/) const {
+    return nullptr;
   }
   /// Returns the scenario of a run that measures the system before a swarm, or null. Its result is
   /// bytes, because it comes from another process.

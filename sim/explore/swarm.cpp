@@ -64,9 +64,11 @@ const Value* value_in(const VariantInfo* variant, const Parameter& parameter) {
 class SwarmBuilder {
  public:
   SwarmBuilder(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-               SwarmObjection objection, const detail::Pilot* pilot)
+               SwarmObjection objection, const detail::Pilot* pilot,
+               const std::vector<std::string>& experiments)
       : scenario_(scenario),
         pilot_(pilot),
+        experiments_(experiments),
         seed_(seed),
         draws_(seed),
         objection_(std::move(objection)),
@@ -392,11 +394,13 @@ class SwarmBuilder {
   /// Returns nothing unless the runtime has a table of experiments, and this seed takes from it.
   std::optional<std::vector<std::string>> add_experiments() {
     SwarmExperiments drawn;
-    if (!runtime().draw_experiments(scenario_, pilot_, seed_, without_, drawn)) return std::nullopt;
+    if (!runtime().draw_experiments(scenario_, pilot_, seed_, without_, experiments_, drawn))
+      return std::nullopt;
     const Duration needed = drawn.duration;
     if (needed > duration_) drawn.settings.emplace_back("duration", to_text(needed));
     for (const auto& [path, value] : drawn.settings) {
-      if (is_drawn(path)) add({{path, value}});
+      // Experiments need their audits, even if `without` names all parameters.
+      if (path.starts_with("with.") ? !is_pinned(path) : is_drawn(path)) add({{path, value}});
     }
     return std::move(drawn.entries);
   }
@@ -445,6 +449,7 @@ class SwarmBuilder {
 
   const Scenario& scenario_;
   const detail::Pilot* pilot_;
+  const std::vector<std::string>& experiments_;
   std::uint64_t seed_;
   SwarmDraws draws_;
   SwarmObjection objection_;
@@ -462,11 +467,12 @@ class SwarmBuilder {
 }  // namespace
 
 SwarmDraw draw_swarm(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-                     const SwarmObjection& objection, const detail::Pilot* pilot) {
+                     const SwarmObjection& objection, const detail::Pilot* pilot,
+                     const std::vector<std::string>& experiments) {
   // Most seeds draw nothing that is rejected, and then the scenario is read only once.
-  SwarmDraw draw = SwarmBuilder(scenario, seed, pinned, nullptr, pilot).build();
+  SwarmDraw draw = SwarmBuilder(scenario, seed, pinned, nullptr, pilot, experiments).build();
   if (!objection || objection(draw.settings).empty()) return draw;
-  return SwarmBuilder(scenario, seed, pinned, objection, pilot).build();
+  return SwarmBuilder(scenario, seed, pinned, objection, pilot, experiments).build();
 }
 
 std::vector<Setting> swarm_settings(const Scenario& scenario, std::uint64_t seed) {

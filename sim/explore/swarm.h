@@ -51,7 +51,9 @@ using SwarmObjection = std::function<std::string(const std::vector<Setting>&)>;
 /// The same draws for a user who has pinned some settings, which `scenario` already includes. No
 /// pinned path is drawn, nor a parameter that the run's variant sets, nor a variant that would
 /// change a pinned parameter. With a `pilot` (pilot.h), the faults suit the real servers.
+/// `experiments` (experiment_journal.h) replace those that the seed would choose.
 SwarmDraw draw_swarm(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
-                     const SwarmObjection& objection, const detail::Pilot* pilot = nullptr);
+                     const SwarmObjection& objection, const detail::Pilot* pilot = nullptr,
+                     const std::vector<std::string>& experiments = {});
 
 }  // namespace seedbed

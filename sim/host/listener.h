@@ -23,6 +23,8 @@ class Listener {
   /// Called at least ten times per second during a sweep.
   virtual void tick(std::uint64_t /*done*/, std::uint64_t /*failures*/) {}
   virtual void end() {}
+  /// Says where a search of real programs stands. It belongs to the following ticks.
+  virtual void searching(std::string_view /*experiments*/, std::string_view /*run*/) {}
 };
 
 }  // namespace seedbed::host

@@ -30,18 +30,6 @@ std::optional<std::string> stored_pilot(const std::string& id) {
   return id_of(bytes.view()) == id ? std::optional(bytes.str()) : std::nullopt;
 }
 
-/// A cache that cannot be written is no error.
-void store_pilot(const std::string& bytes) {
-  const fs::path folder = external::cache_folder() + "/pilots";
-  std::error_code ignored;
-  fs::create_directories(folder, ignored);
-  for (const fs::directory_entry& old : fs::directory_iterator(folder, ignored)) {
-    if (fs::file_time_type::clock::now() - old.last_write_time(ignored) > std::chrono::days(90))
-      fs::remove(old, ignored);
-  }
-  std::ofstream(folder / id_of(bytes)) << bytes;
-}
-
 PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
                           const ScenarioOptions& options, Listener& listener) {
   constexpr int kCannotStart = 2;
@@ -70,10 +58,22 @@ PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
   if (outcome.exit_code == kCannotStart) return {.why_no_start = std::move(bytes)};
   if (outcome.exit_code != 0) return {.has_broken_down = true};
   store_pilot(bytes);
-  return {.pilot = runtime.read_pilot(bytes), .id = id_of(bytes)};
+  return {.pilot = runtime.read_pilot(bytes), .id = id_of(bytes), .recording = bytes};
 }
 
 }  // namespace
+
+void store_pilot(const std::string& bytes) {
+  if (bytes.empty()) return;
+  const fs::path folder = external::cache_folder() + "/pilots";
+  std::error_code ignored;
+  fs::create_directories(folder, ignored);
+  for (const fs::directory_entry& old : fs::directory_iterator(folder, ignored)) {
+    if (fs::file_time_type::clock::now() - old.last_write_time(ignored) > std::chrono::days(90))
+      fs::remove(old, ignored);
+  }
+  std::ofstream(folder / id_of(bytes)) << bytes;
+}
 
 PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options,
                       Listener& listener) {
@@ -81,7 +81,7 @@ PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options,
   const std::shared_ptr<const Scenario> piloted = runtime.pilot_scenario(scenario);
   if (piloted == nullptr) return {};
   if (const auto bytes = options.pilot.empty() ? std::nullopt : stored_pilot(options.pilot))
-    return {.pilot = runtime.read_pilot(*bytes), .id = options.pilot};
+    return {.pilot = runtime.read_pilot(*bytes), .id = options.pilot, .recording = *bytes};
   PilotOutcome outcome = record_pilot(piloted, options, listener);
   if (outcome.has_broken_down) {
     listener.note(fmt::format("note: the pilot run of {} broke down", options.file));

@@ -9,5 +9,7 @@
 namespace seedbed::host {
 
 PilotOutcome pilot_of(const Scenario& scenario, const ScenarioOptions& options, Listener& listener);
+/// Puts a recording into the cache. A cache that cannot be written is no error.
+void store_pilot(const std::string& bytes);
 
 }  // namespace seedbed::host

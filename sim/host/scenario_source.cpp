@@ -8,6 +8,8 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
+#include "sim/explore/swarm_faults.h"
 #include "sim/external/base/platform.h"
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
@@ -28,6 +30,7 @@ std::vector<std::string> ScenarioOptions::arguments() const {
   if (swarm) words.push_back("--swarm");
   if (like) words.insert(words.end(), {"--like", std::to_string(*like)});
   if (!pilot.empty()) words.insert(words.end(), {"--pilot", pilot});
+  for (const std::string& steps : experiments) words.insert(words.end(), {"--experiment", steps});
   if (after) words.insert(words.end(), {"--after", std::to_string(*after)});
   if (!timeout.empty()) words.insert(words.end(), {"--timeout", timeout});
   if (!memory.empty()) words.insert(words.end(), {"--memory", memory});
@@ -98,15 +101,43 @@ ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_
   return read_scenario(path_, text_, settings);
 }
 
+bool ScenarioSource::pins_faults() const {
+  return std::ranges::any_of(options_.settings,
+                             [](const std::string& text) { return text.starts_with("chaos"); });
+}
+
+/// A swarm leaves out what the scenario rejects, but the user has asked for these faults.
+void ScenarioSource::check_experiments(const Scenario& scenario) const {
+  if (pins_faults()) throw BadInput("--experiment cannot be combined with --set chaos");
+  SwarmExperiments drawn;
+  if (!detail::runtime_search(scenario).draw_experiments(scenario, nullptr, 0, {},
+                                                         options_.experiments, drawn)) {
+    throw BadInput("--experiment requires `protocol: servers`");
+  }
+  const Setting settings[] = {{"chaos", fmt::format("[{}]", fmt::join(drawn.entries, ", "))},
+                              {"progress", "off"},
+                              {"about", "Only the faults are read."}};
+  const ReadResult read = try_to_read(settings, false);
+  if (!read.scenario) throw BadInput("--experiment: " + read.errors.front().message);
+}
+
+std::unique_ptr<detail::ExperimentJournal> ScenarioSource::journal(const Scenario& scenario,
+                                                                   Shard shard) const {
+  if (pins_faults() || options_.like || !options_.experiments.empty()) return nullptr;
+  const detail::RuntimeSearch& search = detail::runtime_search(scenario);
+  return search.make_journal(scenario, pilot(scenario).pilot.get(), shard);
+}
+
 const PilotOutcome& ScenarioSource::pilot(const Scenario& scenario, Listener* listener) const {
   if (pilot_) return *pilot_;
-  const auto pins_faults = [](const std::string& text) { return text.starts_with("chaos"); };
-  if (std::ranges::any_of(options_.settings, pins_faults)) return pilot_.emplace();
+  if (!options_.experiments.empty()) check_experiments(scenario);
+  if (pins_faults() || !options_.experiments.empty()) return pilot_.emplace();
   Listener silent;
   return pilot_.emplace(pilot_of(scenario, options_, listener != nullptr ? *listener : silent));
 }
 
-ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed) const {
+ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed,
+                                              const std::vector<std::string>& experiments) const {
   // The last settings that the swarm tries are usually the final ones, so their scenario is kept.
   std::optional<ReadResult> read;
   std::vector<Setting> tried;
@@ -117,7 +148,7 @@ ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uin
   };
   SwarmDraw draw = draw_swarm(scenario, options_.like.value_or(seed),
                               parse_settings(options_.settings), objection,
-                              pilot(scenario).pilot.get());
+                              pilot(scenario).pilot.get(), experiments);
   const auto same = [](const Setting& a, const Setting& b) {
     return a.path == b.path && a.value == b.value;
   };

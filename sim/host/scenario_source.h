@@ -10,7 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/explore/experiment_journal.h"
 #include "sim/explore/swarm.h"
+#include "sim/explore/sweep_plan.h"
 #include "sim/host/errors.h"
 #include "sim/host/listener.h"
 #include "sim/host/version.h"
@@ -34,6 +36,7 @@ struct ScenarioOptions {
   /// With `swarm`: the seed that draws the settings, instead of the run's own.
   std::optional<std::uint64_t> like = {};
   std::string pilot = {};  // With `swarm`: the id of a stored pilot run (pilot_process.h).
+  std::vector<std::string> experiments = {};  // With `swarm`: they replace those of the seed.
 
   /// The same options again, as arguments for another process.
   std::vector<std::string> arguments() const;
@@ -54,6 +57,7 @@ struct PilotOutcome {
   std::string why_no_start = {};  // The runs of a swarm report this, too.
   bool has_broken_down = false;   // It has exceeded a limit, for example.
   std::string id = {};            // A hash of the pilot.
+  std::string recording = {};
 };
 
 /// A scenario's file, read once however many of its seeds run, and each with settings of its own.
@@ -82,7 +86,13 @@ class ScenarioSource {
     std::shared_ptr<Scenario> scenario;  // It has the drawn settings and the seed.
   };
   /// What swarm draws for this seed of the scenario, as read without it.
-  Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const;
+  Swarmed swarm(const Scenario& scenario, std::uint64_t seed) const {
+    return swarm(scenario, seed, options_.experiments);
+  }
+  Swarmed swarm(const Scenario& scenario, std::uint64_t seed,
+                const std::vector<std::string>& experiments) const;
+  /// Returns null if the scenario has no experiments, or if the options determine its faults.
+  std::unique_ptr<detail::ExperimentJournal> journal(const Scenario& scenario, Shard shard) const;
   /// Runs the pilot of real servers at the first call, which should precede any fork of workers.
   const PilotOutcome& pilot(const Scenario& scenario, Listener* listener = nullptr) const;
 
@@ -93,6 +103,8 @@ class ScenarioSource {
   /// No run depends on the items of `swarm:`, and checking them costs more than a short run.
   ReadResult try_to_read(std::span<const Setting> more, bool with_items) const;
   std::shared_ptr<Scenario> scenario_in(ReadResult read) const;
+  bool pins_faults() const;
+  void check_experiments(const Scenario& scenario) const;
 
   ScenarioOptions options_;
   std::string path_;  // of the file that `options_` names

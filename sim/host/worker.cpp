@@ -41,6 +41,24 @@ bool read_all(int from, void* to, std::size_t size) {
   return true;
 }
 
+struct JobHeader {
+  std::uint64_t seed;
+  std::uint32_t scenario;
+  std::uint32_t size;  // That of the experiments, which follow on a line each.
+};
+
+bool read_job(int from, Job& job, std::vector<std::string>& experiments) {
+  JobHeader header{};
+  if (!read_all(from, &header, sizeof header)) return false;
+  job = {header.seed, header.scenario};
+  std::string lines(header.size, '\0');
+  if (!read_all(from, lines.data(), lines.size())) return false;
+  experiments.clear();
+  for (std::size_t at = 0; at < lines.size(); at += experiments.back().size() + 1)
+    experiments.push_back(lines.substr(at, lines.find('\n', at) - at));
+  return true;
+}
+
 bool write_all(int to, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t n = write(to, bytes.data(), bytes.size());
@@ -171,9 +189,16 @@ int start_apart(const WorkerLimits& limits, const std::function<void()>& body) {
   _exit(0);
 }
 
+std::string request_for(Job job, const std::vector<std::string>& experiments) {
+  std::string lines;
+  for (const std::string& experiment : experiments) lines += experiment + '\n';
+  const JobHeader header = {job.seed, job.scenario, static_cast<std::uint32_t>(lines.size())};
+  return std::string(reinterpret_cast<const char*>(&header), sizeof header) + lines;
+}
+
 void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, const RunOne& run_one) {
   const auto now = [] { return std::chrono::steady_clock::now(); };
-  for (Job job; read_all(jobs, &job, sizeof job);) {
+  for (Job job; read_job(jobs, job, place.experiments);) {
     Alarm::set(limits, place);
     const auto start = now();
     RunRow row = run_guarded(job, place, run_one);

@@ -31,6 +31,8 @@ using RunOne = std::function<RunRow(Job, Workplace&)>;
 /// Calls `body` in a process of its own, which ends with it, and with this one. Returns its id.
 int start_apart(const WorkerLimits& limits, const std::function<void()>& body);
 
+/// Returns what asks a worker for this job.
+std::string request_for(Job job, const std::vector<std::string>& experiments);
 /// Until `jobs` is closed.
 void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, const RunOne& run_one);
 

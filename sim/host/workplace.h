@@ -48,6 +48,9 @@ class Workplace {
   /// Makes these runs stop with a verdict at the events in which they killed earlier processes.
   void repeat(std::vector<Death> deaths) { deaths_ = std::move(deaths); }
 
+  /// The experiments that the worker's present job has been dealt.
+  std::vector<std::string> experiments;
+
   /// Starts a run, replacing the previous one.
   Run& begin(std::shared_ptr<const Scenario> scenario);
   void end_run();
@@ -56,6 +59,8 @@ class Workplace {
 
   /// Returns the event in progress, or 0 if the run has not started or has finished.
   std::uint64_t event() const;
+  /// The simulated time of the run in progress, if any.
+  Time now() const { return event() == 0 ? Time{} : run().world().now(); }
   bool has_costly_runs() const { return shared_->costly_runs; }
   /// Fills in the run's progress, and whether it was in a message storm.
   void describe(Death& death) const;

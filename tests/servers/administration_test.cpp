@@ -118,7 +118,7 @@ TEST_F(Administration, AHuntRunsActionsAndSkipsOnlyWhatTheUserDidNotName) {
               HasSubstr("other: skipped: /no/db is not installed; install it with: get db"));
   const Outcome hunt = call("hunt", "--seeds 1..3");
   EXPECT_EQ(hunt.code, 1);
-  EXPECT_THAT(hunt.out, AllOf(HasSubstr("events"), HasSubstr("--swarm --pilot")));
+  EXPECT_THAT(hunt.out, AllOf(HasSubstr("events"), HasSubstr("--swarm --experiment")));
   EXPECT_THAT(call("hunt", "etdc"),
               Ends(2, "unknown system 'etdc'; expected a scenario file, or one of: consul"));
 }

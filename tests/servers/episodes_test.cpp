@@ -1,13 +1,9 @@
 // Episodes, and the table of experiments that a swarm runs as episodes.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <set>
 
 #include "sim/check/temporal/point_pattern.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/servers/search/experiments.h"
-#include "sim/servers/search/swarm_experiments.h"
 #include "tests/servers/application.h"
 
 namespace seedbed::testing {
@@ -73,9 +69,9 @@ TEST_F(Episodes, ASwarmStrikesAtTheFirstUseAndSaysWhatItHasTried) {
   store("");
   const std::string database = folder_ / "a.db";
   const Outcome sweep = call("sweep", "--swarm --seeds 7001..7002 --out " + database);
-  EXPECT_THAT(sweep, Ends(0, "triggers were never struck"));
-  const std::string tried = sweep.out.substr(sweep.out.find("tried "), 20);
-  EXPECT_THAT(tried, Not(HasSubstr("tried 0")));
+  EXPECT_THAT(sweep, Ends(0, "experiments: "));
+  const std::string tried = sweep.out.substr(sweep.out.find("experiments: "), 45);
+  EXPECT_THAT(tried, Not(HasSubstr(": 0 passed")));
   EXPECT_THAT(seedbed("merge " + folder_ / "b.db" + " " + database).out, HasSubstr(tried));
 }
 
@@ -101,93 +97,18 @@ TEST(PointPatterns, AreAnchoredOnRequest) {
   EXPECT_TRUE(matches_point("^after sync /a$", "after sync /a"));
 }
 
-class ExperimentTables : public ::testing::Test {
- protected:
-  ExperimentTables() {
-    using enum Pilot::Context;
-    for (const Pilot::Context context : {kFirstUse, kLoad, kAction, kRecovery}) {
-      for (const char* name :
-           {"write /data/a", "sync /data/a", "after sync /data/a", "reply 80", "log x", "assert y"})
-        pilot_.points.push_back({context, "backup", name, {1}, 2, 1_s, 500_ms});
-    }
-  }
-  static ReadResult read(const std::string& more) {
-    return read_scenario("s.yaml",
-                         "protocol: servers\nworkload: { kind: kv }\n"
-                         "with: { command: db, client: db, actions: { backup: a, mend: b } }\n" +
-                             more,
-                         {});
-  }
-  /// Returns the entries of each of these seeds, all of which the scenario must accept.
-  std::vector<std::string> entries(const std::string& more, std::uint64_t first,
-                                   std::uint64_t count) const {
-    const Scenario scenario = read(more).scenario.value();
-    std::vector<std::string> all;
-    for (std::uint64_t seed = first; seed < first + count; ++seed) {
-      const auto drawn = detail::draw_experiments(scenario, pilot_, seed, {});
-      if (!drawn) continue;
-      all.push_back(fmt::format("{}", fmt::join(drawn->entries, ", ")));
-      for (const ScenarioError& error :
-           read(more + "\nduration: 900s\nchaos: [" + all.back() + "]").errors)
-        ADD_FAILURE() << error.text();
-    }
-    return all;
-  }
-  static std::string joined(const std::vector<std::string>& all) {
-    return fmt::format("{}", fmt::join(all, "\n"));
-  }
-
-  Pilot pilot_ = {.load = 4_s, .failover = 1_s, .boot = 1_s, .points = {}};
-};
-
-TEST_F(ExperimentTables, AnyRangeOfSeedsBeginsWithTheBasicFaultsAndCoversAllRows) {
-  const std::string cluster = "nodes: 3\npromise: { survives: 1 }";
-  const std::size_t rows = detail::experiments_of(read(cluster).scenario.value(), pilot_).size();
-  for (const std::uint64_t first : {1U, 4U, 987'654U}) {
-    EXPECT_THAT(joined(entries(cluster, first, 4)),
-                AllOf(HasSubstr("isolate: random"), HasSubstr("crash: random"),
-                      HasSubstr("ms, crash: all"), HasSubstr("torn_write: all")));
-    const std::string text = joined(entries(cluster, first, 100));
-    std::set<std::string> ids;
-    for (std::size_t at = 0; (at = text.find("id: swarm-", at + 1)) != text.npos;) {
-      if (text.compare(at, 16, "id: swarm-action") != 0) ids.insert(text.substr(at, 18));
-    }
-    EXPECT_EQ(ids.size(), rows);
-  }
-}
-
-TEST_F(ExperimentTables, StayWithinThePromise) {
-  const std::vector<std::string> minority =
-      entries("nodes: 3\npromise: { faults: minority }", 1, 40);
-  EXPECT_EQ(minority.size(), 40U) << "no seed has a random schedule";
-  EXPECT_THAT(joined(minority),
-              AllOf(HasSubstr("crash: it"), Not(HasSubstr("crash: all")),
-                    Not(HasSubstr("torn_write: all")), Not(HasSubstr("terminate: ["))));
-  EXPECT_THAT(joined(entries("nodes: 3\npromise: { repair: mend }", 1, 4)),
-              HasSubstr("at: 1s, action: \"mend\", on: all"));
-  const std::string services =
-      "groups: [{ name: proxy, command: a }, { name: api, count: 2, command: b }]\n";
-  EXPECT_THAT(
-      joined(entries(services + "promise: { faults: deployments }", 1, 4)),
-      AllOf(HasSubstr("rolling_restart: api"), Not(HasSubstr("proxy")), Not(HasSubstr("crash"))));
-  EXPECT_THAT(joined(entries(services, 1, 40)), HasSubstr("terminate: proxy"));
-  EXPECT_THAT(joined(entries("groups: [{ name: api, image: shop }]", 1, 12)),
-              HasSubstr("rolling_restart: api"));
-}
-
 TEST_F(Episodes, AReplayTakesThePilotThatItsCommandNames) {
   store("", 0);
   const std::string cache = "XDG_CACHE_HOME=" + folder_ / "cache", file = folder_ / "app.yaml";
-  const std::string swept =
-      seedbed("sweep " + file + " --swarm --seeds 1..30 --until-failure", cache).out;
-  const std::size_t at = swept.find("--swarm --pilot ");
-  ASSERT_NE(at, swept.npos) << swept;
-  const std::string replay = "run " + file + " " + swept.substr(at, swept.find('\n', at) - at);
-  EXPECT_EQ(seedbed(replay, cache).code, 1);
+  seedbed("sweep " + file + " --swarm --seeds 1..1 --out " + folder_ / "a.db", cache);
+  const std::string id =
+      std::filesystem::directory_iterator(folder_ / "cache/seedbed/pilots")->path().filename();
+  const std::string replay = "run " + file + " --swarm --seed 4 --pilot " + id;
   store("", 1);
-  EXPECT_THAT(seedbed(replay, cache).err, Not(HasSubstr("a new one differs")));
   std::filesystem::remove_all(folder_ / "cache");
   EXPECT_THAT(seedbed(replay, cache).err, HasSubstr("a new one differs"));
+  seedbed("merge " + folder_ / "b.db" + " " + folder_ / "a.db", cache);
+  EXPECT_THAT(seedbed(replay, cache).err, Not(HasSubstr("a new one differs")));
 }
 
 TEST_F(Episodes, APauseOutlastsTheTimeoutThatAServiceSets) {

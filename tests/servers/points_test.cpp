@@ -25,6 +25,7 @@ class Points : public ApplicationTest {
     write("set.py", R"(
 import os, socket, threading, time
 time.sleep(0.7)
+threading.excepthook = lambda error: os._exit(1)
 elements = open("set").read().split() if os.path.exists("set") else []
 def save():
     name = "set" if os.environ["SAVE"] == "rewrite" else "new1"
@@ -117,8 +118,7 @@ TEST_F(Points, ASwarmFindsTheRewriteWithoutAHintAndWithAnyNumberOfJobs) {
   const Outcome found = call("sweep", "--swarm --seeds 1..200 --until-failure --jobs 1");
   ASSERT_THAT(found, Ends(1, "lost"));
   const int seed = std::stoi(found.out.substr(found.out.rfind("--seed ") + 7));
-  const std::string around =
-      fmt::format("--swarm --seeds {}..{} --jobs 2", std::max(seed - 3, 1), seed);
+  const std::string around = fmt::format("--swarm --seeds 1..{} --jobs 2", seed);
   EXPECT_THAT(call("sweep", around), Ends(1, fmt::format("first seed {} ", seed)));
   store("rename");
   EXPECT_THAT(call("sweep", around), Ends(0, "PASS"));

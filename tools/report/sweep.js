@@ -97,13 +97,16 @@ function checks() {
 
 /** Shows which faults a swarm of real servers has tried at which triggers. */
 function experiments() {
-  return result.scenarios.flatMap(({ name, experiments }) => {
-    const triggers = Object.entries(experiments);
-    if (triggers.length === 0) return [];
-    const faults = [...new Set(triggers.flatMap(([, done]) => Object.keys(done)))].sort();
-    const mark = (done, fault) => (!Object.hasOwn(done, fault) ? "" : done[fault] ? "✓" : "·");
-    const rows = triggers.map(([trigger, done]) => [trigger, ...faults.map((fault) => mark(done, fault))]);
-    const legend = element("p", { class: "dim" }, "✓ was tried, and · was not. An empty cell is no experiment.");
+  const marks = { passed: "✓", failed: "✗", undecided: "?", "not struck": "–", untried: "·" };
+  return result.scenarios.flatMap(({ name, search }) => {
+    if (!search) return [];
+    const triggers = new Map(search.rows.map((row) => [row.trigger, new Map()]));
+    for (const row of search.rows) triggers.get(row.trigger).set(row.fault, marks[row.outcome]);
+    const faults = [...new Set(search.rows.map((row) => row.fault))].sort();
+    const rows = [...triggers].map(([trigger, own]) => [trigger, ...faults.map((fault) => own.get(fault) ?? "")]);
+    const meanings = Object.entries(marks).map(([outcome, mark]) => `${mark} ${outcome}`);
+    const omitted = search.left_out.map((kind) => ` Left out: ${kind}.`).join("");
+    const legend = element("p", { class: "dim" }, `${meanings.join(", ")}. An empty cell is no experiment.${omitted}`);
     const title = result.scenarios.length > 1 ? `Experiments of ${name}` : "Experiments";
     return [section(title, legend, table(["trigger", ...faults], rows))];
   });

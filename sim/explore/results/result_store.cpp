@@ -61,6 +61,8 @@ std::uint64_t number(std::string_view text, int base = 10) {
   return n;
 }
 
+std::string key_of_dealt(Job job) { return fmt::format("dealt {} {}", job.scenario, job.seed); }
+
 std::int64_t as_signed(std::uint64_t n) { return static_cast<std::int64_t>(n); }
 std::uint64_t as_unsigned(std::int64_t n) { return static_cast<std::uint64_t>(n); }
 
@@ -182,6 +184,7 @@ void ResultStore::write_header(const SweepHeader& header) {
     bind_text_or_null(scenario, 5, s.mutant);
     bind_text_or_null(scenario, 6, s.expect_violates);
     scenario.run();
+    write_journal(s);
     std::int64_t place = 0;
     for (const NamedFile& named : s.files.value_or(std::vector<NamedFile>{})) {
       file.bind(1, s.name).bind(2, place++).bind(3, named.path).bind(4, hex(named.hash)).run();
@@ -207,10 +210,37 @@ void ResultStore::read_header() {
   for (Statement s(db_, "SELECT * FROM scenarios ORDER BY place"); s.step();) {
     header_.scenarios.push_back(
         {s.text(1), s.text(2), s.text(3), s.text(4), s.text(5), number(s.text(6), 16)});
+    read_journal(header_.scenarios.back());
   }
   std::istringstream plugins(value_of("plugins"));
   for (std::string path; std::getline(plugins, path);) header_.plugins.push_back(path);
   if (value_of("files") == "1") read_files();
+}
+
+void ResultStore::set_value(const std::string& key, const std::string& value) {
+  if (value.empty()) return;
+  begin_writing();
+  Statement(db_, "INSERT OR REPLACE INTO sweep VALUES (?, ?)").bind(1, key).bind(2, value).run();
+}
+
+void ResultStore::write_journal(const SweptScenario& s) {
+  set_value("pilot " + s.name, s.pilot);
+  set_value("recording " + s.name, s.journal.pilot);
+  set_value("inherited " + s.name, encode_experiments(s.journal.inherited));
+  set_value("experiments " + s.name, encode_experiments(s.journal.table));
+  set_value("omissions " + s.name, s.journal.omissions);
+}
+
+void ResultStore::read_journal(SweptScenario& s) {
+  s.pilot = value_of("pilot " + s.name);
+  s.journal = {value_of("recording " + s.name), decode_experiments(value_of("inherited " + s.name)),
+               decode_experiments(value_of("experiments " + s.name)),
+               value_of("omissions " + s.name)};
+}
+
+void ResultStore::set_journal(std::uint32_t scenario, StoredJournal journal) {
+  header_.scenarios[scenario].journal = std::move(journal);
+  write_journal(header_.scenarios[scenario]);
 }
 
 void ResultStore::read_files() {
@@ -287,10 +317,7 @@ bool ResultStore::add(const RunRow& row) {
 }
 
 void ResultStore::add_exercised(std::string_view record) {
-  if (!exercised_.add(record)) return;
-  begin_writing();
-  const std::string all = exercised_.record();
-  Statement(db_, "INSERT OR REPLACE INTO sweep VALUES ('exercised', ?)").bind(1, all).run();
+  if (exercised_.add(record)) set_value("exercised", exercised_.record());
 }
 
 void ResultStore::add_straggler(const Straggler& straggler) {
@@ -298,6 +325,7 @@ void ResultStore::add_straggler(const Straggler& straggler) {
   Statement s(db_, "INSERT OR REPLACE INTO stragglers VALUES (?, ?, ?, ?)");
   s.bind(1, header_.scenarios[straggler.job.scenario].name).bind(2, as_signed(straggler.job.seed));
   s.bind(3, as_signed(straggler.wall_us)).bind(4, as_signed(straggler.usual_us)).run();
+  set_value(key_of_dealt(straggler.job), fmt::format("{}", fmt::join(straggler.dealt, "\n")));
 }
 
 std::vector<Straggler> ResultStore::stragglers() {
@@ -309,6 +337,8 @@ std::vector<Straggler> ResultStore::stragglers() {
        s.step();) {
     const Job job{as_unsigned(s.integer(0)), scenario_named(s.text(1))};
     all.push_back({job, as_unsigned(s.integer(2)), as_unsigned(s.integer(3))});
+    std::istringstream dealt(value_of(key_of_dealt(job)));
+    for (std::string line; std::getline(dealt, line);) all.back().dealt.push_back(line);
   }
   return all;
 }
@@ -396,6 +426,11 @@ void add_part(ResultStore& all, const std::string& path) {
     if (all.add(row)) return;
     const std::optional<RunRow> known = all.find(row.job);
     if (!known || !known->digest || !row.digest || known->digest == row.digest) return;
+    if (known->details.dealt != row.details.dealt) {
+      throw StoreError(fmt::format(
+          "{}: seed {} has other experiments here than in another database; the parts of a search "
+          "must not share seeds", path, row.job.seed));
+    }
     throw StoreError(fmt::format(
         "{}: seed {} of {} has the digest {} here, but {} in another database", path, row.job.seed,
         all.header().scenarios[row.job.scenario].name, hex(*row.digest), hex(*known->digest)));
@@ -417,6 +452,8 @@ SweepHeader joined_header(const std::vector<std::string>& inputs) {
     if (header.plugins.empty()) header.plugins = other.plugins;
     for (std::size_t i = 0; i < header.scenarios.size(); ++i) {
       if (!header.scenarios[i].files) header.scenarios[i].files = other.scenarios[i].files;
+      if (header.scenarios[i].pilot.empty()) header.scenarios[i].pilot = other.scenarios[i].pilot;
+      header.scenarios[i].journal.add(other.scenarios[i].journal);
     }
   }
   header.shard = {};

@@ -56,6 +56,8 @@ class ResultStore {
   void add_straggler(const Straggler& straggler);
   /// Lasts from the next commit on. `add` calls it with the record of its run.
   void add_exercised(std::string_view record);
+  /// Lasts from the next commit on.
+  void set_journal(std::uint32_t scenario, StoredJournal journal);
   void commit();
   /// Moves what is committed from the log into the file itself, so far as no reader needs it there.
   void checkpoint();
@@ -74,6 +76,9 @@ class ResultStore {
   void write_header(const SweepHeader& header);
   void read_header();
   void read_files();
+  void write_journal(const SweptScenario& scenario);
+  void read_journal(SweptScenario& scenario);
+  void set_value(const std::string& key, const std::string& value);
   void begin_writing();
   void add_details(const RunRow& row);
   std::int64_t coverage_id(const std::string& coverage);

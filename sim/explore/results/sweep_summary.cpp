@@ -32,7 +32,18 @@ SweepSummary::SweepSummary(std::vector<SweptScenario> scenarios)
     : scenarios_(std::move(scenarios)),
       tallies_(scenarios_.size()),
       coverage_(scenarios_.size()),
-      details_(scenarios_.size()) {}
+      details_(scenarios_.size()) {
+  for (std::uint32_t i = 0; i < scenarios_.size(); ++i)
+    add_experiments(i, scenarios_[i].journal.table);
+}
+
+void SweepSummary::add_experiments(std::uint32_t scenario,
+                                   std::span<const ExperimentRecord> records) {
+  for (const ExperimentRecord& record : records) {
+    details_[scenario].outcomes[{record.trigger, record.fault}].add(record);
+    details_[scenario].experiments[record.trigger][record.fault] |= record.strikes > 0;
+  }
+}
 
 bool SweepSummary::is_expected(const RunRow& row) const {
   const std::string& wanted = scenarios_[row.job.scenario].expect_violates;
@@ -56,8 +67,14 @@ void SweepSummary::add_details(const RunRow& row) {
     known = std::min(known, why);
   }
   for (const auto& [trigger, faults] : row.details.experiments) {
-    for (const auto& [fault, is_done] : faults) all.experiments[trigger][fault] |= is_done;
+    for (const auto& [fault, is_done] : faults) {
+      using enum ExperimentRecord::Outcome;  // These experiments shared the audit of their run.
+      const auto outcome = !is_done ? kUntried : row.ending == Ending::kPass ? kPassed : kUndecided;
+      const ExperimentRecord record = {trigger, fault, outcome, is_done ? 1U : 0U};
+      add_experiments(row.job.scenario, {&record, 1});
+    }
   }
+  add_experiments(row.job.scenario, row.details.outcomes);
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;

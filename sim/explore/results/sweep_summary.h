@@ -35,7 +35,8 @@ struct SweptScenario {
   std::uint64_t hash = 0;       // of its text and of what changes it
   /// No value where they were not recorded, as in the databases of earlier versions.
   std::optional<std::vector<NamedFile>> files = {};
-  std::string pilot = {};  // The id of its pilot run, if any. Databases do not store it.
+  std::string pilot = {};  // The id of its pilot run, if any.
+  StoredJournal journal = {};
   bool operator==(const SweptScenario&) const = default;
 };
 
@@ -44,6 +45,7 @@ struct Straggler {
   Job job;
   std::uint64_t wall_us = 0;   // how long it had run
   std::uint64_t usual_us = 0;  // the mean of its scenario's finished runs; 0 if there are none
+  std::vector<std::string> dealt = {};  // As in RunDetails.
   bool operator==(const Straggler&) const = default;
 };
 
@@ -76,6 +78,7 @@ class SweepSummary {
   explicit SweepSummary(std::vector<SweptScenario> scenarios);
 
   void add(const RunRow& row);
+  void add_experiments(std::uint32_t scenario, std::span<const ExperimentRecord> records);
   /// Its scenario cannot pass any more.
   void add_straggler(const Straggler& straggler) { stragglers_.push_back(straggler); }
   /// Some of its runs are missing: whatever passed so far is undecided.
@@ -106,6 +109,9 @@ class SweepSummary {
   const ExperimentTally& experiments(std::uint32_t scenario) const {
     return details_[scenario].experiments;
   }
+  const ExperimentRecords& outcomes(std::uint32_t scenario) const {
+    return details_[scenario].outcomes;
+  }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -130,6 +136,7 @@ class SweepSummary {
     std::map<std::string, bool> goals;
     std::map<std::string, std::string> duties;
     ExperimentTally experiments;
+    ExperimentRecords outcomes;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;
   };

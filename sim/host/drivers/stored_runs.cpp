@@ -46,12 +46,18 @@ void resume_sweep(ResultStore& store, const SweepOptions& options, const SweepHe
                   bool sharded) {
   const SweepHeader& known = store.header();
   const auto refuse = [&](const std::string& why) {
+    const bool has_search = !known.scenarios.at(0).journal.table.empty();
     throw BadInput(fmt::format(
-        "{}: cannot resume, because the database holds a different sweep: {}", options.out, why));
+        "{}: cannot resume, because the database holds a different sweep: {}{}", options.out, why,
+        has_search ? "; to go on with its untried experiments, pass it as --journal" : ""));
   };
   const std::string what = difference(known, wanted);
   if (!what.empty()) refuse("they differ in " + what);
   if (known.program != wanted.program) refuse("the program or a plugin has been rebuilt");
+  if (!std::ranges::equal(known.scenarios, wanted.scenarios, {}, &SweptScenario::pilot,
+                          &SweptScenario::pilot)) {
+    refuse("the pilot run differs, so the programs under test have changed");
+  }
   if (sharded && known.shard != wanted.shard) {
     refuse(fmt::format("it holds shard {0}/{1}, not {2}/{3}; use --shard {0}/{1} to continue it",
                        known.shard.index, known.shard.count, wanted.shard.index,
@@ -153,7 +159,7 @@ ResultStore open_store(const SweepOptions& options, SweepHeader wanted, Listener
 }
 
 Completed complete(ResultStore& store, Workers& workers, const SweepOptions& options,
-                   Listener& listener, const Workers::Found& found) {
+                   Listener& listener, const Workers::Found& found, Dealer* dealer) {
   std::uint64_t done = 0;
   std::uint64_t failures = 0;
   std::vector<Durations> durations(store.header().scenarios.size());
@@ -176,21 +182,38 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
   const auto start = std::chrono::steady_clock::now();
   const auto elapsed = [&] { return std::chrono::steady_clock::now() - start; };
   Committer committer(store);
+  const auto dealt = [&](Job job) {
+    return dealer != nullptr ? dealer->experiments_of(job) : std::vector<std::string>{};
+  };
+  std::optional<Job> waiting = plan.next();
   const std::vector<Workers::Unfinished> unfinished = workers.run(
-      [&] { return plan.next(); },
-      [&](const RunRow& row) {
+      [&]() -> std::optional<Job> {
+        if (!waiting || (dealer != nullptr && !dealer->deal(*waiting))) return std::nullopt;
+        return std::exchange(waiting, plan.next());
+      },
+      [&](RunRow row) {
+        if (dealer != nullptr) dealer->collect(row);
         committer.add(row);
         count(row);
       },
       [&] {
         committer.tick();
+        if (const auto run = workers.oldest_run(); run && dealer != nullptr) {
+          listener.searching(dealer->counts(), fmt::format("seed {} is at {} s", run->first.seed,
+                                                           run->second.count() / (1_s).count()));
+        }
         listener.tick(done, failures);
         const bool spent = budget && elapsed() >= *budget;
         return spent || interrupted() || (options.until_failure && failures > failures_before);
-      });
+      },
+      dealt);
   for (const Workers::Unfinished& run : unfinished) {
-    if (const auto slow = durations[run.job.scenario].straggler(run)) store.add_straggler(*slow);
+    std::optional<Straggler> slow = durations[run.job.scenario].straggler(run);
+    if (!slow) continue;
+    slow->dealt = dealt(run.job);
+    store.add_straggler(*slow);
   }
+  if (dealer != nullptr) dealer->finish();
   committer.commit();
   listener.end();
   return {plan.total(), done - done_before, std::chrono::duration<double>(elapsed()).count()};

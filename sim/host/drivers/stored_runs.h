@@ -6,6 +6,7 @@
 #pragma once
 
 #include "sim/explore/results/result_store.h"
+#include "sim/host/drivers/dealer.h"
 #include "sim/host/drivers/workers.h"
 #include "sim/host/option_values.h"
 #include "sim/host/scenario_source.h"
@@ -29,6 +30,7 @@ struct SweepOptions {
   std::uint64_t sources = 0;
   /// With `swarm`: a scenario whose real servers cannot start is skipped, with a note.
   bool skips_unavailable = false;
+  std::vector<std::string> journals = {};  // The databases of earlier sweeps to go on from.
 };
 
 SeedRange seeds_of(const SweepOptions& options);
@@ -45,6 +47,6 @@ struct Completed {
 /// Executes the runs missing from the store until the options or an interrupt stop it. Calls
 /// `found` for every row, including existing ones, and records stragglers in the store.
 Completed complete(ResultStore& store, Workers& workers, const SweepOptions& options,
-                   Listener& listener, const Workers::Found& found);
+                   Listener& listener, const Workers::Found& found, Dealer* dealer = nullptr);
 
 }  // namespace seedbed::host

@@ -46,6 +46,18 @@ std::vector<ScenarioSource> read_sources(const SweepOptions& options) {
   return sources;
 }
 
+/// The first run of a CI job has no journal yet, so a missing file is no error.
+std::vector<ResultStore> open_journals(const SweepOptions& options, Listener& listener) {
+  if (!options.journals.empty() && !options.swarm) throw BadInput("--journal: requires --swarm");
+  std::vector<ResultStore> stores;
+  for (const std::string& path : options.journals) {
+    if (path == options.out) throw BadInput("--journal: must be another file than --out");
+    if (auto store = ResultStore::open(path)) stores.push_back(std::move(*store));
+    else listener.note(fmt::format("note: there is no journal {}, so it is skipped", path));
+  }
+  return stores;
+}
+
 /// All scenarios of a sweep, loaded: what a worker runs.
 class Loaded {
  public:
@@ -89,16 +101,50 @@ class Loaded {
           {unique ? s.name : o.file, o.file, settings, o.mutant, s.expect_violates,
            hash_of(hash_text(sources_[i].text()), hash_text(settings), hash_text(s.mutant))});
       all.back().files = files_named_by(s);
-      if (swarm_) all.back().pilot = sources_[i].pilot(s).id;
+      if (!swarm_) continue;
+      for (const std::string& steps : o.experiments)
+        all.back().hash = hash_of(all.back().hash, hash_text(steps));
+      all.back().pilot = sources_[i].pilot(s).id;
+      all.back().journal.pilot = sources_[i].pilot(s).recording;
     }
     return all;
   }
 
+  Dealer::Journals journals(Shard shard) const {
+    Dealer::Journals all(sources_.size());
+    for (std::size_t i = 0; swarm_ && i < all.size(); ++i)
+      all[i] = sources_[i].journal(*scenarios_[i], shard);
+    return all;
+  }
+
+  /// A failing experiment is reported with its predecessors only if it needs them.
   RunRow run(Job job, Workplace& place) const {
+    const std::vector<std::string>& hand = place.experiments;
+    const ScenarioOptions& options = sources_[job.scenario].options();
+    RunRow row = run(job, place, hand.empty() ? options.experiments : hand);
+    if (hand.empty()) row.details.outcomes.clear();
+    const std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
+    const auto failed = std::ranges::find(outcomes, ExperimentRecord::Outcome::kFailed,
+                                          &ExperimentRecord::outcome);
+    if (failed == outcomes.end() || hand.size() == 1) return row;
+    const auto last = hand.begin() + (failed - outcomes.begin());
+    row.details.dealt.assign(hand.begin(), last + 1);  // The others have had no effect on the run.
+    for (const std::ptrdiff_t predecessors : {0, 1}) {
+      if (last - predecessors == hand.begin()) break;
+      begin_next_run();
+      RunRow shorter = run(job, place, std::vector(last - predecessors, last + 1));
+      if (shorter.ending != row.ending || shorter.check != row.check) continue;
+      shorter.details.outcomes = outcomes;
+      return shorter;
+    }
+    return row;
+  }
+
+  RunRow run(Job job, Workplace& place, const std::vector<std::string>& experiments) const {
     std::shared_ptr<Scenario> scenario = scenarios_[job.scenario];
     SwarmDraw draw;
     if (swarm_) {
-      ScenarioSource::Swarmed swarmed = sources_[job.scenario].swarm(*scenario, job.seed);
+      auto swarmed = sources_[job.scenario].swarm(*scenario, job.seed, experiments);
       draw = std::move(swarmed.draw);
       scenario = std::move(swarmed.scenario);
     }
@@ -106,11 +152,14 @@ class Loaded {
     Run& run = place.begin(scenario);
     std::optional<HandlerWatch> handlers;
     if (records_exercised_) handlers.emplace(run);
+    const auto watch = detail::runtime_search(*scenario).watch(run, experiments);
     try {
       run.to_end();
     } catch (const CannotRun& refused) {
       RunRow row = row_without_boot(job, refused.what());
       row.settings = join_lines(draw.settings);
+      row.details.dealt = experiments;
+      row.details.outcomes.resize(experiments.size());
       if (booted_.contains(job.scenario) ||
           boots_with_other_seeds(*scenarios_[job.scenario], job.seed)) {
         booted_.insert(job.scenario);
@@ -134,11 +183,8 @@ class Loaded {
       row.message += kPartlyAsExpected;
     }
     add_chaos_entries(row.details, run, result, swarm_);
-    if (swarm_) {
-      const Scenario& written = *scenarios_[job.scenario];
-      row.details.experiments = detail::runtime_search(written).tally_experiments(
-          written, sources_[job.scenario].pilot(written).pilot.get(), run);
-    }
+    row.details.dealt = experiments;
+    if (watch) row.details.outcomes = watch->records(result);
     add_later_failures(row.details, *scenario, result);
     row.settings = join_lines(draw.settings);
     row.details.lacks_a_draw = !draw.rejected.empty();
@@ -179,10 +225,12 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
   Workers workers(
       jobs, limits_of(options.scenario, jobs),
       [&](Job job, Workplace& place) { return loaded.run(job, place); }, !loaded_plugins().empty());
+  std::vector<ResultStore> earlier = open_journals(options, listener);
   ResultStore store = open_store(options, std::move(header), listener);
+  Dealer dealer(store, loaded.journals(store.header().shard), std::move(earlier));
   SweepSummary summary(store.header().scenarios);
   std::vector<Job> lacking;
-  const Completed completed = complete(store, workers, options, listener, [&](const RunRow& row) {
+  const auto add = [&](const RunRow& row) {
     if (row.check == kCannotRun) {
       const std::vector<SweptScenario>& all = summary.scenarios();
       const std::string which = all.size() > 1 ? " of " + all[row.job.scenario].name : "";
@@ -190,7 +238,10 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
     }
     summary.add(row);
     if (row.details.lacks_a_draw) lacking.push_back(row.job);
-  });
+  };
+  const Completed completed = complete(store, workers, options, listener, add, &dealer);
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i)
+    summary.add_experiments(i, store.header().scenarios[i].journal.table);
   loaded.note_lacking(lacking, listener);
   for (const Straggler& straggler : store.stragglers()) summary.add_straggler(straggler);
   return {std::move(store), std::move(summary), completed};

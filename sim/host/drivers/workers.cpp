@@ -127,10 +127,17 @@ std::optional<Job> Workers::take() {
     again_.pop_front();
     return job;
   }
-  if (exhausted_) return std::nullopt;
-  const std::optional<Job> job = (*next_)();
-  exhausted_ = !job.has_value();
-  return job;
+  return (*next_)();
+}
+
+std::optional<std::pair<Job, Time>> Workers::oldest_run() const {
+  std::optional<std::pair<Job, Time>> oldest;
+  for (const auto& worker : workers_) {
+    if (worker->asked.empty() || !worker->place->has_costly_runs()) continue;
+    const Job job = worker->asked.front();
+    if (!oldest || job < oldest->first) oldest = {job, worker->place->now()};
+  }
+  return oldest;
 }
 
 void Workers::feed(Worker& worker) {
@@ -165,8 +172,9 @@ void Workers::ask(Worker& worker, const std::vector<Job>& jobs) {
   if (worker.asked.empty()) worker.since = Clock::now();
   worker.asked.insert(worker.asked.end(), jobs.begin(), jobs.end());
   // Where it is dead already, its rows end, and what it was asked is asked again.
-  const std::size_t size = jobs.size() * sizeof(Job);
-  if (write(worker.jobs, jobs.data(), size) < 0 && errno != EPIPE) {
+  std::string bytes;
+  for (const Job job : jobs) bytes += request_for(job, dealt_ ? dealt_(job) : Dealt::result_type{});
+  if (write(worker.jobs, bytes.data(), bytes.size()) < 0 && errno != EPIPE) {
     throw std::runtime_error("cannot write to a worker process");
   }
 }
@@ -273,11 +281,11 @@ std::vector<Workers::Unfinished> Workers::give_up(const Found& found) {
 }
 
 std::vector<Workers::Unfinished> Workers::run(const Next& next, const Found& found,
-                                              const std::function<bool()>& stop) {
+                                              const std::function<bool()>& stop, Dealt dealt) {
   // A worker's death is seen when its rows end.
   const auto before = signal(SIGPIPE, SIG_IGN);
   next_ = &next;
-  exhausted_ = false;
+  dealt_ = std::move(dealt);
   std::vector<pollfd> ends(workers_.size());
   while (true) {
     bool busy = false;

@@ -30,6 +30,7 @@ class Workers {
  public:
   using Next = std::function<std::optional<Job>()>;
   using Found = std::function<void(RunRow)>;
+  using Dealt = std::function<std::vector<std::string>(Job)>;
   struct Unfinished {
     Job job;
     std::chrono::microseconds wall_time, cpu_time;
@@ -45,9 +46,12 @@ class Workers {
 
   /// Until `next` has nothing more and all is answered, or `stop`, which is asked at least ten
   /// times a second, says so: then what is under way is given up, and what was answered is handed
-  /// out. Returns the runs that were given up.
+  /// out. Returns the runs that were given up. `next` is asked again after each answer, so a job
+  /// can wait for an earlier one. `dealt` supplies Workplace::experiments.
   std::vector<Unfinished> run(const Next& next, const Found& found,
-                              const std::function<bool()>& stop);
+                              const std::function<bool()>& stop, Dealt dealt = {});
+  /// The oldest run of real programs that is under way, and its simulated time.
+  std::optional<std::pair<Job, Time>> oldest_run() const;
 
  private:
   struct Worker;
@@ -73,7 +77,7 @@ class Workers {
   bool has_doubted_a_pass_ = false;
   std::deque<RunRow> doubtful_;  // to be asked again
   const Next* next_ = nullptr;
-  bool exhausted_ = false;
+  Dealt dealt_;
   std::deque<Job> again_;  // asked of a worker that died of another one
   std::vector<std::unique_ptr<Worker>> workers_;
   std::uint64_t answered_ = 0;

@@ -9,6 +9,7 @@
 #include "sim/host/drivers/workers.h"
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
+#include "sim/report/sweep/experiment_report.h"
 
 namespace seedbed::host {
 
@@ -103,14 +104,19 @@ ScenarioOptions options_of(const SweepReport& report, const RunRow& row) {
   options.settings = lines_of(scenario.settings);
   options.swarm = report.header->swarm;
   options.like = report.header->like;
-  options.pilot = scenario.pilot;
+  options.experiments = row.details.dealt;
+  if (options.experiments.empty()) options.pilot = scenario.pilot;
   options.mutant = scenario.mutant;
   options.plugins = report.plugins;
   return options;
 }
 
 std::string command_of(const SweepReport& report, Job job) {
-  return command_of(report, RunRow{.job = job});
+  RunRow row{.job = job};
+  for (const Straggler& straggler : report.summary->stragglers()) {
+    if (straggler.job == job) row.details.dealt = straggler.dealt;
+  }
+  return command_of(report, row);
 }
 
 std::string command_of(const SweepReport& report, const RunRow& row) {
@@ -175,17 +181,7 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
 std::vector<std::string> experiment_lines(const SweepReport& report) {
   std::vector<std::string> lines;
   for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
-    const ExperimentTally& tally = report.summary->experiments(i);
-    std::size_t total = 0, tried = 0, untouched = 0;
-    for (const auto& [trigger, faults] : tally) {
-      const std::size_t before = tried;
-      for (const auto& [fault, is_done] : faults) ++total, tried += is_done;
-      untouched += tried == before;
-    }
-    if (total == 0) continue;
-    const std::string whose = of_scenario(report, RunRow{.job = {0, i}});
-    lines.push_back(fmt::format("tried {} of {} experiments{}; {} of {} triggers were never struck",
-                                tried, total, whose, untouched, tally.size()));
+    std::ranges::move(experiment_lines(*report.summary, i), std::back_inserter(lines));
   }
   return lines;
 }
@@ -276,6 +272,7 @@ std::string servers_text(const std::vector<ServerTally>& servers) {
   return text;
 }
 
+/// A message may hold bytes of a protocol that are no text, which this replaces.
 std::string sweep_json(const SweepReport& report) {
   const Tally total = report.summary->total();
   Json json{{"runs", total.runs},
@@ -313,6 +310,7 @@ std::string sweep_json(const SweepReport& report) {
          {"gaps", gap_list_json(report.summary->gaps(i))},
          {"unsatisfied_assertions", unmet_goals(report, i)},
          {"experiments", report.summary->experiments(i)},
+         {"search", search_json(*report.summary, i)},
          {"unmet_duties", unmet_duty_lines(report, i)},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
@@ -343,7 +341,6 @@ std::string sweep_json(const SweepReport& report) {
                                   {"like_command", like.empty() ? Json(nullptr) : Json(like)}}},
                                 {"command", command_of(report, first)}});
   }
-  // A message may hold bytes of a protocol that are no text.
   return json.dump(2, ' ', false, Json::error_handler_t::replace);
 }
 

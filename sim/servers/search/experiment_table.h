@@ -1,20 +1,18 @@
 // What the two halves of the table of experiments share.
 #pragma once
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "sim/base/text.h"
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/spec/application.h"
 
 namespace seedbed::detail {
 
 struct ExperimentTable {
-  using Step = Experiment::Step;
+  using Step = ExperimentStep;
   static constexpr Duration kBlink = 10_ms;
 
   ExperimentTable(const Scenario& of, const Pilot& measured)
@@ -25,38 +23,34 @@ struct ExperimentTable {
 
   bool is_cluster() const { return scenario.nodes > 1 && !is_application(scenario); }
   bool may_fail_together() const { return scenario.promise.faults == PromisedFaults::kAll; }
+  /// Whether any server may fail while another one has not yet recovered.
+  bool may_overlap_faults() const {
+    return scenario.nodes == 1 || (may_fail_together() && scenario.promise.repair.empty());
+  }
+  bool may_damage_files() const {
+    return is_cluster() && scenario.nodes == 3 && scenario.promise.survives.value_or(0) > 0 &&
+           may_fail_together();
+  }
+  /// Whether the service is a stock database or broker that the code under test uses.
+  bool is_dependency(const ServiceSpec& service) const;
 
   /// Lengths vary by the seed, from half to one and a half times this.
-  static std::string around(Duration length) {
-    const std::int64_t half = std::max<std::int64_t>(length.count() / (2_ms).count(), 1);
-    return fmt::format("{}..{}", to_text(1_ms * half), to_text(3_ms * half));
+  static Range<Duration> around(Duration length) { return {length / 2, length * 3 / 2}; }
+  static Step step(std::string_view fault, Step::Field who, Duration length = {}) {
+    const Step step(fault, std::move(who));
+    return length > Duration{} ? step.with("for", around(length)) : step;
   }
-  static Step step(std::string_view fault, std::string_view who, Duration length = {}) {
-    return {fault, fmt::format("{}: {}{}", fault, who,
-                               length > Duration{} ? ", for: " + around(length) : "")};
-  }
-  /// `timing` are further keys, such as "at: 1s".
-  static Step when(const std::string& timing, Step step) {
-    step.keys = timing + ", " + step.keys;
-    return step;
-  }
-  static Step action(const std::string& name, std::string_view who) {
-    return {"action", fmt::format("action: \"{}\", on: {}", name, who)};
+  static Step action(const std::string& name, Step::Field who) {
+    Step::Field text(name);
+    text.node.quoted = true;
+    return Step("action", std::move(text)).with("on", std::move(who));
   }
   /// The steps of a failure of all servers.
-  std::vector<Step> total_failure(std::string_view fault) const {
-    std::vector<Step> steps = {step(fault, "all", kBlink)};
+  std::vector<Step> total_failure(std::string_view fault, std::string_view all = "all") const {
+    std::vector<Step> steps = {step(fault, all, kBlink)};
     if (!scenario.promise.repair.empty())
-      steps.push_back(when("at: 1s", action(scenario.promise.repair, "all")));
+      steps.push_back(action(scenario.promise.repair, "all").at(1_s));
     return steps;
-  }
-
-  /// `outage` is the expected time until the faults have ended.
-  void add(Experiment::Lane lane, std::string trigger, std::string fault, std::vector<Step> steps,
-           Duration outage = {}) {
-    const Duration recovery = std::max(boot, is_application(scenario) ? 1_s : 0_s) + 300_ms;
-    rows.push_back(
-        {lane, std::move(trigger), std::move(fault), std::move(steps), outage + recovery});
   }
 
   const Scenario& scenario;

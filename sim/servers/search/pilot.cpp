@@ -12,8 +12,11 @@
 #include "sim/programs/log.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
+#include "sim/servers/checks/episode_audits.h"
+#include "sim/servers/checks/phases.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/search/point.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 
@@ -21,7 +24,7 @@ namespace seedbed::detail {
 
 namespace {
 
-constexpr Duration kLoadTime = 4_s, kActionTime = 1_s, kLongestWait = 12_s;
+constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
 
 class PointCounter final : public Observer {
  public:
@@ -34,9 +37,12 @@ class PointCounter final : public Observer {
     pilot_.has_datagrams |= payload->type == &kPayloadType<ip::Datagram>;
     if (payload->type != &kPayloadType<programs::Reached> || (only_ && event.node != only_)) return;
     const std::string& name = static_cast<const programs::Reached*>(payload->object())->point;
-    if (context_ == Context::kAction && under_load_.contains(name)) return;
+    const PointName parsed(name);
+    if (!under_load_.contains(name)) last_unusual_ = at;
+    // An action may rewrite the very files that the load appends to.
+    else if (context_ == Context::kAction && !parsed.is_on_disk()) return;
     // The many lines of a log must not crowd out the other points.
-    const std::size_t most = name.starts_with("log ") ? 60 : 300;
+    const std::size_t most = parsed.call == PointName::Call::kLog ? 60 : 300;
     if (points_.size() >= most && !points_.contains(name)) return;
     Pilot::Point& point =
         points_.try_emplace(name, Pilot::Point{context_, action_, name, event.node}).first->second;
@@ -44,6 +50,9 @@ class PointCounter final : public Observer {
     point.longest_gap = std::max(point.longest_gap, at - since_ - point.last);
     point.last = at - since_;
   }
+
+  /// When a point last occurred that the load alone does not reach.
+  Time last_unusual() const { return last_unusual_; }
 
   /// Ends the present context. With `only`, the next one ignores the other nodes.
   void begin(Context context, Time now, std::string action = "", NodeId only = {}) {
@@ -59,7 +68,7 @@ class PointCounter final : public Observer {
  private:
   Pilot& pilot_;
   Context context_ = Context::kBoot;
-  Time since_;
+  Time since_, last_unusual_;
   std::string action_;
   NodeId only_;
   std::map<std::string, Pilot::Point> points_;
@@ -99,13 +108,20 @@ std::optional<std::size_t> crash_one(Run& run) {
   return run.begin_fault(crash);
 }
 
-/// Returns false if the run is over.
-bool try_action(Run& run, const std::string& name) {
+/// Runs until the action has ended and its effects have ceased. Returns false if the run is over.
+bool try_action(Run& run, const std::string& name, const PointCounter& counter) {
+  constexpr Duration kQuiet = 500_ms;
   Fault action;
   action.info = &kRunAction;
   action.*kSubjectOfFault = name;
   run.begin_fault(action);
-  return run.to(run.world().now() + kActionTime);
+  Time busy_at = run.world().now();
+  time_until(run, [&] {
+    if (server_journal(run.world()).tests.actions[name].last_end.empty())
+      busy_at = run.world().now();
+    return run.world().now() >= std::max(busy_at, counter.last_unusual()) + kQuiet;
+  });
+  return !run.over();
 }
 
 /// Services need not replace each other, so there is no failover to measure.
@@ -144,6 +160,26 @@ void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
       run, [&] { return server_journal(run.world()).of(victim).last_served > restarted; });
 }
 
+/// A user's final command may destroy what it examines, so this tries it twice, with load between.
+bool is_audit_repeatable(Run& run) {
+  const ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  if (!journal.is_audit_repeatable || !can_repeat_workload(run.scenario())) return false;
+  const std::shared_ptr<const TestSuite> suite = run.scenario().workload->suite;
+  const auto has_own_final = [](const TestTemplate& commands) {
+    return std::ranges::any_of(commands, [](const TestCommand& command) {
+      return command.kind >= TestCommand::Kind::kEventually && !command.is_built_in;
+    });
+  };
+  if (!suite || std::ranges::none_of(suite->templates, has_own_final)) return true;
+  if (suite->templates.size() > 1) return false;  // This run has only one of them.
+  for (const Duration load : {1_s, 2_s}) {
+    if (run.over() || (journal.phases.phase != Phase::kFaults && has_open_phase(run))) return false;
+    move_end_of_faults(run, run.world().now() + load);
+    while (has_open_phase(run) && run.step()) continue;
+  }
+  return verdict_of_audit(judge(run)) == Verdict::kPass;
+}
+
 }  // namespace
 
 bool is_application(const Scenario& scenario) {
@@ -158,14 +194,14 @@ std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
   pilot->triggers.clear();
   pilot->watches_points = true;
   const auto actions = std::ssize(action_names(scenario.protocol->parameters, scenario.parameters));
-  pilot->duration = kLoadTime + kActionTime * actions + kLongestWait * 3 +
+  pilot->duration = kLoadTime + kLongestWait * (actions + 3) +
                     (scenario.application ? scenario.duration : clients_start(scenario) - Time{});
   return pilot;
 }
 
 Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage) {
   Pilot pilot;
-  const Scenario& scenario = run.scenario();
+  const Scenario& scenario = *run.as_written();
   const std::vector<std::string> actions =
       action_names(scenario.protocol->parameters, scenario.parameters);
   PointCounter counter(pilot);
@@ -188,18 +224,20 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
     if (name == scenario.promise.repair) continue;
     on_stage("the action " + name);
     counter.begin(Pilot::Context::kAction, run.world().now(), name);
-    goes_on = goes_on && try_action(run, name);
+    goes_on = goes_on && try_action(run, name, counter);
   }
   on_stage("a crash and the recovery");
   if (goes_on) measure_outage(run, pilot, counter);
   run.observe(nullptr);
   counter.begin({}, {});
+  pilot.is_audit_repeatable = is_audit_repeatable(run);
   return pilot;
 }
 
 std::string encode_pilot(const Pilot& pilot) {
-  std::string bytes = fmt::format("{} {} {} {} {:d}\n", pilot.load.count(), pilot.failover.count(),
-                                  pilot.boot.count(), pilot.timeout.count(), pilot.has_datagrams);
+  std::string bytes = fmt::format("{} {} {} {} {:d} {:d}\n", pilot.load.count(),
+                                  pilot.failover.count(), pilot.boot.count(), pilot.timeout.count(),
+                                  pilot.has_datagrams, pilot.is_audit_repeatable);
   for (const Pilot::Point& p : pilot.points) {
     bytes += fmt::format("{} {} {} {} {} {}:{}\n", static_cast<int>(p.context), p.node.value,
                          p.count, p.last.count(), p.longest_gap.count(), p.action, p.name);
@@ -216,6 +254,7 @@ Pilot decode_pilot(const std::string& bytes) {
   };
   Pilot pilot = {Duration(number()), Duration(number()), Duration(number()),
                  Duration(number()), number() != 0,      {}};
+  pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
   for (std::int64_t context = number(); in; context = number()) {
     Pilot::Point& p = pilot.points.emplace_back();
     p.context = static_cast<Pilot::Context>(context);

@@ -25,7 +25,7 @@ struct Pilot {
   /// A system call at which faults can strike, in one context.
   struct Point {
     Context context = Context::kLoad;
-    std::string action;  // With kAction. Such a point does not occur under load alone.
+    std::string action;  // With kAction.
     std::string name;
     NodeId node = {};  // The first that has reached it.
     std::uint64_t count = 0;
@@ -37,7 +37,8 @@ struct Pilot {
   Duration boot;      // From the restart until that server served. Zero if it did not.
   Duration timeout;   // The longest with which a server has waited for input, up to a minute.
   bool has_datagrams = false;
-  std::vector<Point> points;  // By context and name.
+  std::vector<Point> points;        // By context and name.
+  bool is_audit_repeatable = true;  // The workload can go on after an audit.
 };
 
 /// Whether the scenario has services or test commands.

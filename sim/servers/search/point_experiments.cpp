@@ -1,209 +1,303 @@
-// The experiments at the points of the pilot run.
+// The experiments at the points that the pilot run, or an earlier experiment, has reached.
+#include <fmt/format.h>
+
+#include <sstream>
+
+#include "sim/scenario/forms/aliases.h"
 #include "sim/servers/search/experiment_table.h"
-#include "sim/servers/spec/application.h"
+#include "sim/servers/search/point.h"
 #include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::detail {
 
 namespace {
 
-/// Adds the rows of one occurrence, or range of occurrences, of one point.
+/// How a run gets to a point.
+struct Approach {
+  Experiment::Family family = Experiment::Family::kLoad;
+  std::string label = {};                  // It precedes the point's name.
+  std::vector<ExperimentStep> steps = {};  // They precede the wait for the point.
+  std::optional<Duration> delay = {};      // From the last of them to that wait.
+  Duration wait = {};
+  Duration length = {};  // An estimate of the time until the point.
+  bool is_recovery = false;
+  Range<std::uint64_t> occurrence = {1, 1};
+  std::string suffix = {};  // It tells the rows of single occurrences apart.
+};
+
+/// Adds the rows of one approach to one point.
 class PointRows {
  public:
-  PointRows(ExperimentTable& table, const Pilot::Point& point, std::uint64_t first,
-            std::uint64_t last)
+  PointRows(ExperimentTable& table, std::string_view name, NodeId node, Approach approach)
       : t_(table),
-        point_(point),
-        service_(table.scenario.application ? table.scenario.application->of(point.node) : nullptr),
-        has_own_occurrence_(first == last && point.count > 1 && point.context != Context::kLoad),
-        first_(first),
-        last_(last) {}
+        point_(name),
+        node_(node),
+        service_(table.scenario.application ? table.scenario.application->of(node) : nullptr),
+        approach_(std::move(approach)) {}
 
   void add() {
-    if (is("request ")) {
-      if (is_application(t_.scenario) && point_.context != Context::kRecovery) add_request_faults();
-    } else if (service_ != nullptr && !service_->like.empty()) {
+    if (is(Call::kRequest)) {
+      if (is_application(t_.scenario) && !approach_.is_recovery) add_request_faults();
+    } else if (service_ != nullptr && t_.is_dependency(*service_)) {
       // A client that loses the reply to its commit is part of the application.
-      if (is("sync ") && point_.context == Context::kLoad) add_reset(Lane::kSidePoint);
-      if (is("reply ") && point_.context == Context::kLoad) add_reset(Lane::kPoint);
-    } else if (is("send ") || is("reply ")) {
-      if (point_.context != Context::kRecovery) add_network_faults();
-    } else if (is("log ") || is("assert ")) {
-      // The author has marked an assertion as interesting, and an application's log tells its
-      // steps.
-      const bool is_telling =
-          is("assert ") || (is_application(t_.scenario) && point_.context != Context::kRecovery);
-      add_kill(is_telling ? Lane::kPoint : Lane::kSidePoint, "terminate");
-      if (is("assert ")) add_kill(Lane::kPoint, "crash"), add_stall();
+      if (is(Call::kSync) && is_under_load()) add_reset(Rank::kOther);
+      if (is(Call::kReply) && is_under_load()) add_reset(Rank::kPromising);
+    } else if (is(Call::kSend) || is(Call::kReply)) {
+      if (!approach_.is_recovery) add_network_faults();
+    } else if (is(Call::kLog)) {
+      // An application's log tells its steps.
+      const bool is_telling = is_application(t_.scenario) && approach_.steps.empty();
+      add_kill(is_telling ? Rank::kPromising : Rank::kLeast, "terminate");
+    } else if (is(Call::kTruncated)) {
+      add_kill(Rank::kPromising, "terminate");  // A power failure would mostly undo it.
+    } else if (is(Call::kAssert)) {
+      add_kill(Rank::kPromising, "terminate");
+      add_kill(Rank::kPromising, "crash");
+      add_stall();
     } else {
       add_disk_faults();
     }
   }
 
  private:
-  using Context = Pilot::Context;
-  using Lane = Experiment::Lane;
-  using Step = Experiment::Step;
+  using Call = PointName::Call;
+  using Family = Experiment::Family;
+  using Rank = Experiment::Rank;
+  using Step = ExperimentStep;
   using Table = ExperimentTable;
 
   static constexpr std::string_view kReads[] = {"GET",  "HEAD", "SELECT", "BEGIN",
                                                 "SHOW", "PING", "INFO"};
 
-  bool is(std::string_view kind) const { return point_.name.starts_with(kind); }
+  bool is(Call call) const { return point_.call == call; }
+  bool is_under_load() const { return approach_.family == Family::kLoad; }
+  static Rank promising_if(bool holds) { return holds ? Rank::kPromising : Rank::kOther; }
+  static Step kill(std::string_view fault) { return Table::step(fault, "it", Table::kBlink); }
 
   void add_disk_faults() {
-    add_kill(Lane::kPoint, is("after ") || is("write ") ? "crash" : "torn_write");
-    if (is("after ")) return;
-    add_kill(is("sync ") ? Lane::kSidePoint : Lane::kPoint, "terminate");
-    add_kill(Lane::kSidePoint, is("write ") ? "torn_write" : "crash");
-    if (point_.context == Context::kRecovery) return;
-    if (t_.scenario.nodes > 1 && t_.may_fail_together() && is("sync "))
-      add_row(Lane::kSidePoint, "crash of all", t_.total_failure("crash"));
-    if (is("sync ") || is("write ")) add_stall();
-    // What a server does wrong after an error may show only when its memory is lost.
-    const Step later_crash =
-        Table::when("at: 100ms..700ms", Table::step("crash", "it", Table::kBlink));
-    if (is("sync ")) {
-      const Step error = {
-          "disk_error",
-          R"(disk_error: it, chance: 100%, for: 30ms, ends_after: 'reaches "sync "')"};
-      add_row(Lane::kPoint, "failed sync", {error, later_crash}, 400_ms + t_.boot);
-    } else if (is("write ") || is("allocate ") || is("mkdir ")) {
-      add_row(Lane::kSidePoint, "full disk", {Table::step("disk_full", "it", 100_ms), later_crash},
-              400_ms + t_.boot);
+    add_kill(Rank::kPromising, is(Call::kReturn) || is(Call::kWrite) ? "crash" : "torn_write");
+    if (is(Call::kReturn)) return;
+    add_kill(promising_if(!is(Call::kSync)), "terminate");
+    add_kill(Rank::kOther, is(Call::kWrite) ? "torn_write" : "crash");
+    if (approach_.is_recovery) return;
+    if (t_.scenario.nodes > 1 && t_.may_fail_together() && is(Call::kSync))
+      add_row(Rank::kOther, "crash of all", t_.total_failure("crash"));
+    if (is(Call::kSync) || is(Call::kWrite)) add_stall();
+    // What a server does wrong after an error may show only if its memory is lost soon.
+    const Step later_crash = kill("crash").at(Range<Duration>{100_ms, 700_ms});
+    if (is(Call::kSync)) {
+      const Step error = Step("disk_error", "it").with("chance", "100%").with("for", 30_ms);
+      add_row(Rank::kPromising, "failed sync",
+              {error.with("ends_after", R"(reaches "sync ")"), later_crash})
+          .second_restart = {kill("crash")};
+    } else if (is(Call::kWrite) || is(Call::kAllocate)) {
+      add_row(Rank::kOther, "full disk", {Table::step("disk_full", "it", 100_ms), later_crash})
+          .second_restart = {kill("crash")};
     }
-    if (is("write ")) add_damage();
+    if (is(Call::kWrite) && approach_.steps.empty() && t_.may_damage_files()) add_damage();
   }
 
   void add_network_faults() {
-    const Lane lane = is_application(t_.scenario) ? Lane::kPoint : Lane::kSidePoint;
-    add_kill(lane, "terminate");
-    add_reset(lane);
-    if (is("reply ")) add_kill(Lane::kPoint, "crash");
+    add_kill(promising_if(is_application(t_.scenario)), "terminate");
+    add_reset(promising_if(is_application(t_.scenario)));
+    if (is(Call::kReply)) add_kill(Rank::kPromising, "crash");
     if (t_.scenario.nodes == 1) return;
-    add_row(Lane::kSidePoint, "pause", {Table::step("pause", "it", t_.failover * 3)},
+    add_row(Rank::kPromising, "pause", {Table::step("pause", "it", t_.failover * 3)},
             t_.failover * 3);
-    if (service_ == nullptr || service_->count == 1 || point_.context != Context::kLoad) return;
-    add_row(Lane::kLong, "long pause", {{"pause", "pause: it, for: 12s..16s"}}, 14_s);
+    if (service_ == nullptr || service_->count == 1 || !is_under_load()) return;
+    add_row(Rank::kPromising, "long pause",
+            {Step("pause", "it").with("for", Range<Duration>{12_s, 16_s})}, 14_s);
   }
 
-  /// The point is named "request ROUTE to SERVICE", and its node is the caller.
+  /// The node of such a point is the caller.
   void add_request_faults() {
-    const std::size_t from = point_.name.find(' ') + 1, to = point_.name.rfind(" to ");
-    const std::string route = point_.name.substr(from, to - from),
-                      callee = point_.name.substr(to + 4, point_.name.find(' ', to + 4) - to - 4);
-    const auto add_fault = [&](Lane lane, std::string_view fault, Duration length = {}) {
-      const std::string lasts = length > Duration{} ? fmt::format(", by: {0}ms, for: {0}ms",
-                                                                  length.count() / (1_ms).count())
-                                                    : "";
-      add_row(lane, std::string(fault),
-              {{fault, fmt::format("{}: '{}', on: {}{}", fault, route, callee, lasts)}}, length);
+    const std::string& route = point_.subject;
+    const auto add_fault = [&](Rank rank, std::string_view fault, Duration length = {}) {
+      Step step = Step(fault, route).with("on", point_.callee);
+      if (length > Duration{}) step = step.with("by", length).with("for", length);
+      Experiment& row = add_row(rank, fault, {step}, length);
+      if (!is_under_load()) return;
+      row.family = Family::kRequest;
+      if (rank == Rank::kPromising) row.rank = Rank::kBasic;
     };
     // It hardly matters whether a read has taken effect.
     const bool may_change = std::ranges::none_of(
         kReads, [&](std::string_view read) { return traffic::matches_route(read, route); });
     // Nor is the outcome in doubt within a transaction, which the broken connection rolls back.
-    const bool is_in_doubt = may_change && !point_.name.ends_with(" in a transaction");
-    add_fault(is_in_doubt ? Lane::kRequest : Lane::kSidePoint, "lose_reply");
-    if (!may_change || point_.node.value > t_.scenario.nodes) return;
-    add_fault(Lane::kSidePoint, "lose_request");
-    add_fault(route.find(" /") != route.npos ? Lane::kRequest : Lane::kSidePoint, "fail_request");
-    add_fault(t_.pilot.timeout > 10_s ? Lane::kLong : Lane::kSidePoint, "delay_reply",
-              t_.pilot.timeout + 1_s);
-    add_kill(Lane::kPoint, "terminate");
+    add_fault(promising_if(may_change && !point_.is_in_transaction), "lose_reply");
+    if (!may_change || node_.value > t_.scenario.nodes) return;
+    add_fault(Rank::kOther, "lose_request");
+    add_fault(promising_if(route.find(" /") != route.npos), "fail_request");
+    add_fault(Rank::kOther, "delay_reply", t_.pilot.timeout + 1_s);
+    add_kill(Rank::kPromising, "terminate");
   }
 
-  void add_kill(Lane lane, std::string_view fault) {
-    add_row(lane, std::string(fault), {Table::step(fault, "it", Table::kBlink)});
+  void add_kill(Rank rank, std::string_view fault) {
+    Experiment& row = add_row(rank, fault, {kill(fault)});
+    if (point_.is_on_disk()) row.second_restart = {kill(fault == "terminate" ? fault : "crash")};
   }
-  void add_reset(Lane lane) { add_row(lane, "reset", {Table::step("reset", "it")}); }
+  void add_reset(Rank rank) { add_row(rank, "reset", {Step("reset", "it")}); }
 
   /// The other threads act as if the call had been made, and then it never is.
   void add_stall() {
-    add_row(Lane::kPoint, "stall and crash",
-            {Table::step("stall", "it", 20_ms),
-             Table::when("after: over stall", Table::step("crash", "it", Table::kBlink))});
+    Experiment& row =
+        add_row(Rank::kPromising, "stall and crash",
+                {Table::step("stall", "it", 20_ms), kill("crash").led_by("after", "over stall")});
+    if (point_.is_on_disk()) row.second_restart = {kill("crash")};
   }
 
   /// A quorum then depends on the damaged server.
   void add_damage() {
-    const Scenario& s = t_.scenario;
-    if (!t_.is_cluster() || s.nodes != 3 || s.promise.survives.value_or(0) == 0 ||
-        !t_.may_fail_together())
-      return;
-    if (point_.context != Context::kLoad) return;
-    const std::string file = point_.name.substr(point_.name.find(' ') + 1);
-    const NodeNames names = s.node_names();
+    const NodeNames names = t_.scenario.node_names();
     const Step cut = Table::step("isolate", names({2}), t_.failover * 4);
-    const Step crash = Table::when("at: 1s", Table::step("crash", names({3}), t_.failover * 4));
-    for (const auto& [fault, size] :
-         {std::pair{"truncate_file", "bytes: 100"}, {"corrupt_file", "bits: 8"}}) {
-      const Step damage = {
-          fault, fmt::format("{}: {}, file: \"{}\", {}, for: 10ms", fault, names({1}), file, size)};
-      t_.add(Lane::kDamage, "damaged: " + file, fault, {cut, crash, damage}, t_.failover * 6);
-    }
+    const Step crash = Table::step("crash", names({3}), t_.failover * 4).at(1_s);
+    const auto add = [&](const char* fault, std::string_view unit, std::string_view size) {
+      const Step damage = Step(fault, names({1})).with("file", point_.subject).with(unit, size);
+      t_.rows.push_back({Family::kDamage,
+                         Rank::kPromising,
+                         "damaged: " + point_.subject,
+                         fault,
+                         {cut, crash, damage.with("for", Table::kBlink)},
+                         t_.failover * 6});
+    };
+    add("truncate_file", "bytes", "100");
+    add("corrupt_file", "bits", "8");
   }
 
-  void add_row(Lane lane, std::string fault, std::vector<Step> steps, Duration outage = {}) {
-    const bool is_periodic = point_.context == Context::kLoad;
-    const Duration wait = is_periodic ? point_.longest_gap * 2 + 1500_ms : point_.last * 2 + 1_s;
-    const std::string occurrence =
-        first_ == last_ ? std::to_string(first_) : fmt::format("{}..{}", first_, last_);
-    steps[0] =
-        Table::when(fmt::format(R"(after: 'reaches "^{}$"', occurrence: {}, wait: {})", point_.name,
-                                occurrence, to_text(1_ms * (wait.count() / (1_ms).count()))),
-                    std::move(steps[0]));
-    std::string trigger =
-        has_own_occurrence_ ? fmt::format("{} #{}", point_.name, first_) : point_.name;
-    outage += is_periodic ? point_.longest_gap / 2 + 200_ms : point_.last;
-    if (point_.context == Context::kFirstUse) {
-      trigger = "first use: " + trigger;
-      lane = Lane::kFirstUse;
-    } else if (point_.context == Context::kAction) {
-      trigger = fmt::format("during {}: {}", point_.action, trigger);
-      steps.insert(steps.begin(),
-                   Table::action(point_.action, service_ != nullptr ? "all" : "random"));
-    } else if (point_.context == Context::kRecovery) {
-      trigger = "recovering: " + trigger;
-      // A server that has been away for a while must also catch up.
-      const Duration away = t_.is_cluster() ? t_.failover : Table::kBlink;
-      const std::string who = t_.scenario.node_names()(point_.node);
-      steps[0] = Table::when("at: " + to_text(away), std::move(steps[0]));
-      steps.insert(steps.begin(), {"crash", fmt::format("crash: {}, for: {}", who, to_text(away))});
-      // The same point may come on another server, while this one is still down.
-      if (t_.scenario.nodes > 1 && (!t_.may_fail_together() || !t_.scenario.promise.repair.empty()))
-        return;
-      if (fault != "torn_write") lane = Lane::kSidePoint;
-      outage += away;
-    }
-    t_.add(lane, std::move(trigger), std::move(fault), std::move(steps), outage);
+  Experiment& add_row(Rank rank, std::string_view fault, std::vector<Step> steps,
+                      Duration length = {}) {
+    Step& first = steps[0] = steps[0].led_by("wait", approach_.wait);
+    if (approach_.occurrence.max > 1) first = first.led_by("occurrence", approach_.occurrence);
+    first = first.led_by("after", fmt::format(R"(reaches "^{}$")", point_.text));
+    if (approach_.delay) first = first.at(*approach_.delay);
+    steps.insert(steps.begin(), approach_.steps.begin(), approach_.steps.end());
+    return t_.rows.emplace_back(
+        Experiment{approach_.family, rank, approach_.label + point_.text + approach_.suffix,
+                   std::string(fault), std::move(steps), approach_.length + length,
+                   is(Call::kLog) ? "the log" : point_.subject});
   }
 
   Table& t_;
-  const Pilot::Point& point_;
+  PointName point_;
+  NodeId node_;
   const ServiceSpec* service_;
-  bool has_own_occurrence_;
-  std::uint64_t first_, last_;
+  Approach approach_;
 };
+
+constexpr std::uint64_t kMostInBurst = 30;
+
+/// Each of a few occurrences gets its own rows. The rows of many draw one of them.
+void add_occurrences(ExperimentTable& table, std::string_view name, NodeId node,
+                     std::uint64_t count, Approach approach) {
+  constexpr std::uint64_t kFew = 3;
+  if (count == 1 || count > kFew || PointName(name).call == PointName::Call::kLog) {
+    approach.occurrence = {1, std::min(count, kMostInBurst)};
+    return PointRows(table, name, node, std::move(approach)).add();
+  }
+  for (std::uint64_t n = 1; n <= count; ++n) {
+    approach.occurrence = {n, n};
+    approach.suffix = fmt::format(" #{}", n);
+    PointRows(table, name, node, approach).add();
+  }
+}
+
+void add_periodic_point(ExperimentTable& t, const Pilot::Point& point) {
+  constexpr std::uint64_t kMostPerSecond = 8;
+  const auto seconds =
+      static_cast<std::uint64_t>(std::max(t.pilot.load, 1_s).count() / (1_s).count());
+  // A seed may have fewer clients than the pilot run.
+  PointRows(
+      t, point.name, point.node,
+      {.wait = point.longest_gap * 3 + 4_s,
+       .length = point.longest_gap / 2,
+       .occurrence = {1, std::clamp<std::uint64_t>(point.count / seconds, 1, kMostPerSecond)}})
+      .add();
+}
+
+Approach approach_to(const ExperimentTable& t, const Pilot::Point& point) {
+  using enum Experiment::Family;
+  Approach approach = {kFirstUse, "first use: ", {}, Duration{}};
+  if (point.context == Pilot::Context::kAction) {
+    // As in the pilot run, because the command may have an effect on only one of the servers.
+    approach = {kAction,
+                fmt::format("during {}: ", point.action),
+                {ExperimentTable::action(point.action, "all")}};
+  } else if (point.context == Pilot::Context::kRecovery) {
+    // A server that has been away for a while must also catch up.
+    const Duration away = t.is_cluster() ? t.failover : ExperimentTable::kBlink;
+    const ExperimentStep crash("crash", t.scenario.node_names()(point.node));
+    approach = {kRecovery, "recovering: ", {crash.with("for", away)}, away};
+    approach.is_recovery = true;
+  }
+  approach.wait = point.last * 2 + 2_s;
+  approach.length = approach.delay.value_or(Duration{}) + point.last;
+  return approach;
+}
 
 }  // namespace
 
 void add_point_experiments(ExperimentTable& table) {
-  constexpr std::uint64_t kFew = 3, kMostInBurst = 30, kMostPerSecond = 8;
+  using enum Pilot::Context;
   for (const Pilot::Point& point : table.pilot.points) {
-    if (point.context == Pilot::Context::kBoot) continue;
-    if (point.context == Pilot::Context::kLoad) {
-      const auto seconds =
-          static_cast<std::uint64_t>(std::max(table.pilot.load, 1_s).count() / (1_s).count());
-      PointRows(table, point, 1,
-                std::clamp<std::uint64_t>(point.count / seconds, 1, kMostPerSecond))
-          .add();
-    } else if (point.count > kFew || point.name.starts_with("log ")) {
-      PointRows(table, point, 1, std::min(point.count, kMostInBurst)).add();
-    } else {
-      for (std::uint64_t n = 1; n <= point.count; ++n) PointRows(table, point, n, n).add();
-    }
+    if (point.context == kBoot || (point.context == kRecovery && !table.may_overlap_faults()))
+      continue;
+    if (point.context == kLoad) add_periodic_point(table, point);
+    else add_occurrences(table, point.name, point.node, point.count, approach_to(table, point));
   }
+}
+
+/// Either the context's faults or the amount of load may have led to the point. Its rows repeat
+/// those faults, and wait for that much load if they turn out not to suffice.
+std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pilot,
+                                       const Experiment& context, const Discovery& found) {
+  constexpr int kMostDepth = 2;
+  ExperimentTable t(scenario, pilot);
+  if (scenario.promise.faults == PromisedFaults::kDeployments) return {};
+  if (context.family == Experiment::Family::kDamage || context.depth == kMostDepth) return {};
+  if (!found.node || found.node.value > scenario.servers() + 1) return {};
+  const PointName point(found.name);
+  const bool is_log = point.call == PointName::Call::kLog;
+  const Duration patience = is_log ? Duration{} : std::min(found.load * 3 / 2 + 2_s, 60_s);
+  Approach approach = {.family = Experiment::Family::kDiscovered,
+                       .wait = found.last * 3 / 2 + 2_s,
+                       .length = found.last,
+                       .is_recovery = found.is_recovering};
+  if (found.faults > 0 && t.may_overlap_faults()) {
+    approach.label =
+        fmt::format("after {} ({}): ", standard_fault_name(context.fault), context.trigger);
+    for (std::size_t i = 0, faults = 0; faults < found.faults && i < context.steps.size(); ++i)
+      faults += approach.steps.emplace_back(context.steps[i]).is_audit() ? 0U : 1U;
+    if (context.family == Experiment::Family::kFirstUse) approach.family = context.family;
+    // A new file is most often due to the load, so its first wait already allows for some.
+    if (point.is_on_disk() && !found.is_recovering)
+      approach.wait = std::max(approach.wait, std::min(patience, 20_s));
+  } else if (found.is_recovering || is_log) {
+    return {};
+  } else {
+    approach.label = "after more load: ";
+    approach.wait = patience;
+  }
+  add_occurrences(t, found.name, found.node, is_log ? 1 : found.count, approach);
+  for (Experiment& row : t.rows) {
+    row.depth = context.depth + 1;
+    if (!found.is_recovering) row.patience = patience * 2;
+  }
+  return std::move(t.rows);
+}
+
+std::string Discovery::encode() const {
+  return fmt::format("{} {:d} {} {} {} {} {}", node.value, is_recovering, faults, count,
+                     last.count(), load.count(), name);
+}
+
+std::optional<Discovery> Discovery::decode(const std::string& text) {
+  Discovery d;
+  std::int64_t last = 0, load = 0;
+  std::istringstream in(text);
+  in >> d.node.value >> d.is_recovering >> d.faults >> d.count >> last >> load;
+  d.last = std::clamp(Duration(last), 0_s, 3600_s);
+  d.load = std::clamp(Duration(load), 0_s, 3600_s);
+  return std::getline(in.ignore(), d.name) ? std::optional(d) : std::nullopt;
 }
 
 }  // namespace seedbed::detail

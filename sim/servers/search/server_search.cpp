@@ -3,6 +3,8 @@
 #include "sim/base/list_text.h"
 #include "sim/explore/swarm_faults.h"
 #include "sim/servers/programs/program_runtime.h"
+#include "sim/servers/search/experiment_watch.h"
+#include "sim/servers/search/journal.h"
 #include "sim/servers/search/pilot.h"
 #include "sim/servers/search/server_story.h"
 #include "sim/servers/search/swarm_actions.h"
@@ -27,6 +29,9 @@ class SearchOfServers final : public ProgramSearch {
       if (list_contains("calm, network.loss, network.corrupt", path)) return "";
       if (path == "workload.clients") return " | | 2 | 3";
     }
+    // Ten clients triple the cost of a run. That pays off most if they have transactions.
+    if (path == "workload.clients" && s.workload->kind->service != kTxnWorkload.service)
+      return s.nodes > 1 ? " | | | | | | 3 | 10" : " | | | 1 | 1 | 3 | 3 | 10";
     // With fewer clients than servers, some servers would get hardly any request.
     if (path == "workload.clients" && s.nodes > 1) return " | | | 3 | 10";
     // The run extends this phase until the servers have recovered.
@@ -48,14 +53,19 @@ class SearchOfServers final : public ProgramSearch {
     return entries;
   }
   bool draw_experiments(const Scenario& s, const Pilot* pilot, std::uint64_t seed,
-                        const Words& without, SwarmExperiments& out) const override {
-    auto drawn = detail::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without);
+                        const Words& without, const Words& experiments,
+                        SwarmExperiments& out) const override {
+    auto drawn = detail::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without,
+                                          experiments);
     if (drawn) out = std::move(*drawn);
     return drawn.has_value();
   }
-  ExperimentTally tally_experiments(const Scenario& s, const Pilot* pilot,
-                                    const Run& run) const override {
-    return pilot != nullptr ? detail::tally_experiments(s, *pilot, run) : ExperimentTally{};
+  std::unique_ptr<ExperimentJournal> make_journal(const Scenario& s, const Pilot* pilot,
+                                                  Shard shard) const override {
+    return detail::make_journal(s, pilot != nullptr ? *pilot : Pilot{}, shard);
+  }
+  std::unique_ptr<ExperimentWatch> watch(Run& run, const Words& experiments) const override {
+    return watch_experiments(run, experiments);
   }
   std::shared_ptr<const Scenario> pilot_scenario(const Scenario& s) const override {
     require_faults(s);

@@ -3,39 +3,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
-#include <set>
+#include <map>
 
 #include "sim/base/hash.h"
-#include "sim/chaos/fault_effects.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
-#include "sim/servers/checks/unstruck.h"
+#include "sim/scenario/yaml/yaml_line.h"
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/search/journal.h"
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/spec/application.h"
 
 namespace seedbed::detail {
 
 namespace {
-
-using Ring = std::vector<const Experiment*>;
-
-std::uint64_t key_of(const Experiment& row) {
-  return hash_of(hash_text(row.trigger), hash_text(row.fault));
-}
-
-/// The ids of a row's entries begin with this.
-std::string id_prefix_of(const Experiment& row) {
-  return fmt::format("swarm-{:08x}-", key_of(row) >> 32);
-}
-
-bool has_fault_of(const Experiment& row, std::span<const std::string> names) {
-  return std::ranges::count(names, row.resembles) > 0 ||
-         std::ranges::any_of(row.steps, [&](const auto& step) {
-           return std::ranges::count(names, step.fault) > 0;
-         });
-}
 
 bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
   const DiskConfig& disk = scenario.world.disk;
@@ -52,71 +33,33 @@ bool has_other_faults(const Scenario& s) {
          std::ranges::any_of(s.swarm, [](const SwarmItem& item) { return !item.chaos.empty(); });
 }
 
-class Dealer {
- public:
-  using Lane = Experiment::Lane;
-
-  /// `turn` counts the seeds that take rows.
-  Dealer(const std::vector<Experiment>& table, std::span<const std::string> without,
-         std::uint64_t turn)
-      : turn_(turn) {
-    for (const Experiment& row : table) {
-      if (!has_fault_of(row, without)) ring(row.lane).push_back(&row);
+/// An entry's id names its random stream, so an experiment draws the same when it runs alone.
+std::vector<std::string> entries_of(const Scenario& scenario,
+                                    std::span<const std::string> experiments,
+                                    std::span<const std::string> without) {
+  std::vector<std::string> entries;
+  std::map<std::uint64_t, int> uses;
+  std::uint32_t episode = 0;
+  for (const std::string& text : experiments) {
+    const std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
+    const std::uint64_t key = hash_text(ExperimentStep::text_of(steps)) >> 32;
+    const bool is_excluded = has_any_fault(scenario, steps, without);
+    bool begins_episode = true;
+    ++episode;
+    for (ExperimentStep step : steps) {
+      const bool is_first = std::exchange(begins_episode, step.is_audit());
+      if (step.is_audit()) ++episode;
+      if (step.is_audit() || is_excluded) continue;
+      // A fault needs some data to lose, and must not always meet the same moment of a client.
+      const Duration lead = entries.empty() ? 1_s : 100_ms;
+      if (is_first && !step.has("at")) step = step.at(Range<Duration>{lead, lead + 300_ms});
+      step = step.led_by("episode", std::to_string(episode));
+      step = step.led_by("id", fmt::format("swarm-{:08x}-{}", key, ++uses[key]));
+      entries.push_back(to_line(step.node()));
     }
-    for (Ring& each : rings_)
-      std::ranges::sort(each, {}, [](const Experiment* row) { return key_of(*row); });
   }
-
-  /// A run has about as many episodes as fit into the window, because each boot has its cost.
-  Ring deal(Duration window) {
-    constexpr std::int64_t kFewest = 6, kMost = 30;
-    constexpr Lane kShares[] = {Lane::kBasic, Lane::kPoint,   Lane::kRequest, Lane::kOutage,
-                                Lane::kPoint, Lane::kRequest, Lane::kBasic,   Lane::kSidePoint,
-                                Lane::kPoint, Lane::kRequest, Lane::kPoint};
-    const std::int64_t count = std::clamp(window.count() / usual_length().count(), kFewest, kMost);
-    std::vector<Lane> lanes;
-    for (std::size_t i = 0; std::ssize(lanes) < count && i < kMost * std::size(kShares); ++i) {
-      const Lane lane = kShares[i % std::size(kShares)];
-      if (std::ranges::count(lanes, lane) < std::ssize(ring(lane))) lanes.push_back(lane);
-    }
-    // These cost little, because nothing has to start again.
-    constexpr std::int64_t kFewestRequests = 5;
-    while (std::ranges::count(lanes, Lane::kRequest) <
-           std::min(kFewestRequests, std::ssize(ring(Lane::kRequest)) / 2))
-      lanes.push_back(Lane::kRequest);
-    Ring rows;
-    take(rows, Lane::kFirstUse, turn_);
-    for (auto lane = lanes.begin(); lane != lanes.end(); ++lane) {
-      take(rows, *lane,
-           turn_ * static_cast<std::uint64_t>(std::ranges::count(lanes, *lane)) +
-               static_cast<std::uint64_t>(std::count(lanes.begin(), lane, *lane)));
-    }
-    // A lane of a single row would take most of the time if every seed had it.
-    if (ring(Lane::kLong).size() > 1 || turn_ % 4 == 0) take(rows, Lane::kLong, turn_);
-    // They come late, because a restart often resumes the work that such a fault has left stuck.
-    std::stable_partition(rows.begin(), rows.end(),
-                          [](const Experiment* r) { return r->lane != Lane::kRequest; });
-    if (turn_ % 2 == 1) take(rows, Lane::kDamage, turn_ / 2);
-    return rows;
-  }
-
- private:
-  Ring& ring(Lane lane) { return rings_.at(static_cast<std::size_t>(lane)); }
-  void take(Ring& rows, Lane lane, std::uint64_t place) {
-    if (!ring(lane).empty()) rows.push_back(ring(lane)[place % ring(lane).size()]);
-  }
-  Duration usual_length() {
-    std::vector<Duration> lengths = {};
-    for (const Lane lane : {Lane::kBasic, Lane::kOutage, Lane::kPoint}) {
-      for (const Experiment* row : ring(lane)) lengths.push_back(row->length);
-    }
-    std::ranges::sort(lengths);
-    return lengths.empty() ? 1_s : lengths[lengths.size() / 2];
-  }
-
-  std::uint64_t turn_;
-  std::array<Ring, static_cast<std::size_t>(Lane::kDamage) + 1> rings_;
-};
+  return entries;
+}
 
 }  // namespace
 
@@ -129,60 +72,28 @@ void require_faults(const Scenario& scenario) {
 
 std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const Pilot& pilot,
                                                  std::uint64_t seed,
-                                                 std::span<const std::string> without) {
-  constexpr std::uint64_t kFreeEvery = 4;
-  // A random schedule would keep no promise.
-  const bool may_be_free =
-      scenario.promise.faults == PromisedFaults::kAll && scenario.promise.repair.empty();
-  if (may_be_free && seed % kFreeEvery == 0) return std::nullopt;
-  const std::vector<Experiment> table = experiments_of(scenario, pilot);
-  const Duration warmup = clients_start(scenario) - Time{};
-  SwarmExperiments drawn = {.duration = warmup};
-  std::size_t episode = 0;
-  for (const Experiment* row : Dealer(table, without, may_be_free ? seed - seed / kFreeEvery : seed)
-                                   .deal(scenario.duration - warmup)) {
-    ++episode;
-    for (const Experiment::Step& step : row->steps) {
-      drawn.entries.push_back(fmt::format("{{ id: {}{}, episode: {}, {} }}", id_prefix_of(*row),
-                                          drawn.entries.size() + 1, episode, step.keys));
-    }
-    drawn.duration += row->length;
+                                                 std::span<const std::string> without,
+                                                 std::vector<std::string> experiments) {
+  if (experiments.empty()) {
+    auto own = experiments_of_seed(scenario, pilot, seed);
+    if (!own) return std::nullopt;
+    experiments = std::move(*own);
   }
-  drawn.duration = std::max(scenario.duration, 1_s * (drawn.duration.count() / (1_s).count() + 1));
-  // Actions age the servers' state, also in the background of other experiments.
+  SwarmExperiments drawn = {entries_of(scenario, experiments, without),
+                            std::max(scenario.duration, clients_start(scenario) - Time{} + 10_s),
+                            {{"with.audits_episodes", "true"}}};
+  // Actions age the servers' state, also in the background of other experiments. They come first,
+  // so that a run's digest does not depend on the experiments that it never reaches.
   const SwarmDraws draws(seed);
   for (const std::string& name : draw_action_names(scenario, without, draws))
-    drawn.entries.push_back(draw_action_entry(scenario, drawn.duration, name, draws));
+    drawn.entries.insert(drawn.entries.begin(),
+                         draw_action_entry(scenario, drawn.duration, name, draws));
   if (scenario.workload && scenario.workload->kind == &kKvWorkload &&
       scenario.workload->listed.empty())
     drawn.settings.emplace_back("workload.rereads", "true");
   if (may_choose_file_system(scenario, without) && draws.happens("file system", 33))
     drawn.settings.emplace_back("disk.file_system", draws.happens("xfs", 50) ? "xfs" : "ext4");
   return drawn;
-}
-
-ExperimentTally tally_experiments(const Scenario& scenario, const Pilot& pilot, const Run& run) {
-  std::set<std::string> struck, missed;
-  const ChaosPlan& plan = run.scenario().chaos;
-  for (std::size_t i = 0; i < plan.size(); ++i) {
-    const std::string& id = plan[i].id;
-    if (plan[i].episode != 0)
-      (has_struck(run, i) ? struck : missed).insert(id.substr(0, id.rfind('-') + 1));
-  }
-  std::vector<std::string> excluded;
-  for (const SwarmItem& item : scenario.swarm) {
-    if (item.chance == Probability::percent(100))
-      excluded.insert(excluded.end(), item.without.begin(), item.without.end());
-  }
-  add_inherited_exclusions(excluded);
-  ExperimentTally tally;
-  if (std::ranges::count(excluded, "faults") > 0) return tally;
-  for (const Experiment& row : experiments_of(scenario, pilot)) {
-    const std::string id = id_prefix_of(row);
-    if (!has_fault_of(row, excluded))
-      tally[row.trigger][row.fault] = struck.contains(id) && !missed.contains(id);
-  }
-  return tally;
 }
 
 std::vector<std::string> faults_without_effect(const Scenario& scenario, const Pilot& pilot) {

@@ -95,6 +95,7 @@ void add_hunt_command(CLI::App& app, int& exit_code) {
   command->add_option("--seeds", options.sweep.seeds,
                       "seed range A..B (default: from 1, until --budget or 10min has passed)");
   add_stored_runs(*command, options.sweep, " (default: auto under those schedulers)");
+  add_journal(*command, options.sweep);
   add_results(*command, options.results);
 }
 

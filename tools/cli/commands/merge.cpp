@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/explore/results/result_store.h"
+#include "sim/host/pilot_process.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/command.h"
 
@@ -62,6 +63,19 @@ std::string missing_of(ResultStore& store, const MergeOptions& options) {
   return fmt::format("{}{}seeds {}", named, named.empty() ? "" : "; ", seeds);
 }
 
+/// The printed commands name these recordings. Those of two types of machine may well differ.
+void restore_pilots(const SweepHeader& all, const std::vector<std::string>& inputs) {
+  for (const SweptScenario& swept : all.scenarios) store_pilot(swept.journal.pilot);
+  for (const std::string& path : inputs) {
+    if (std::ranges::equal(ResultStore::open(path)->header().scenarios, all.scenarios, {},
+                           &SweptScenario::pilot, &SweptScenario::pilot)) {
+      continue;
+    }
+    Console().note(fmt::format(
+        "warning: {} has another pilot run, so its programs or its machine were different", path));
+  }
+}
+
 /// The report replays runs, so it also reads the files that the databases name.
 std::vector<std::string> inputs_of_merge(const MergeOptions& options) {
   std::vector<std::string> paths = options.plugins;
@@ -82,6 +96,7 @@ static int merge(const MergeOptions& options) {
   outputs.open("", options.out, FileKind::kDatabase);
   const ResultFiles files = open_results(outputs, options);
   ResultStore store = merge_results(options.out, options.inputs);
+  restore_pilots(store.header(), options.inputs);
   SweepSummary summary(store.header().scenarios);
   store.each([&](const RunRow& row) { summary.add(row); });
   for (const Straggler& straggler : store.stragglers()) summary.add_straggler(straggler);

@@ -26,6 +26,8 @@ void add_sweep_command(CLI::App& app, int& exit_code) {
       "--swarm", options.swarm,
       "also randomize faults, load, protocol parameters and cluster size for each seed");
   add_like(*command, options.scenario.like, options.swarm);
+  add_experiment(*command, options.scenario, options.swarm);
+  add_journal(*command, options);
   add_results(*command, options);
 }
 

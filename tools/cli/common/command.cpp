@@ -69,6 +69,27 @@ void add_like(CLI::App& command, std::optional<std::uint64_t>& like, bool& swarm
       ->each([&swarm](const std::string&) { swarm = true; });
 }
 
+void add_experiment(CLI::App& command, ScenarioOptions& options, bool& swarm) {
+  command
+      .add_option("--experiment", options.experiments,
+                  "with real servers, inject and audit these faults instead of the seed's own; "
+                  "repeatable; implies --swarm")
+      ->type_name("STEPS")
+      ->allow_extra_args(false)
+      ->take_all()
+      ->each([&swarm](const std::string&) { swarm = true; });
+}
+
+void add_journal(CLI::App& command, SweepOptions& options) {
+  command
+      .add_option("--journal", options.journals,
+                  "with real servers, go on with the experiments that this earlier sweep has left, "
+                  "even if the programs have changed; repeatable")
+      ->type_name("FILE.db")
+      ->allow_extra_args(false)
+      ->take_all();
+}
+
 void add_scenario(CLI::App& command, ScenarioOptions& options, bool with_seed) {
   command.add_option("scenario", options.file, "scenario file (YAML)")->required();
   if (with_seed) {
@@ -80,6 +101,7 @@ void add_scenario(CLI::App& command, ScenarioOptions& options, bool with_seed) {
   add_like(command, options.like, options.swarm);
   command.add_option("--pilot", options.pilot,
                      "with --swarm, use the stored pilot run that a sweep has named");
+  add_experiment(command, options, options.swarm);
   add_changes(command, options);
 }
 

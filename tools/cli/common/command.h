@@ -23,6 +23,7 @@ namespace seedbed::cli {
 // Each of these adds a subcommand, which sets `exit_code` when the parser executes it.
 void add_bench_command(CLI::App& app, int& exit_code);
 void add_sweep_command(CLI::App& app, int& exit_code);
+void add_experiments_command(CLI::App& app, int& exit_code);
 void add_hunt_command(CLI::App& app, int& exit_code);
 void add_shrink_command(CLI::App& app, int& exit_code);
 void add_bundle_command(CLI::App& app, int& exit_code);
@@ -76,6 +77,8 @@ void add_overrides(CLI::App& command, ScenarioOptions& options);
 /// Adds the overrides of a scenario and the limits of its runs.
 void add_changes(CLI::App& command, ScenarioOptions& options);
 void add_like(CLI::App& command, std::optional<std::uint64_t>& like, bool& swarm);
+void add_experiment(CLI::App& command, ScenarioOptions& options, bool& swarm);
+void add_journal(CLI::App& command, SweepOptions& options);
 void add_scenario(CLI::App& command, ScenarioOptions& options, bool with_seed);
 void add_stored_runs(CLI::App& command, SweepOptions& options, const std::string& of_shards);
 void add_results(CLI::App& command, ResultOptions& options);
@@ -89,6 +92,9 @@ class Console : public Listener {
              std::optional<std::chrono::nanoseconds> budget) override;
   void tick(std::uint64_t done, std::uint64_t failures) override {
     progress_->tick(done, failures);
+  }
+  void searching(std::string_view experiments, std::string_view run) override {
+    progress_->set_search(experiments, run);
   }
   void end() override { progress_->end(); }
 

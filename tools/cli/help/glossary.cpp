@@ -93,8 +93,8 @@ constexpr GlossaryEntry kGlossary[] = {
      "reach and measures how long they take to recover, so that the seeds can aim their faults."},
     {"experiment", "experiments",
      "A trigger combined with a fault, such as a power failure just before a server syncs its "
-     "log. A swarm of real servers derives a list of experiments from its pilot run. A seed runs "
-     "several of them, each as one episode, and the sweep reports how many were tried."},
+     "log. A swarm of real servers derives a list of experiments from its pilot run, and adds "
+     "more as it goes. A seed runs several of them, each with a final audit of its own."},
     {"episode", "",
      "A sequence of faults on real servers, written as entries of `chaos` with the same "
      "`episode` number. The next episode begins once the service works again."},

@@ -84,6 +84,12 @@ constexpr ManText kManTexts[] = {
      "that installs it. The time for the pilot runs comes on top of the budget.",
      {{{"Hunt in all installed systems for an hour", "hunt --budget 1h --out hunt.db"},
        {"Hunt in two of them", "hunt etcd redis --budget 5min"}}}},
+    {"experiments",
+     "Lists the faults that a swarm tries on real servers, by their triggers. For a scenario, it "
+     "records a pilot run and lists the first rows. For the database of a sweep, it also lists the "
+     "rows that the runs have added, and what became of each.",
+     {{{"List the experiments for etcd",
+        "experiments scenarios/servers/etcd/linearizable-reads.yaml"}}}},
     {"merge",
      "Combines the databases written by the shards of a sweep or comparison into a new database, "
      "and reports the results as sweep does. The report names any missing shards or seeds.",

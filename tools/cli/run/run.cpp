@@ -456,8 +456,8 @@ void add_run_command(CLI::App& app, int& exit_code) {
   group_options(*command, "Reports and traces",
                 "--report, --from, --until, --nodes, --history, --trace, --spans, --sampled");
   group_options(*command, "Real programs",
-                "--pilot, --data, --data-at, --logs, --syscalls, --log-stderr, --log-net-send, "
-                "--log-net-recv");
+                "--pilot, --experiment, --data, --data-at, --logs, --syscalls, --log-stderr, "
+                "--log-net-send, --log-net-recv");
   group_options(*command, "Protocol models and plugins",
                 "--mutant, --plugin, --after, --in-process, --break-at, --state-after");
 }

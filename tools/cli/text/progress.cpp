@@ -63,7 +63,11 @@ std::string Progress::line(std::uint64_t done, std::optional<std::uint64_t> fail
   text += fmt::format(" runs, {:.{}f}/s", rate(done), rate(done) < 10 ? 1 : 0);
   if (failures) text += fmt::format(", {} failed", grouped(*failures));
   text += time_left(done);
-  if (!terminal_) return text;
+  if (!run_.empty()) text += "; " + run_;
+  if (!terminal_) return experiments_.empty() ? text : text + "\n  experiments: " + experiments_;
+  // A terminal has only one line, so the two take turns.
+  if (!experiments_.empty() && static_cast<int>(seconds()) / 3 % 2 == 1)
+    text = "experiments: " + experiments_;
   std::string share;
   if (total_ && *total_ > 0) {
     share = bar(static_cast<double>(done) / static_cast<double>(*total_));

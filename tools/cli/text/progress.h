@@ -21,6 +21,11 @@ class Progress {
            std::optional<std::chrono::nanoseconds> budget);
 
   void tick(std::uint64_t done, std::optional<std::uint64_t> failures);
+  /// A search of real programs also shows the counts of its experiments, and its oldest run.
+  void set_search(std::string_view experiments, std::string_view run) {
+    experiments_ = experiments;
+    run_ = run;
+  }
   /// Clears the line.
   void end();
 
@@ -35,6 +40,7 @@ class Progress {
   std::optional<std::uint64_t> total_;
   std::uint64_t already_;
   std::optional<std::chrono::nanoseconds> budget_;
+  std::string experiments_, run_;
   bool terminal_;
   std::chrono::steady_clock::time_point start_, last_;
 };

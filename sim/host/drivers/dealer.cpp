@@ -1,0 +1,117 @@
+#include "sim/host/drivers/dealer.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace seedbed::host {
+
+Dealer::Dealer(ResultStore& store, Journals journals, std::vector<ResultStore> earlier)
+    : store_(store) {
+  for (auto& journal : journals) searches_.push_back({std::move(journal)});
+  if (std::ranges::none_of(searches_, [](const Search& s) { return s.journal != nullptr; })) return;
+  if (!store.done().empty()) earlier.clear();
+  for (std::uint32_t i = 0; i < searches_.size(); ++i) {
+    if (searches_[i].journal) inherit(i, earlier);
+  }
+  store.each([&](const RunRow& row) {
+    Search& search = searches_[row.job.scenario];
+    if (!search.journal) return;
+    ++search.dealt;
+    count(row.job.scenario, row.details.outcomes);
+    for (const ExperimentRecord& record : row.details.outcomes) search.journal->learn(record);
+  });
+  finish();
+}
+
+void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) {
+  const SweptScenario& ours = store_.header().scenarios[scenario];
+  StoredJournal all = {.inherited = ours.journal.inherited};
+  std::vector<ExperimentRecord> outcomes;
+  for (ResultStore& other : earlier) {
+    const std::vector<SweptScenario>& scenarios = other.header().scenarios;
+    const auto same = std::ranges::find(scenarios, ours.name, &SweptScenario::name);
+    if (same == scenarios.end()) continue;
+    all.add(same->journal);
+    other.each([&](const RunRow& row) {
+      if (row.job.scenario != same - scenarios.begin()) return;
+      outcomes.insert(outcomes.end(), row.details.outcomes.begin(), row.details.outcomes.end());
+    });
+  }
+  // A row that has failed with any seed of the latest sweep counts as failed.
+  for (std::size_t i = 0, size = outcomes.size(); i < size; ++i) {
+    if (outcomes[i].outcome != ExperimentRecord::Outcome::kFailed) continue;
+    outcomes.push_back({outcomes[i].trigger, outcomes[i].fault, outcomes[i].outcome});
+  }
+  all.inherited.insert(all.inherited.end(), outcomes.begin(), outcomes.end());
+  all.inherited.insert(all.inherited.end(), all.table.begin(), all.table.end());
+  if (all.inherited.empty()) return;
+  searches_[scenario].journal->inherit(all.inherited);
+  StoredJournal stored = ours.journal;
+  stored.inherited = searches_[scenario].journal->records();
+  store_.set_journal(scenario, std::move(stored));
+}
+
+bool Dealer::deal(Job job) {
+  Search& search = searches_[job.scenario];
+  if (!search.journal) return true;
+  while (search.turns.size() >= std::clamp<std::size_t>(search.dealt / 3, 4, 128)) {
+    const auto& results = search.turns.begin()->second.results;
+    if (!results) return false;
+    for (const ExperimentRecord& record : *results) search.journal->learn(record);
+    search.turns.erase(search.turns.begin());
+  }
+  ++search.dealt;
+  search.turns[job.seed] = {search.journal->deal(job.seed)};
+  return true;
+}
+
+std::vector<std::string> Dealer::experiments_of(Job job) const {
+  const Search& search = searches_[job.scenario];
+  return search.journal ? search.turns.at(job.seed).hand.experiments : std::vector<std::string>{};
+}
+
+void Dealer::collect(RunRow& row) {
+  Search& search = searches_[row.job.scenario];
+  if (!search.journal) return;
+  Turn& turn = search.turns.at(row.job.seed);
+  std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
+  if (row.details.dealt.empty()) row.details.dealt = turn.hand.experiments;
+  // A run that has taken its process with it leaves no word of its experiments.
+  outcomes.resize(
+      turn.hand.records.size(),
+      {.outcome = ExperimentRecord::Outcome::kUndecided, .strikes = 1, .reason = row.check});
+  search.journal->complete(turn.hand, outcomes);
+  turn.results = outcomes;
+  count(row.job.scenario, outcomes);
+  count(row.job.scenario, table_of(row.job.scenario));
+}
+
+void Dealer::count(std::uint32_t scenario, std::span<const ExperimentRecord> records) {
+  for (const ExperimentRecord& record : records)
+    outcomes_[{std::to_string(scenario) + ' ' + record.trigger, record.fault}].add(record);
+}
+
+std::vector<ExperimentRecord> Dealer::table_of(std::uint32_t scenario) {
+  std::vector<ExperimentRecord> table = searches_[scenario].journal->records();
+  for (ExperimentRecord& record : table) record = {record.trigger, record.fault};
+  return table;
+}
+
+void Dealer::finish() {
+  for (std::uint32_t i = 0; i < searches_.size(); ++i) {
+    Search& search = searches_[i];
+    if (!search.journal) continue;
+    for (const auto& [seed, turn] : std::exchange(search.turns, {})) {
+      for (const ExperimentRecord& record : turn.results.value_or(turn.hand.records))
+        search.journal->learn(record);
+    }
+    StoredJournal stored = store_.header().scenarios[i].journal;
+    stored.add({.table = table_of(i)});
+    count(i, stored.table);
+    stored.omissions = search.journal->omissions();
+    store_.set_journal(i, std::move(stored));
+  }
+  store_.commit();
+}
+
+}  // namespace seedbed::host

@@ -1,0 +1,20 @@
+// Says where the search of real servers stands.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <vector>
+
+#include "sim/explore/results/sweep_summary.h"
+
+namespace seedbed::host {
+
+/// The counts of the scenario's experiments, and the kinds that were left out.
+std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint32_t scenario);
+/// The same with every row, or null if the scenario has no experiments.
+nlohmann::ordered_json search_json(const SweepSummary& summary, std::uint32_t scenario);
+/// A document with that of each scenario.
+std::string experiments_json(const SweepSummary& summary);
+
+}  // namespace seedbed::host

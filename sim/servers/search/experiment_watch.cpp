@@ -1,0 +1,158 @@
+#include "sim/servers/search/experiment_watch.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/text.h"
+#include "sim/programs/log.h"
+#include "sim/scenario/forms/aliases.h"
+#include "sim/servers/checks/episode_audits.h"
+#include "sim/servers/checks/unstruck.h"
+#include "sim/servers/search/experiments.h"
+#include "sim/servers/search/point.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+class WatchOfExperiments final : public ExperimentWatch, public Observer {
+ public:
+  WatchOfExperiments(Run& run, std::span<const std::string> experiments)
+      : run_(run), plan_(run.as_written()->chaos) {
+    std::uint32_t episode = 0;
+    for (const std::string& text : experiments) {
+      Watched& watched = all_.emplace_back();
+      watched.episodes.min = ++episode;
+      for (const ExperimentStep& step : ExperimentStep::parse(text))
+        ++(step.is_audit() ? episode : watched.faults);
+      watched.episodes.max = episode;
+      for (std::size_t i = 0; i < plan_.size(); ++i) {
+        if (watched.has(plan_[i].episode)) watched.entries.push_back(i);
+      }
+    }
+    run.observers().add(*this);
+  }
+  WatchOfExperiments(const WatchOfExperiments&) = delete;
+  WatchOfExperiments& operator=(const WatchOfExperiments&) = delete;
+  ~WatchOfExperiments() override { run_.observers().remove(*this); }
+
+  void on_event(std::uint64_t, Time at, const Event& event, const PayloadHeader* payload,
+                std::uint64_t) override {
+    const Duration passed = at - std::exchange(latest_event_, at);
+    // No fault can strike during the set-up or the final reads.
+    if (journal().episodes.number == 0 || at > run_.scenario().clients_stop()) return;
+    load_ += passed;
+    if (payload == nullptr || payload->type != &kPayloadType<programs::Reached>) return;
+    for (Watched& watched : all_) {
+      if (!watched.has(journal().episodes.number)) continue;
+      note(watched, static_cast<const programs::Reached*>(payload->object())->point, event.node);
+    }
+  }
+
+  std::vector<ExperimentRecord> records(const Result& result) const override {
+    std::vector<ExperimentRecord> records;
+    for (const Watched& watched : all_) {
+      ExperimentRecord& record = records.emplace_back(outcome_of(watched, result));
+      record.strikes = record.outcome > Outcome::kNotStruck ? 1 : 0;
+      record.misses = record.outcome == Outcome::kNotStruck ? 1 : 0;
+      if (record.outcome > Outcome::kPassed) continue;  // Its sequels would only fail again.
+      for (const auto& [key, point] : watched.points) record.discoveries.push_back(point.encode());
+    }
+    return records;
+  }
+
+ private:
+  using Outcome = ExperimentRecord::Outcome;
+  struct Watched {
+    Range<std::uint32_t> episodes;
+    std::uint32_t faults = 0;
+    std::vector<std::size_t> entries;  // There is one for each fault that the scenario accepts.
+    std::map<std::pair<std::string, bool>, Discovery> points;
+
+    bool has(std::uint32_t episode) const {
+      return episodes.min <= episode && episode <= episodes.max;
+    }
+  };
+
+  const ServerJournal& journal() const { return run_.world().history().shared<ServerJournal>(); }
+
+  bool is_recovering(NodeId node) const {
+    if (node.value > journal().servers.size()) return false;
+    const ServerRecord& server = journal().of(node);
+    if (server.starts <= 1 || server.started_at < journal().phases.resumed_at) return false;
+    if (is_application(run_.scenario())) return !is_available(run_.world(), node);
+    return server.last_served < server.started_at;
+  }
+
+  void note(Watched& watched, const std::string& name, NodeId node) {
+    constexpr std::size_t kMostWithLog = 200, kMost = 500;
+    // A fault does the same at each of several lines in a row, such as those of a backtrace.
+    const bool is_log = PointName(name).call == PointName::Call::kLog;
+    if (std::exchange(was_logging_[node], is_log) && is_log) return;
+    const std::pair key(name, is_recovering(node));
+    if (watched.points.size() >= (is_log ? kMostWithLog : kMost) && !watched.points.contains(key))
+      return;
+    std::size_t faults = 0;
+    Time since = latest_event_;
+    for (const FaultRecord& fault : run_.chaos().records()) {
+      if (fault.on.empty() || std::ranges::count(watched.entries, fault.entry) == 0) continue;
+      ++faults;
+      since = fault.at;
+    }
+    const auto [entry, is_new] = watched.points.try_emplace(key);
+    Discovery& point = entry->second;
+    if (is_new) point = {name, node, key.second, faults, 0, {}, load_};
+    // Only the first burst counts, because a later one may have another cause.
+    if (point.faults != faults || point.node != node || load_ > point.load + 500_ms) return;
+    ++point.count;
+    point.last = latest_event_ - since;
+  }
+
+  ExperimentRecord outcome_of(const Watched& watched, const Result& result) const {
+    const std::uint32_t reached = journal().episodes.number;
+    if (watched.entries.empty() || reached < watched.episodes.min) return {};
+    const Verdict verdict =
+        result.verdict == Verdict::kFail ? result.verdict : verdict_of_audit(result);
+    if (watched.has(reached) && verdict != Verdict::kPass) {
+      return {
+          .outcome = verdict == Verdict::kFail ? Outcome::kFailed : Outcome::kUndecided,
+          .reason = result.first_violation
+                        ? result.first_violation->check
+                        : std::ranges::find(result.checks, verdict, &CheckResult::verdict)->name};
+    }
+    std::string reason = why_not_struck(watched, reached);
+    return {.outcome = reason.empty() ? Outcome::kPassed : Outcome::kNotStruck,
+            .reason = std::move(reason)};
+  }
+
+  std::string why_not_struck(const Watched& watched, std::uint32_t reached) const {
+    if (watched.entries.size() < watched.faults) return "the scenario rejects one of its faults";
+    for (const std::size_t i : watched.entries) {
+      if (has_struck(run_, i)) continue;
+      const ChaosEntry& entry = plan_[i];
+      if (entry.episode > reached) return "the run could not go on after its first audit";
+      if (!run_.chaos().has_fired(i) && !entry.after.empty())
+        return fmt::format("its trigger did not occur within {}", to_text(entry.wait));
+      return fmt::format("{} had no effect", standard_fault_name(name_of(entry.one_of.front())));
+    }
+    return "";
+  }
+
+  Run& run_;
+  const ChaosPlan& plan_;
+  std::vector<Watched> all_;
+  std::map<NodeId, bool> was_logging_;  // Whether its previous point was a line of its log.
+  Time latest_event_;
+  Duration load_;  // How long the clients have been at work.
+};
+
+}  // namespace
+
+std::unique_ptr<ExperimentWatch> watch_experiments(Run& run,
+                                                   std::span<const std::string> experiments) {
+  return std::make_unique<WatchOfExperiments>(run, experiments);
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,17 @@
+// Finds out what became of each experiment of a run, and which points it has led to.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+
+#include "sim/explore/experiment_journal.h"
+#include "sim/run/run.h"
+
+namespace seedbed::detail {
+
+/// `run` has not begun, and a swarm has given it these experiments.
+std::unique_ptr<ExperimentWatch> watch_experiments(Run& run,
+                                                   std::span<const std::string> experiments);
+
+}  // namespace seedbed::detail

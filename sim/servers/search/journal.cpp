@@ -1,0 +1,352 @@
+#include "sim/servers/search/journal.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "sim/base/hash.h"
+#include "sim/chaos/fault_effects.h"
+#include "sim/scenario/forms/aliases.h"
+#include "sim/servers/search/experiments.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr std::uint64_t kSeedsPerRandomSchedule = 4;
+
+bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
+  // A random schedule would keep no promise.
+  return scenario.promise.faults == PromisedFaults::kAll && scenario.promise.repair.empty() &&
+         seed % kSeedsPerRandomSchedule == 0;
+}
+
+class Journal final : public ExperimentJournal {
+ public:
+  Journal(Scenario scenario, Pilot pilot, Shard shard)
+      : scenario_(std::move(scenario)), pilot_(std::move(pilot)) {
+    for (const SwarmItem& item : scenario_.swarm) {
+      if (item.chance != Probability::percent(100)) continue;
+      excluded_.insert(excluded_.end(), item.without.begin(), item.without.end());
+    }
+    add_inherited_exclusions(excluded_);
+    for (const Pilot::Point& point : pilot_.points) {
+      using enum Pilot::Context;
+      if (point.context != kBoot) add_point(point.name, false);
+      if (point.context > kFirstUse) add_point(point.name, true);
+    }
+    if (std::ranges::count(excluded_, "faults") > 0) return;
+    for (Experiment& experiment : experiments_of(scenario_, pilot_))
+      add(std::move(experiment), true);
+    const auto is_of_shard = [&](const Row& row) { return shard.has(row.key); };
+    if (std::ranges::none_of(rows_, is_of_shard)) return;  // There are more shards than rows.
+    for (Row& row : rows_) row.is_ours = is_of_shard(row);
+  }
+
+  void inherit(std::span<const ExperimentRecord> records) override {
+    for (Row& row : rows_) row.is_new = !records.empty();
+    for (const ExperimentRecord& record : records) {
+      learn(record);
+      if (Row* const row = find(record)) row->is_new = false;
+    }
+    for (Row& row : rows_) row.failed_earlier = row.record.outcome == Outcome::kFailed;
+  }
+
+  Hand deal(std::uint64_t seed) override {
+    Hand hand = {{}, {}, points_.size()};
+    // All seeds of a shard may be of the kind that would have a random schedule.
+    if (has_random_schedule(scenario_, seed) && hands_due_ == 0) {
+      hands_due_ = kSeedsPerRandomSchedule - 1;
+      return hand;
+    }
+    hands_due_ -= hands_due_ > 0 ? 1 : 0;
+    std::vector<Row*> taken;
+    while (taken.size() < (pilot_.is_audit_repeatable ? kExperimentsPerBoot : 1)) {
+      Row* const row = choose(taken, seed);
+      if (row == nullptr) break;
+      taken.push_back(row);
+      hand.experiments.push_back(ExperimentStep::text_of(steps_of(*row)));
+      hand.records.push_back({row->record.trigger, row->record.fault});
+      charge(*row);
+      if (row->experiment.family == Family::kDamage) break;
+    }
+    return hand;
+  }
+
+  /// Cuts the table into hands, and returns the one whose turn it is.
+  std::vector<std::string> slice(std::uint64_t turn) const {
+    constexpr std::size_t kBasicRows = 2;
+    std::vector<const Row*> first, basic, others, last;
+    for (const auto& [key, row] : by_key_) {
+      const Experiment& e = row->experiment;
+      if (!pilot_.is_audit_repeatable || e.family == Family::kFirstUse) first.push_back(row);
+      else if (e.family == Family::kDamage) last.push_back(row);
+      else (e.rank == Experiment::Rank::kBasic ? basic : others).push_back(row);
+    }
+    std::vector<std::string> hand;
+    const auto take = [&](const std::vector<const Row*>& ring, std::size_t count) {
+      for (std::size_t i = 0; i < std::min(count, ring.size()); ++i)
+        hand.push_back(ExperimentStep::text_of(steps_of(*ring[(turn * count + i) % ring.size()])));
+    };
+    take(first, 1);
+    take(basic, kBasicRows);
+    take(others, kExperimentsPerBoot - kBasicRows - 2);
+    take(last, 1);
+    return hand;
+  }
+
+  void complete(const Hand& hand, std::vector<ExperimentRecord>& records) const override {
+    SEEDBED_ASSERT(records.size() == hand.records.size(), "each experiment has one record");
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      records[i].add(hand.records[i]);
+      std::erase_if(records[i].discoveries, [&](const std::string& text) {
+        const Discovery found = Discovery::decode(text).value();
+        const auto known = points_.find({found.name, found.is_recovering});
+        return known != points_.end() && known->second < hand.known_points;
+      });
+    }
+  }
+
+  void learn(const ExperimentRecord& record) override {
+    Row* const row = find(record);
+    if (row == nullptr) return;  // The program no longer has its point.
+    if (row->own.pending > 0) row->count({.pending = -1});
+    row->count({.strikes = record.strikes, .misses = record.misses});
+    // A failure stays on record until the row passes, so that the next sweep begins with it.
+    if (record.outcome == Outcome::kPassed && record.strikes > 0) row->record.outcome = {};
+    row->record.add(record);
+    if (record.strikes > 0) row->failed_earlier = false;
+    for (const std::string& text : record.discoveries) add_discovery(*row, text);
+  }
+
+  std::vector<ExperimentRecord> records() const override {
+    std::vector<ExperimentRecord> all;
+    all.reserve(rows_.size());
+    for (const Row& row : rows_) all.push_back(row.record);
+    return all;
+  }
+
+  std::string omissions() const override {
+    std::string lines = omitted_experiments(scenario_);
+    if (!dropped_.empty())
+      lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
+    if (rows_.size() >= kMostRows)
+      lines += fmt::format("further points (the table is limited to {} rows)\n", kMostRows);
+    return lines;
+  }
+
+ private:
+  using Family = Experiment::Family;
+  using Outcome = ExperimentRecord::Outcome;
+  static constexpr std::size_t kExperimentsPerBoot = 8, kMostRows = 10'000;
+
+  struct Tries {
+    std::int64_t pending = 0, strikes = 0, misses = 0;
+    std::int64_t hits() const { return pending + strikes; }
+  };
+  struct Row {
+    Experiment experiment;
+    ExperimentRecord record;
+    std::uint64_t key = 0;
+    std::int64_t cost = 0;
+    Tries own, *of_trigger, *of_subject;  // The latter two are sums over several rows.
+    bool is_ours = true, is_new = false, failed_earlier = false;
+
+    void count(const Tries& more) {
+      for (Tries* tries : {&own, of_trigger, of_subject}) {
+        tries->pending += more.pending;
+        tries->strikes += more.strikes;
+        tries->misses += more.misses;
+      }
+    }
+  };
+
+  static std::uint64_t key_of(const ExperimentRecord& record) {
+    return hash_of(hash_text(record.trigger), hash_text(record.fault));
+  }
+  Row* find(const ExperimentRecord& record) {
+    const auto found = by_key_.find(key_of(record));
+    return found == by_key_.end() ? nullptr : found->second;
+  }
+  void add_point(const std::string& name, bool is_recovering) {
+    points_.try_emplace({name, is_recovering}, points_.size());
+  }
+
+  /// An audit, a restart and four seconds of load cost about the same.
+  std::int64_t cost_of(const Experiment& e) const {
+    static const std::string kRestarts[] = {"crash", "terminate", "torn_write", "stop",
+                                            "rolling_restart"};
+    // The clients go on during a boot. A pilot run that has not seen its end has measured none.
+    const Duration restart = 4_s + (pilot_.boot > Duration{} ? pilot_.boot : 12_s);
+    Duration cost = 4_s + e.length + (e.second_restart.empty() ? 0_s : restart);
+    for (const ExperimentStep& step : e.steps)
+      cost += has_any_fault(scenario_, {&step, 1}, kRestarts) ? restart : 0_s;
+    // Code that runs rarely is tested least, so it gets a larger share.
+    return cost.count() / (e.family == Family::kDiscovered ? 3_s : 1_s).count();
+  }
+
+  void add(Experiment e, bool is_ours) {
+    for (const std::string& fault : excluded_) {
+      if (has_any_fault(scenario_, e.steps, {&fault, 1}))
+        return void(dropped_.insert(standard_fault_name(fault)));
+    }
+    if (has_any_fault(scenario_, e.second_restart, excluded_)) e.second_restart.clear();
+    const ExperimentRecord record = {e.trigger, e.fault};
+    if (find(record) != nullptr) return;
+    const std::int64_t cost = cost_of(e);
+    Tries* const of_subject = &subjects_[{e.family, e.subject.empty() ? e.fault : e.subject}];
+    rows_.push_back({std::move(e),
+                     record,
+                     key_of(record),
+                     cost,
+                     {},
+                     &triggers_[record.trigger],
+                     of_subject,
+                     is_ours});
+    by_key_[key_of(record)] = &rows_.back();
+  }
+
+  void add_discovery(Row& row, const std::string& text) {
+    const std::optional<Discovery> found = Discovery::decode(text);
+    if (!found || points_.contains({found->name, found->is_recovering})) return;
+    if (rows_.size() >= kMostRows) return;
+    Experiment context = row.experiment;
+    add_second_restart(row, context.steps);
+    std::vector<Experiment> more = experiments_at(scenario_, pilot_, context, *found);
+    if (more.empty()) return;  // Another context may yield some.
+    add_point(found->name, found->is_recovering);
+    row.record.discoveries.push_back(text);
+    for (Experiment& experiment : more) add(std::move(experiment), row.is_ours);
+  }
+
+  void add_second_restart(const Row& row, std::vector<ExperimentStep>& steps) const {
+    std::vector<ExperimentStep> more = row.experiment.second_restart;
+    if (more.empty()) return;
+    if (pilot_.is_audit_repeatable) steps.push_back(ExperimentStep::audit());
+    else more[0] = more[0].at(pilot_.boot * 2 + 2_s);
+    steps.insert(steps.end(), more.begin(), more.end());
+  }
+
+  std::vector<ExperimentStep> steps_of(const Row& row) const {
+    std::vector<ExperimentStep> steps = row.experiment.steps;
+    const auto waits = [](const ExperimentStep& step) { return step.has("wait"); };
+    const auto trigger = std::find_if(steps.rbegin(), steps.rend(), waits);
+    const bool needs_load = row.experiment.patience > Duration{} && row.of_trigger->misses > 0;
+    if (needs_load && trigger != steps.rend())
+      *trigger = trigger->with("wait", row.experiment.patience);
+    // Without an audit between them, the second restart might heal what the first fault has done.
+    if (pilot_.is_audit_repeatable || row.own.hits() % 2 == 1) add_second_restart(row, steps);
+    return steps;
+  }
+
+  /// What the row's family pays for it. One miss is free, so that the row is soon dealt again.
+  static std::int64_t charge_for(const Row& row) {
+    constexpr std::int64_t kRepeat = 2, kMostDoublings = 16;
+    const std::int64_t futile = row.of_trigger->misses - row.of_trigger->strikes - 1;
+    std::int64_t doublings = std::clamp<std::int64_t>(futile * 2, 0, kMostDoublings);
+    if (row.experiment.rank == Experiment::Rank::kOther) doublings += 1;
+    if (row.experiment.rank == Experiment::Rank::kLeast) doublings += 3;
+    // The search goes on elsewhere, because a failure also costs the rest of its boot.
+    if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
+    return row.cost * (1 + kRepeat * row.own.hits()) << doublings;
+  }
+
+  /// Orders the rows of one family.
+  static std::int64_t price_of(const Row& row) {
+    const Tries& subject = *row.of_subject;
+    return charge_for(row) * (4 + 2 * row.of_trigger->hits() + subject.hits() + 4 * subject.misses);
+  }
+
+  /// It is 0 for most rows.
+  static int urgency_of(const Row& row) {
+    if (row.failed_earlier && row.own.pending == 0 && row.own.misses <= row.own.strikes + 2)
+      return 3;
+    if (row.own.hits() > 0 || row.own.misses > 1) return 0;
+    if (row.is_new) return 2;
+    return row.experiment.rank == Experiment::Rank::kBasic ? 1 : 0;
+  }
+
+  /// Returns null if no row can follow those that are taken.
+  Row* choose(const std::vector<Row*>& taken, std::uint64_t seed) {
+    // Equal rows are ordered by the seed, so sweeps from different seeds try different ones.
+    const auto order = [&](const Row* row) {
+      const bool is_done = row->own.hits() > 0 || row->own.misses > 1;
+      return std::tuple(is_done, price_of(*row), hash_of(row->key, seed));
+    };
+    std::map<Family, Row*> cheapest;
+    Row* urgent = nullptr;
+    for (Row& row : rows_) {
+      if (!row.is_ours || std::ranges::count(taken, &row) > 0) continue;
+      if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
+      Row*& best = cheapest[row.experiment.family];
+      if (best == nullptr || order(&row) < order(best)) best = &row;
+      if (urgency_of(row) == 0) continue;
+      if (urgent == nullptr ||
+          std::pair(urgency_of(*urgent), order(&row)) < std::pair(urgency_of(row), order(urgent))) {
+        urgent = &row;
+      }
+    }
+    if (urgent != nullptr && (dealt_ % 2 == 1 || urgency_of(*urgent) > 1)) return urgent;
+    if (cheapest.empty()) return nullptr;
+    const auto total = [&](const std::pair<const Family, Row*>& entry) {
+      const auto [family, row] = entry;
+      // A first use has only this one chance in its hand.
+      const std::int64_t discount = family == Family::kFirstUse ? 4 : 1;
+      return std::pair(spent_by(family) + charge_for(*row) / discount, hash_of(row->key, seed));
+    };
+    return std::ranges::min_element(cheapest, {}, total)->second;
+  }
+
+  /// A family that has had no rows for a long time must not crowd out the others once it has some.
+  std::int64_t spent_by(Family family) {
+    return spent_.try_emplace(family, latest_spent_).first->second;
+  }
+
+  void charge(Row& row) {
+    if (urgency_of(row) == 0) {
+      const Family family = row.experiment.family;
+      latest_spent_ = spent_by(family);
+      spent_[family] += charge_for(row);
+    }
+    row.count({.pending = 1});
+    ++dealt_;
+  }
+
+  Scenario scenario_;
+  Pilot pilot_;
+  std::vector<std::string> excluded_;
+  std::set<std::string_view> dropped_;  // Those of them that have cost a row.
+  std::deque<Row> rows_;                // Their addresses do not change.
+  std::map<std::uint64_t, Row*> by_key_;
+  std::map<std::string, Tries> triggers_;
+  std::map<std::pair<Family, std::string>, Tries> subjects_;
+  /// The points that have rows, during a recovery or otherwise, numbered as they became known.
+  std::map<std::pair<std::string, bool>, std::size_t> points_;
+  std::map<Family, std::int64_t> spent_;
+  std::int64_t latest_spent_ = 0;
+  std::uint64_t dealt_ = 0;
+  std::uint64_t hands_due_ = 0;  // Before the next random schedule.
+};
+
+}  // namespace
+
+std::unique_ptr<ExperimentJournal> make_journal(const Scenario& scenario, const Pilot& pilot,
+                                                Shard shard) {
+  return std::make_unique<Journal>(scenario, pilot, shard);
+}
+
+std::optional<std::vector<std::string>> experiments_of_seed(const Scenario& scenario,
+                                                            const Pilot& pilot,
+                                                            std::uint64_t seed) {
+  if (has_random_schedule(scenario, seed)) return std::nullopt;
+  const std::uint64_t random =
+      has_random_schedule(scenario, 0) ? seed / kSeedsPerRandomSchedule : 0;
+  return Journal(scenario, pilot, {}).slice(seed - random);
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,97 @@
+#include "sim/servers/search/steps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/protocol/protocol.h"
+#include "sim/scenario/yaml/yaml_line.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr std::string_view kAuditWord = "audit";
+
+std::string range_text(const std::string& least, const std::string& most) {
+  return least == most ? least : least + ".." + most;
+}
+
+std::string whole_milliseconds(Duration length) {
+  return to_text(1_ms * (length.count() / (1_ms).count()));
+}
+
+}  // namespace
+
+ExperimentStep::Field::Field(std::string_view text) {
+  node.kind = YamlNode::Kind::kScalar;
+  node.text = text;
+}
+
+ExperimentStep::Field::Field(Duration length) : Field(whole_milliseconds(length)) {}
+
+ExperimentStep::Field::Field(Range<Duration> lengths)
+    : Field(range_text(whole_milliseconds(lengths.min), whole_milliseconds(lengths.max))) {}
+
+ExperimentStep::Field::Field(Range<std::uint64_t> numbers)
+    : Field(range_text(std::to_string(numbers.min), std::to_string(numbers.max))) {}
+
+ExperimentStep::Field::Field(const std::vector<std::string>& list) {
+  node.kind = YamlNode::Kind::kSequence;
+  for (const std::string& item : list) node.children.push_back(Field(item).node);
+}
+
+ExperimentStep::Field ExperimentStep::Field::link(std::string_view from, std::string_view to) {
+  Field link("");
+  link.node = ExperimentStep("from", from).with("to", to).node_;
+  return link;
+}
+
+ExperimentStep::ExperimentStep(std::string_view fault, Field subject) {
+  node_.kind = YamlNode::Kind::kMap;
+  node_.children.emplace_back(std::move(subject.node)).key = fault;
+}
+
+ExperimentStep ExperimentStep::audit() { return ExperimentStep(Field(kAuditWord).node); }
+
+ExperimentStep ExperimentStep::with(std::string_view key, Field value) const {
+  SEEDBED_ASSERT(!is_audit(), "an audit has no keys");
+  ExperimentStep step = *this;
+  value.node.key = key;
+  YamlNode* const known = step.node_.find(key);
+  (known != nullptr ? *known : step.node_.children.emplace_back()) = std::move(value.node);
+  return step;
+}
+
+ExperimentStep ExperimentStep::led_by(std::string_view key, Field value) const {
+  ExperimentStep step = with(key, std::move(value));
+  if (!has(key)) std::ranges::rotate(step.node_.children, step.node_.children.end() - 1);
+  return step;
+}
+
+std::string ExperimentStep::text_of(std::span<const ExperimentStep> steps) {
+  YamlNode list;
+  list.kind = YamlNode::Kind::kSequence;
+  for (const ExperimentStep& step : steps) list.children.push_back(step.node_);
+  return to_line(list);
+}
+
+std::vector<ExperimentStep> ExperimentStep::parse(std::string_view text) {
+  Errors errors({""});
+  std::optional<YamlNode> list = parse_yaml(text, 0, "", errors);
+  if (list && list->is_map() && errors.none()) return {ExperimentStep(std::move(*list))};
+  const auto is_step = [](const YamlNode& n) { return n.is_map() || n.text == kAuditWord; };
+  if (!list || !errors.none() || list->children.empty() || !list->children[0].is_map() ||
+      !std::ranges::all_of(list->children, is_step)) {
+    throw CannotRun(
+        fmt::format("--experiment {}: expected a list of faults, which the word `audit` may "
+                    "separate, such as [{{ crash: n1, for: 1s }}, audit, {{ pause: it, for: 1s }}]",
+                    text));
+  }
+  std::vector<ExperimentStep> steps;
+  for (YamlNode& item : list->children) steps.push_back(ExperimentStep(std::move(item)));
+  return steps;
+}
+
+}  // namespace seedbed::detail

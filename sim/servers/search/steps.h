@@ -1,0 +1,56 @@
+// The steps of an experiment, and the one place where they become text:
+//
+//   [{ after: "reaches \"sync /data/wal\"", crash: it, for: 10ms }, audit, { crash: it }]
+//
+// Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/time.h"
+#include "sim/scenario/yaml/yaml_tree.h"
+
+namespace seedbed::detail {
+
+class ExperimentStep {
+ public:
+  /// The value of a key.
+  struct Field {
+    Field(std::string_view text);
+    Field(const char* text) : Field(std::string_view(text)) {}
+    Field(const std::string& text) : Field(std::string_view(text)) {}
+    Field(Duration length);
+    Field(Range<Duration> lengths);
+    Field(Range<std::uint64_t> numbers);
+    Field(const std::vector<std::string>& list);
+    static Field link(std::string_view from, std::string_view to);
+
+    YamlNode node;
+  };
+
+  ExperimentStep(std::string_view fault, Field subject);
+  static ExperimentStep audit();
+
+  /// Returns a copy with this key. A new key comes last, or with `led_by`, first.
+  ExperimentStep with(std::string_view key, Field value) const;
+  ExperimentStep led_by(std::string_view key, Field value) const;
+  ExperimentStep at(Field delay) const { return led_by("at", std::move(delay)); }
+
+  bool is_audit() const { return !node_.is_map(); }
+  bool has(std::string_view key) const { return node_.find(key) != nullptr; }
+  const YamlNode& node() const { return node_; }
+
+  static std::string text_of(std::span<const ExperimentStep> steps);
+  /// Throws CannotRun unless the text is a list of such steps. The scenario checks their keys.
+  static std::vector<ExperimentStep> parse(std::string_view text);
+
+ private:
+  explicit ExperimentStep(YamlNode node) : node_(std::move(node)) {}
+
+  YamlNode node_;
+};
+
+}  // namespace seedbed::detail

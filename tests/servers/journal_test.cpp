@@ -1,0 +1,180 @@
+// The table of experiments, and the order in which a journal deals it. No program runs here.
+#include "sim/servers/search/journal.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "sim/scenario/scenario_reader.h"
+#include "sim/servers/search/experiments.h"
+#include "sim/servers/search/swarm_experiments.h"
+
+namespace seedbed::testing {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+class Journals : public ::testing::Test {
+ protected:
+  using Ending = ExperimentRecord::Outcome;
+  using Names = std::multiset<std::string>;
+
+  Journals() {
+    using enum detail::Pilot::Context;
+    for (const auto context : {kFirstUse, kLoad, kAction, kRecovery}) {
+      for (const char* name :
+           {"write /data/a", "sync /data/a", "after sync /data/a", "reply 80", "log x", "assert y"})
+        pilot_.points.push_back({context, "backup", name, {1}, 2, 1_s, 500_ms});
+    }
+  }
+  static ReadResult read(const std::string& more) {
+    return read_scenario("s.yaml",
+                         "protocol: servers\nworkload: { kind: kv }\n"
+                         "with: { command: db, client: db, actions: { backup: a, mend: b } }\n" +
+                             more,
+                         {});
+  }
+  void open(const std::string& keys, Shard shard = {}) {
+    keys_ = keys;
+    dealt_.clear();
+    journal_ = detail::make_journal(read(keys).scenario.value(), pilot_, shard);
+  }
+  /// Lets the next hands pass, and returns their entries, all of which the scenario must accept.
+  std::string play(int hands) {
+    const Scenario scenario = read(keys_).scenario.value();
+    std::string all;
+    for (; hands > 0; --hands) {
+      auto hand = journal_->deal(seed_ += stride_);
+      if (hand.experiments.empty()) continue;
+      const auto drawn = detail::draw_experiments(scenario, {}, seed_, {}, hand.experiments);
+      const std::string list = fmt::format("[{}]", fmt::join(drawn.value().entries, ", "));
+      for (const ScenarioError& error : read(keys_ + "\nduration: 900s\nchaos: " + list).errors)
+        ADD_FAILURE() << error.text();
+      all += list;
+      for (const ExperimentRecord& r : hand.records) {
+        dealt_.insert(r.trigger + " | " + r.fault);
+        journal_->learn({r.trigger, r.fault, Ending::kPassed, 1});
+      }
+    }
+    return all;
+  }
+  std::string entries(const std::string& keys, int hands) { return open(keys), play(hands); }
+  std::size_t distinct() const { return std::set(dealt_.begin(), dealt_.end()).size(); }
+
+  detail::Pilot pilot_ = {.load = 4_s, .failover = 1_s, .boot = 1_s, .points = {}};
+  std::string keys_;
+  std::unique_ptr<detail::ExperimentJournal> journal_;
+  std::uint64_t seed_ = 0, stride_ = 1;
+  Names dealt_;
+};
+
+TEST_F(Journals, AnyRangeOfSeedsBeginsWithTheBasicFaultsAndCoversAllRows) {
+  for (const std::uint64_t first : {0U, 3U, 987'654U}) {
+    seed_ = first;
+    EXPECT_THAT(entries("nodes: 3\npromise: { survives: 1 }", 4),
+                AllOf(HasSubstr("isolate: random"), HasSubstr("crash: random"),
+                      HasSubstr("s, crash: all"), HasSubstr("torn_write: all")));
+    EXPECT_EQ(distinct(), dealt_.size()) << "it goes broad before deep";
+    play(96);
+    EXPECT_EQ(distinct(), journal_->records().size());
+  }
+}
+
+TEST_F(Journals, StayWithinThePromiseAndSayWhatThatLeavesOut) {
+  EXPECT_THAT(entries("nodes: 3\npromise: { faults: minority }", 40),
+              AllOf(HasSubstr("crash: it"), Not(HasSubstr("crash: all")),
+                    Not(HasSubstr("torn_write: all")), Not(HasSubstr("terminate: ["))));
+  EXPECT_EQ(dealt_.size(), 40U * 8) << "no seed has a random schedule";
+  EXPECT_THAT(journal_->omissions(), HasSubstr("promise.faults"));
+  EXPECT_THAT(entries("nodes: 3\npromise: { repair: mend }", 4),
+              HasSubstr("at: 1s, action: mend, on: all"));
+  EXPECT_THAT(entries("nodes: 1\nswarm: [{ chance: 100%, without: [crash] }]", 40),
+              AllOf(HasSubstr("torn_write: it"), Not(HasSubstr("crash"))));
+  EXPECT_THAT(journal_->omissions(), HasSubstr("crash (excluded"));
+  const std::string services =
+      "groups: [{ name: proxy, command: a }, { name: api, count: 2, command: b }]\n";
+  EXPECT_THAT(
+      entries(services + "promise: { faults: deployments }", 4),
+      AllOf(HasSubstr("rolling_restart: api"), Not(HasSubstr("proxy")), Not(HasSubstr("crash"))));
+  EXPECT_THAT(entries(services, 4),
+              AllOf(HasSubstr("terminate: proxy"), HasSubstr("stop: proxy, for: 2s..6s")));
+  EXPECT_THAT(entries("groups: [{ name: api, image: shop }]", 12),
+              HasSubstr("rolling_restart: api"));
+}
+
+TEST_F(Journals, AStockDatabaseIsTheSubjectOnlyIfItIsAlone) {
+  const std::string database = "groups: [{ name: db, image: 'postgres:16' }";
+  EXPECT_THAT(entries(database + "]", 20), HasSubstr("torn_write: it"));
+  EXPECT_THAT(entries(database + ", { name: api, image: shop }]", 20),
+              AllOf(HasSubstr("reset: it"), Not(HasSubstr("torn_write: it"))));
+}
+
+TEST_F(Journals, ShardsDivideTheRows) {
+  std::set<std::string> all;
+  std::size_t sum = 0;
+  stride_ = 4;
+  for (std::uint64_t index = 1; index <= stride_; ++index) {
+    seed_ = index;
+    open("nodes: 1", {index, stride_});
+    play(40);
+    sum += distinct();
+    all.insert(dealt_.begin(), dealt_.end());
+  }
+  EXPECT_EQ(all.size(), journal_->records().size());
+  EXPECT_EQ(sum, all.size());
+}
+
+TEST_F(Journals, ARowThatDidNotStrikeIsDealtAgain) {
+  pilot_.points.clear();
+  open("nodes: 1");
+  const ExperimentRecord first = journal_->deal(1).records.at(0);
+  journal_->learn({first.trigger, first.fault, Ending::kNotStruck, 0, 1});
+  play(1);
+  EXPECT_EQ(dealt_.count(first.trigger + " | " + first.fault), 1U);
+}
+
+TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries) {
+  open("nodes: 1");
+  play(3);
+  const std::string repair =
+      detail::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
+  journal_->learn({"all servers", "torn_write", Ending::kPassed, 1, 0, "", {repair}});
+  journal_->learn({"log x", "terminate", Ending::kFailed, 1});
+  const Names before = dealt_;
+  const std::string stored = encode_experiments(journal_->records());
+
+  pilot_.points.push_back({detail::Pilot::Context::kLoad, "", "log new", {1}, 2, 1_s, 500_ms});
+  open("nodes: 1");
+  journal_->inherit(decode_experiments(stored));
+  const auto hand = journal_->deal(1).records;
+  EXPECT_EQ(hand.at(0).trigger, "log x");
+  EXPECT_EQ(hand.at(1).trigger, "log new");
+  play(5);
+  EXPECT_EQ(dealt_.count("after torn_write (all servers): rename /data/b | terminate"), 1U);
+  const auto is_old = [&](const std::string& name) { return before.contains(name); };
+  EXPECT_LT(std::ranges::count_if(dealt_, is_old) * 4, std::ssize(dealt_));
+}
+
+TEST_F(Journals, ADamagedRecordIsSkippedOrStaysValid) {
+  const ExperimentRecord record = {
+      "the server", "stop", Ending::kPassed, 1, 0, "", {"1 0 1 2 5000 7000 write /data/c"}};
+  const std::string text = encode_experiments({&record, 1});
+  EXPECT_THAT(decode_experiments(text), ::testing::ElementsAre(record));
+  open("nodes: 1");
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    for (const char* other : {"", "\t", "\n", "-", "99999999999"}) {
+      const auto records = decode_experiments(std::string(text).replace(i, 1, other));
+      EXPECT_EQ(decode_experiments(encode_experiments(records)), records);
+      journal_->inherit(records);
+    }
+  }
+  EXPECT_EQ(journal_->deal(1).experiments.size(), 8U);
+}
+
+}  // namespace
+}  // namespace seedbed::testing
