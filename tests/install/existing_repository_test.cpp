@@ -80,6 +80,7 @@ TEST_F(ExistingRepositoryLong, ItsJobIsRedWithAReportUntilTheBugIsFixed) {
 
 TEST_F(ExistingRepository, ActionlintAcceptsItsJob) {
   SEEDBED_NEEDS("actionlint");
+  ASSERT_EQ(in_repository("'" + binary() + "' new server sharded --shards 3").code, 0);
   const Outcome linted = in_repository("actionlint");
   EXPECT_EQ(linted.code, 0) << linted.out;
   EXPECT_EQ(in_repository("sed -i s/runs-on/run-on/ .github/workflows/* && actionlint").code, 1);

@@ -240,6 +240,11 @@ void add_new_command(CLI::App& app, int& exit_code) {
   application->add_option("folder", app_options.folder,
                           "output directory (default: seedbed beside the file, or the name)");
   add_archive_options(*application, app_options.archive);
+  for (const auto& [with_search, jobs] :
+       {std::pair{server, &server_options.archive}, {application, &app_options.archive}}) {
+    with_search->add_option("--shards", jobs->shards, "number of CI jobs that share the search")
+        ->check(CLI::Range(1U, 200U));
+  }
 }
 
 }  // namespace seedbed::cli

@@ -1,4 +1,4 @@
-// Where a generated CI job obtains Seedbed.
+// The options of a generated CI job, and where it obtains Seedbed.
 #pragma once
 
 #include <filesystem>
@@ -18,6 +18,7 @@ inline constexpr const char* kArchiveScript = "get-seedbed.sh";
 struct ArchiveOptions {
   std::string location;  // A URL, a file, or "".
   std::string sha256;
+  unsigned shards = 1;  // The number of jobs that share a search.
 };
 
 void add_archive_options(CLI::App& command, ArchiveOptions& options);

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
 #include "sim/base/command_line.h"
@@ -93,11 +94,11 @@ class JobWriter {
     };
     if (!is_plugin_) scripts.push_back({"ci.py", templates_in("ci/ci.py").at(0).text});
     for (NewFile& script : scripts) add(folder_ / script.path, std::move(script.text));
-    add(root_ / ".github/workflows" / (name_ + ".yml"), job("github.yml"));
+    add(root_ / ".github/workflows" / (name_ + ".yml"), job("github", archive.shards));
     const bool has_gitlab_job = is_taken(root_ / ".gitlab-ci.yml");
     const fs::path gitlab =
         has_gitlab_job ? folder_ / "seedbed.gitlab-ci.yml" : root_ / ".gitlab-ci.yml";
-    add(gitlab, job("gitlab.yml"));
+    add(gitlab, job("gitlab", archive.shards));
     if (has_gitlab_job)
       notes += fmt::format("In .gitlab-ci.yml, list {} under `include`.\n", from_root(gitlab));
     if (needs_.compose_file_to_build) notes += "On GitLab, add the steps that build your images.\n";
@@ -107,10 +108,11 @@ class JobWriter {
  private:
   std::string from_root(const fs::path& path) const { return fs::proximate(path, root_).string(); }
 
-  std::vector<std::string> test_steps() const {
+  std::vector<std::string> test_steps(std::string_view arguments) const {
     const auto word = [&](const fs::path& path) { return shell_quoted(from_root(path)); };
     const std::string unpack = "sh " + word(folder_ / kArchiveScript);
-    if (!is_plugin_) return {unpack, fmt::format("python3 {} 10min", word(folder_ / "ci.py"))};
+    if (!is_plugin_)
+      return {unpack, fmt::format("python3 {} {}", word(folder_ / "ci.py"), arguments)};
     const std::string build = word(folder_ / "build");
     return {unpack,
             fmt::format(R"(cmake -S {} -B {} -G Ninja -D Seedbed_ROOT="$PWD/.seedbed")",
@@ -122,8 +124,8 @@ class JobWriter {
   }
 
   /// GitHub's own machines have Docker, and the packages that scenarios name are those of Debian.
-  std::string job(const std::string& file) const {
-    const bool is_github = file == "github.yml", is_on_host = is_github && needs_.has_images;
+  std::string job(const std::string& service, unsigned shards) const {
+    const bool is_github = service == "github", is_on_host = is_github && needs_.has_images;
     const std::string image = conda_.empty() ? "debian:bookworm" : "condaforge/miniforge3";
     const std::string_view sudo = is_on_host ? "sudo " : "";
     std::vector<std::string> steps = {
@@ -147,14 +149,22 @@ class JobWriter {
       }
       return text;
     };
+    const auto part = [&](const std::string& name) {
+      return templates_in("ci/" + service + name + ".yml").at(0).text;
+    };
+    std::vector<unsigned> indexes(shards);
+    std::iota(indexes.begin(), indexes.end(), 1);
     const std::pair<std::string_view, std::string> values[] = {
+        {"@shards@", std::to_string(shards)},
+        {"@indexes@", fmt::format("{}", fmt::join(indexes, ", "))},
         {"@job@", name_},
         {"@image@", image},
         {"@container@", is_on_host ? "" : "    container: " + image + '\n'},
         {"@stage@", text_to_line(gitlab_stage(root_ / ".gitlab-ci.yml"))},
         {"@installation@", listed_steps(steps)},
-        {"@tests@", listed_steps(test_steps())}};
-    std::string text = templates_in("ci/" + file).at(0).text;
+        {"@tests@", listed_steps(test_steps("10min"))},
+        {"@merge@", listed_steps(test_steps("merge"))}};
+    std::string text = part(is_plugin_ ? "" : shards == 1 ? "-search" : "-shards");
     for (const auto& [placeholder, value] : values) fill_in(text, placeholder, value);
     return text;
   }
