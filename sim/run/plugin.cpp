@@ -70,8 +70,10 @@ std::string open_plugin(const std::string& place) {
   const Protocol* protocol = entry(kPluginAbi);
   if (protocol == nullptr) return "was built for a different version of Seedbed";
   if (add_protocol(*protocol)) return "";
-  return fmt::format("the protocol '{}' or one of its workloads is already registered",
-                     protocol->name);
+  return fmt::format(
+      "the protocol '{}' or one of its workloads is already registered; to replace the plugin that "
+      "a scenario names, use --set plugin=FILE",
+      protocol->name);
 }
 
 }  // namespace

@@ -169,6 +169,62 @@ TEST(Continuation, ARetryStormThatAFaultSetsOffIsMetastable) {
     expect_diagnosis(run_drowsy(kQueueing, load + promise), Liveness::kMetastable, "is metastable");
 }
 
+TEST(Continuation, AStatedBoundHoldsForTheScenariosOwnLoad) {
+  const std::string load = "workload: { kind: kv, clients: 9, rate: 35/s, mix: { read: 100% } }\n";
+  EXPECT_EQ(run_drowsy(kQueueing, load + kBound).verdict, Verdict::kFail);
+}
+
+constexpr auto kNapping = define_protocol<Drowsy<8>>({.name = "napping", .workload = "kv"});
+
+TEST(Continuation, AStatedBoundCountsFromTheLastFaultAlsoWithCalm) {
+  const std::string calm = kClients + "calm: 12s\n";
+  expect_diagnosis(run_drowsy(kNapping, calm + "promise: { recovery: 7500ms }"), Liveness::kSlow,
+                   "all faults ended at 3.0");
+  EXPECT_EQ(run_drowsy(kNapping, calm + "promise: { recovery: 8500ms }").verdict, Verdict::kPass);
+}
+
+/// After a restart, it ignores requests for `outage`, and then either serves them or halts.
+struct Ailing : Process<Ailing, kv::Request, Awake> {
+  static inline Duration outage;
+  static inline bool halts = false;
+  void start(Context& ctx, const Recovered&) {
+    is_ill = ctx.true_now() > Time{};
+    if (is_ill) ctx.after(outage, Awake{});
+  }
+  void on(Context& ctx, const Awake&) {
+    is_ill = false;
+    if (halts) ctx.halt();
+  }
+  void on(Context& ctx, const Envelope& from, const kv::Request& m) const {
+    if (!is_ill) ctx.reply(from, kv::Reply{m.id, kv::Outcome::kDone});
+  }
+  bool is_ill = false;
+};
+struct GetsWell {
+  static constexpr std::string_view kName = "wakes_up";
+  static void eventually(const Servers<Ailing>& servers, Report& report) {
+    report.examined();
+    if (servers[{1}] != nullptr && servers[{1}]->is_ill) report.fail("ill", {NodeId{1}}, "is ill");
+  }
+};
+constexpr auto kAiling = define_protocol<Ailing>({.name = "ailing", .workload = "kv"})
+                             .invariant<GetsWell>("it gets well");
+
+TEST(Continuation, AServerThatStopsInTheCopyHasNotRecovered) {
+  Ailing::outage = 20_s;
+  Ailing::halts = true;
+  expect_diagnosis(run_drowsy(kAiling, ""), Liveness::kStuck, "is stuck");
+}
+
+TEST(Continuation, WithoutABoundAnOutageMayEndAtAnyMomentOfTheAudit) {
+  Ailing::halts = false;
+  const std::string load = "workload: { kind: kv, clients: 2, rate: 20/s, mix: { read: 100% } }\n";
+  for (Ailing::outage = 30_s; Ailing::outage < 90_s; Ailing::outage += 2_s) {
+    const Result result = run_drowsy(kAiling, load + "calm: 12s");
+    EXPECT_EQ(result.verdict, Verdict::kPass) << testing::failures(result);
+  }
+}
+
 Result result_of_text(const std::string& text, std::uint64_t seed = 1) {
   auto scenario = std::make_shared<Scenario>(read_scenario("test.yaml", text, {}).scenario.value());
   scenario->world.seed = seed;

@@ -376,6 +376,7 @@ TEST(Recovery, ARareRefusalAmongSuccessesIsNoOutage) {
     w.promise.retry_after.reset();
     w.add(count, at, "read", reply);
     w.add(1, 32_s, "read", Reply::kOk);
+    for (Operation& op : w.operations) op.asked = {};  // They are key-value operations.
     return unanswered_operation(w.as_case()).has_value();
   };
   EXPECT_FALSE(is_outage(1, 31_s, Reply::kRefused));

@@ -40,6 +40,17 @@ bool has_skipped(const std::vector<Cloned<WatchBase>>& watches, std::string_view
   });
 }
 
+/// Invariants skip the servers that are down, but a server that stops has not recovered.
+bool has_lost_subject(const std::vector<Report::Finding>& findings, std::string_view invariant,
+                      const World& then, const World& now) {
+  const auto has_stopped = [&](NodeId n) {
+    return n && n.value <= then.servers() && then.is_up(n) && !now.is_up(n);
+  };
+  return std::ranges::any_of(findings, [&](const Report::Finding& finding) {
+    return finding.invariant == invariant && std::ranges::any_of(finding.nodes, has_stopped);
+  });
+}
+
 /// A system that sheds load has spells of failures. Such a spell breaks no promise if the service
 /// had recovered in time, and if the spell ends by itself.
 bool is_in_a_spell(const verdict::Case& c) {
@@ -120,7 +131,11 @@ Diagnosis Continuation::await_service(const verdict::Case& failed) {
     const SharedLog<Time>& late = copy_.world().history().late_responses();
     const bool may_be_draining = conditions_ == Conditions::kPerfect && !late.empty() &&
                                  late[late.last_index()] > now() - patience_;
-    if (has_waited() && !may_be_draining && c.since(began_).size() >= verdict::kMany)
+    // At a low load, a rare kind of operation may not yet have had another attempt.
+    const bool still_fails = std::ranges::any_of(
+        c.since(now() - patience_ / 2),
+        [&](const auto* op) { return op->failed_over || !has_worked(c.promise, *op); });
+    if (has_waited() && !may_be_draining && still_fails && c.since(began_).size() >= verdict::kMany)
       return {Liveness::kStuck, now()};
     next = copy_.extension();
     std::ranges::copy(servers_to_try(c), std::back_inserter(next.tried));
@@ -137,7 +152,17 @@ Extension Continuation::diagnose(const Run& run, const verdict::Promise& promise
   if (!is_possible(run) || no_recovery_promised(c) || evidence.faults.loss_is_unstated) return next;
   if (promise.sheds_load && collapse(c))
     evidence.undisturbed_successes = undisturbed_successes(run, c.due);
-  if (no_fault_to_blame(c) || !failure_to_recover(c) || serves_again(c, c.due)) return next;
+  if (no_fault_to_blame(c) || !failure_to_recover(c)) return next;
+  if (const auto since = serves_again(c, c.due)) {
+    // An outage may end a little later than the audit has guessed, but it must not come back.
+    const auto is_relapse = [&](const Operation* op) {
+      return op->invoked_at < *since - promise.timeout && verdict::is_answered(*op);
+    };
+    if (!promise.declares_recovery_time &&
+        std::ranges::none_of(c.since(evidence.faults.end), is_relapse))
+      next.examined_from = *since;
+    return next;
+  }
 
   next.recovery = Continuation(run, Conditions::kPerfect).await_service(c);
   if (next.recovery.liveness != Liveness::kSlow) return next;
@@ -186,7 +211,9 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
     const bool is_due = !was_settled || why_not_settled(perfect.copy_).empty();
     for (auto& [name, of_it] : seen) {
       if (of_it.holds()) continue;
-      if (std::ranges::count(again, name, &Report::Finding::invariant) > 0) of_it = {perfect.now()};
+      if (std::ranges::count(again, name, &Report::Finding::invariant) > 0 ||
+          has_lost_subject(findings, name, run.world(), perfect.copy_.world()))
+        of_it = {perfect.now()};
       else if (is_due && !has_skipped(trial, name)) of_it.held_at.push_back(perfect.now());
       else of_it.held_at.clear();
     }
@@ -212,6 +239,9 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
       finding.message +=
           fmt::format("; the system is stuck: another {} on a perfect network does not help",
                       verdict::rounded_text(failed_at - run.world().now()));
+    } else if (const auto& later = perfect.copy_.violations(); !later.empty()) {
+      finding.message += fmt::format("; if the run goes on, {} fails at {}: {}", later[0].check,
+                                     to_text(later[0].at), later[0].message);
     }
     violations.push_back(std::move(finding));
   }

@@ -144,6 +144,10 @@ verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) {
   // A swarm turns `progress` off, and draws hardware on which any protocol has retry storms.
   const bool is_bounded = c.promise.is_recovery_time_own;
   const bool may_storm = !run.scenario().progress && !is_bounded;
+  // A scenario's own recovery time holds for its own load.
+  if (is_bounded && run.scenario().progress && !has_shrunk) return {};
+  // A second, longer twin may run into a storm by itself, which must not excuse that of a fault.
+  if (!may_storm && !run.extension().overload.empty()) return {};
   if (!has_shrunk && !lacks_capacity(run, may_storm)) return {is_bounded ? "" : sign};
   if (!sign.empty()) return {sign, true};
   return {has_shrunk ? "fewer servers were left for the same load"

@@ -35,6 +35,15 @@ Duration longest_backlog(const WorldConfig& world) {
   return 1_s + (streams ? streams->reset_after / 2 : Duration{});
 }
 
+/// Whether something other than its recorded faults disturbs a run until `calm` begins.
+bool is_rough(const Scenario& s) {
+  const NetworkConfig& network = s.world.network;
+  const Probability rare{Probability::kOne - 1'000};
+  return loses_messages(s.world) || s.world.fault_points.chance || network.reorder.chance ||
+         network.latency.quantile(rare) != calmed(s.world).network.latency.quantile(rare) ||
+         s.adversary || (s.workload && s.workload->rates.size() > 1);
+}
+
 bool had_action(const Run& run) {
   return std::ranges::any_of(run.chaos().records(), [](const FaultRecord& fault) {
     return fault.info == &faults::kAction && !fault.on.empty();
@@ -158,7 +167,9 @@ Time end_of_faults(const Run& run) {
     if (fault.exact->persists) last = std::max(last, fault.until.value_or(fault.at));
   }
   last = std::max(last, detail::runtime_of(run.scenario()).end_of_faults(run));
-  if (has_calm_phase(run) || run.extension().reliable_at) return std::max(last, healed);
+  const bool counts_from_calm = !run.scenario().promise.recovery_time || is_rough(run.scenario());
+  if ((has_calm_phase(run) && counts_from_calm) || run.extension().reliable_at)
+    return std::max(last, healed);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty()) continue;
     Time end = fault.until.value_or(fault.at);
