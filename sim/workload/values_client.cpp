@@ -60,9 +60,21 @@ void ValuesClient::commit_positions(Context& ctx) {
 void ValuesClient::issue(Context& ctx) {
   if (dialect_->one_at_a_time && waiting_) {
     ++next_sequence_;
+  } else if (should_read_for_audit()) {
+    invoke(ctx, {dialect_->last.function, std::string(dialect_->last.value)}, server_,
+           plan_->config.timeout);
   } else {
     invoke(ctx, next_operation(), server_, plan_->config.timeout);
   }
+}
+
+/// An audit waits until each client has tried each kind of operation. If reads are rare, that would
+/// be most of the cost of an episode.
+bool ValuesClient::should_read_for_audit() {
+  const Time before = std::exchange(until_, plan_->until);
+  has_own_audits_ |= plan_->has_adapters && until_ < before;
+  return has_own_audits_ && until_ != before && !plan_->is_listed() &&
+         dialect_->last.function == "read" && plan_->config.broadcast.reads;
 }
 
 ValuesDialect::Asked ValuesClient::next_operation() const {

@@ -33,7 +33,7 @@ void add_everyday_faults(Table& t, const std::string& target, const std::string&
   add_outage(t, kPromising, target, "stop", who, Table::kBlink);
   add_outage(t, kPromising, target, "reset", who, {});
   add_outage(t, kPromising, target, "drop", who, t.failover);
-  add_outage(t, kBasic, target, "pause", who, t.failover * 3);
+  add_outage(t, t.scenario.nodes > 1 ? kBasic : kPromising, target, "pause", who, t.failover * 3);
 }
 
 void add_total_failures(Table& t) {

@@ -14,7 +14,7 @@
 namespace seedbed::detail {
 
 struct Experiment {
-  /// The families share the time of a search equally, however many rows they have.
+  /// Each family has a fixed share of the time of a search, however many rows it has.
   enum class Family : std::uint8_t {
     kOutage,    // It needs no trigger.
     kRequest,   // It is a fault on a single request.

@@ -187,7 +187,9 @@ class Journal final : public ExperimentJournal {
     for (const ExperimentStep& step : e.steps)
       cost += has_any_fault(scenario_, {&step, 1}, kRestarts) ? restart : 0_s;
     // Code that runs rarely is tested least, so it gets a larger share.
-    return cost.count() / (e.family == Family::kDiscovered ? 3_s : 1_s).count();
+    if (e.family == Family::kDiscovered) return cost.count() / (3_s).count();
+    const bool is_at_work = e.family == Family::kLoad || e.family == Family::kAction;
+    return cost.count() / (is_at_work ? 2_s : 1_s).count();
   }
 
   void add(Experiment e, bool is_ours) {
@@ -246,7 +248,7 @@ class Journal final : public ExperimentJournal {
 
   /// What the row's family pays for it. One miss is free, so that the row is soon dealt again.
   static std::int64_t charge_for(const Row& row) {
-    constexpr std::int64_t kRepeat = 2, kMostDoublings = 16;
+    constexpr std::int64_t kRepeat = 5, kMostDoublings = 16;
     const std::int64_t futile = row.of_trigger->misses - row.of_trigger->strikes - 1;
     std::int64_t doublings = std::clamp<std::int64_t>(futile * 2, 0, kMostDoublings);
     if (row.experiment.rank == Experiment::Rank::kOther) doublings += 1;

@@ -77,7 +77,7 @@ class PointCounter final : public Observer {
 
 /// Returns how long it takes until the condition holds, or zero if it does not within the limit.
 Duration time_until(Run& run, const auto& holds) {
-  constexpr Duration kStep = 100_ms;
+  constexpr Duration kStep = 10_ms;  // A longer one would add ordinary requests to a recovery.
   const Time start = run.world().now();
   for (Duration waited = kStep; waited <= kLongestWait && run.to(start + waited); waited += kStep) {
     if (holds()) return waited;

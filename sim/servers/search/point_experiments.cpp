@@ -280,7 +280,7 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
   add_occurrences(t, found.name, found.node, is_log ? 1 : found.count, approach);
   for (Experiment& row : t.rows) {
     row.depth = context.depth + 1;
-    if (!found.is_recovering) row.patience = patience * 2;
+    if (!found.is_recovering || point.is_on_disk()) row.patience = patience * 2;
   }
   return std::move(t.rows);
 }
