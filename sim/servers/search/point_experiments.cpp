@@ -273,6 +273,8 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
       approach.wait = std::max(approach.wait, std::min(patience, 20_s));
   } else if (found.is_recovering || is_log) {
     return {};
+  } else if (found.load < pilot.load / 2) {  // The pilot run has had more load than that.
+    approach = {Experiment::Family::kFirstUse, "first use: ", {}, Duration{}, patience};
   } else {
     approach.label = "after more load: ";
     approach.wait = patience;
