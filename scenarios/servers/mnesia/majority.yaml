@@ -16,3 +16,8 @@ workload: { kind: set, clients: 3, think: 300ms }
 chaos:
   - { at: 4s..5s, isolate: n1, for: 5s }
   - { at: 11s..12s, crash: n1, for: 500ms }
+# A node that has lost its peers stays apart until it restarts. One that fails right after a response
+# may not yet have stored that commit, or told its peers of it.
+promise: { faults: minority }
+swarm:
+  - { chance: 100%, without: [isolate, partition, one_way, reset, drop, pause, crash, torn_write, sigkill] }
