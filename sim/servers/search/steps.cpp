@@ -66,7 +66,8 @@ ExperimentStep ExperimentStep::with(std::string_view key, Field value) const {
 
 ExperimentStep ExperimentStep::led_by(std::string_view key, Field value) const {
   ExperimentStep step = with(key, std::move(value));
-  if (!has(key)) std::ranges::rotate(step.node_.children, step.node_.children.end() - 1);
+  std::vector<YamlNode>& keys = step.node_.children;
+  if (!has(key)) std::rotate(keys.begin(), keys.end() - 1, keys.end());
   return step;
 }
 
