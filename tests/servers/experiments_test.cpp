@@ -23,7 +23,7 @@ server = socket.create_server(("", 80))
 server.settimeout(0.2)
 status, last = b"200", time.monotonic()
 while True:
-    if time.monotonic() - last > 1.9: status = b"500"
+    if time.monotonic() - last > 0.7: status = b"500"
     last = time.monotonic()
     try:
         with server.accept()[0] as client:
@@ -57,6 +57,16 @@ TEST_F(Experiments, ALaterRestartHealsNothingWithHttpOrTestCommands) {
     EXPECT_THAT(run(std::string(kKill) + kKill), Ends(0, "the audits up to episode 1 passed"));
     EXPECT_THAT(run(std::string(kKill) + kPause + kKill), Ends(1, "ended in episode 2"));
   }
+}
+
+TEST_F(Experiments, TheDriversResumeAfterAnAuditThatOutlastsSettle) {
+  SEEDBED_NEEDS("curl");
+  fragile_service("{ kind: commands, folder: tests, clients: 1 }");
+  command("parallel_driver_get", "curl -s api; true");
+  command("eventually_get", "sleep 6; curl -fs api");
+  std::string options = "--set tie_break=random";
+  for (int i = 0; i < 8; ++i) options += kKill;
+  EXPECT_THAT(run(options), Ends(0, "the audits up to episode 7 passed"));
 }
 
 TEST_F(Experiments, ASweepReportsTheFailingOneAloneAndItsCommandNeedsNoJournal) {

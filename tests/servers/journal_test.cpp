@@ -154,6 +154,7 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
   const auto hand = journal_->deal(1).records;
   EXPECT_EQ(hand.at(0).trigger, "log x");
   EXPECT_EQ(hand.at(1).trigger, "log new");
+  for (const ExperimentRecord& r : hand) dealt_.insert(r.trigger + " | " + r.fault);
   play(5);
   EXPECT_EQ(dealt_.count("after torn_write (all servers): rename /data/b | terminate"), 1U);
   const auto is_old = [&](const std::string& name) { return before.contains(name); };

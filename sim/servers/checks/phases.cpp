@@ -205,6 +205,8 @@ class Phases {
     const NodeId machine{world_.servers() + 1};
     const Phase phase = state_.phase == Phase::kRecover ? Phase::kFaults : state_.phase;
     if (!has_commands_ || phase == state_.told || !world_.is_up(machine)) return;
+    // The faults may begin again in this instant, and two messages could overtake each other.
+    if (phase == Phase::kDone) return;
     state_.told = phase;
     if (phase == Phase::kFaults) state_.drivers_stop = faults_end() + scenario_.calm;
     world_.inject(machine, ServiceId{}, BeginPhase{phase, faults_end() + scenario_.calm});
