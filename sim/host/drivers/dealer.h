@@ -2,7 +2,7 @@
 //
 // Runs end in any order, but a journal learns their results in the order of their seeds, and only
 // after a fixed number of later hands. So what a seed is dealt does not depend on --jobs or on
-// timing. That number also limits how many runs of a scenario are under way, so it grows from 4 to
+// timing. That number also limits how many runs of a scenario are active, so it grows from 4 to
 // 128 as the search gets older and a single result matters less.
 #pragma once
 

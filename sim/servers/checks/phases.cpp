@@ -260,7 +260,7 @@ bool has_open_phase(const Run& run) {
 void move_end_of_faults(Run& run, Time end) {
   ServerJournal& journal = run.world().history().shared<ServerJournal>();
   PhaseState& state = journal.phases;
-  SEEDBED_ASSERT(state.phase == Phase::kFaults || !has_open_phase(run), "an audit is under way");
+  SEEDBED_ASSERT(state.phase == Phase::kFaults || !has_open_phase(run), "the audit is not over");
   run.move_end_of_faults(end);
   const Time now = run.world().now();
   if (state.phase != Phase::kFaults) {
