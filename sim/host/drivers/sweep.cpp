@@ -9,6 +9,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/explore/results/exercised.h"
+#include "sim/explore/requested_experiments.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/host/drivers/boot_failure.h"
 #include "sim/host/limits.h"
@@ -122,7 +123,7 @@ class Loaded {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
     RunRow row = run(job, place, hand.empty() ? options.experiments : hand);
-    if (hand.empty()) row.details.outcomes.clear();
+    if (hand.empty()) detail::require_strikes(std::exchange(row.details.outcomes, {}), row.details);
     const std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
     const auto failed = std::ranges::find(outcomes, ExperimentRecord::Outcome::kFailed,
                                           &ExperimentRecord::outcome);

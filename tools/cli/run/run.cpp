@@ -11,6 +11,8 @@
 
 #include "sim/base/list_text.h"
 #include "sim/base/text.h"
+#include "sim/explore/requested_experiments.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
 #include "sim/external/turn_cache.h"
@@ -307,10 +309,15 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_all_states(simulation, *options.state_after);
   const std::vector<NodeId> nodes = nodes_of(options.nodes, simulation);
+  const std::vector<std::string>& experiments = options.scenario.experiments;
+  const auto watch = experiments.empty()
+                         ? nullptr
+                         : detail::runtime_search(*scenario).watch(simulation, experiments);
   const std::string cores = run_observed(options, files, simulation, costs, repeated);
   if (options.digest_only) return print_digest(simulation, options);
   const auto judging = std::chrono::steady_clock::now();
   Result result = judge(simulation);
+  if (watch) detail::require_strikes(watch->records(result), result);
   costs.check_wall_s = seconds_since(judging);
   if (files.history) files.history.write(recorded_history(simulation));
   const std::string again = repeat_command(options.scenario, result.seed);
