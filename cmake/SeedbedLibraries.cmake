@@ -30,11 +30,12 @@ endif()
 get_target_property(seedbed_private_headers nlohmann_json::nlohmann_json INTERFACE_INCLUDE_DIRECTORIES)
 list(APPEND seedbed_private_headers ${ZLIB_INCLUDE_DIRS})
 
-# The program loads these two libraries on demand, so it needs only their headers. A project that
+# The program loads these libraries on demand, so it needs only their headers. A project that
 # only simulates protocols can do without them.
 find_path(SEEDBED_ARCHIVE_HEADERS archive_entry.h)
 find_path(SEEDBED_NGHTTP2_HEADERS nghttp2/nghttp2.h)
-foreach(library ARCHIVE NGHTTP2)
+find_path(SEEDBED_DW_HEADERS elfutils/libdw.h)
+foreach(library ARCHIVE NGHTTP2 DW)
   if(SEEDBED_${library}_HEADERS)
     list(APPEND seedbed_private_headers ${SEEDBED_${library}_HEADERS})
   else()

@@ -23,6 +23,7 @@ dependencies:
   - zlib
   - libarchive
   - libnghttp2
+  - elfutils
   - libedit
   - mimalloc
   - gtest

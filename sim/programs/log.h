@@ -20,10 +20,13 @@ inline std::string brief_text(const Said& said) { return said.text; }
 /// A thread of the program is about to make the system call that is this point.
 struct Reached {
   static constexpr auto kName = "Reached";
-  std::string point;
-  constexpr void describe(auto& d) const { d("point", point); }
+  /// The stack is no part of a digest, because not every machine can read it.
+  struct Point {
+    std::string call, with_stack = call;
+  } point;
+  constexpr void describe(auto& d) const { d("point", point.call); }
 };
-inline std::string brief_text(const Reached& reached) { return reached.point; }
+inline std::string brief_text(const Reached& reached) { return reached.point.call; }
 
 /// Returns about `most` bytes from the start of a program's text, as valid UTF-8.
 std::string printable(std::string_view text, std::size_t most = 300);

@@ -124,7 +124,8 @@ void Temporal::arriving(const Event& event, const PayloadHeader* payload) {
   if (state_.of_logs && payload->type == &kPayloadType<programs::Said>) {
     line_ = {Happens::kLogs, static_cast<const programs::Said*>(payload->object())->text};
   } else if (state_.of_logs && payload->type == &kPayloadType<programs::Reached>) {
-    line_ = {Happens::kReaches, static_cast<const programs::Reached*>(payload->object())->point};
+    line_ = {Happens::kReaches,
+             static_cast<const programs::Reached*>(payload->object())->point.with_stack};
   }
 }
 

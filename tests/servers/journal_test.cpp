@@ -163,7 +163,7 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
 
 TEST_F(Journals, ADamagedRecordIsSkippedOrStaysValid) {
   const ExperimentRecord record = {
-      "the server", "stop", Ending::kPassed, 1, 0, "", {"1 0 1 2 5000 7000 write /data/c"}};
+      "the server", "stop", Ending::kPassed, 1, 0, "", {"1 0 1 2 5000 7000 0 write /data/c"}};
   const std::string text = encode_experiments({&record, 1});
   EXPECT_THAT(decode_experiments(text), ::testing::ElementsAre(record));
   open("nodes: 1");

@@ -2,19 +2,47 @@
 #pragma once
 
 #include <string_view>
+#include <utility>
 
 namespace seedbed {
+
+/// It precedes each frame of a point's stack: "sync /data/log @ append+0x1c @ main+0x90".
+inline constexpr std::string_view kCallerMark = " @ ";
+
+/// Returns what precedes and follows the first mark. A request has no stack, whatever its text is.
+constexpr std::pair<std::string_view, std::string_view> split_at_caller(std::string_view text) {
+  const std::size_t mark = text.find(kCallerMark);
+  if (mark == text.npos || text.starts_with("request ") || text.starts_with("^request "))
+    return {text, {}};
+  return {text.substr(0, mark), text.substr(mark + kCallerMark.size())};
+}
+
+constexpr std::string_view function_of_frame(std::string_view frame) {
+  return frame.substr(0, frame.find('+'));
+}
 
 /// A pattern is a part of the name, which `^` and `$` tie to its ends. The point after a call,
 /// whose name is "after " and that of the call, matches only a pattern that begins likewise. So
 /// does that of a request.
-constexpr bool matches_point(std::string_view pattern, std::string_view name) {
+constexpr bool matches_call(std::string_view pattern, std::string_view name) {
   const bool begins = pattern.starts_with('^'), ends = pattern.ends_with('$');
   pattern = pattern.substr(begins, pattern.size() - begins - ends);
   if (name.starts_with("after ") && !pattern.starts_with("after ")) return false;
   if (name.starts_with("request ") && !pattern.starts_with("request ")) return false;
   if (begins) return ends ? name == pattern : name.starts_with(pattern);
   return ends ? name.ends_with(pattern) : name.find(pattern) != name.npos;
+}
+
+/// A pattern may end with a function or a frame that must be on the stack: "sync /data @ append".
+constexpr bool matches_point(std::string_view pattern, std::string_view name) {
+  const auto [wanted_call, caller] = split_at_caller(pattern);
+  auto rest = split_at_caller(name);
+  if (!matches_call(wanted_call, rest.first)) return false;
+  while (!caller.empty() && !rest.second.empty()) {
+    rest = split_at_caller(rest.second);
+    if (rest.first == caller || function_of_frame(rest.first) == caller) return true;
+  }
+  return caller.empty();
 }
 
 }  // namespace seedbed

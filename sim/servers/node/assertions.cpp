@@ -56,7 +56,7 @@ void Host::record(Context& ctx, const SdkAssertion& assertion) const {
   const bool is_goal = assertion.kind != detail::AssertionRecord::Kind::kAlways;
   if (is_goal && assertion.holds() && cluster_.watches_points &&
       ctx.self().value <= cluster_.servers) {
-    ctx.after({}, programs::Reached{"assert " + external::point_template(name)});
+    ctx.after({}, programs::Reached{{"assert " + external::point_template(name)}});
   }
   if (!assertion.fails() || std::exchange(known.has_failed, true)) return;
   const bool is_always = assertion.kind == detail::AssertionRecord::Kind::kAlways;

@@ -49,9 +49,9 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
   if (is_outgoing && segment.from_opener && cluster_.watches_points) {
     for (const traffic::Exchange* exchange : exchanges) {
       if (!exchange->is_point) continue;
-      ctx.after({}, programs::Reached{fmt::format("request {} to {}{}", exchange->route,
-                                                  service_name(cluster_, peer.node),
-                                                  exchange->circumstance)});
+      ctx.after({}, programs::Reached{
+                        {fmt::format("request {} to {}{}", exchange->route,
+                                     service_name(cluster_, peer.node), exchange->circumstance)}});
     }
   }
   const bool is_callee = is_outgoing != segment.from_opener;

@@ -86,7 +86,8 @@ ServerExit Server::exit_now(Context& ctx, std::string how) const {
 
 void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   Host::on_incidents(ctx, incidents);
-  if (!incidents.point.empty()) ctx.after({}, programs::Reached{incidents.point});
+  if (!incidents.point.empty())
+    ctx.after({}, programs::Reached{{incidents.point, incidents.point + incidents.stack}});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   record.longest_timeout = std::max(record.longest_timeout, Duration(incidents.longest_timeout));
   for (const std::uint16_t port : incidents.listening_ports)

@@ -47,7 +47,9 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     if (payload == nullptr || payload->type != &kPayloadType<programs::Reached>) return;
     for (Watched& watched : all_) {
       if (!watched.has(journal().episodes.number)) continue;
-      note(watched, static_cast<const programs::Reached*>(payload->object())->point, event.node);
+      const auto& [call, name] = static_cast<const programs::Reached*>(payload->object())->point;
+      note(watched.points, watched, call, event.node);
+      if (name != call) note(watched.stacks, watched, name, event.node);
     }
   }
 
@@ -59,17 +61,22 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
       record.misses = record.outcome == Outcome::kNotStruck ? 1 : 0;
       if (record.outcome > Outcome::kPassed) continue;  // Its sequels would only fail again.
       for (const auto& [key, point] : watched.points) record.discoveries.push_back(point.encode());
+      // The rows of a call mostly strike its commonest stack, so that one must come first.
+      std::multimap<std::uint64_t, std::string, std::greater<>> stacks;
+      for (const auto& [key, point] : watched.stacks) stacks.emplace(point.count, point.encode());
+      for (auto& [count, text] : stacks) record.discoveries.push_back(std::move(text));
     }
     return records;
   }
 
  private:
   using Outcome = ExperimentRecord::Outcome;
+  using Points = std::map<std::pair<std::string, bool>, Discovery>;
   struct Watched {
     Range<std::uint32_t> episodes;
     std::uint32_t faults = 0;
     std::vector<std::size_t> entries;  // There is one for each fault that the scenario accepts.
-    std::map<std::pair<std::string, bool>, Discovery> points;
+    Points points, stacks;
 
     bool has(std::uint32_t episode) const {
       return episodes.min <= episode && episode <= episodes.max;
@@ -86,14 +93,13 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     return server.last_served < server.started_at;
   }
 
-  void note(Watched& watched, const std::string& name, NodeId node) {
+  void note(Points& points, const Watched& watched, const std::string& name, NodeId node) {
     constexpr std::size_t kMostWithLog = 200, kMost = 500;
     // A fault does the same at each of several lines in a row, such as those of a backtrace.
     const bool is_log = PointName(name).call == PointName::Call::kLog;
     if (std::exchange(was_logging_[node], is_log) && is_log) return;
     const std::pair key(name, is_recovering(node));
-    if (watched.points.size() >= (is_log ? kMostWithLog : kMost) && !watched.points.contains(key))
-      return;
+    if (points.size() >= (is_log ? kMostWithLog : kMost) && !points.contains(key)) return;
     std::size_t faults = 0;
     Time since = latest_event_;
     for (const FaultRecord& fault : run_.chaos().records()) {
@@ -101,7 +107,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
       ++faults;
       since = fault.at;
     }
-    const auto [entry, is_new] = watched.points.try_emplace(key);
+    const auto [entry, is_new] = points.try_emplace(key);
     Discovery& point = entry->second;
     if (is_new) point = {name, node, key.second, faults, 0, {}, load_};
     // Only the first burst counts, because a later one may have another cause.

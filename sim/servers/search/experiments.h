@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/servers/search/known_points.h"
 #include "sim/servers/search/pilot.h"
 #include "sim/servers/search/steps.h"
 
@@ -49,6 +50,7 @@ struct Discovery {
   std::uint64_t count = 0;     // Its occurrences before the next one.
   Duration last = {};          // From the latest of those faults to its last occurrence.
   Duration load = {};          // How long the clients had been at work since the boot.
+  std::uint64_t build = 0;     // Identifies the program in which the addresses of its stack hold.
 
   std::string encode() const;
   static std::optional<Discovery> decode(const std::string& text);
@@ -57,7 +59,8 @@ struct Discovery {
 std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot);
 /// `context` is the experiment that has made the discovery, with all the steps that it has run.
 std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pilot,
-                                       const Experiment& context, const Discovery& discovery);
+                                       const Experiment& context, const Discovery& discovery,
+                                       const KnownPoints::Novelty& novelty);
 /// Names the kinds of rows that the scenario's promise rules out, on a line each.
 std::string omitted_experiments(const Scenario& scenario);
 

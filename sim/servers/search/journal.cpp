@@ -11,8 +11,10 @@
 
 #include "sim/base/hash.h"
 #include "sim/chaos/fault_effects.h"
+#include "sim/external/base/libdw.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/search/point.h"
 
 namespace seedbed::detail {
 
@@ -36,9 +38,8 @@ class Journal final : public ExperimentJournal {
     }
     add_inherited_exclusions(excluded_);
     for (const Pilot::Point& point : pilot_.points) {
-      using enum Pilot::Context;
-      if (point.context != kBoot) add_point(point.name, false);
-      if (point.context > kFirstUse) add_point(point.name, true);
+      points_.add(point);
+      if (PointName(point.name).has_address()) build_ = hash_of(build_, hash_text(point.name));
     }
     if (std::ranges::count(excluded_, "faults") > 0) return;
     for (Experiment& experiment : experiments_of(scenario_, pilot_))
@@ -104,11 +105,12 @@ class Journal final : public ExperimentJournal {
     SEEDBED_ASSERT(records.size() == hand.records.size(), "each experiment has one record");
     for (std::size_t i = 0; i < records.size(); ++i) {
       records[i].add(hand.records[i]);
-      std::erase_if(records[i].discoveries, [&](const std::string& text) {
-        const Discovery found = Discovery::decode(text).value();
-        const auto known = points_.find({found.name, found.is_recovering});
-        return known != points_.end() && known->second < hand.known_points;
-      });
+      for (const std::string& text : std::exchange(records[i].discoveries, {})) {
+        Discovery found = Discovery::decode(text).value();
+        found.build = build_;
+        if (points_.novelty_of(found.name, found.is_recovering, hand.known_points))
+          records[i].discoveries.push_back(found.encode());
+      }
     }
   }
 
@@ -137,6 +139,8 @@ class Journal final : public ExperimentJournal {
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
       lines += fmt::format("further points (the table is limited to {} rows)\n", kMostRows);
+    if (external::libdw() == nullptr)
+      lines += "points that differ only in their stacks (they need the library libdw)\n";
     return lines;
   }
 
@@ -172,9 +176,6 @@ class Journal final : public ExperimentJournal {
   Row* find(const ExperimentRecord& record) {
     const auto found = by_key_.find(key_of(record));
     return found == by_key_.end() ? nullptr : found->second;
-  }
-  void add_point(const std::string& name, bool is_recovering) {
-    points_.try_emplace({name, is_recovering}, points_.size());
   }
 
   /// An audit, a restart and four seconds of load cost about the same.
@@ -215,13 +216,20 @@ class Journal final : public ExperimentJournal {
 
   void add_discovery(Row& row, const std::string& text) {
     const std::optional<Discovery> found = Discovery::decode(text);
-    if (!found || points_.contains({found->name, found->is_recovering})) return;
-    if (rows_.size() >= kMostRows) return;
-    Experiment context = row.experiment;
-    add_second_restart(row, context.steps);
-    std::vector<Experiment> more = experiments_at(scenario_, pilot_, context, *found);
-    if (more.empty()) return;  // Another context may yield some.
-    add_point(found->name, found->is_recovering);
+    const auto novelty =
+        found ? points_.novelty_of(found->name, found->is_recovering) : std::nullopt;
+    if (!novelty || rows_.size() >= kMostRows) return;
+    if (found->build != build_ && PointName(novelty->name).has_address()) return;
+    const std::string call(split_at_caller(found->name).first);
+    if (call != found->name && points_.novelty_of(call, found->is_recovering)) return;
+    std::vector<Experiment> more;
+    if (!novelty->name.empty()) {
+      Experiment context = row.experiment;
+      add_second_restart(row, context.steps);
+      more = experiments_at(scenario_, pilot_, context, *found, *novelty);
+      if (more.empty()) return;  // Another context may yield some.
+    }
+    points_.add(found->name, found->is_recovering);
     row.record.discoveries.push_back(text);
     for (Experiment& experiment : more) add(std::move(experiment), row.is_ours);
   }
@@ -246,6 +254,9 @@ class Journal final : public ExperimentJournal {
     return steps;
   }
 
+  /// The product of two such numbers cannot overflow, whatever counts a stored journal has.
+  static std::int64_t bounded(std::int64_t n) { return std::min<std::int64_t>(n, 1 << 30); }
+
   /// What the row's family pays for it. One miss is free, so that the row is soon dealt again.
   static std::int64_t charge_for(const Row& row) {
     constexpr std::int64_t kRepeat = 5, kMostDoublings = 16;
@@ -255,13 +266,14 @@ class Journal final : public ExperimentJournal {
     if (row.experiment.rank == Experiment::Rank::kLeast) doublings += 3;
     // The search goes on elsewhere, because a failure also costs the rest of its boot.
     if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
-    return row.cost * (1 + kRepeat * row.own.hits()) << doublings;
+    return bounded(bounded(row.cost * (1 + kRepeat * bounded(row.own.hits()))) << doublings);
   }
 
   /// Orders the rows of one family.
   static std::int64_t price_of(const Row& row) {
     const Tries& subject = *row.of_subject;
-    return charge_for(row) * (4 + 2 * row.of_trigger->hits() + subject.hits() + 4 * subject.misses);
+    return charge_for(row) *
+           bounded(4 + 2 * row.of_trigger->hits() + subject.hits() + 4 * subject.misses);
   }
 
   /// It is 0 for most rows.
@@ -327,8 +339,8 @@ class Journal final : public ExperimentJournal {
   std::map<std::uint64_t, Row*> by_key_;
   std::map<std::string, Tries> triggers_;
   std::map<std::pair<Family, std::string>, Tries> subjects_;
-  /// The points that have rows, during a recovery or otherwise, numbered as they became known.
-  std::map<std::pair<std::string, bool>, std::size_t> points_;
+  KnownPoints points_;       // Those that have rows.
+  std::uint64_t build_ = 0;  // A hash of the stacks of the pilot run.
   std::map<Family, std::int64_t> spent_;
   std::int64_t latest_spent_ = 0;
   std::uint64_t dealt_ = 0;

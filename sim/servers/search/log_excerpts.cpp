@@ -49,7 +49,7 @@ void LogRecorder::on_event(std::uint64_t number, Time now, const Event& event,
     lines_.push_back({number, now, event.node, said->text});
   } else if (payload->type == &kPayloadType<programs::Reached>) {
     const auto* reached = static_cast<const programs::Reached*>(payload->object());
-    points_.push_back({number, now, event.node, reached->point});
+    points_.push_back({number, now, event.node, reached->point.call});
   }
 }
 

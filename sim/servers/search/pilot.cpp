@@ -36,19 +36,17 @@ class PointCounter final : public Observer {
     if (payload == nullptr) return;
     pilot_.has_datagrams |= payload->type == &kPayloadType<ip::Datagram>;
     if (payload->type != &kPayloadType<programs::Reached> || (only_ && event.node != only_)) return;
-    const std::string& name = static_cast<const programs::Reached*>(payload->object())->point;
-    const PointName parsed(name);
-    if (!under_load_.contains(name)) last_unusual_ = at;
-    // An action may rewrite the very files that the load appends to.
-    else if (context_ == Context::kAction && !parsed.is_on_disk()) return;
+    const auto& [call, name] = static_cast<const programs::Reached*>(payload->object())->point;
+    const PointName parsed(call);
+    const bool has_stack = name != call;
+    if (!under_load_.contains(call)) last_unusual_ = at;
+    // An action may rewrite the very files that the load appends to. Only a stack can tell.
+    const bool may_be_new = !under_load_.contains(call) || (parsed.is_on_disk() && !has_stack);
     // The many lines of a log must not crowd out the other points.
     const std::size_t most = parsed.call == PointName::Call::kLog ? 60 : 300;
-    if (points_.size() >= most && !points_.contains(name)) return;
-    Pilot::Point& point =
-        points_.try_emplace(name, Pilot::Point{context_, action_, name, event.node}).first->second;
-    ++point.count;
-    point.longest_gap = std::max(point.longest_gap, at - since_ - point.last);
-    point.last = at - since_;
+    if (may_be_new || context_ != Context::kAction) count(points_, most, call, event.node, at);
+    if (has_stack && count(stacks_, most, name, event.node, at) == 1 && !under_load_.contains(name))
+      last_unusual_ = at;
   }
 
   /// When a point last occurred that the load alone does not reach.
@@ -56,6 +54,7 @@ class PointCounter final : public Observer {
 
   /// Ends the present context. With `only`, the next one ignores the other nodes.
   void begin(Context context, Time now, std::string action = "", NodeId only = {}) {
+    points_.merge(stacks_);
     for (auto& [name, point] : std::exchange(points_, {})) {
       if (context_ == Context::kLoad && point.last < pilot_.load / 3)
         point.context = Context::kFirstUse;
@@ -66,12 +65,24 @@ class PointCounter final : public Observer {
   }
 
  private:
+  using Points = std::map<std::string, Pilot::Point>;
+
+  std::uint64_t count(Points& points, std::size_t most, const std::string& name, NodeId node,
+                      Time at) const {
+    if (points.size() >= most && !points.contains(name)) return 0;
+    Pilot::Point& point =
+        points.try_emplace(name, Pilot::Point{context_, action_, name, node}).first->second;
+    point.longest_gap = std::max(point.longest_gap, at - since_ - point.last);
+    point.last = at - since_;
+    return ++point.count;
+  }
+
   Pilot& pilot_;
   Context context_ = Context::kBoot;
   Time since_, last_unusual_;
   std::string action_;
   NodeId only_;
-  std::map<std::string, Pilot::Point> points_;
+  Points points_, stacks_;
   std::set<std::string> under_load_;
 };
 

@@ -26,8 +26,8 @@ struct Pilot {
   struct Point {
     Context context = Context::kLoad;
     std::string action;  // With kAction.
-    std::string name;
-    NodeId node = {};  // The first that has reached it.
+    std::string name;    // A call is counted without its stack, and once more with it.
+    NodeId node = {};    // The first that has reached it.
     std::uint64_t count = 0;
     Duration last = {};         // From the beginning of the context to its last occurrence.
     Duration longest_gap = {};  // Before any occurrence.

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/check/temporal/point_pattern.h"
+
 namespace seedbed::detail {
 
 struct PointName {
@@ -24,8 +26,9 @@ struct PointName {
     kAssert,
   };
 
-  explicit PointName(std::string_view name) : text(name) {
+  explicit PointName(std::string_view name) : text(name), caller(split_at_caller(name).second) {
     using enum Call;
+    name = split_at_caller(name).first;
     constexpr std::pair<std::string_view, Call> kVerbs[] = {
         {"write ", kWrite},  {"sync ", kSync},    {"allocate ", kAllocate}, {"mkdir ", kAllocate},
         {"after ", kReturn}, {"send ", kSend},    {"reply ", kReply},       {"request ", kRequest},
@@ -47,8 +50,16 @@ struct PointName {
   }
 
   bool is_on_disk() const { return call <= Call::kReturn; }
+  /// Whether a new build of the program may change the name.
+  bool has_address() const { return function_of_frame(caller) != caller; }
+  /// The argument of `reaches` that matches only this point.
+  std::string pattern() const {
+    const std::size_t end = split_at_caller(text).first.size();
+    return '^' + text.substr(0, end) + '$' + text.substr(end);
+  }
 
   std::string text;
+  std::string caller;  // A function, a frame or a whole stack, if the name has any.
   Call call = Call::kChange;
   std::string subject;  // The path, the port, the route or the line.
   std::string callee;   // The service that gets a request.

@@ -1,7 +1,9 @@
 // The experiments at the points that the pilot run, or an earlier experiment, has reached.
 #include <fmt/format.h>
 
+#include <map>
 #include <sstream>
+#include <tuple>
 
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/search/experiment_table.h"
@@ -39,6 +41,7 @@ class PointRows {
     if (is(Call::kRequest)) {
       if (is_application(t_.scenario) && !approach_.is_recovery) add_request_faults();
     } else if (service_ != nullptr && t_.is_dependency(*service_)) {
+      if (!point_.caller.empty()) return;
       // A client that loses the reply to its commit is part of the application.
       if (is(Call::kSync) && is_under_load()) add_reset(Rank::kOther);
       if (is(Call::kReply) && is_under_load()) add_reset(Rank::kPromising);
@@ -94,7 +97,9 @@ class PointRows {
       add_row(Rank::kOther, "full disk", {Table::step("disk_full", "it", 100_ms), later_crash})
           .second_restart = {kill("crash")};
     }
-    if (is(Call::kWrite) && approach_.steps.empty() && t_.may_damage_files()) add_damage();
+    if (is(Call::kWrite) && approach_.steps.empty() && point_.caller.empty() &&
+        t_.may_damage_files())
+      add_damage();
   }
 
   void add_network_faults() {
@@ -168,7 +173,7 @@ class PointRows {
                       Duration length = {}) {
     Step& first = steps[0] = steps[0].led_by("wait", approach_.wait);
     if (approach_.occurrence.max > 1) first = first.led_by("occurrence", approach_.occurrence);
-    first = first.led_by("after", fmt::format(R"(reaches "^{}$")", point_.text));
+    first = first.led_by("after", fmt::format(R"(reaches "{}")", point_.pattern()));
     if (approach_.delay) first = first.at(*approach_.delay);
     steps.insert(steps.begin(), approach_.steps.begin(), approach_.steps.end());
     return t_.rows.emplace_back(
@@ -184,12 +189,19 @@ class PointRows {
   Approach approach_;
 };
 
-constexpr std::uint64_t kMostInBurst = 30;
+constexpr std::uint64_t kMostInBurst = 30, kFew = 3;
+
+/// A large program reaches one call along many paths, and each further one is less likely to
+/// matter.
+void demote_further_stacks(std::span<Experiment> rows, const KnownPoints::Novelty& novelty) {
+  using enum Experiment::Rank;
+  if (novelty.earlier_stacks <= kFew) return;
+  for (Experiment& row : rows) row.rank = row.rank < kOther ? kOther : kLeast;
+}
 
 /// Each of a few occurrences gets its own rows. The rows of many draw one of them.
 void add_occurrences(ExperimentTable& table, std::string_view name, NodeId node,
                      std::uint64_t count, Approach approach) {
-  constexpr std::uint64_t kFew = 3;
   if (count == 1 || count > kFew || PointName(name).call == PointName::Call::kLog) {
     approach.occurrence = {1, std::min(count, kMostInBurst)};
     return PointRows(table, name, node, std::move(approach)).add();
@@ -238,24 +250,49 @@ Approach approach_to(const ExperimentTable& t, const Pilot::Point& point) {
 
 void add_point_experiments(ExperimentTable& table) {
   using enum Pilot::Context;
-  for (const Pilot::Point& point : table.pilot.points) {
+  // A call precedes its stacks, of which its rows mostly strike the commonest one.
+  std::vector<Pilot::Point> points = table.pilot.points;
+  std::ranges::stable_sort(points, {}, [](const Pilot::Point& p) {
+    const bool has_stack = !PointName(p.name).caller.empty();
+    return std::tuple(p.context != kLoad, p.context, has_stack, has_stack ? ~p.count : 0);
+  });
+  KnownPoints known;
+  std::map<std::tuple<Pilot::Context, std::string, std::string>, std::uint64_t> covered_stacks;
+  for (Pilot::Point& point : points) {
     if (point.context == kBoot || (point.context == kRecovery && !table.may_overlap_faults()))
       continue;
+    std::optional<KnownPoints::Novelty> novelty =
+        known.novelty_of(point.name, point.context == kRecovery);
+    known.add(point);
+    const std::string call(split_at_caller(point.name).first);
+    std::uint64_t& covered = covered_stacks[{point.context, point.action, call}];
+    if (call == point.name) {
+      covered = point.count <= kFew && point.context != kLoad ? kFew : 1;
+      novelty = {call};
+    } else if (covered > 0) {
+      --covered;
+      continue;
+    }
+    if (!novelty || novelty->name.empty()) continue;
+    point.name = novelty->name;
+    const std::size_t first = table.rows.size();
     if (point.context == kLoad) add_periodic_point(table, point);
     else add_occurrences(table, point.name, point.node, point.count, approach_to(table, point));
+    demote_further_stacks(std::span(table.rows).subspan(first), *novelty);
   }
 }
 
 /// Either the context's faults or the amount of load may have led to the point. Its rows repeat
 /// those faults, and wait for that much load if they turn out not to suffice.
 std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pilot,
-                                       const Experiment& context, const Discovery& found) {
+                                       const Experiment& context, const Discovery& found,
+                                       const KnownPoints::Novelty& novelty) {
   constexpr int kMostDepth = 2;
   ExperimentTable t(scenario, pilot);
   if (scenario.promise.faults == PromisedFaults::kDeployments) return {};
   if (context.family == Experiment::Family::kDamage || context.depth == kMostDepth) return {};
   if (!found.node || found.node.value > scenario.servers() + 1) return {};
-  const PointName point(found.name);
+  const PointName point(novelty.name);
   const bool is_log = point.call == PointName::Call::kLog;
   const Duration patience = is_log ? Duration{} : std::min(found.load * 3 / 2 + 2_s, 60_s);
   Approach approach = {.family = Experiment::Family::kDiscovered,
@@ -279,7 +316,8 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
     approach.label = "after more load: ";
     approach.wait = patience;
   }
-  add_occurrences(t, found.name, found.node, is_log ? 1 : found.count, approach);
+  add_occurrences(t, novelty.name, found.node, is_log ? 1 : found.count, approach);
+  demote_further_stacks(t.rows, novelty);
   for (Experiment& row : t.rows) {
     row.depth = context.depth + 1;
     if (!found.is_recovering || point.is_on_disk()) row.patience = patience * 2;
@@ -288,15 +326,15 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
 }
 
 std::string Discovery::encode() const {
-  return fmt::format("{} {:d} {} {} {} {} {}", node.value, is_recovering, faults, count,
-                     last.count(), load.count(), name);
+  return fmt::format("{} {:d} {} {} {} {} {} {}", node.value, is_recovering, faults, count,
+                     last.count(), load.count(), build, name);
 }
 
 std::optional<Discovery> Discovery::decode(const std::string& text) {
   Discovery d;
   std::int64_t last = 0, load = 0;
   std::istringstream in(text);
-  in >> d.node.value >> d.is_recovering >> d.faults >> d.count >> last >> load;
+  in >> d.node.value >> d.is_recovering >> d.faults >> d.count >> last >> load >> d.build;
   d.last = std::clamp(Duration(last), 0_s, 3600_s);
   d.load = std::clamp(Duration(load), 0_s, 3600_s);
   return std::getline(in.ignore(), d.name) ? std::optional(d) : std::nullopt;

@@ -1,0 +1,60 @@
+#include "sim/servers/search/known_points.h"
+
+#include <fmt/format.h>
+
+#include <vector>
+
+#include "sim/servers/search/point.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// The best name comes first. For a stack, that is one which all stacks of the call have.
+std::vector<std::string> names_of_point(const std::string& point) {
+  const auto [call, stack] = split_at_caller(point);
+  if (stack.empty()) return {point};
+  std::vector<std::string> names = {fmt::format("{}{}", call, kCallerMark)}, addresses;
+  for (auto rest = split_at_caller(stack); !rest.first.empty();
+       rest = split_at_caller(rest.second)) {
+    names.push_back(names[0] + std::string(function_of_frame(rest.first)));
+    addresses.push_back(names[0] + std::string(rest.first));
+  }
+  names.insert(names.end(), addresses.begin(), addresses.end());
+  return names;
+}
+
+}  // namespace
+
+std::optional<KnownPoints::Novelty> KnownPoints::novelty_of(const std::string& point,
+                                                            bool is_recovering,
+                                                            std::size_t size) const {
+  for (const std::string& name : names_of_point(point)) {
+    const auto known = names_.find({name, is_recovering});
+    if (known != names_.end() && known->second < size) continue;
+    if (name.ends_with(kCallerMark)) return Novelty{};
+    const auto stacks = stacks_.find({std::string(split_at_caller(point).first), is_recovering});
+    return Novelty{name, stacks == stacks_.end() ? 0 : stacks->second};
+  }
+  return std::nullopt;
+}
+
+void KnownPoints::add(const std::string& point, bool is_recovering) {
+  const std::size_t before = size();
+  for (const std::string& name : names_of_point(point))
+    names_.try_emplace({name, is_recovering}, size());
+  const auto [call, stack] = split_at_caller(point);
+  if (!stack.empty() && size() > before) ++stacks_[{std::string(call), is_recovering}];
+}
+
+void KnownPoints::add(const Pilot::Point& point) {
+  using enum Pilot::Context;
+  // A recovery may outlast its first response, and a log tells that at length. But its changes of
+  // files, such as a checkpoint, deserve other rows if they also occur while the server serves.
+  const bool is_only_recovery = point.context == kRecovery && PointName(point.name).is_on_disk();
+  if (point.context != kBoot && !is_only_recovery) add(point.name, false);
+  // A server that recovers may already get requests and actions.
+  if (point.context > kFirstUse) add(point.name, true);
+}
+
+}  // namespace seedbed::detail

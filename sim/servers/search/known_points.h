@@ -1,0 +1,42 @@
+// Tells which points are new, and finds the shortest name that sets a new one apart.
+//
+// The first stack of a call needs no name, because the rows of the call itself cover it. A further
+// stack is named by its innermost function that no earlier one has, as in "write /data/log @
+// compact", which survives a new build. If it has none, as after inlining, it is named by such a
+// return address. So the number of points grows with the program, not with its number of paths.
+#pragma once
+
+#include <cstddef>
+#include <limits>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "sim/servers/search/pilot.h"
+
+namespace seedbed::detail {
+
+class KnownPoints {
+ public:
+  struct Novelty {
+    std::string name;                // It is empty for the first stack of a call.
+    std::size_t earlier_stacks = 0;  // Those of the same call.
+  };
+
+  /// Returns nothing if the point was known when size() had this value. The points of a recovery
+  /// are kept apart from the others.
+  std::optional<Novelty> novelty_of(
+      const std::string& point, bool is_recovering,
+      std::size_t size = std::numeric_limits<std::size_t>::max()) const;
+  void add(const std::string& point, bool is_recovering);
+  void add(const Pilot::Point& point);
+  std::size_t size() const { return names_.size(); }
+
+ private:
+  using Key = std::pair<std::string, bool>;
+  std::map<Key, std::size_t> names_;   // They are numbered as they become known.
+  std::map<Key, std::size_t> stacks_;  // Their number for each call.
+};
+
+}  // namespace seedbed::detail
