@@ -25,7 +25,8 @@ inline std::vector<std::string> lines_of(const std::string& file) {
   return lines;
 }
 
-/// Each record begins a new line and has a checksum, so a torn one spoils no other.
+/// Each record lies between two line ends of its own and has a checksum, so a torn one spoils no
+/// other.
 class Journal {
  public:
   explicit Journal(const char* name)
@@ -34,7 +35,7 @@ class Journal {
   }
 
   bool append(const std::string& record) const {
-    const std::string line = "\n" + checksum_of(record) + record;
+    const std::string line = "\n" + checksum_of(record) + record + "\n";
     return write(file_, line.data(), line.size()) == std::ssize(line) && fdatasync(file_) == 0;
   }
   std::string records() const {
