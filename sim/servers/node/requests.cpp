@@ -47,7 +47,7 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
       is_outgoing ? traffic.on_departure(segment, ctx.self(), peer.node, ctx.true_now())
                   : traffic.on_arrival(segment, ctx.true_now());
   if (is_outgoing && segment.from_opener && cluster_.watches_points) {
-    for (const traffic::Exchange* exchange : exchanges) {
+    for (const traffic::Exchange* exchange : traffic.take_sent_requests(segment.connection)) {
       if (!exchange->is_point) continue;
       ctx.after({}, programs::Reached{
                         {fmt::format("request {} to {}{}", exchange->route,

@@ -65,6 +65,7 @@ class HttpDecoder {
  public:
   static constexpr std::string_view kName = "HTTP";
   bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+  bool awaits_request_body() const { return client_.expects != Expects::kHead; }
 
  private:
   enum class Expects : std::uint8_t { kHead, kBody, kChunkSize, kChunk, kTrailer };

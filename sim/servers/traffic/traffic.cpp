@@ -171,6 +171,17 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   return carried;
 }
 
+std::vector<const Exchange*> Traffic::take_sent_requests(std::uint64_t connection) {
+  const auto known = connections_.find(connection);
+  if (known == connections_.end() || !known->second.decoder) return {};
+  const auto* const decoder = std::get_if<HttpDecoder>(&*known->second.decoder);
+  const std::size_t incomplete = decoder != nullptr && decoder->awaits_request_body() ? 1 : 0;
+  std::vector<const Exchange*> sent;
+  for (auto& unsent = known->second.unsent; unsent.size() > incomplete; unsent.pop_front())
+    sent.push_back(&exchanges_[unsent.front()]);
+  return sent;
+}
+
 /// A caller may leave a stream or a download whenever it likes, so only the callee breaks one off.
 void Traffic::end_responses(Connection& connection, const ip::Segment& end, Time now) {
   if (end.kind != ip::Segment::Kind::kClose && end.kind != ip::Segment::Kind::kReset) return;
@@ -237,6 +248,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   }
   if (part.kind == Part::Kind::kRequest) {
     connection.last_request = exchanges_.size();
+    connection.unsent.push_back(exchanges_.size());
     connection.unarrived.push_back(exchanges_.size());
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));

@@ -94,6 +94,8 @@ class Traffic {
   /// Both return the exchanges whose request or response the segment carries.
   std::vector<Exchange*> on_departure(const ip::Segment& segment, NodeId from, NodeId to, Time now);
   std::vector<Exchange*> on_arrival(const ip::Segment& segment, Time now);
+  /// Returns the requests that the caller has sent in full since the last call.
+  std::vector<const Exchange*> take_sent_requests(std::uint64_t connection);
   /// Returns the callee's next segment, with an error of the connection's protocol, and records
   /// that as the response to its oldest request.
   ip::Segment error_response(const ip::Segment& request, Time now);
@@ -114,6 +116,7 @@ class Traffic {
     std::optional<std::string> last_change;  // It is set during a transaction.
     std::string greeting;  // What the callee has sent before the caller, as HTTP/2 allows.
     std::deque<std::size_t> unarrived, unanswered, unreceived;  // Exchanges, by what they wait for.
+    std::deque<std::size_t> unsent;
     std::optional<std::size_t> last_request, last_response;
     ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
     int closes = 0;
