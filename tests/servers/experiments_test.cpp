@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/servers/application.h"
+#include "tools/http/records.h"
 
 namespace seedbed::testing {
 namespace {
@@ -125,6 +126,76 @@ TEST_F(Experiments, ResultsDoNotDependOnJobsAndALaterSweepGoesOn) {
   const auto later = sweep("--seeds 1..1 --set with.env.OTHER=1 --journal " + first);
   EXPECT_GE(later["scenarios"][0]["search"]["tried_earlier"], count(alone, "passed") - 2);
   EXPECT_GT(count(sweep("--seeds 1..7 --resume --out " + first), "passed"), count(alone, "passed"));
+}
+
+TEST_F(Experiments, AnAuditLastsUntilTheQueueIsEmpty) {
+  write("server.py", R"(import socket, time
+stream, items = socket.create_server(("", 7000)).accept()[0].makefile("rw"), []
+for line in stream:
+    items += line.split()
+    time.sleep(0.1)
+    print("" if line.strip() or not items else items.pop(0), file=stream, flush=True)
+)");
+  write("adapter.py", R"(import socket, seedbed_adapter
+class Client:
+    def __init__(self, node): self.stream = socket.create_connection((node, 7000)).makefile("rw")
+    def call(self, word):
+        print(word, file=self.stream, flush=True)
+        return self.stream.readline().strip()
+    def enqueue(self, item): self.call(item)
+    def dequeue(self): return int(item) if (item := self.call("")) else None
+seedbed_adapter.serve(Client)
+)");
+  scenario(R"(nodes: 1
+with: { command: python3 -SB server.py, client: python3 -SB adapter.py, warmup: 1s,
+        audits_episodes: true, ends_early: true }
+settle: 2s
+workload: { kind: queue, clients: 1, dequeues: 0% }
+chaos: [{ episode: 1, at: 8s, pause: n1, for: 9ms }, { episode: 2, at: 1s, pause: n1, for: 9ms }]
+)");
+  EXPECT_THAT(run(), Ends(0, "the audits up to episode 1 passed"));
+}
+
+TEST_F(Experiments, AClusterThatAwaitsAnOperatorHasABlindAudit) {
+  write("start.sh", "mkdir booted && sync && exec python3 -SB " + shell("printf %s $PWD").out +
+                        "/tests/findings/checkpoint/server.py\nsleep 999");
+  const Outcome ran = seedbed(std::string("run ") + kStore +
+                              " --set nodes=2 --set 'with.command=sh " + folder_ / "start.sh" +
+                              "' --set workload.reads=0% --set promise.recovery=3s --json "
+                              "--set 'chaos=[{ at: 3s, crash: all, for: 1s }]'");
+  EXPECT_THAT(ran.out, AllOf(HasSubstr("the audit was blind"), HasSubstr("promise.repair")))
+      << ran.err;
+}
+
+TEST_F(Experiments, ThePointOfARequestFollowsItsBody) {
+  write("api.py", R"(import socket
+server = socket.create_server(("", 80))
+while True:
+    with server.accept()[0].makefile() as request: print(request.read().split("\n")[-1], flush=True)
+)");
+  write("caller.py", R"(import socket, time
+time.sleep(4)
+api = socket.create_connection(("api", 80))
+for part in b"POST /pay HTTP/1.1\r\nContent-Length: 9\r\n\r\n", b"the whole", b" and more":
+    api.sendall(part)
+    time.sleep(0.1)
+)");
+  scenario(R"(duration: 6s
+settle: 1s
+groups: [{ name: api, command: python3 -SB api.py }, { name: web, command: python3 -SB caller.py }]
+chaos: [{ after: reaches "request POST /pay", sigkill: it, for: 2s }]
+)");
+  const Outcome ran = run();
+  EXPECT_THAT(log("api"), HasSubstr("the whole\n")) << ran.out;
+}
+
+TEST_F(Experiments, ATornAppendSpoilsNoEarlierRecordOfAStub) {
+  const std::string path = folder_ / "calls";
+  const http::Journal journal(path.c_str());
+  ASSERT_TRUE(journal.append("first"));
+  std::ofstream(path, std::ios::app) << std::string(9, '\0');
+  ASSERT_TRUE(journal.append("third"));
+  EXPECT_EQ(journal.records(), "first\nthird\n");
 }
 
 TEST_F(Experiments, MistakesInTheOptionAreRefused) {

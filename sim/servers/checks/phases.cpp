@@ -38,6 +38,15 @@ bool is_verdict_known(const Run& run) {
          are_servers_available(run.world(), kTimeToStart);
 }
 
+/// An episode may take any time, and leave more to read back than `settle` allows for. The limit
+/// is for a queue that never becomes empty.
+bool are_final_reads_advancing(const Run& run) {
+  const History& history = run.world().history();
+  if (history.completions() == 0 || run.extension().settle >= 120_s) return false;
+  const auto& last = history.completed(history.completions() - 1);
+  return last.completion == Completion::kOk && last.returned_at + 1_s > run.world().now();
+}
+
 class Phases {
  public:
   explicit Phases(Run& run)
@@ -252,8 +261,10 @@ void advance_phases(Run& run) {
 }
 
 bool has_open_phase(const Run& run) {
-  const Phase phase = server_journal(run.world()).phases.phase;
+  const ServerJournal journal = server_journal(run.world());
+  const Phase phase = journal.phases.phase;
   if (runs_commands(run.scenario().workload)) return phase != Phase::kDone;
+  if (phase == Phase::kAudit && is_in_episode_audit(journal)) return are_final_reads_advancing(run);
   return run.scenario().application && phase < Phase::kAudit;
 }
 
