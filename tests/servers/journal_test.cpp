@@ -161,6 +161,22 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
   EXPECT_LT(std::ranges::count_if(dealt_, is_old) * 4, std::ssize(dealt_));
 }
 
+TEST_F(Journals, ASyncThatOvertakesAWriteComesEarlyAlsoFromAStoredPilot) {
+  for (char file = 'b'; file <= 'z'; ++file) {
+    pilot_.points.push_back({detail::Pilot::Context::kLoad,
+                             "",
+                             fmt::format("after sync /data/{}", file),
+                             {1},
+                             2,
+                             1_s,
+                             500_ms,
+                             file == 'q'});
+  }
+  pilot_ = detail::decode_pilot(detail::encode_pilot(pilot_));
+  open("nodes: 1");
+  EXPECT_THAT(play(1), HasSubstr("after sync /data/q"));
+}
+
 TEST_F(Journals, ADamagedRecordIsSkippedOrStaysValid) {
   const ExperimentRecord record = {
       "the server", "stop", Ending::kPassed, 1, 0, "", {"1 0 1 2 5000 7000 0 write /data/c"}};

@@ -7,6 +7,7 @@
 #include "sim/base/list_text.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/servers/search/experiment_table.h"
+#include "sim/servers/search/point.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
@@ -27,12 +28,25 @@ void add_outage(Table& t, Experiment::Rank rank, const std::string& target, std:
   add_untriggered(t, rank, target, fault, {Table::step(fault, who, length)}, length);
 }
 
+/// A service may have no connection at a random moment, so the rows of such points break them.
+bool has_network_points(const Table& t, const std::string& service) {
+  return t.scenario.application && std::ranges::any_of(t.pilot.points, [&](const Pilot::Point& p) {
+           const PointName::Call call = PointName(p.name).call;
+           const ServiceSpec* const its = t.scenario.application->of(p.node);
+           return p.context == Pilot::Context::kLoad &&
+                  its == t.scenario.application->find(service) &&
+                  (call == PointName::Call::kReply || call == PointName::Call::kSend);
+         });
+}
+
 void add_everyday_faults(Table& t, const std::string& target, const std::string& who,
                          Experiment::Rank of_kill = kPromising) {
   add_outage(t, of_kill, target, "terminate", who, Table::kBlink);
   add_outage(t, kPromising, target, "stop", who, Table::kBlink);
-  add_outage(t, kPromising, target, "reset", who, {});
-  add_outage(t, kPromising, target, "drop", who, t.failover);
+  if (!has_network_points(t, target)) {
+    add_outage(t, kPromising, target, "reset", who, {});
+    add_outage(t, kPromising, target, "drop", who, t.failover);
+  }
   add_outage(t, t.scenario.nodes > 1 ? kBasic : kPromising, target, "pause", who, t.failover * 3);
 }
 

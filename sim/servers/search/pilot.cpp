@@ -47,6 +47,7 @@ class PointCounter final : public Observer {
     if (may_be_new || context_ != Context::kAction) count(points_, most, call, event.node, at);
     if (has_stack && count(stacks_, most, name, event.node, at) == 1 && !under_load_.contains(name))
       last_unusual_ = at;
+    follow_syncs(parsed, event.node);
   }
 
   /// When a point last occurred that the load alone does not reach.
@@ -67,6 +68,18 @@ class PointCounter final : public Observer {
  private:
   using Points = std::map<std::string, Pilot::Point>;
 
+  /// A file that is never synced, such as a log for people, cannot be overtaken.
+  void follow_syncs(const PointName& point, NodeId node) {
+    std::map<std::string, std::set<std::string>>& unsynced = unsynced_[node];
+    if (point.call == PointName::Call::kWrite) unsynced.try_emplace(point.subject);
+    if (point.call != PointName::Call::kReturn) return;
+    for (const std::string& name : unsynced[point.subject]) {
+      if (points_.contains(name)) points_.at(name).overtakes_write = true;
+    }
+    unsynced.erase(point.subject);
+    for (auto& [file, overtakers] : unsynced) overtakers.insert(point.text);
+  }
+
   std::uint64_t count(Points& points, std::size_t most, const std::string& name, NodeId node,
                       Time at) const {
     if (points.size() >= most && !points.contains(name)) return 0;
@@ -83,6 +96,8 @@ class PointCounter final : public Observer {
   std::string action_;
   NodeId only_;
   Points points_, stacks_;
+  /// For each file with writes that are not durable, the syncs and renames that have ended since.
+  std::map<NodeId, std::map<std::string, std::set<std::string>>> unsynced_;
   std::set<std::string> under_load_;
 };
 
@@ -250,8 +265,9 @@ std::string encode_pilot(const Pilot& pilot) {
                                   pilot.failover.count(), pilot.boot.count(), pilot.timeout.count(),
                                   pilot.has_datagrams, pilot.is_audit_repeatable);
   for (const Pilot::Point& p : pilot.points) {
-    bytes += fmt::format("{} {} {} {} {} {}:{}\n", static_cast<int>(p.context), p.node.value,
-                         p.count, p.last.count(), p.longest_gap.count(), p.action, p.name);
+    bytes += fmt::format("{} {} {} {} {}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
+                         p.count, p.last.count(), p.longest_gap.count(),
+                         p.overtakes_write ? '!' : ' ', p.action, p.name);
   }
   return bytes;
 }
@@ -272,7 +288,8 @@ Pilot decode_pilot(const std::string& bytes) {
     in >> p.node.value >> p.count;
     p.last = Duration(number());
     p.longest_gap = Duration(number());
-    std::getline(std::getline(in.ignore(), p.action, ':'), p.name);
+    p.overtakes_write = in.get() == '!';
+    std::getline(std::getline(in, p.action, ':'), p.name);
   }
   return pilot;
 }

@@ -31,6 +31,8 @@ struct Pilot {
     std::uint64_t count = 0;
     Duration last = {};         // From the beginning of the context to its last occurrence.
     Duration longest_gap = {};  // Before any occurrence.
+    /// It has made a change durable while an earlier write to another file still awaited its sync.
+    bool overtakes_write = false;
   };
   Duration load;      // How long the load was watched.
   Duration failover;  // From the crash until the others accepted a write. Zero if they did not.

@@ -45,6 +45,7 @@ class PointRows {
       // A client that loses the reply to its commit is part of the application.
       if (is(Call::kSync) && is_under_load()) add_reset(Rank::kOther);
       if (is(Call::kReply) && is_under_load()) add_reset(Rank::kPromising);
+      if (is(Call::kReply)) add_drop();
     } else if (is(Call::kSend) || is(Call::kReply)) {
       if (!approach_.is_recovery) add_network_faults();
     } else if (is(Call::kLog)) {
@@ -75,6 +76,9 @@ class PointRows {
   bool is(Call call) const { return point_.call == call; }
   bool is_under_load() const { return approach_.family == Family::kLoad; }
   static Rank promising_if(bool holds) { return holds ? Rank::kPromising : Rank::kOther; }
+  static std::string trigger_at(const PointName& point) {
+    return fmt::format(R"(reaches "{}")", point.pattern());
+  }
   static Step kill(std::string_view fault) { return Table::step(fault, "it", Table::kBlink); }
 
   void add_disk_faults() {
@@ -86,25 +90,50 @@ class PointRows {
     if (t_.scenario.nodes > 1 && t_.may_fail_together() && is(Call::kSync))
       add_row(Rank::kOther, "crash of all", t_.total_failure("crash"));
     if (is(Call::kSync) || is(Call::kWrite)) add_stall();
-    // What a server does wrong after an error may show only if its memory is lost soon.
-    const Step later_crash = kill("crash").at(Range<Duration>{100_ms, 700_ms});
-    if (is(Call::kSync)) {
-      const Step error = Step("disk_error", "it").with("chance", "100%").with("for", 30_ms);
-      add_row(Rank::kPromising, "failed sync",
-              {error.with("ends_after", R"(reaches "sync ")"), later_crash})
-          .second_restart = {kill("crash")};
-    } else if (is(Call::kWrite) || is(Call::kAllocate)) {
-      add_row(Rank::kOther, "full disk", {Table::step("disk_full", "it", 100_ms), later_crash})
-          .second_restart = {kill("crash")};
-    }
+    if (is(Call::kSync)) add_failed_sync();
+    if (is(Call::kWrite) || is(Call::kAllocate)) add_full_disk();
     if (is(Call::kWrite) && approach_.steps.empty() && point_.caller.empty() &&
         t_.may_damage_files())
       add_damage();
   }
 
+  /// What a server does wrong after an error may show only if its memory is lost soon.
+  static Step later_crash() { return kill("crash").at(Range<Duration>{100_ms, 700_ms}); }
+
+  void add_failed_sync() {
+    const Step error = Step("disk_error", "it")
+                           .with("chance", "100%")
+                           .with("for", 30_ms)
+                           .with("ends_after", R"(reaches "sync ")");
+    add_row(Rank::kPromising, "failed sync", {error, later_crash()}).second_restart = {
+        kill("crash")};
+    // The next write to the same page would take the lost data to the disk after all.
+    const PointName write("write " + point_.subject);
+    const auto is_that_write = [&](const Pilot::Point& p) {
+      return p.context == Pilot::Context::kLoad && p.name == write.text;
+    };
+    if (!is_under_load() || t_.scenario.nodes > 1 ||
+        std::ranges::none_of(t_.pilot.points, is_that_write))
+      return;
+    const Step crash =
+        kill("crash").led_by("wait", approach_.wait + t_.boot).led_by("after", trigger_at(write));
+    add_row(Rank::kPromising, "failed last sync", {error, crash});
+  }
+
+  /// Small appends still fit into their block, so it takes many of them until one fails.
+  void add_full_disk() {
+    const Duration length = is_under_load() ? 3_s : 100_ms;
+    const Step crash =
+        is_under_load() ? kill("crash").at(Table::around(length + 1_s)) : later_crash();
+    add_row(promising_if(is(Call::kWrite)), "full disk",
+            {Table::step("disk_full", "it", length), crash}, length)
+        .second_restart = {kill("crash")};
+  }
+
   void add_network_faults() {
     add_kill(promising_if(is_application(t_.scenario)), "terminate");
     add_reset(promising_if(is_application(t_.scenario)));
+    add_drop();
     if (is(Call::kReply)) add_kill(Rank::kPromising, "crash");
     if (t_.scenario.nodes == 1) return;
     add_row(Rank::kPromising, "pause", {Table::step("pause", "it", t_.failover * 3)},
@@ -142,6 +171,10 @@ class PointRows {
     if (point_.is_on_disk()) row.second_restart = {kill(fault == "terminate" ? fault : "crash")};
   }
   void add_reset(Rank rank) { add_row(rank, "reset", {Step("reset", "it")}); }
+  void add_drop() {
+    if (service_ == nullptr || !is_under_load() || !point_.caller.empty()) return;
+    add_row(Rank::kPromising, "drop", {Table::step("drop", "it", t_.failover)}, t_.failover);
+  }
 
   /// The other threads act as if the call had been made, and then it never is.
   void add_stall() {
@@ -173,7 +206,7 @@ class PointRows {
                       Duration length = {}) {
     Step& first = steps[0] = steps[0].led_by("wait", approach_.wait);
     if (approach_.occurrence.max > 1) first = first.led_by("occurrence", approach_.occurrence);
-    first = first.led_by("after", fmt::format(R"(reaches "{}")", point_.pattern()));
+    first = first.led_by("after", trigger_at(point_));
     if (approach_.delay) first = first.at(*approach_.delay);
     steps.insert(steps.begin(), approach_.steps.begin(), approach_.steps.end());
     return t_.rows.emplace_back(
@@ -279,6 +312,10 @@ void add_point_experiments(ExperimentTable& table) {
     if (point.context == kLoad) add_periodic_point(table, point);
     else add_occurrences(table, point.name, point.node, point.count, approach_to(table, point));
     demote_further_stacks(std::span(table.rows).subspan(first), *novelty);
+    // A power failure then keeps the later change without the earlier one, and no replica hides it.
+    if (!point.overtakes_write || point.context == kRecovery || table.is_cluster()) continue;
+    for (Experiment& row : std::span(table.rows).subspan(first))
+      row.rank = Experiment::Rank::kBasic;
   }
 }
 
