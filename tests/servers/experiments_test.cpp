@@ -198,6 +198,27 @@ TEST_F(Experiments, ATornAppendSpoilsNoEarlierRecordOfAStub) {
   EXPECT_EQ(journal.records(), "first\nthird\n");
 }
 
+TEST_F(Experiments, ASlowDiskDelaysARecoveryOnlyByASecond) {
+  write("db.py", R"(import os, time
+file = open("file", "wb", 0)
+for step in "recovered", "worked":
+    start = time.monotonic()
+    for _ in range(40): file.write(b"x"), os.fsync(file)
+    print(step, "in", round(time.monotonic() - start), flush=True)
+    open("/tmp/ready", "w").close()
+    time.sleep(2)
+time.sleep(999)
+)");
+  scenario(R"(groups: [{ name: db, command: python3 -SB db.py, healthcheck: test -e /tmp/ready }]
+with: { audits_episodes: true, instant_warmup_syncs: true }
+disk: { sync: 100ms }
+chaos: [{ episode: 1, at: 9s, crash: db, for: 9ms }, { episode: 1, at: 9s, pause: db, for: 9ms }]
+)");
+  const Outcome ran = run();
+  EXPECT_GT(time_of("db", "recovered in 1"), 9) << ran.out << log("db");
+  EXPECT_GT(time_of("db", "worked in 4", true), 12) << log("db");
+}
+
 TEST_F(Experiments, MistakesInTheOptionAreRefused) {
   const std::string store = std::string("run ") + kStore + " --experiment ";
   for (const auto& [line, error] : std::vector<std::pair<std::string, std::string>>{

@@ -89,7 +89,8 @@ TEST_F(Journals, StayWithinThePromiseAndSayWhatThatLeavesOut) {
   EXPECT_THAT(entries("nodes: 3\npromise: { faults: minority }", 40),
               AllOf(HasSubstr("crash: it"), Not(HasSubstr("crash: all")),
                     Not(HasSubstr("torn_write: all")), Not(HasSubstr("terminate: ["))));
-  EXPECT_EQ(dealt_.size(), 40U * 8) << "no seed has a random schedule";
+  for (std::uint64_t seed = 41; seed <= 48; ++seed)
+    EXPECT_FALSE(journal_->deal(seed).experiments.empty()) << "no seed has a random schedule";
   EXPECT_THAT(journal_->omissions(), HasSubstr("promise.faults"));
   EXPECT_THAT(entries("nodes: 3\npromise: { repair: mend }", 4),
               HasSubstr("at: 1s, action: mend, on: all"));

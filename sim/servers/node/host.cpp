@@ -65,7 +65,14 @@ bool Host::is_booting(Context& ctx) const {
 }
 
 bool Host::has_instant_syncs(Context& ctx) const {
-  return parameters_.instant_warmup_syncs && is_booting(ctx);
+  if (!parameters_.instant_warmup_syncs) return false;
+  if (is_booting(ctx)) return true;
+  if (!parameters_.audits_episodes || ctx.self().value > cluster_.servers) return false;
+  // A recovery may sync thousands of files. A member of a cluster may work without serving anyone.
+  const ServerRecord& record = server_journal(ctx).of(ctx.self());
+  if (record.starts <= 1 || ctx.true_now() < record.started_at + 1_s) return false;
+  if (record.has_been_ready) return !record.is_ready;
+  return cluster_.servers == 1 && !cluster_.runs_commands && record.last_served < record.started_at;
 }
 
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }

@@ -15,6 +15,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/point.h"
+#include "sim/servers/search/swarm_clients.h"
 
 namespace seedbed::detail {
 
@@ -67,7 +68,9 @@ class Journal final : public ExperimentJournal {
     }
     hands_due_ -= hands_due_ > 0 ? 1 : 0;
     std::vector<Row*> taken;
-    while (taken.size() < (pilot_.is_audit_repeatable ? kExperimentsPerBoot : 1)) {
+    const std::size_t size =
+        draws_many_clients(scenario_, seed) ? kExperimentsOfBusyBoot : kExperimentsPerBoot;
+    while (taken.size() < (pilot_.is_audit_repeatable ? size : 1)) {
       Row* const row = choose(taken, seed);
       if (row == nullptr) break;
       taken.push_back(row);
@@ -147,7 +150,8 @@ class Journal final : public ExperimentJournal {
  private:
   using Family = Experiment::Family;
   using Outcome = ExperimentRecord::Outcome;
-  static constexpr std::size_t kExperimentsPerBoot = 8, kMostRows = 10'000;
+  static constexpr std::size_t kExperimentsPerBoot = 8, kExperimentsOfBusyBoot = 3,
+                               kMostRows = 10'000;
 
   struct Tries {
     std::int64_t pending = 0, strikes = 0, misses = 0;

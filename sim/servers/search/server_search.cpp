@@ -8,6 +8,7 @@
 #include "sim/servers/search/pilot.h"
 #include "sim/servers/search/server_story.h"
 #include "sim/servers/search/swarm_actions.h"
+#include "sim/servers/search/swarm_clients.h"
 #include "sim/servers/search/swarm_experiments.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
@@ -24,16 +25,10 @@ class SearchOfServers final : public ProgramSearch {
   }
   std::string_view swarm_values(const Scenario& s, std::string_view path,
                                 std::string_view usual) const override {
-    if (runs_commands(s.workload)) {
-      // The final commands replace the recovery phase. Losses would also hit the `first_` command.
-      if (list_contains("calm, network.loss, network.corrupt", path)) return "";
-      if (path == "workload.clients") return " | | 2 | 3";
-    }
-    // Ten clients triple the cost of a run. That pays off most if they have transactions.
-    if (path == "workload.clients" && s.workload->kind->service != kTxnWorkload.service)
-      return s.nodes > 1 ? " | | | | | | 3 | 10" : " | | | 1 | 1 | 3 | 3 | 10";
-    // With fewer clients than servers, some servers would get hardly any request.
-    if (path == "workload.clients" && s.nodes > 1) return " | | | 3 | 10";
+    // The final commands replace the recovery phase. Losses would also hit the `first_` command.
+    if (runs_commands(s.workload) && list_contains("calm, network.loss, network.corrupt", path))
+      return "";
+    if (path == kClientsPath) return swarm_values_of_clients(s);
     // The run extends this phase until the servers have recovered.
     if (path == "calm" && s.workload && !s.workload->operations && s.promise.recovers) return "1s";
     return ProgramSearch::swarm_values(s, path, usual);
