@@ -119,8 +119,14 @@ class Episodes {
     // With test commands, no audit would report a late recovery unless the promise bounds it.
     const Scenario& s = run_.scenario();
     if (runs_commands(s.workload) && !s.promise.recovery_time) return has_waited_too_long();
-    return now_ >= state_.wakes_at &&
-           now_ - state_.since > recovery_time(run_).value_or(Duration{});
+    if (now_ < state_.wakes_at) return false;
+    const Duration allowed = recovery_time(run_).value_or(Duration{});
+    if (!journal_.audits_episodes || !s.workload || runs_commands(s.workload) ||
+        s.calm == Duration{})
+      return now_ - state_.since > allowed;
+    // The audit itself allows the whole recovery time, so a long wait here would double it.
+    const bool is_down = state_.successes == 0 || !are_servers_available(run_.world(), {});
+    return now_ - state_.since > allowed / (is_down ? 10 : 4);
   }
 
   bool has_recovered() const {
