@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "sim/scenario/forms/aliases.h"
+
 namespace seedbed::host {
 
 static std::vector<std::string> omissions_of(const SweptScenario& scenario) {
@@ -34,6 +36,14 @@ std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint
                   counts_of(summary.outcomes(scenario)))};
   if (const std::ptrdiff_t earlier = tried_earlier(summary, scenario); earlier > 0)
     lines.push_back(fmt::format("  earlier sweeps have tried {} of the untried ones", earlier));
+  for (const ExperimentRecord& old : swept.journal.inherited) {
+    const auto same = summary.outcomes(scenario).find({old.trigger, old.fault});
+    if (old.outcome != ExperimentRecord::Outcome::kFailed) continue;
+    if (same != summary.outcomes(scenario).end() && same->second.outcome == old.outcome) continue;
+    lines.push_back(
+        fmt::format("  {} ({}) failed only in an earlier sweep; replay that run to confirm a fix",
+                    standard_fault_name(old.fault), old.trigger));
+  }
   for (const std::string& omission : omissions_of(swept))
     lines.push_back("  left out: " + omission);
   return lines;
@@ -45,7 +55,7 @@ nlohmann::ordered_json search_json(const SweepSummary& summary, std::uint32_t sc
                                  {"left_out", omissions_of(summary.scenarios()[scenario])}};
   for (const auto& [name, record] : summary.outcomes(scenario)) {
     json["rows"].push_back({{"trigger", record.trigger},
-                            {"fault", record.fault},
+                            {"fault", standard_fault_name(record.fault)},
                             {"outcome", name_of(record.outcome)},
                             {"reason", record.reason},
                             {"strikes", record.strikes},

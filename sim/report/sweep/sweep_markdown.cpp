@@ -8,6 +8,7 @@
 
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
+#include "sim/report/sweep/experiment_report.h"
 #include "sim/report/sweep/sweep_masking.h"
 #include "sim/report/sweep/sweep_report.h"
 
@@ -71,6 +72,15 @@ std::string checks_markdown(const SweepSummary& summary, std::size_t most) {
          first_lines(rows, most, "| ");
 }
 
+std::string search_markdown(const SweepSummary& summary, std::size_t most) {
+  std::vector<std::string> rows;
+  for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
+    for (const std::string& line : experiment_lines(summary, i))
+      rows.push_back(fmt::format("| {} |\n", markdown_cell(line)));
+  }
+  return rows.empty() ? "" : "\n| search |\n|---|\n" + first_lines(rows, most, "| ");
+}
+
 std::string servers_markdown(const SweepSummary& summary, std::size_t most) {
   std::vector<std::string> rows;
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
@@ -126,6 +136,7 @@ std::string page(const SweepReport& report, std::size_t most) {
       "| verdict |\n|---|--:|--:|--:|--:|---|\n{}",
       name_of(verdict_of(report)), unfinished_markdown(report, part),
       first_lines(scenarios, part, "| "));
+  text += search_markdown(summary, part / 2);
   std::vector<std::string> unmet;
   for (const std::string& line : unmet_goal_lines(report)) {
     unmet.push_back(fmt::format("| {} |\n", markdown_cell(line)));
