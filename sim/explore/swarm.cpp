@@ -398,6 +398,8 @@ class SwarmBuilder {
       return std::nullopt;
     const Duration needed = drawn.duration;
     if (needed > duration_) drawn.settings.emplace_back("duration", to_text(needed));
+    if (std::ranges::count(draw_.settings, "disk.sync", &Setting::path) > 0)
+      std::ranges::copy(drawn.settings_for_drawn_disk, std::back_inserter(drawn.settings));
     for (const auto& [path, value] : drawn.settings) {
       // Experiments need their audits, even if `without` names all parameters.
       if (path.starts_with("with.") ? !is_pinned(path) : is_drawn(path)) add({{path, value}});

@@ -37,6 +37,8 @@ struct SwarmExperiments {
   std::vector<std::string> entries = {};
   Duration duration;  // That which they need.
   std::vector<std::pair<std::string, std::string>> settings = {};
+  /// They limit the harm of a slow disk, and apply only if the swarm has chosen its speed.
+  std::vector<std::pair<std::string, std::string>> settings_for_drawn_disk = {};
 };
 
 /// Samples the faults, except those named in `without`. All entry ids begin with "swarm-".

@@ -88,7 +88,11 @@ TEST_F(Experiments, AnAuditThatDestroysItsSubjectGetsABootOfItsOwn) {
       "swarm: [{ chance: 100%, without: [pause, drop] }]");
   command("parallel_driver_get", "curl -s api; true");
   command("eventually_once", "mkdir audited && curl -fs api");
-  EXPECT_THAT(call("sweep", "--swarm --seeds 1..2"), Ends(0, "experiments: 2 passed"));
+  EXPECT_THAT(call("sweep", "--swarm --seeds 1..2 --summary " + folder_ / "summary.md"),
+              AllOf(Ends(0, "experiments: 2 passed"), Ends(0, "left out: load after an audit")));
+  EXPECT_THAT(slurp(folder_ / "summary.md"), HasSubstr("2 passed"));
+  EXPECT_THAT(call("sweep", "--swarm --seeds 1..1 --set with.repeat_audit=always"),
+              Ends(1, "eventually_once"));
 }
 
 TEST_F(Experiments, LatentDamageShowsInTheSecondAudit) {
@@ -210,13 +214,39 @@ for step in "recovered", "worked":
 time.sleep(999)
 )");
   scenario(R"(groups: [{ name: db, command: python3 -SB db.py, healthcheck: test -e /tmp/ready }]
-with: { audits_episodes: true, instant_warmup_syncs: true }
+with: { audits_episodes: true, instant_warmup_syncs: true, instant_recovery_syncs: true }
 disk: { sync: 100ms }
 chaos: [{ episode: 1, at: 9s, crash: db, for: 9ms }, { episode: 1, at: 9s, pause: db, for: 9ms }]
 )");
   const Outcome ran = run();
   EXPECT_GT(time_of("db", "recovered in 1"), 9) << ran.out << log("db");
   EXPECT_GT(time_of("db", "worked in 4", true), 12) << log("db");
+}
+
+TEST_F(Experiments, OnlyADiskThatTheSwarmHasChosenIsHastened) {
+  int hastened = 0;
+  for (int seed = 1; seed <= 6; ++seed) {
+    const std::string line = std::string("run -v ") + kStore +
+                             " --experiment '{ pause: n1, for: 1ms }' --seed " +
+                             std::to_string(seed);
+    hastened += seedbed(line).out.find("instant_recovery_syncs") != std::string::npos;
+    EXPECT_THAT(seedbed(line + " --set disk.sync=5ms").out,
+                Not(HasSubstr("instant_recovery_syncs")));
+  }
+  EXPECT_GT(hastened, 0);
+}
+
+TEST_F(Experiments, TheWaitBeforeAnAuditDoesNotDoubleTheRecoveryTime) {
+  write("start.sh", "mkdir booted || sleep $DELAY\nexec python3 -SB " +
+                        shell("printf %s $PWD").out + "/tests/findings/checkpoint/server.py");
+  for (const auto& [delay, code] : {std::pair{"17", 0}, {"27", 1}}) {
+    const Outcome ran =
+        seedbed(std::string("run ") + kStore + " --set 'with.command=sh " + folder_ / "start.sh" +
+                "' --experiment '{ sigkill: n1, for: 1s }' --set promise.recovery=20s --set "
+                "network.loss=1% --set with.env.DELAY=" +
+                delay);
+    EXPECT_EQ(ran.code, code) << ran.out << ran.err;
+  }
 }
 
 TEST_F(Experiments, MistakesInTheOptionAreRefused) {

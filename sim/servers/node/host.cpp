@@ -65,9 +65,8 @@ bool Host::is_booting(Context& ctx) const {
 }
 
 bool Host::has_instant_syncs(Context& ctx) const {
-  if (!parameters_.instant_warmup_syncs) return false;
-  if (is_booting(ctx)) return true;
-  if (!parameters_.audits_episodes || ctx.self().value > cluster_.servers) return false;
+  if (is_booting(ctx)) return parameters_.instant_warmup_syncs;
+  if (!parameters_.instant_recovery_syncs || ctx.self().value > cluster_.servers) return false;
   // A recovery may sync thousands of files. A member of a cluster may work without serving anyone.
   const ServerRecord& record = server_journal(ctx).of(ctx.self());
   if (record.starts <= 1 || ctx.true_now() < record.started_at + 1_s) return false;

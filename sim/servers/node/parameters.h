@@ -17,6 +17,12 @@ constexpr std::string_view name_of(Exits exits) {
   return exits == Exits::kAllow ? "allow" : "forbid";
 }
 
+enum class RepeatAudit : std::uint8_t { kAuto, kAlways, kNever };
+constexpr std::string_view name_of(RepeatAudit repeat) {
+  if (repeat == RepeatAudit::kAuto) return "auto";
+  return repeat == RepeatAudit::kAlways ? "always" : "never";
+}
+
 enum class Serving : std::uint8_t { kAll, kAny };
 constexpr std::string_view name_of(Serving serving) {
   return serving == Serving::kAll ? "all" : "any";
@@ -55,7 +61,8 @@ struct Parameters {
   TextMap actions;
   Duration processing;
   bool ends_early = false;
-  bool audits_episodes = false, repeatable_audit = true;
+  bool audits_episodes = false, instant_recovery_syncs = false;
+  RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
   CommandLine routes, waive;
 
@@ -164,9 +171,13 @@ struct Parameters {
       "whether each episode is followed by the final audit; the episodes then take as long as they "
       "need, regardless of `duration`; swarms set it",
       kNotDrawn);
-    p("repeatable_audit", repeatable_audit,
+    p("repeat_audit", repeat_audit,
       "whether the workload can go on after the final commands; if not, a swarm boots the servers "
-      "for each experiment",
+      "for each experiment; with `auto`, the pilot run tries it",
+      RepeatAudit::kAuto, RepeatAudit::kNever, kNotDrawn);
+    p("instant_recovery_syncs", instant_recovery_syncs,
+      "whether syncs take no time once a recovery has lasted for a second; experiments set it if "
+      "the swarm has chosen `disk.sync`",
       kNotDrawn);
   }
 };

@@ -112,7 +112,8 @@ struct ServerJournal {
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
   bool ends_early = false, audits_episodes = false, is_audit_repeatable = true;
-  std::optional<Time> ready_at;                         // When all health checks had passed.
+  bool is_audit_harmless = false;  // The scenario says so, so no pilot run has to try it.
+  std::optional<Time> ready_at;    // When all health checks had passed.
   std::map<std::string, std::uint64_t> adapter_errors;  // How often each of the first few occurred.
   Observations observations;                            // They include those of the adapters.
   detail::TestRecord tests;

@@ -13,6 +13,7 @@
 #include "sim/chaos/fault_effects.h"
 #include "sim/external/base/libdw.h"
 #include "sim/scenario/forms/aliases.h"
+#include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/point.h"
 #include "sim/servers/search/swarm_clients.h"
@@ -142,6 +143,12 @@ class Journal final : public ExperimentJournal {
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
       lines += fmt::format("further points (the table is limited to {} rows)\n", kMostRows);
+    if (!pilot_.is_audit_repeatable && can_repeat_workload(scenario_)) {
+      lines +=
+          "load after an audit (`with.repeat_audit` is `never`, or the pilot run has not seen the "
+          "final commands pass twice, which may be a bug; set it to `always` if they change "
+          "nothing)\n";
+    }
     if (external::libdw() == nullptr)
       lines += "points that differ only in their stacks (they need the library libdw)\n";
     return lines;
@@ -270,7 +277,10 @@ class Journal final : public ExperimentJournal {
     if (row.experiment.rank == Experiment::Rank::kLeast) doublings += 3;
     // The search goes on elsewhere, because a failure also costs the rest of its boot.
     if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
-    return bounded(bounded(row.cost * (1 + kRepeat * bounded(row.own.hits()))) << doublings);
+    // Each try at a point of the load meets another occurrence, so even a long row is worth
+    // several.
+    const std::int64_t repeat = kRepeat * (row.experiment.family == Family::kLoad ? 2 : row.cost);
+    return bounded(bounded(row.cost + repeat * bounded(row.own.hits())) << doublings);
   }
 
   /// Orders the rows of one family.
@@ -314,7 +324,7 @@ class Journal final : public ExperimentJournal {
     const auto total = [&](const std::pair<const Family, Row*>& entry) {
       const auto [family, row] = entry;
       // A first use has only this one chance in its hand.
-      const std::int64_t discount = family == Family::kFirstUse ? 4 : 1;
+      const std::int64_t discount = family == Family::kFirstUse && row->own.hits() == 0 ? 4 : 1;
       return std::pair(spent_by(family) + charge_for(*row) / discount, hash_of(row->key, seed));
     };
     return std::ranges::min_element(cheapest, {}, total)->second;

@@ -190,6 +190,7 @@ void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
 bool is_audit_repeatable(Run& run) {
   const ServerJournal& journal = run.world().history().shared<ServerJournal>();
   if (!journal.is_audit_repeatable || !can_repeat_workload(run.scenario())) return false;
+  if (journal.is_audit_harmless) return true;
   const std::shared_ptr<const TestSuite> suite = run.scenario().workload->suite;
   const auto has_own_final = [](const TestTemplate& commands) {
     return std::ranges::any_of(commands, [](const TestCommand& command) {

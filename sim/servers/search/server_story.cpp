@@ -164,7 +164,9 @@ class ServerTeller {
     if (is_needed) line.reason = StoryLine::Reason::kNeeded;
     for (const NodeId n : fault.on) {
       const std::string point = logs_.point_at(n, fault.at);
-      if (!point.empty() && !point.starts_with("request "))
+      if (point.starts_with("after "))
+        line.notes.push_back(fmt::format("{} has just completed {}", name(n), point.substr(6)));
+      else if (!point.empty() && !point.starts_with("request "))
         line.notes.push_back(fmt::format("{} is about to {}", name(n), point));
       add_losses(n, fault.at, line.notes);
     }

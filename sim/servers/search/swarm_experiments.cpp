@@ -81,7 +81,8 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
   }
   SwarmExperiments drawn = {entries_of(scenario, experiments, without),
                             std::max(scenario.duration, clients_start(scenario) - Time{} + 10_s),
-                            {{"with.audits_episodes", "true"}}};
+                            {{"with.audits_episodes", "true"}},
+                            {{"with.instant_recovery_syncs", "true"}}};
   // Actions age the servers' state, also in the background of other experiments. They come first,
   // so that a run's digest does not depend on the experiments that it never reaches.
   const SwarmDraws draws(seed);
