@@ -1,4 +1,4 @@
-"""A set as a table in PostgreSQL. Writes go to the primary, and reads to this client's node."""
+"""A set as a table in PostgreSQL. Writes go to the primary, and reads also to this client's node."""
 import select
 from typing import Any
 
@@ -32,8 +32,11 @@ class Client:
         self.primary.execute("INSERT INTO elements VALUES (%s)", [element])
 
     def read(self) -> list[int]:
-        self.member.execute("SELECT element FROM elements ORDER BY element")
-        return [element for (element,) in self.member]
+        # A demoted primary shows the rows whose commits it has cancelled, until it is rewound.
+        # Patroni does not promise to keep those, so a row counts only if the primary has it too.
+        for cursor in self.member, self.primary:
+            cursor.execute("SELECT element FROM elements")
+        return sorted(element for (element,) in set(self.member) & set(self.primary))
 
     def close(self) -> None:
         self.member.connection.close()

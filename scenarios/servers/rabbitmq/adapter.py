@@ -4,6 +4,7 @@ QUEUES is `quorum`, or `classic` for queues on one node whose messages are not p
 must have as many clients as nodes.
 """
 import os
+from pathlib import Path
 
 import pika  # type: ignore[import]
 from pika.adapters.utils.connection_workflow import AMQPConnectorException  # type: ignore[import]
@@ -12,6 +13,7 @@ from seedbed_adapter import NAME, NODES, TIMEOUT, serve
 
 QUEUES = os.environ["QUEUES"]
 PROPERTIES = pika.BasicProperties(delivery_mode=2 if QUEUES == "quorum" else 1)
+UNCONFIRMED = Path("unconfirmed")
 
 
 class Client:
@@ -27,9 +29,14 @@ class Client:
                 self.channel.queue_declare(f"c{number}", durable=True, arguments={"x-queue-type": QUEUES})
                 self.channel.queue_bind(f"c{number}", "amq.fanout")
             Client.has_queues = True
+        # A message that was not confirmed may have reached only some of the queues.
+        if UNCONFIRMED.exists():
+            self.add(int(UNCONFIRMED.read_text()))
 
     def add(self, element: int) -> None:
+        UNCONFIRMED.write_text(str(element))
         self.channel.basic_publish("amq.fanout", "", str(element), PROPERTIES, mandatory=True)
+        UNCONFIRMED.unlink()
 
     def read(self) -> list[int]:
         # Reading removes the messages, so a file keeps them in case this adapter is restarted.
