@@ -130,7 +130,8 @@ Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
           fmt::format("A kind of request that was reliable before the faults failed {} times in a "
                       "row, until after the time in `promise.recovery`. One server is enough if "
-                      "several served it before the faults, or with `serving: all`.",
+                      "several served it before the faults, or with `serving: all`. For real "
+                      "programs, two failures at each server suffice if nothing has succeeded yet.",
                       kFew)};
 }
 

@@ -113,6 +113,32 @@ Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
   return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
 }
 
+/// Sparse requests may never fail kFew times in a row. One failure of a client proves nothing,
+/// because it may only have found its old connection broken.
+Found late_end_of_outage(const Case& c) {
+  const Faults& faults = c.evidence.faults;
+  if (!c.evidence.names.of_programs) return std::nullopt;
+  std::set<NodeId> untried;  // The servers that serve at some time, and have not failed yet.
+  for (const Operation& op : c.evidence.attempts()) {
+    if (metrics::is_served(op)) untried.insert(op.server);
+    else if (!untried.empty() && op.returned_at < faults.first) return std::nullopt;
+  }
+  if (untried.empty()) return std::nullopt;
+  std::set<std::pair<NodeId, NodeId>> failed;
+  for (const Operation& op : c.evidence.attempts()) {
+    if (op.invoked_at < faults.end || !is_decided_attempt(c, op)) continue;
+    if (metrics::is_served(op)) break;
+    if (failed.emplace(op.client, op.server).second || op.invoked_at <= c.due) continue;
+    if (untried.erase(op.server); !untried.empty()) continue;
+    return Finding{
+        fmt::format("all faults ended at {} and the service had {} to recover, but every "
+                    "request until {} failed",
+                    to_text(faults.end), to_text(c.due - faults.end), to_text(op.invoked_at)),
+        "the service did not come back", op.invoked_at};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 bool owes_recovery(const Case& c) {
@@ -140,7 +166,7 @@ Found late_recovery(const Case& c) {
           "the service did not come back", streak.back()->invoked_at, key.second};
     }
   }
-  return std::nullopt;
+  return late_end_of_outage(c);
 }
 
 std::vector<NodeId> avoided_servers(const Case& c) {
