@@ -378,6 +378,8 @@ int run_loaded(const RunOptions& options, const LoadedRun& loaded) {
 }  // namespace
 
 static int run(const RunOptions& options) {
+  // A cached disk would hide an installation that is not deterministic.
+  if (options.verify || options.digest_only) setenv("SEEDBED_REINSTALL", "1", 1);
   LoadedRun loaded;
   loaded.scenario = load(options.scenario, &loaded.drawn);
   Console console;
