@@ -45,7 +45,8 @@ class ExperimentJournal {
 class ExperimentWatch {
  public:
   virtual ~ExperimentWatch() = default;
-  /// Returns a record without a name for each of the run's experiments.
+  /// Returns a record without a name for each of the run's experiments. A run without any
+  /// returns named records for the rows that it proposes.
   virtual std::vector<ExperimentRecord> records(const Result& result) const = 0;
 };
 

@@ -52,6 +52,7 @@ class RuntimeSearch {
     return usual(without);
   }
   /// Fills in this seed's part of a systematic search, or returns false to draw a random schedule.
+  /// The settings apply in both cases.
   virtual bool draw_experiments(const Scenario&, const Pilot*, std::uint64_t /*seed*/,
                                 const Words& /*without*/, const Words& /*experiments*/,
                                 SwarmExperiments&) const {

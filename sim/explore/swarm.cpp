@@ -394,8 +394,8 @@ class SwarmBuilder {
   /// Returns nothing unless the runtime has a table of experiments, and this seed takes from it.
   std::optional<std::vector<std::string>> add_experiments() {
     SwarmExperiments drawn;
-    if (!runtime().draw_experiments(scenario_, pilot_, seed_, without_, experiments_, drawn))
-      return std::nullopt;
+    const bool has_experiments =
+        runtime().draw_experiments(scenario_, pilot_, seed_, without_, experiments_, drawn);
     const Duration needed = drawn.duration;
     if (needed > duration_) drawn.settings.emplace_back("duration", to_text(needed));
     if (std::ranges::count(draw_.settings, "disk.sync", &Setting::path) > 0)
@@ -404,6 +404,7 @@ class SwarmBuilder {
       // Experiments need their audits, even if `without` names all parameters.
       if (path.starts_with("with.") ? !is_pinned(path) : is_drawn(path)) add({{path, value}});
     }
+    if (!has_experiments) return std::nullopt;
     return std::move(drawn.entries);
   }
 

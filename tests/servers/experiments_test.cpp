@@ -119,6 +119,68 @@ TEST_F(Experiments, PointsBeyondThePilotBecomeRowsAlsoAfterAnotherFault) {
   }
 }
 
+TEST_F(Experiments, ARandomScheduleAddsRowsThatALaterSweepCarriesOut) {
+  write("api.py", R"(import socket, time
+server = socket.create_server(("", 80))
+server.settimeout(0.2)
+while True:
+    before = time.monotonic()
+    try:
+        with server.accept()[0] as client:
+            client.settimeout(0.2), client.recv(999)
+            client.sendall(b"HTTP/1.0 200 x\r\nContent-Length: 0\r\n\r\n")
+    except OSError: pass
+    if time.monotonic() - before > 1: open("/data/late", "w").close()
+)");
+  const std::string service = R"(groups: [{ name: api, command: python3 -SB api.py }]
+duration: 10s
+workload: { kind: http, requests: "GET http://api/" }
+)";
+  scenario(service + R"(swarm:
+  - chance: 100%
+    without: [crash, torn_write, sigkill, sigterm]
+    chaos: [{ at: 3s, pause: api, for: 1234ms }]
+)");
+  const auto outcomes = [&](const std::string& options) {
+    const Outcome swept = seedbed("sweep --swarm --json " + folder_ / "app.yaml " + options);
+    const auto result = nlohmann::json::parse(swept.out);
+    std::string all;
+    for (const auto& row : result["scenarios"][0]["search"]["rows"]) {
+      if (row["trigger"].get<std::string>().ends_with("(random schedule): truncate /data/late"))
+        all += row["outcome"];
+    }
+    return all;
+  };
+  EXPECT_EQ(outcomes("--seeds 4..4 --out " + folder_ / "first.db"), "") << "all are excluded";
+  scenario(service);
+  EXPECT_THAT(outcomes("--seeds 1..2 --journal " + folder_ / "first.db"), HasSubstr("passed"));
+}
+
+TEST_F(Experiments, ALateRecoveryFailsEvenIfRequestsAreSparse) {
+  SEEDBED_NEEDS("curl");
+  const auto delayed = [](const std::string& server, int seconds) {
+    return "mkdir /data/booted || sleep " + std::to_string(seconds) + "; exec " + server;
+  };
+  command("parallel_driver_get", "curl -s api; true");
+  scenario(R"(groups: [{ name: api, command: sh start.sh, healthcheck: curl -s localhost }]
+promise: { recovery: 5s }
+workload: { kind: commands, folder: tests, clients: 1, think: 60s }
+)");
+  write("start.sh", delayed("python3 -SB -m http.server 80", 9));
+  EXPECT_THAT(run(kKill), Ends(1, "still failed its health check"));
+
+  const std::string store =
+      "python3 -SB " + shell("printf %s $PWD").out + "/tests/findings/checkpoint/server.py";
+  for (const int seconds : {4, 9}) {
+    write("start.sh", delayed(store, seconds));
+    const Outcome ran =
+        seedbed(std::string("run ") + kStore + " --set 'with.command=sh " + folder_ / "start.sh" +
+                "' --set promise.recovery=5s --set workload.think=3s --set workload.clients=1 "
+                "--experiment '{ sigkill: n1, for: 10ms }'");
+    EXPECT_EQ(ran.code, seconds > 5 ? 1 : 0) << ran.out;
+  }
+}
+
 TEST_F(Experiments, ResultsDoNotDependOnJobsAndALaterSweepGoesOn) {
   const std::string first = folder_ / "first.db";
   const auto alone = sweep("--seeds 1..6 --jobs 1 --out " + first);

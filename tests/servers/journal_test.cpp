@@ -139,6 +139,22 @@ TEST_F(Journals, ARowThatDidNotStrikeIsDealtAgain) {
   EXPECT_EQ(dealt_.count(first.trigger + " | " + first.fault), 1U);
 }
 
+TEST_F(Journals, APointWhoseRowsMissGetsRowsInAnotherContext) {
+  open("nodes: 1");
+  const std::string point = detail::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
+  const auto adds_rows = [&](const char* fault) {
+    const std::size_t before = journal_->records().size();
+    journal_->learn({"all servers", fault, Ending::kPassed, 1, 0, "", {point}});
+    return journal_->records().size() > before;
+  };
+  EXPECT_TRUE(adds_rows("torn_write"));
+  EXPECT_FALSE(adds_rows("crash"));
+  const ExperimentRecord row = journal_->records().back();
+  journal_->learn({row.trigger, row.fault, Ending::kNotStruck, 0, 2});
+  EXPECT_FALSE(adds_rows("torn_write"));
+  EXPECT_TRUE(adds_rows("crash"));
+}
+
 TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries) {
   open("nodes: 1");
   play(3);

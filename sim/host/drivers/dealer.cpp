@@ -72,13 +72,13 @@ std::vector<std::string> Dealer::experiments_of(Job job) const {
 
 void Dealer::collect(RunRow& row) {
   Search& search = searches_[row.job.scenario];
-  if (!search.journal) return;
+  if (!search.journal) return row.details.outcomes.clear();
   Turn& turn = search.turns.at(row.job.seed);
   std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
   if (row.details.dealt.empty()) row.details.dealt = turn.hand.experiments;
   // A run that has taken its process with it leaves no word of its experiments.
   outcomes.resize(
-      turn.hand.records.size(),
+      std::max(outcomes.size(), turn.hand.records.size()),
       {.outcome = ExperimentRecord::Outcome::kUndecided, .strikes = 1, .reason = row.check});
   search.journal->complete(turn.hand, outcomes);
   turn.results = outcomes;

@@ -123,7 +123,8 @@ class Loaded {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
     RunRow row = run(job, place, hand.empty() ? options.experiments : hand);
-    if (hand.empty()) detail::require_strikes(std::exchange(row.details.outcomes, {}), row.details);
+    if (!options.experiments.empty())
+      detail::require_strikes(std::exchange(row.details.outcomes, {}), row.details);
     const std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
     const auto failed = std::ranges::find(outcomes, ExperimentRecord::Outcome::kFailed,
                                           &ExperimentRecord::outcome);
@@ -153,7 +154,9 @@ class Loaded {
     Run& run = place.begin(scenario);
     std::optional<HandlerWatch> handlers;
     if (records_exercised_) handlers.emplace(run);
-    const auto watch = detail::runtime_search(*scenario).watch(run, experiments);
+    const bool is_search = swarm_ || !experiments.empty();
+    const auto watch =
+        is_search ? detail::runtime_search(*scenario).watch(run, experiments) : nullptr;
     try {
       run.to_end();
     } catch (const CannotRun& refused) {

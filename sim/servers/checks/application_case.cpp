@@ -51,6 +51,16 @@ bool has_bad_disk(const Run& run, NodeId node, Time at) {
          });
 }
 
+/// An episode waits for the servers before its audit, which would otherwise not see their delay.
+std::string why_healthy_too_late(const Run& run, const ServerRecord& record, Time faults_end) {
+  const std::optional<Duration> promised = run.scenario().promise.recovery_time;
+  if (!promised || record.starts <= 1) return "";
+  const Time from = std::max({faults_end, end_of_faults(run), record.started_at});
+  if (record.unready_at <= from + *promised + record.start_period) return "";
+  return fmt::format("had {} from {} to recover, but still failed its health check at {}",
+                     to_text(*promised), to_text(from), to_text(record.unready_at));
+}
+
 verdict::Service service_of(const Run& run, const ServerJournal& journal,
                             const ServerStatus& server, const verdict::Evidence& evidence) {
   const ServerRecord& record = journal.of(server.node);
@@ -87,6 +97,8 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
             ? "no longer passes its health check"
             : "has not passed its health check since its start at " + to_text(record.started_at);
     service.unhealthy = fmt::format("{}{}\n{}", state, gaps, record.pending_health_check);
+  } else if (service.has_health_check && journal.audits_episodes) {
+    service.unhealthy = why_healthy_too_late(run, record, evidence.faults.end);
   }
   return service;
 }

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/external/base/costs.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
+#include "sim/servers/checks/activity.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/control_runs.h"
@@ -58,6 +60,8 @@ class Phases {
         has_commands_(runs_commands(scenario_.workload)) {}
 
   void advance() {
+    if (external::Costs* const costs = external::Costs::of_this_thread())
+      costs->charge(activity_of(journal_, world_.now()));
     for (TestFailure& failure : std::exchange(journal_.tests.failures, {})) {
       if (is_excused(failure)) continue;
       run_.report({expected_name(scenario_, failure.check),

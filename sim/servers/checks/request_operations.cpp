@@ -218,6 +218,15 @@ std::vector<Operation> requests_of_commands(const Run& run) {
 std::vector<Operation> requests_for_recovery(const Run& run, bool needs_one_server) {
   std::vector<Operation> requests = requests_after_setup(run);
   std::erase_if(requests, [&](const Operation& op) { return !is_of_command(run, op); });
+  // The drivers may never call what the final commands of an earlier audit have called.
+  const Time resumed = server_journal(run.world()).phases.resumed_at;
+  for (const Operation& command : run.world().history().operations()) {
+    if (command.invoked_at >= resumed) break;
+    if (command.function != "eventually" && command.function != "finally") continue;
+    requests.erase(
+        std::ranges::lower_bound(requests, command.invoked_at, {}, &Operation::invoked_at),
+        std::ranges::lower_bound(requests, command.returned_at, {}, &Operation::invoked_at));
+  }
   if (needs_one_server) return requests;
   const std::set<NodeId> must_listen = servers_that_must_listen(run);
   for (Operation& op : requests) op.failed_over &= !must_listen.contains(op.server);

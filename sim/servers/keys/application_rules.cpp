@@ -145,7 +145,10 @@ void settle_application(const Cursor& root, Draft& draft) {
     s.watches_points |= std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
   }
   // The search learns from the points that its experiments reach.
-  s.watches_points |= root.nearest("with").node().find("audits_episodes") != nullptr;
+  for (const char* key : {"audits_episodes", "reports_points"}) {
+    const YamlNode* const value = root.nearest("with").node().find(key);
+    s.watches_points |= value != nullptr && value->text != "false";
+  }
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);

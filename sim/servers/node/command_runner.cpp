@@ -244,6 +244,7 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   tests.later_final_command = is_later && is_own_final ? command.name : "";
   remark(ctx, fmt::format("starting {} #{}", command.name, job.number));
   running_.emplace(job.number, std::move(invocation));
+  job.parent = template_for(ctx, command, job);
   start_job(ctx, job);
 }
 
@@ -255,6 +256,7 @@ void CommandRunner::cancel(Context& ctx, int job) {
 }
 
 void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
+  if (report.number <= kFirstTemplate) return on_template(report);
   Invocation& invocation = running_.at(report.number);
   const std::string label = fmt::format("{} #{}", invocation.command->name, report.number);
   for (const std::string& line : invocation.output.add(report)) {

@@ -57,6 +57,14 @@ class CommandRunner final
     traffic::Attempt attempt = {};  // The latest one of a round.
   };
 
+  struct CommandTemplate {
+    std::uint64_t invocations = 0;
+    int job = 0;
+    bool is_ready = false;
+  };
+  /// The jobs of templates are numbered downwards from here, so that they leave no gap in the log.
+  static constexpr int kFirstTemplate = -100;
+
   std::vector<const Command*> commands_of(Kind kind) const;
   bool may_never_end(const Command& command) const;
   void advance(Context& ctx);
@@ -71,6 +79,10 @@ class CommandRunner final
   Duration pause(Context& ctx, std::size_t loop) const;
 
   void on_job(Context& ctx, const external::JobReport& report) override;
+  // command_templates.cpp
+  /// Returns the job that can fork for this invocation, or 0.
+  int template_for(Context& ctx, const Command& command, const external::JobOptions& job);
+  void on_template(const external::JobReport& report);
   // rounds.cpp
   void on_attempt(Context& ctx, Invocation& round, const std::string& line) const;
   /// Records its server and its refusal, if any, and returns its outcome.
@@ -91,6 +103,7 @@ class CommandRunner final
   std::deque<Invocation> queued_;            // They are due, and start in this order.
   std::map<int, Invocation> running_;        // By the number of their job.
   std::map<Time, std::uint64_t> starts_at_;  // How many commands have started at each time.
+  std::map<std::string, CommandTemplate> templates_;  // By the name of the command.
   int last_job_ = 0;
   std::uint64_t drawn_ = 0;  // The starts so far, for `workload.operations`.
   bool has_killed_ = false;

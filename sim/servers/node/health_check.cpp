@@ -109,6 +109,8 @@ void Server::on_job(Context& ctx, const external::JobReport& report) {
     for (const std::string& line : output) remark(ctx, "health check: " + line);
   }
   check.is_running = false;
+  if (ServerRecord& record = server_journal(ctx).of(ctx.self()); !record.is_ready)
+    record.unready_at = check.attempted_at - server_journal(ctx).boot.gained;
   count_failed_check(ctx);
   await_next_check(ctx);
 }

@@ -71,7 +71,9 @@ bool Host::has_instant_syncs(Context& ctx) const {
   const ServerRecord& record = server_journal(ctx).of(ctx.self());
   if (record.starts <= 1 || ctx.true_now() < record.started_at + 1_s) return false;
   if (record.has_been_ready) return !record.is_ready;
-  return cluster_.servers == 1 && !cluster_.runs_commands && record.last_served < record.started_at;
+  if (cluster_.servers > 1) return false;
+  if (!cluster_.runs_commands) return record.last_served < record.started_at;
+  return record.last_response && record.last_response < record.started_at;
 }
 
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }

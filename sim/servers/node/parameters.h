@@ -60,8 +60,8 @@ struct Parameters {
   bool instant_warmup_syncs = false;
   TextMap actions;
   Duration processing;
-  bool ends_early = false;
-  bool audits_episodes = false, instant_recovery_syncs = false;
+  bool ends_early = false, forks_python = false;
+  bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
   CommandLine routes, waive;
@@ -171,13 +171,22 @@ struct Parameters {
       "whether each episode is followed by the final audit; the episodes then take as long as they "
       "need, regardless of `duration`; swarms set it",
       kNotDrawn);
+    p("reports_points", reports_points,
+      "whether the servers report their points even if no fault waits for one; a swarm sets it for "
+      "its random schedules, to learn from them",
+      kNotDrawn);
+    p("forks_python", forks_python,
+      "whether a test command in Python that runs repeatedly is forked from an interpreter that "
+      "has "
+      "already started; experiments set it",
+      kNotDrawn);
     p("repeat_audit", repeat_audit,
       "whether the workload can go on after the final commands; if not, a swarm boots the servers "
       "for each experiment; with `auto`, the pilot run tries it",
       RepeatAudit::kAuto, RepeatAudit::kNever, kNotDrawn);
     p("instant_recovery_syncs", instant_recovery_syncs,
-      "whether syncs take no time once a recovery has lasted for a second; experiments set it if "
-      "the swarm has chosen `disk.sync`",
+      "whether syncs take no time once a recovery has lasted for a second; a swarm sets it if "
+      "it has chosen `disk.sync`",
       kNotDrawn);
   }
 };

@@ -33,6 +33,7 @@ struct ServerRecord {
   Time boot_deadline;     // On the boot's clock. It is set at the first start.
   Duration start_period;  // That of its health check.
   bool is_ready = false;  // Its health check has passed since the latest start.
+  Time unready_at;        // When the latest check began that failed before that.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
   Duration longest_timeout;               // See external::Incidents.

@@ -6,12 +6,14 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/chaos/touched.h"
 #include "sim/programs/log.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/point.h"
+#include "sim/servers/search/schedule_rows.h"
 
 namespace seedbed::detail {
 
@@ -20,7 +22,8 @@ namespace {
 class WatchOfExperiments final : public ExperimentWatch, public Observer {
  public:
   WatchOfExperiments(Run& run, std::span<const std::string> experiments)
-      : run_(run), plan_(run.as_written()->chaos) {
+      : run_(run), plan_(run.as_written()->chaos), is_schedule_(experiments.empty()) {
+    if (is_schedule_) all_.emplace_back().episodes = {0, ~0U};
     std::uint32_t episode = 0;
     for (const std::string& text : experiments) {
       Watched& watched = all_.emplace_back();
@@ -42,7 +45,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
                 std::uint64_t) override {
     const Duration passed = at - std::exchange(latest_event_, at);
     // No fault can strike during the set-up or the final reads.
-    if (journal().episodes.number == 0 || at > run_.scenario().clients_stop()) return;
+    if (journal().phases.phase < Phase::kFaults || at > run_.scenario().clients_stop()) return;
     load_ += passed;
     if (payload == nullptr || payload->type != &kPayloadType<programs::Reached>) return;
     for (Watched& watched : all_) {
@@ -55,16 +58,17 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
 
   std::vector<ExperimentRecord> records(const Result& result) const override {
     std::vector<ExperimentRecord> records;
+    if (is_schedule_) {
+      return result.verdict == Verdict::kFail ? records
+                                              : records_of_schedule(run_, all_[0].discoveries());
+    }
     for (const Watched& watched : all_) {
       ExperimentRecord& record = records.emplace_back(outcome_of(watched, result));
       record.strikes = record.outcome > Outcome::kNotStruck ? 1 : 0;
       record.misses = record.outcome == Outcome::kNotStruck ? 1 : 0;
       if (record.outcome > Outcome::kPassed) continue;  // Its sequels would only fail again.
-      for (const auto& [key, point] : watched.points) record.discoveries.push_back(point.encode());
-      // The rows of a call mostly strike its commonest stack, so that one must come first.
-      std::multimap<std::uint64_t, std::string, std::greater<>> stacks;
-      for (const auto& [key, point] : watched.stacks) stacks.emplace(point.count, point.encode());
-      for (auto& [count, text] : stacks) record.discoveries.push_back(std::move(text));
+      for (const Discovery& point : watched.discoveries())
+        record.discoveries.push_back(point.encode());
     }
     return records;
   }
@@ -80,6 +84,16 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
 
     bool has(std::uint32_t episode) const {
       return episodes.min <= episode && episode <= episodes.max;
+    }
+    std::vector<Discovery> discoveries() const {
+      std::vector<Discovery> all;
+      for (const Points* kind : {&points, &stacks}) {
+        for (const auto& [key, point] : *kind) all.push_back(point);
+      }
+      // The rows of a call mostly strike its commonest stack, so that one must come first.
+      std::ranges::stable_sort(std::span(all).subspan(points.size()), std::greater(),
+                               &Discovery::count);
+      return all;
     }
   };
 
@@ -103,7 +117,8 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     std::size_t faults = 0;
     Time since = latest_event_;
     for (const FaultRecord& fault : run_.chaos().records()) {
-      if (fault.on.empty() || std::ranges::count(watched.entries, fault.entry) == 0) continue;
+      const bool is_own = is_schedule_ || std::ranges::count(watched.entries, fault.entry) > 0;
+      if (fault.on.empty() || !is_own) continue;
       ++faults;
       since = fault.at;
     }
@@ -136,7 +151,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
   std::string why_not_struck(const Watched& watched, std::uint32_t reached) const {
     if (watched.entries.size() < watched.faults) return "the scenario rejects one of its faults";
     for (const std::size_t i : watched.entries) {
-      if (has_struck(run_, i)) continue;
+      if (has_struck(run_, i) && has_had_effect(i)) continue;
       const ChaosEntry& entry = plan_[i];
       if (entry.episode > reached) return "the run could not go on after its first audit";
       if (!run_.chaos().has_fired(i) && !entry.after.empty())
@@ -146,8 +161,16 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     return "";
   }
 
+  /// A fault on a disk, for example, has none unless the server uses its disk in that time.
+  bool has_had_effect(std::size_t entry) const {
+    return std::ranges::any_of(run_.chaos().records(), [entry](const FaultRecord& fault) {
+      return fault.entry == entry && !had_no_effect(fault);
+    });
+  }
+
   Run& run_;
   const ChaosPlan& plan_;
+  bool is_schedule_;  // The whole run then counts as one experiment.
   std::vector<Watched> all_;
   std::map<NodeId, bool> was_logging_;  // Whether its previous point was a line of its log.
   Time latest_event_;
@@ -158,6 +181,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
 
 std::unique_ptr<ExperimentWatch> watch_experiments(Run& run,
                                                    std::span<const std::string> experiments) {
+  if (experiments.empty() && !run.scenario().watches_points) return nullptr;
   return std::make_unique<WatchOfExperiments>(run, experiments);
 }
 

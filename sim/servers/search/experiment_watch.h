@@ -10,7 +10,7 @@
 
 namespace seedbed::detail {
 
-/// `run` has not begun, and a swarm has given it these experiments.
+/// `run` has not begun, and a swarm has given it these experiments, or else a random schedule.
 std::unique_ptr<ExperimentWatch> watch_experiments(Run& run,
                                                    std::span<const std::string> experiments);
 

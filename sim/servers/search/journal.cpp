@@ -16,6 +16,7 @@
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/point.h"
+#include "sim/servers/search/schedule_rows.h"
 #include "sim/servers/search/swarm_clients.h"
 
 namespace seedbed::detail {
@@ -33,7 +34,7 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
 class Journal final : public ExperimentJournal {
  public:
   Journal(Scenario scenario, Pilot pilot, Shard shard)
-      : scenario_(std::move(scenario)), pilot_(std::move(pilot)) {
+      : scenario_(std::move(scenario)), pilot_(std::move(pilot)), shard_(shard) {
     for (const SwarmItem& item : scenario_.swarm) {
       if (item.chance != Probability::percent(100)) continue;
       excluded_.insert(excluded_.end(), item.without.begin(), item.without.end());
@@ -54,6 +55,7 @@ class Journal final : public ExperimentJournal {
   void inherit(std::span<const ExperimentRecord> records) override {
     for (Row& row : rows_) row.is_new = !records.empty();
     for (const ExperimentRecord& record : records) {
+      adopt(record, shard_.has(key_of(record)));
       learn(record);
       if (Row* const row = find(record)) row->is_new = false;
     }
@@ -63,11 +65,8 @@ class Journal final : public ExperimentJournal {
   Hand deal(std::uint64_t seed) override {
     Hand hand = {{}, {}, points_.size()};
     // All seeds of a shard may be of the kind that would have a random schedule.
-    if (has_random_schedule(scenario_, seed) && hands_due_ == 0) {
-      hands_due_ = kSeedsPerRandomSchedule - 1;
-      return hand;
-    }
-    hands_due_ -= hands_due_ > 0 ? 1 : 0;
+    if (has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true)) return hand;
+    was_random_ = false;
     std::vector<Row*> taken;
     const std::size_t size =
         draws_many_clients(scenario_, seed) ? kExperimentsOfBusyBoot : kExperimentsPerBoot;
@@ -106,9 +105,11 @@ class Journal final : public ExperimentJournal {
   }
 
   void complete(const Hand& hand, std::vector<ExperimentRecord>& records) const override {
-    SEEDBED_ASSERT(records.size() == hand.records.size(), "each experiment has one record");
+    const bool is_schedule = hand.records.empty();
+    SEEDBED_ASSERT(is_schedule || records.size() == hand.records.size(),
+                   "each experiment has one record");
     for (std::size_t i = 0; i < records.size(); ++i) {
-      records[i].add(hand.records[i]);
+      if (!is_schedule) records[i].add(hand.records[i]);
       for (const std::string& text : std::exchange(records[i].discoveries, {})) {
         Discovery found = Discovery::decode(text).value();
         found.build = build_;
@@ -116,13 +117,16 @@ class Journal final : public ExperimentJournal {
           records[i].discoveries.push_back(found.encode());
       }
     }
+    if (is_schedule) std::erase_if(records, [](const auto& r) { return r.discoveries.empty(); });
   }
 
   void learn(const ExperimentRecord& record) override {
+    adopt(record, true);
     Row* const row = find(record);
     if (row == nullptr) return;  // The program no longer has its point.
     if (row->own.pending > 0) row->count({.pending = -1});
     row->count({.strikes = record.strikes, .misses = record.misses});
+    if (row->origin != nullptr) reconsider(*row->origin, record);
     // A failure stays on record until the row passes, so that the next sweep begins with it.
     if (record.outcome == Outcome::kPassed && record.strikes > 0) row->record.outcome = {};
     row->record.add(record);
@@ -164,6 +168,12 @@ class Journal final : public ExperimentJournal {
     std::int64_t pending = 0, strikes = 0, misses = 0;
     std::int64_t hits() const { return pending + strikes; }
   };
+  /// A discovery that has led to rows.
+  struct Origin {
+    std::string point;
+    bool is_recovering = false;
+    std::uint64_t strikes = 0, misses = 0;  // Those of its rows.
+  };
   struct Row {
     Experiment experiment;
     ExperimentRecord record;
@@ -171,6 +181,7 @@ class Journal final : public ExperimentJournal {
     std::int64_t cost = 0;
     Tries own, *of_trigger, *of_subject;  // The latter two are sums over several rows.
     bool is_ours = true, is_new = false, failed_earlier = false;
+    Origin* origin = nullptr;
 
     void count(const Tries& more) {
       for (Tries* tries : {&own, of_trigger, of_subject}) {
@@ -225,6 +236,22 @@ class Journal final : public ExperimentJournal {
     by_key_[key_of(record)] = &rows_.back();
   }
 
+  /// Adds a row from a random schedule, unless the promise has ruled those out since.
+  void adopt(const ExperimentRecord& record, bool is_ours) {
+    if (!has_random_schedule(scenario_, 0) || rows_.empty() || rows_.size() >= kMostRows) return;
+    if (auto experiment = experiment_of_schedule(record)) add(std::move(*experiment), is_ours);
+  }
+
+  /// Something else in its run may have led to a point, such as a setting of that seed. Its rows
+  /// then miss, and the next context that reaches it gets rows too.
+  void reconsider(Origin& origin, const ExperimentRecord& record) {
+    const auto is_futile = [&] { return origin.misses >= 2 * (origin.strikes + 1); };
+    const bool was_futile = is_futile();
+    origin.strikes += record.strikes;
+    origin.misses += record.misses;
+    if (!was_futile && is_futile()) points_.forget(origin.point, origin.is_recovering);
+  }
+
   void add_discovery(Row& row, const std::string& text) {
     const std::optional<Discovery> found = Discovery::decode(text);
     const auto novelty =
@@ -238,11 +265,17 @@ class Journal final : public ExperimentJournal {
       Experiment context = row.experiment;
       add_second_restart(row, context.steps);
       more = experiments_at(scenario_, pilot_, context, *found, *novelty);
+      std::erase_if(more, [&](const Experiment& e) {
+        return find({e.trigger, e.fault}) != nullptr;
+      });
       if (more.empty()) return;  // Another context may yield some.
     }
     points_.add(found->name, found->is_recovering);
     row.record.discoveries.push_back(text);
+    const std::size_t first = rows_.size();
     for (Experiment& experiment : more) add(std::move(experiment), row.is_ours);
+    origins_.push_back({novelty->name, found->is_recovering});
+    for (std::size_t i = first; i < rows_.size(); ++i) rows_[i].origin = &origins_.back();
   }
 
   void add_second_restart(const Row& row, std::vector<ExperimentStep>& steps) const {
@@ -311,6 +344,8 @@ class Journal final : public ExperimentJournal {
     for (Row& row : rows_) {
       if (!row.is_ours || std::ranges::count(taken, &row) > 0) continue;
       if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
+      // It will probably fail again, which ends its boot.
+      if (row.failed_earlier && !taken.empty()) continue;
       Row*& best = cheapest[row.experiment.family];
       if (best == nullptr || order(&row) < order(best)) best = &row;
       if (urgency_of(row) == 0) continue;
@@ -347,9 +382,11 @@ class Journal final : public ExperimentJournal {
 
   Scenario scenario_;
   Pilot pilot_;
+  Shard shard_;
   std::vector<std::string> excluded_;
   std::set<std::string_view> dropped_;  // Those of them that have cost a row.
   std::deque<Row> rows_;                // Their addresses do not change.
+  std::deque<Origin> origins_;
   std::map<std::uint64_t, Row*> by_key_;
   std::map<std::string, Tries> triggers_;
   std::map<std::pair<Family, std::string>, Tries> subjects_;
@@ -358,7 +395,7 @@ class Journal final : public ExperimentJournal {
   std::map<Family, std::int64_t> spent_;
   std::int64_t latest_spent_ = 0;
   std::uint64_t dealt_ = 0;
-  std::uint64_t hands_due_ = 0;  // Before the next random schedule.
+  bool was_random_ = false;  // Whether the previous seed has had a random schedule.
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "sim/servers/search/point.h"
@@ -31,7 +32,9 @@ std::optional<KnownPoints::Novelty> KnownPoints::novelty_of(const std::string& p
                                                             std::size_t size) const {
   for (const std::string& name : names_of_point(point)) {
     const auto known = names_.find({name, is_recovering});
-    if (known != names_.end() && known->second < size) continue;
+    const auto is_earlier = [size](std::size_t change) { return change < size; };
+    if (known != names_.end() && std::ranges::count_if(known->second, is_earlier) % 2 == 1)
+      continue;
     if (name.ends_with(kCallerMark)) return Novelty{};
     const auto stacks = stacks_.find({std::string(split_at_caller(point).first), is_recovering});
     return Novelty{name, stacks == stacks_.end() ? 0 : stacks->second};
@@ -39,10 +42,18 @@ std::optional<KnownPoints::Novelty> KnownPoints::novelty_of(const std::string& p
   return std::nullopt;
 }
 
+void KnownPoints::set_known(const Key& key, bool is_known) {
+  std::vector<std::size_t>& changes = names_[key];
+  if ((changes.size() % 2 == 1) != is_known) changes.push_back(changes_++);
+}
+
+void KnownPoints::forget(const std::string& name, bool is_recovering) {
+  set_known({name, is_recovering}, false);
+}
+
 void KnownPoints::add(const std::string& point, bool is_recovering) {
   const std::size_t before = size();
-  for (const std::string& name : names_of_point(point))
-    names_.try_emplace({name, is_recovering}, size());
+  for (const std::string& name : names_of_point(point)) set_known({name, is_recovering}, true);
   const auto [call, stack] = split_at_caller(point);
   if (!stack.empty() && size() > before) ++stacks_[{std::string(call), is_recovering}];
 }

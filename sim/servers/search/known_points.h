@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/servers/search/pilot.h"
 
@@ -31,11 +32,18 @@ class KnownPoints {
       std::size_t size = std::numeric_limits<std::size_t>::max()) const;
   void add(const std::string& point, bool is_recovering);
   void add(const Pilot::Point& point);
-  std::size_t size() const { return names_.size(); }
+  /// Makes the name of a Novelty new again.
+  void forget(const std::string& name, bool is_recovering);
+  /// It counts all changes, and so never falls.
+  std::size_t size() const { return changes_; }
 
  private:
   using Key = std::pair<std::string, bool>;
-  std::map<Key, std::size_t> names_;   // They are numbered as they become known.
+  void set_known(const Key& key, bool is_known);
+
+  /// The numbers of the changes that have added and forgotten each name, in turn.
+  std::map<Key, std::vector<std::size_t>> names_;
+  std::size_t changes_ = 0;
   std::map<Key, std::size_t> stacks_;  // Their number for each call.
 };
 

@@ -38,7 +38,7 @@ class SearchOfServers final : public ProgramSearch {
                     const std::function<Words(const Words&)>& usual) const override {
     const Words actions = draw_action_names(s, without, draws);
     // An application's own checks expect all of its services back, unless it promises more.
-    if (is_application(s) && s.promise.survives.value_or(0) == 0)
+    if (s.promise.survives ? *s.promise.survives == 0 : is_application(s))
       without.insert(without.end(), {"kill", "leave"});
     if (shape.pilot != nullptr)
       std::ranges::copy(faults_without_effect(s, *shape.pilot), std::back_inserter(without));
@@ -53,6 +53,8 @@ class SearchOfServers final : public ProgramSearch {
     auto drawn = detail::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without,
                                           experiments);
     if (drawn) out = std::move(*drawn);
+    else out.settings = {{"with.reports_points", "true"}};
+    out.settings_for_drawn_disk = {{"with.instant_recovery_syncs", "true"}};
     return drawn.has_value();
   }
   std::unique_ptr<ExperimentJournal> make_journal(const Scenario& s, const Pilot* pilot,

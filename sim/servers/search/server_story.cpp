@@ -189,7 +189,9 @@ class ServerTeller {
     constexpr std::size_t kMostFiles = 3;
     const ProgramStore* const store =
         is_server(n) ? ProgramNode::find_store(run_.world(), n) : nullptr;
-    if (store == nullptr) return;
+    // Asking a machine makes it repeat the turns that it has taken from a cache.
+    const bool has_lost_power = run_.world().incarnation(n) > 1 || !run_.world().is_up(n);
+    if (store == nullptr || !has_lost_power) return;
     std::vector<external::CrashLoss> losses = store->crash_losses();
     std::erase_if(losses, [&](const auto& loss) { return loss.time != at.count(); });
     std::ranges::stable_sort(losses, std::greater{}, &external::CrashLoss::unsynced);

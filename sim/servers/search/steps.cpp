@@ -71,6 +71,12 @@ ExperimentStep ExperimentStep::led_by(std::string_view key, Field value) const {
   return step;
 }
 
+ExperimentStep ExperimentStep::without(std::string_view key) const {
+  ExperimentStep step = *this;
+  std::erase_if(step.node_.children, [key](const YamlNode& child) { return child.key == key; });
+  return step;
+}
+
 std::string ExperimentStep::text_of(std::span<const ExperimentStep> steps) {
   YamlNode list;
   list.kind = YamlNode::Kind::kSequence;

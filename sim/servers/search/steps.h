@@ -37,6 +37,7 @@ class ExperimentStep {
   /// Returns a copy with this key. A new key comes last, or with `led_by`, first.
   ExperimentStep with(std::string_view key, Field value) const;
   ExperimentStep led_by(std::string_view key, Field value) const;
+  ExperimentStep without(std::string_view key) const;
   ExperimentStep at(Field delay) const { return led_by("at", std::move(delay)); }
 
   bool is_audit() const { return !node_.is_map(); }

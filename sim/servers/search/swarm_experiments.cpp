@@ -13,6 +13,7 @@
 #include "sim/servers/search/journal.h"
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/spec/application.h"
+#include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
 
@@ -81,8 +82,7 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
   }
   SwarmExperiments drawn = {entries_of(scenario, experiments, without),
                             std::max(scenario.duration, clients_start(scenario) - Time{} + 10_s),
-                            {{"with.audits_episodes", "true"}},
-                            {{"with.instant_recovery_syncs", "true"}}};
+                            {{"with.audits_episodes", "true"}}};
   // Actions age the servers' state, also in the background of other experiments. They come first,
   // so that a run's digest does not depend on the experiments that it never reaches.
   const SwarmDraws draws(seed);
@@ -92,6 +92,7 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
   if (scenario.workload && scenario.workload->kind == &kKvWorkload &&
       scenario.workload->listed.empty())
     drawn.settings.emplace_back("workload.rereads", "true");
+  if (runs_commands(scenario.workload)) drawn.settings.emplace_back("with.forks_python", "true");
   if (may_choose_file_system(scenario, without) && draws.happens("file system", 33))
     drawn.settings.emplace_back("disk.file_system", draws.happens("xfs", 50) ? "xfs" : "ext4");
   return drawn;

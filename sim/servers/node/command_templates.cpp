@@ -1,0 +1,54 @@
+// Implements `with.forks_python`. A command's template is a job that has loaded its interpreter
+// (tools/python/seedbed_template.py). Unless that is ready, the command starts as any other does.
+#include <fmt/format.h>
+
+#include "sim/external/machine/host_paths.h"
+#include "sim/servers/node/command_runner.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+/// Returns no words if the command is certainly not a plain Python script.
+std::vector<std::string> words_of_template(const detail::TestCommand& command,
+                                           std::vector<std::string> words) {
+  const std::string program = fmt::format("{}/seedbed_template.py", external::kPythonModules);
+  const std::size_t size = command.words.size();
+  if (size == words.size()) return {};  // Its image has no shell.
+  if (size == 1) {
+    const std::string line = fmt::format(
+        R"(read -r line <"$1"; case $line in "#!"*[/\ ]python3 | "#!"*[/\ ]python3.[0-9][0-9]) )"
+        R"(exec ${{line#??}} {} "$1" </dev/null; esac)",
+        program);
+    return {"/bin/sh", "-c", line, "sh", words.back()};
+  }
+  const bool is_plain = size == (command.words[0] == "/usr/bin/env" ? 3 : 2);
+  if (!is_plain || !("/" + command.words[size - 2]).ends_with("/python3")) return {};
+  words.insert(words.end() - 1, program);
+  return words;
+}
+
+}  // namespace
+
+int CommandRunner::template_for(Context& ctx, const Command& command,
+                                const external::JobOptions& job) {
+  if (!parameters_.forks_python) return 0;
+  CommandTemplate& known = templates_[command.name];
+  if (++known.invocations == 2) {
+    external::JobOptions own = job;
+    own.command = words_of_template(command, job.command);
+    own.number = known.job = kFirstTemplate - job.number;
+    own.seed = ctx.draw(command.name, 0);
+    if (!own.command.empty()) start_job(ctx, own);
+  }
+  return known.is_ready ? known.job : 0;
+}
+
+void CommandRunner::on_template(const external::JobReport& report) {
+  for (auto& [name, known] : templates_) {
+    if (known.job != report.number) continue;
+    known.is_ready = !report.status && report.output == "seedbed: the template is ready\n";
+  }
+}
+
+}  // namespace seedbed::servers
