@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "sim/external/turn_cache.h"
+#include "sim/host/interrupts.h"
 #include "sim/report/page.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
@@ -68,8 +70,15 @@ SweepJson run_of(const SweepReport& report, const RunRow& row, Listener& listene
     return omitted(e.what());
   }
   const RunCosts costs;
+  external::TurnCache turns;  // Real programs then run only in this first replay.
   Run run(scenario);
+  const bool is_slow = scenario->protocol->traits().costly_runs;
   while (run.world().events() <= row.events && run.step()) {
+    if (!is_slow) continue;
+    if (interrupted()) return omitted("the sweep was interrupted");
+    if (run.world().events() % (row.events / 10 + 1) != 0) continue;
+    listener.prepare(fmt::format("the report has replayed {}% of seed {}",
+                                 run.world().events() * 100 / row.events, row.job.seed));
   }
   if (!run.over() || run.world().digest() != row.digest) {
     return omitted("the replay differs from the run in the sweep");

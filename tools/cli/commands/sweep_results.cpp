@@ -44,6 +44,7 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
   const auto as_text = options.verbose ? sweep_text : screen != nullptr ? screen : sweep_screen;
   fmt::print("{}", options.json ? sweep_json(report) + '\n' : as_text(report));
   // The HTML report comes last, because it replays some seeds.
+  std::fflush(stdout);
   Console console;
   if (files.report) save(files.report, sweep_page(report, store, console), {});
   if (unwritten) std::rethrow_exception(unwritten);

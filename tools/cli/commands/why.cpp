@@ -3,6 +3,7 @@
 
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
+#include "sim/external/turn_cache.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/limits.h"
 #include "sim/run/doubt.h"
@@ -125,6 +126,7 @@ static int why(const WhyOptions& options) {
       run.shrunk.empty() ? repeat_command(options.scenario, seed)
                          : repeat_command(options.scenario, seed, "shrink") + " -o small.yaml";
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
+    external::TurnCache turns;  // The story repeats the run.
     return print_why(options, place.begin(run.scenario), command, run.shrunk);
   }));
 }
