@@ -140,7 +140,8 @@ struct RuleStep {
 /// Remembers each server's state after its last event.
 class Past {
  public:
-  RuleStep advance(const Servers<Server>& servers, NodeId n, const Server& s, Report& report) {
+  [[gnu::always_inline]] RuleStep advance(const Servers<Server>& servers, NodeId n, const Server& s,
+                                          Report& report) {
     Summary& summary = summaries_[n];
     const Payload handled = servers.exchange().handled;
     RuleStep step{servers, n, s, report, summary, summary.incarnation != servers.incarnation(n)};

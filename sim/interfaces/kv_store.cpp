@@ -84,6 +84,7 @@ Store::Store(const std::vector<Record>& image) {
 
 std::vector<Record> Store::image() const {
   std::vector<Record> image;
+  image.reserve(values_.size() + 4 * sessions_.size());
   for (const auto& [key, value] : values_) image.push_back({.key = key, .value = value});
   for (const auto& [client, sessions] : sessions_) {
     for (const auto& [name, session] : sessions) {

@@ -3,13 +3,19 @@
 #include <algorithm>
 
 #include "sim/run/adversary/moves.h"
+#include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/persistent_faults.h"
 #include "sim/run/evaluation/recovery.h"
 
 namespace seedbed::adversary {
 
-/// Only a trial can tell.
 bool keeps_promise(const Run& run, const Fault& fault) {
+  if (fault.info == &faults::kKill) {
+    Nodes victims = fault.who.nodes;
+    std::erase_if(victims, [&](NodeId n) { return !run.world().is_up(n); });
+    return !victims.empty() && detail::must_recover_without(run, victims);
+  }
+  // The other faults are rare here, and may run the protocol's own code, so only a trial can tell.
   Run trial = run;
   return trial.begin_fault(fault) && why_no_recovery(trial).empty();
 }

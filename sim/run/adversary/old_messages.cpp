@@ -38,6 +38,7 @@ Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t perc
   const PayloadType* const only = random.percent(50) ? random.among(types) : nullptr;
   const std::uint64_t epoch = world.process(server)->epoch();
   Faults faults;
+  faults.reserve(std::min(groups.size(), kMostAtOnce));
   for (auto group = groups.rbegin(); group != groups.rend() && faults.size() < kMostAtOnce;
        ++group) {
     if (group->epoch > epoch || (only != nullptr && group->type != only)) continue;

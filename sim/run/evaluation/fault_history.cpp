@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/hash.h"
 #include "sim/run/evaluation/persistent_faults.h"
 #include "sim/run/evaluation/recovery.h"
 
@@ -13,27 +14,51 @@ using Members = ProtocolAction::Members;
 using verdict::FaultHistory;
 
 /// A request may fail at any step, so each configuration so far may stay, or change.
-void add_configurations(const FaultRecord& request, std::uint32_t servers, FaultHistory& history) {
-  constexpr std::size_t kMost = 1'024;
-  const Members change = request.exact->action->members;
-  std::set<NodeId> named(request.exact->who.nodes.begin(), request.exact->who.nodes.end());
-  std::erase_if(named, [&](NodeId n) { return n.value > servers; });
-  auto& all = history.configurations;
-  const auto add = [&](std::set<NodeId> members) {
-    if (members.empty() || std::ranges::find(all, members) != all.end()) return;
-    if (all.size() < kMost) all.push_back(std::move(members));
-    else history.has_other_configurations = true;
-  };
-  if (change == Members::kReplaced) return add(named);
-  for (const NodeId n : named) {
-    for (std::size_t i = 0, before = all.size(); i < before; ++i) {
-      std::set<NodeId> members = all[i];
-      if (change == Members::kAdded) members.insert(n);
-      if (change == Members::kRemoved) members.erase(n);
-      add(std::move(members));
+class Configurations {
+ public:
+  explicit Configurations(FaultHistory& history)
+      : history_(history), hashes_{hash_of_members(history.configurations.at(0))} {}
+
+  void add(const FaultRecord& request, std::uint32_t servers) {
+    const Members change = request.exact->action->members;
+    std::set<NodeId> named(request.exact->who.nodes.begin(), request.exact->who.nodes.end());
+    std::erase_if(named, [&](NodeId n) { return n.value > servers; });
+    auto& all = history_.configurations;
+    if (change == Members::kReplaced) {
+      if (admits(hash_of_members(named))) all.push_back(std::move(named));
+      return;
+    }
+    for (const NodeId n : named) {
+      for (std::size_t i = 0, before = all.size(); i < before; ++i) {
+        const bool changes = change == (all[i].contains(n) ? Members::kRemoved : Members::kAdded);
+        if (!changes || !admits(hashes_[i] ^ hash_of(n.value))) continue;
+        all.push_back(all[i]);
+        if (all.back().erase(n) == 0) all.back().insert(n);
+      }
     }
   }
-}
+
+ private:
+  /// It is 0 for an empty set, and follows a change of one member without a copy of the set.
+  static std::uint64_t hash_of_members(const std::set<NodeId>& members) {
+    std::uint64_t hash = 0;
+    for (const NodeId n : members) hash ^= hash_of(n.value);
+    return hash;
+  }
+
+  /// If it returns true, the caller must append the configuration.
+  bool admits(std::uint64_t hash) {
+    constexpr std::size_t kMost = 1'024;
+    SEEDBED_ASSERT(hashes_.size() == history_.configurations.size(), "each has one hash");
+    if (hash == 0 || std::ranges::find(hashes_, hash) != hashes_.end()) return false;
+    if (hashes_.size() == kMost) return history_.has_other_configurations = true, false;
+    hashes_.push_back(hash);
+    return true;
+  }
+
+  FaultHistory& history_;
+  std::vector<std::uint64_t> hashes_;
+};
 
 void add_losses(const Run& run, const faults::Tolerance& tolerance, FaultHistory& history) {
   const std::set<NodeId> impaired = impaired_servers(run);
@@ -126,12 +151,14 @@ FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
   if (loses_messages(run.scenario().world) && (world.messages().lost > 0 || network.streams ||
                                                network.corrupt || network.decisions != nullptr))
     history.disturbances.push_back({Time{}, world.calm_since().value_or(world.now())});
+  Configurations configurations(history);
+  history.disturbances.reserve(run.chaos().records().size() + 1);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty() || fault.info->harm == Harm::kGone || fault.info == &faults::kHeal)
       continue;
     const ProtocolAction* const action = fault.exact->action;
     if (action != nullptr && action->members != Members::kUnchanged)
-      add_configurations(fault, world.servers(), history);
+      configurations.add(fault, world.servers());
     if (!still_persists(fault) && may_hold_back(fault))
       history.disturbances.push_back({fault.at, end_of_effects(fault, run.scenario().world)});
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 
 #include "sim/run/run.h"
 #include "sim/verdict/exemptions.h"
@@ -11,5 +12,7 @@ namespace seedbed::detail {
 /// Returns nothing for a protocol that declares none.
 std::optional<faults::Tolerance> tolerance_of(const Run& run);
 verdict::FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance);
+/// Whether a recovery would still be promised if these servers, which are up, were killed now.
+bool must_recover_without(const Run& run, std::span<const NodeId> victims);
 
 }  // namespace seedbed::detail

@@ -63,9 +63,10 @@ std::set<NodeId> lost_servers(const Run& run) {
 }
 
 /// Asks the protocol whether it could recover if the impaired servers were gone.
-std::string objection_of_protocol(const Run& run) {
+std::string objection_of_protocol(const Run& run, std::span<const NodeId> victims) {
   const auto cannot_recover = run.scenario().protocol->cannot_recover;
-  const std::set<NodeId> impaired = detail::impaired_servers(run);
+  std::set<NodeId> impaired = detail::impaired_servers(run);
+  impaired.insert(victims.begin(), victims.end());
   if (impaired.empty()) return cannot_recover(run.world());
   World without = run.world();
   for (const NodeId n : impaired) {
@@ -74,13 +75,16 @@ std::string objection_of_protocol(const Run& run) {
   return cannot_recover(without);
 }
 
-/// Why the remaining servers are too few to promise a recovery, or "".
-std::string too_many_lost(const Run& run) {
+/// Why the remaining servers are too few to promise a recovery, or "". `victims` count as killed.
+std::string too_many_lost(const Run& run, std::span<const NodeId> victims = {}) {
   if (std::string why = detail::why_not_served(run); !why.empty()) return why;
   const Scenario& scenario = run.scenario();
   const std::uint32_t servers = run.world().initial_servers();
   const Protocol& protocol = *scenario.protocol;
-  const std::set<NodeId> lost = lost_servers(run);
+  std::set<NodeId> lost = lost_servers(run);
+  for (const NodeId n : victims) {
+    if (n.value <= servers) lost.insert(n);
+  }
   if (const auto survives = scenario.promise.survives; survives && !lost.empty()) {
     if (lost.size() <= *survives) return "";
     return fmt::format("more servers are permanently lost than `survives: {}` allows", *survives);
@@ -90,9 +94,15 @@ std::string too_many_lost(const Run& run) {
       !std::ranges::includes(detail::impaired_servers(run), lost)) {
     return "the protocol does not promise to recover once a server or its data is lost";
   }
-  if (protocol.cannot_recover != nullptr) return objection_of_protocol(run);
-  if (const auto tolerance = detail::tolerance_of(run))
-    return verdict::why_beyond_recovery(*tolerance, detail::fault_history(run, *tolerance));
+  if (protocol.cannot_recover != nullptr) return objection_of_protocol(run, victims);
+  if (const auto tolerance = detail::tolerance_of(run)) {
+    verdict::FaultHistory history = detail::fault_history(run, *tolerance);
+    for (const NodeId n : victims) {
+      history.losses.push_back({history.now, n});
+      history.stops.push_back({history.now, n});
+    }
+    return verdict::why_beyond_recovery(*tolerance, history);
+  }
   if (lost.empty()) return "";
   if (protocol.members != nullptr && had_action(run) && has_calm_phase(run)) {
     return "a server is permanently lost, and the membership may have changed";
@@ -104,9 +114,13 @@ std::string too_many_lost(const Run& run) {
 
 }  // namespace
 
+bool detail::must_recover_without(const Run& run, std::span<const NodeId> victims) {
+  return too_many_lost(run, victims).empty() && recovery_time(run);
+}
+
 NodeId stopped_essential_server(const Run& run) {
   const auto tolerance = detail::tolerance_of(run);
-  if (!tolerance || !why_no_recovery(run).empty()) return kNobody;
+  if (!tolerance || tolerance->needs.empty() || !why_no_recovery(run).empty()) return kNobody;
   for (const faults::Need& need : tolerance->needs) {
     for (const NodeId n : need.servers) {
       if (need.count >= need.servers.size() && !run.world().is_up(n) && !run.world().is_spare(n))
