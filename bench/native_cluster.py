@@ -18,6 +18,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -34,12 +35,12 @@ START_LIMIT = 60
 Request = dict[str, Any]
 
 
-def isolate(folder: Path, servers: int) -> None:
+def isolate(folder: Path, servers: list[str]) -> None:
     """Starts the loopback interface and gives the servers their host names."""
     set_flags, up = 0x8914, 1
     with socket.socket() as control:
         fcntl.ioctl(control, set_flags, struct.pack("16sH22x", b"lo", up))
-    names = "".join(f"127.0.1.{n} n{n}\n" for n in range(1, servers + 1))
+    names = "".join(f"127.0.1.{n} {name}\n" for n, name in enumerate(servers, 1))
     (folder / "hosts").write_text(f"127.0.0.1 localhost {socket.gethostname()}\n{names}")
     subprocess.run(["mount", "--bind", folder / "hosts", "/etc/hosts"], check=True)
 
@@ -74,15 +75,19 @@ class Node:
         self.name, self.parameters, self.data = name, document["with"], folder / name
         self.scripts = self.data / "scripts"
         self.scripts.mkdir(parents=True)
+        address = f"127.0.{1 if name[0] == 'n' else 2}.{name[1:]}"
+        for inner in filter(Path.is_dir, scenario.parent.iterdir()):
+            (self.scripts / inner.name).symlink_to(inner)
         for file in filter(Path.is_file, scenario.parent.iterdir()):
             text = re.sub(r"(?<![\w/])/(data|run)\b", str(self.data), file.read_text())
-            (self.scripts / file.name).write_text(text)
+            # All nodes share one interface, so a Python server must not listen on every address.
+            (self.scripts / file.name).write_text(text.replace('(("", ', f'(("{address}", '))
         self.environment = {
             "PATH": os.environ["PATH"], "LANG": "C.UTF-8", "HOME": str(self.data), "TMPDIR": str(self.data),
             "PYTHONPATH": str(MODULES), "PYTHONDONTWRITEBYTECODE": "1",
             "JAVA_TOOL_OPTIONS": "-XX:-UsePerfData -XX:TieredStopAtLevel=1",  # As in Seedbed.
             "NODE": name, "NODES": " ".join(f"n{n + 1}" for n in range(document["nodes"])),
-            "ADDRESS": f"127.0.{1 if name[0] == 'n' else 2}.{name[1:]}",
+            "ADDRESS": address,
             **{key: str(value) for key, value in self.parameters.get("env", {}).items()}}
 
     def start(self, key: str) -> "subprocess.Popen[str]":
@@ -127,7 +132,7 @@ def sleep_until(moment: float) -> None:
 
 def measure(scenario: Path, history: Path, seconds: float, folder: Path) -> dict[str, float]:
     document = yaml.safe_load(scenario.read_text())
-    isolate(folder, document["nodes"])
+    isolate(folder, [f"n{n + 1}" for n in range(document["nodes"])])
     servers = [Node(f"n{n + 1}", scenario, document, folder) for n in range(document["nodes"])]
     requests = requests_in(history, document["workload"]["clients"])
     if "install" in document["with"]:
@@ -147,16 +152,17 @@ def measure(scenario: Path, history: Path, seconds: float, folder: Path) -> dict
     return {"install_cpu": install_cpu, "run_cpu": cpu_so_far() - install_cpu}
 
 
-def main() -> int:
+def main(run: Callable[[Path, Path, float, Path], dict[str, float]], usage: str | None) -> int:
     if os.getpid() == 1 and len(sys.argv) == 5:  # The second start, inside the namespaces.
         scenario, history, seconds, folder = sys.argv[1:]
-        print(json.dumps(measure(Path(scenario), Path(history), float(seconds), Path(folder))))
+        print(json.dumps(run(Path(scenario), Path(history), float(seconds), Path(folder))))
         return 0
     if len(sys.argv) != 4:
-        sys.exit(__doc__)
+        sys.exit(usage)
     with tempfile.TemporaryDirectory() as folder:
         return subprocess.call(["unshare", "--map-root-user", "--net", "--ipc", "--pid", "--mount-proc",
                                 "--kill-child", sys.executable, "-B", *sys.argv, folder])
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main(measure, __doc__))

@@ -5,8 +5,8 @@ A release that lacks `install` runs that command at each seed's first boot.
 import argparse
 import contextlib
 import json
+import os
 import re
-import resource
 import shutil
 import sqlite3
 import subprocess
@@ -15,17 +15,10 @@ import tempfile
 import time
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import yaml  # type: ignore[import]
+from systems import CLUSTERS, ROOT, SYSTEMS, children_cpu, output_of, parser_for, scenario_of
 
-ROOT = Path(__file__).resolve().parent.parent
-SCENARIOS = {
-    "etcd": "linearizable-reads.yaml",
-    "redis": "wait-for-all.yaml",
-    "postgres": "synchronous-commit.yaml",
-    "zookeeper": "reads-after-writes.yaml",
-}
 NO_FAULTS = ("--set", "chaos=[]")
 
 
@@ -35,19 +28,6 @@ class Cost:
     cpu: float
     wall: float
     simulated: float
-
-
-def output_of(*command: object) -> Any:
-    done = subprocess.run([str(word) for word in command], capture_output=True, text=True)
-    if done.returncode != 0:
-        print(f"{' '.join(map(str, command))} failed:\n{done.stdout}{done.stderr}", file=sys.stderr)
-        sys.exit(2)
-    return json.loads(done.stdout)
-
-
-def children_cpu() -> float:
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
 
 
 def sweep(program: str, scenario: Path, seeds: int, *options: str) -> Cost:
@@ -65,9 +45,10 @@ def sweep(program: str, scenario: Path, seeds: int, *options: str) -> Cost:
 def native_cpu(program: str, scenario: Path, seeds: int, folder: Path) -> float:
     """Repeats the requests of seed 1 natively. As in a sweep, all seeds share one installation."""
     history = folder / "history.edn"
-    run = output_of(program, "run", scenario, *NO_FAULTS, "--history", history, "--json")
-    native = output_of(sys.executable, "-B", ROOT / "bench/native_cluster.py", scenario, history,
-                       run["simulated_s"])
+    run = json.loads(output_of(program, "run", scenario, *NO_FAULTS, "--history", history, "--json"))
+    script = "native_cluster.py" if scenario.parent.name in CLUSTERS else "native_application.py"
+    native = json.loads(output_of(sys.executable, "-B", ROOT / "bench" / script, scenario, history,
+                                  run["simulated_s"]))
     return float(native["run_cpu"] + native["install_cpu"] / seeds)
 
 
@@ -91,11 +72,12 @@ def for_older_release(scenario: Path, folder: Path) -> Path:
 def cost_beside(other: str, scenario: Path, seeds: int, folder: Path) -> Cost:
     knows_install = subprocess.run([other, "validate", scenario, "--set", "with.install=true"],
                                    capture_output=True).returncode == 0
-    return sweep(other, scenario if knows_install else for_older_release(scenario, folder), seeds)
+    is_usable = knows_install or scenario.parent.name not in CLUSTERS
+    return sweep(other, scenario if is_usable else for_older_release(scenario, folder), seeds)
 
 
 def row(system: str, options: argparse.Namespace, folder: Path) -> str:
-    scenario = ROOT / "scenarios/servers" / system / SCENARIOS[system]
+    scenario = scenario_of(system, options.program)
     fault_free = sweep(options.program, scenario, options.seeds, *NO_FAULTS)
     native = native_cpu(options.program, scenario, options.seeds, folder)
     seed = sweep(options.program, scenario, options.seeds)
@@ -110,20 +92,12 @@ def row(system: str, options: argparse.Namespace, folder: Path) -> str:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="tools/bench --servers")
-    parser.add_argument("program", help=argparse.SUPPRESS)
-    parser.add_argument("--only", choices=SCENARIOS, type=str.lower, help="measure only this system")
-    parser.add_argument("--seeds", type=int, default=5, help="number of seeds (default: 5)")
-    parser.add_argument("--beside", metavar="PROGRAM", help="also measure this seedbed program")
-    options = parser.parse_args()
-    if options.seeds < 1:
-        parser.error("--seeds: expected at least 1")
-    if options.beside and not shutil.which(options.beside):
-        parser.error(f"--beside: {options.beside} is not an executable program")
+    options = parser_for("--servers", seeds=5).parse_args()
+    os.environ["SEEDBED_REINSTALL"] = "1"  # The native run pays for an installation too.
     print(f"{'':12}{'CPU without faults':25}with faults")
     print(f"{'system':10}{'seed':>9}{'native':>8}{'ratio':>7}{'seed':>10}{'speed':>8}{'CPU/s':>9}"
           + (f"{'beside':>9}{'ratio':>7}" if options.beside else ""), flush=True)
-    for system in [options.only] if options.only else SCENARIOS:
+    for system in options.only or SYSTEMS:
         with tempfile.TemporaryDirectory() as folder:
             print(row(system, options, Path(folder)), flush=True)
 
