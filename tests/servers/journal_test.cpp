@@ -155,6 +155,17 @@ TEST_F(Journals, APointWhoseRowsMissGetsRowsInAnotherContext) {
   EXPECT_TRUE(adds_rows("crash"));
 }
 
+TEST_F(Journals, ARandomScheduleBecomesARowOnlyIfItLeadsToOthers) {
+  open("nodes: 1");
+  const auto hand = journal_->deal(4);
+  for (const auto& [point, kept] : {std::pair{"request GET / to n1", 0U}, {"mkdir /data/b", 1U}}) {
+    std::vector<ExperimentRecord> records = {{"random schedule", "[{ pause: n1, for: 1s }]"}};
+    records[0].discoveries = {detail::Discovery{point, {1}, false, 1, 1, 1_s, 9_s}.encode()};
+    journal_->complete(hand, records);
+    EXPECT_EQ(records.size(), kept) << point;
+  }
+}
+
 TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries) {
   open("nodes: 1");
   play(3);

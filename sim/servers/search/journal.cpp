@@ -117,7 +117,7 @@ class Journal final : public ExperimentJournal {
           records[i].discoveries.push_back(found.encode());
       }
     }
-    if (is_schedule) std::erase_if(records, [](const auto& r) { return r.discoveries.empty(); });
+    if (is_schedule) std::erase_if(records, [&](const auto& r) { return !leads_to_rows(hand, r); });
   }
 
   void learn(const ExperimentRecord& record) override {
@@ -234,6 +234,18 @@ class Journal final : public ExperimentJournal {
                      of_subject,
                      is_ours});
     by_key_[key_of(record)] = &rows_.back();
+  }
+
+  /// Some points never get a row, such as the requests of an adapter, and so they stay new.
+  bool leads_to_rows(const Hand& hand, const ExperimentRecord& record) const {
+    const std::optional<Experiment> context = experiment_of_schedule(record);
+    return context && std::ranges::any_of(record.discoveries, [&](const std::string& text) {
+             const Discovery found = Discovery::decode(text).value();
+             const auto novelty =
+                 points_.novelty_of(found.name, found.is_recovering, hand.known_points);
+             return novelty && !novelty->name.empty() &&
+                    !experiments_at(scenario_, pilot_, *context, found, *novelty).empty();
+           });
   }
 
   /// Adds a row from a random schedule, unless the promise has ruled those out since.
