@@ -86,6 +86,43 @@ TEST_F(Reuse, AForkedCommandIsKilledAtItsTimeout) {
   EXPECT_THAT(run(), Ends(1, "did not end within"));
 }
 
+TEST_F(Reuse, AForkedCommandFlushesItsFilesAtItsExit) {
+  python_driver(R"(import os, typing
+class Order:
+    def place(self): pass
+typing.Optional[Order]
+record = open("/tmp/record", "a")
+print("found", os.path.getsize("/tmp/record"))
+record.write("x")
+)");
+  run();
+  EXPECT_THAT(log("c1"), HasSubstr("#6: found 5"));
+}
+
+TEST_F(Reuse, NoAnswerOutlivesAChangeThatAnotherServiceMakes) {
+  write("common/file", "text");
+  write("common/look.py", R"(import os, time
+for step in "before", "after":
+    print(step, {os.path.exists("/common/file") for _ in range(50)}, flush=True)
+    time.sleep(2)
+time.sleep(99)
+)");
+  write("compose.yaml", R"(services:
+  reader: { image: a, command: python3 -SB /common/look.py, volumes: ["./common:/common"] }
+  writer:
+    image: a
+    command: sh -c "sleep 1; rm /common/file; sleep 99"
+    volumes: ["./common:/common"]
+)");
+  scenario(R"(compose: compose.yaml
+groups: [{ name: reader, image: host }, { name: writer, image: host }]
+duration: 4s
+)");
+  const Outcome ran = run();
+  EXPECT_THAT(log("reader"), AllOf(HasSubstr("before {True}"), HasSubstr("after {False}")))
+      << ran.out;
+}
+
 TEST_F(Reuse, TheUsersOwnModulesAreImportedForEachInvocation) {
   python_driver("import json\n");
   write("tests/json.py", "print('our own')");

@@ -4,14 +4,13 @@ It imports the standard modules with which the script begins, and then forks for
 tracer makes each child a job of its own: see `JobOptions::parent` in sim/external/running_program.h.
 """
 import ast
-import gc
 import os
 import signal
 import sys
 import types
 from importlib.machinery import PathFinder, SourceFileLoader
 
-# Importing these has no effect that a second process could tell from its own import. The module
+# Importing these has no effect outside the process, and starts no thread. The module
 # `random` takes a new seed after a fork.
 SHARED = set("""__future__ argparse asyncio base64 collections contextlib csv dataclasses datetime decimal
     enum functools hashlib http io itertools json logging math os pathlib queue random re select shutil
@@ -41,7 +40,7 @@ def fork_for_each_job() -> None:
     """It returns only in a child."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGRTMIN])
-    gc.freeze()  # A collection in a child would copy every page.
+    # gc.freeze() would save time, but a child would then not close all of its files at its exit.
     os.write(1, b"seedbed: the template is ready\n")
     while True:
         job = signal.sigwaitinfo([signal.SIGRTMIN]).si_errno
@@ -69,7 +68,8 @@ def main() -> None:
         __import__(name)
     fork_for_each_job()
     module = sys.modules["__main__"] = types.ModuleType("__main__")
-    vars(module).update(__file__=script, __loader__=loader, __builtins__=sys.modules["builtins"])
+    vars(module).update(__file__=script, __loader__=loader, __builtins__=sys.modules["builtins"],
+                        __annotations__={}, __cached__=None)
     try:
         exec(compile(loader.get_data(script), script, "exec"), vars(module))
     except Exception as error:

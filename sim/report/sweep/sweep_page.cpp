@@ -73,6 +73,7 @@ SweepJson run_of(const SweepReport& report, const RunRow& row, Listener& listene
   external::TurnCache turns;  // Real programs then run only in this first replay.
   Run run(scenario);
   const bool is_slow = scenario->protocol->traits().costly_runs;
+  if (is_slow) listener.note(fmt::format("replaying seed {} for the report", row.job.seed));
   while (run.world().events() <= row.events && run.step()) {
     if (!is_slow) continue;
     if (interrupted()) return omitted("the sweep was interrupted");
