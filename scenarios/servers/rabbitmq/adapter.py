@@ -25,6 +25,8 @@ class Client:
         self.channel = self.connection.channel()
         self.channel.confirm_delivery()
         if not Client.has_queues:
+            if QUEUES == "classic" and NAME != "c1":
+                self.connection.sleep(0.5)  # A classic queue lives on the node that declares it first.
             for number in range(1, len(NODES) + 1):
                 self.channel.queue_declare(f"c{number}", durable=True, arguments={"x-queue-type": QUEUES})
                 self.channel.queue_bind(f"c{number}", "amq.fanout")
