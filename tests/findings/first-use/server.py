@@ -18,6 +18,8 @@ def write(file, text):
 
 def respond(word):
     if word == "read":
+        if os.environ["ATOMIC"] == "1":  # After a kill or a failed sync, the log may not be durable yet.
+            write(open("log", "r+"), log.seek(0) or log.read())
         return log.seek(0) or " ".join(re.findall(r"\+(\d{6})", log.read()))
     if not os.path.exists("format"):
         name = "format.new" if os.environ["ATOMIC"] == "1" else "format"
