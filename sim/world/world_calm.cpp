@@ -31,7 +31,7 @@ WorldConfig calmed(WorldConfig config) {
 }
 
 void World::calm_down() {
-  calm_since_ = now();
+  calm_since_ = calm_since_.value_or(now());
   config_ = calmed(std::move(config_));
   network_.reconfigure(config_.network);
   // Overlapping `disk_slow` faults can make one sync last longer than the rest of the run.

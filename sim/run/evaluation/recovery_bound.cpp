@@ -35,13 +35,12 @@ Duration longest_backlog(const WorldConfig& world) {
   return 1_s + (streams ? streams->reset_after / 2 : Duration{});
 }
 
-/// Whether something other than its recorded faults disturbs a run until `calm` begins.
+/// Whether the network or the fault points disturb a run until its world calms down.
 bool is_rough(const Scenario& s) {
   const NetworkConfig& network = s.world.network;
   const Probability rare{Probability::kOne - 1'000};
   return loses_messages(s.world) || s.world.fault_points.chance || network.reorder.chance ||
-         network.latency.quantile(rare) != calmed(s.world).network.latency.quantile(rare) ||
-         s.adversary || (s.workload && s.workload->rates.size() > 1);
+         network.latency.quantile(rare) != calmed(s.world).network.latency.quantile(rare);
 }
 
 bool had_action(const Run& run) {
@@ -181,9 +180,13 @@ Time end_of_faults(const Run& run) {
     if (fault.exact->persists) last = std::max(last, fault.until.value_or(fault.at));
   }
   last = std::max(last, detail::runtime_of(run.scenario()).end_of_faults(run));
-  const bool counts_from_calm = !run.scenario().promise.recovery_time || is_rough(run.scenario());
+  const Scenario& s = run.scenario();
+  const bool counts_from_calm =
+      !s.promise.recovery_time || s.adversary || (s.workload && s.workload->rates.size() > 1);
   if ((has_calm_phase(run) && counts_from_calm) || run.extension().reliable_at)
     return std::max(last, healed);
+  if (has_calm_phase(run) && is_rough(s))
+    last = std::max(last, std::min(run.world().calm_since().value_or(healed), healed));
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty()) continue;
     Time end = fault.until.value_or(fault.at);
