@@ -24,6 +24,7 @@ class ExperimentJournal {
     std::vector<std::string> experiments;
     std::vector<ExperimentRecord> records;  // One for each, with only the name of its row.
     std::size_t known_points = 0;           // How many the journal knew at the time.
+    std::uint64_t like = 0;                 // The seed that chooses the settings of the run.
   };
   virtual ~ExperimentJournal() = default;
 

@@ -58,6 +58,10 @@ class RuntimeSearch {
                                 SwarmExperiments&) const {
     return false;
   }
+  /// Experiments may ask for the settings that the swarm gives to another seed.
+  virtual std::uint64_t seed_of_settings(const Words& /*experiments*/, std::uint64_t seed) const {
+    return seed;
+  }
   /// Returns null if there is no systematic search.
   virtual std::unique_ptr<ExperimentJournal> make_journal(const Scenario&, const Pilot*,
                                                           Shard) const {

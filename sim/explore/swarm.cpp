@@ -472,6 +472,7 @@ class SwarmBuilder {
 SwarmDraw draw_swarm(const Scenario& scenario, std::uint64_t seed, std::span<const Setting> pinned,
                      const SwarmObjection& objection, const detail::Pilot* pilot,
                      const std::vector<std::string>& experiments) {
+  seed = detail::runtime_search(scenario).seed_of_settings(experiments, seed);
   // Most seeds draw nothing that is rejected, and then the scenario is read only once.
   SwarmDraw draw = SwarmBuilder(scenario, seed, pinned, nullptr, pilot, experiments).build();
   if (!objection || objection(draw.settings).empty()) return draw;

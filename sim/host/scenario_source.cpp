@@ -110,8 +110,9 @@ bool ScenarioSource::pins_faults() const {
 void ScenarioSource::check_experiments(const Scenario& scenario) const {
   if (pins_faults()) throw BadInput("--experiment cannot be combined with --set chaos");
   SwarmExperiments drawn;
-  if (!detail::runtime_search(scenario).draw_experiments(scenario, nullptr, 0, {},
-                                                         options_.experiments, drawn)) {
+  const detail::RuntimeSearch& search = detail::runtime_search(scenario);
+  const std::uint64_t seed = search.seed_of_settings(options_.experiments, 0);
+  if (!search.draw_experiments(scenario, nullptr, seed, {}, options_.experiments, drawn)) {
     throw BadInput("--experiment requires `protocol: servers`");
   }
   const Setting settings[] = {{"chaos", fmt::format("[{}]", fmt::join(drawn.entries, ", "))},

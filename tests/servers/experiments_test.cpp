@@ -89,10 +89,68 @@ TEST_F(Experiments, AnAuditThatDestroysItsSubjectGetsABootOfItsOwn) {
   command("parallel_driver_get", "curl -s api; true");
   command("eventually_once", "mkdir audited && curl -fs api");
   EXPECT_THAT(call("sweep", "--swarm --seeds 1..2 --summary " + folder_ / "summary.md"),
-              AllOf(Ends(0, "experiments: 2 passed"), Ends(0, "left out: load after an audit")));
+              AllOf(Ends(0, "experiments: 2 passed"), Ends(0, "left out: load after an audit"),
+                    Ends(0, "the second audit did not pass because `eventually_once` failed")));
   EXPECT_THAT(slurp(folder_ / "summary.md"), HasSubstr("2 passed"));
   EXPECT_THAT(call("sweep", "--swarm --seeds 1..1 --set with.repeat_audit=always"),
               Ends(1, "eventually_once"));
+}
+
+TEST_F(Experiments, AFailureOfThePilotRunIsNotBlamedOnAHarmlessAudit) {
+  SEEDBED_NEEDS("curl");
+  // The file vanishes some time after a restart: before the pilot's first audit, or its second.
+  command("parallel_driver_get", "curl -s api; true");
+  command("eventually_get", "curl -fs api/file");
+  scenario(R"(groups: [{ name: api, command: sh start.sh }]
+workload: { kind: commands, folder: tests, clients: 1 }
+)");
+  for (const std::string seconds : {"1", "5"}) {
+    write("start.sh", "touch file; mkdir booted || (sleep " + seconds +
+                          "; rm file) & sleep 0.1; sync; exec python3 -SB -m http.server 80");
+    EXPECT_THAT(call("sweep", "--swarm --seeds 1..1"), Ends(1, "eventually_get"));
+  }
+}
+
+TEST_F(Experiments, ARowThatMissesGetsTheSettingsThatLedToItsPoint) {
+  write("api.py", R"(import os, socket, time
+server = socket.create_server(("", 80))
+status = b"500" if os.path.exists("dirty") else b"200"
+while True:
+    try:
+        with server.accept()[0] as client:
+            client.settimeout(0.2), client.recv(999)
+            if "RARE" in os.environ: open("dirty", "w").close(), os.remove("dirty")
+            client.sendall(b"HTTP/1.0 " + status + b" x\r\nContent-Length: 0\r\n\r\n")
+    except OSError: pass
+)");
+  scenario(R"(groups: [{ name: api, command: python3 -SB api.py }]
+workload: { kind: http, requests: "GET http://api/" }
+promise: { faults: minority, recovery: 2s }
+swarm:
+  - { chance: 2%, set: { with.env.RARE: 1 } }    # Seed 2 has it.
+  - { chance: 100%, without: [crash, torn_write, pause, drop, reset, sigterm, disk_error] }
+)");
+  const auto swept = nlohmann::json::parse(
+      seedbed("sweep --swarm --seeds 2..30 -j1 --until-failure --json " + folder_ / "app.yaml")
+          .out);
+  const std::string replay = swept["failures"].at(0)["command"];
+  EXPECT_THAT(replay, HasSubstr("[{ like: 2, "));
+  EXPECT_EQ(shell(replay).code, 1);
+  EXPECT_THAT(run("--experiment '{ like: x, crash: api }'"), Ends(2, "`like` must be a seed"));
+}
+
+TEST_F(Experiments, PacketLossDoesNotExtendThePromisedRecoveryTime) {
+  const std::string store = shell("printf %s $PWD").out + "/tests/findings/checkpoint/server.py";
+  for (const std::string seconds : {"19", "21.5"}) {
+    write("start.sh", "mkdir /data/booted || sleep " + seconds + "; exec python3 -SB " + store);
+    for (const char* earlier : {"", " --experiment '{ pause: n1, for: 10ms }'"}) {
+      const Outcome ran =
+          seedbed(std::string("run ") + kStore + " --set 'with.command=sh " + folder_ / "start.sh" +
+                  "' --set promise.recovery=20s --set network.loss=1%" + earlier +
+                  " --experiment '{ sigkill: n1, for: 10ms }'");
+      EXPECT_EQ(ran.code, seconds == "19" ? 0 : 1) << ran.out;
+    }
+  }
 }
 
 TEST_F(Experiments, LatentDamageShowsInTheSecondAudit) {

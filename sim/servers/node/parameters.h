@@ -177,8 +177,7 @@ struct Parameters {
       kNotDrawn);
     p("forks_python", forks_python,
       "whether a test command in Python that runs repeatedly is forked from an interpreter that "
-      "has "
-      "already started; experiments set it",
+      "has already started; experiments set it",
       kNotDrawn);
     p("repeat_audit", repeat_audit,
       "whether the workload can go on after the final commands; if not, a swarm boots the servers "

@@ -166,6 +166,20 @@ void add_silence(Table& t) {
   }
 }
 
+/// An audit of the pilot run has failed. This control does what that run did, but has no earlier
+/// audit that could be to blame.
+void add_control_of_pilot(Table& t, const std::vector<std::string>& actions) {
+  std::vector<Table::Step> steps;
+  steps.reserve(actions.size());
+  for (const std::string& name : actions) steps.push_back(Table::action(name, "all").at(2_s));
+  std::ranges::copy(widest_failure(t, "crash", {2_s, 2_s}), std::back_inserter(steps));
+  steps[0] = steps[0].at(t.pilot.load);
+  // The load goes on until the last step.
+  steps.push_back(Table::step("pause", "it").with("for", 1_ms).at(t.boot + 6_s));
+  add_untriggered(t, Experiment::Rank::kSuspect, "as in the pilot run", "crash", std::move(steps),
+                  t.pilot.load + 6_s);
+}
+
 bool is_stock_server(const ServiceSpec& service) {
   if (!service.container) return !service.like.empty();
   std::string_view image = service.container->image;
@@ -199,6 +213,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
     add_everyday_faults(t, "the server", "all");
   }
   if (only_deploys) return std::move(t.rows);
+  if (!pilot.audit_failure.empty()) add_control_of_pilot(t, actions);
   add_total_failures(t);
   add_slow_client(t);
   add_silence(t);

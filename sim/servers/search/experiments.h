@@ -26,7 +26,7 @@ struct Experiment {
     kDiscovered,
     kDamage,  // The server may never return, so it is the last experiment of its run.
   };
-  enum class Rank : std::uint8_t { kBasic, kPromising, kOther, kLeast };
+  enum class Rank : std::uint8_t { kSuspect, kBasic, kPromising, kOther, kLeast };
 
   Family family = Family::kOutage;
   Rank rank = Rank::kPromising;
@@ -51,6 +51,7 @@ struct Discovery {
   Duration last = {};          // From the latest of those faults to its last occurrence.
   Duration load = {};          // How long the clients had been at work since the boot.
   std::uint64_t build = 0;     // Identifies the program in which the addresses of its stack hold.
+  std::optional<std::uint64_t> like = {};  // The seed that has chosen the settings of its run.
 
   std::string encode() const;
   static std::optional<Discovery> decode(const std::string& text);

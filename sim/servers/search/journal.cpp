@@ -63,21 +63,29 @@ class Journal final : public ExperimentJournal {
   }
 
   Hand deal(std::uint64_t seed) override {
-    Hand hand = {{}, {}, points_.size()};
+    Hand hand = {{}, {}, points_.size(), seed};
     // All seeds of a shard may be of the kind that would have a random schedule.
     if (has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true)) return hand;
     was_random_ = false;
     std::vector<Row*> taken;
-    const std::size_t size =
-        draws_many_clients(scenario_, seed) ? kExperimentsOfBusyBoot : kExperimentsPerBoot;
-    while (taken.size() < (pilot_.is_audit_repeatable ? size : 1)) {
-      Row* const row = choose(taken, seed);
+    std::vector<std::vector<ExperimentStep>> experiments;
+    // At least every second hand has the settings of its own seed, so that they keep varying.
+    std::optional<std::uint64_t> like = has_borrowed_ ? std::optional(seed) : std::nullopt;
+    while (taken.size() < size_of_hand(like.value_or(seed))) {
+      Row* const row = choose(taken, seed, like);
       if (row == nullptr) break;
+      if (row->like()) like = row->like();
       taken.push_back(row);
-      hand.experiments.push_back(ExperimentStep::text_of(steps_of(*row)));
+      experiments.push_back(steps_of(*row));
       hand.records.push_back({row->record.trigger, row->record.fault});
       charge(*row);
       if (row->experiment.family == Family::kDamage) break;
+    }
+    hand.like = like.value_or(seed);
+    has_borrowed_ = hand.like != seed;
+    for (std::vector<ExperimentStep>& steps : experiments) {
+      if (has_borrowed_) steps[0] = steps[0].led_by(kLikeKey, std::to_string(hand.like));
+      hand.experiments.push_back(ExperimentStep::text_of(steps));
     }
     return hand;
   }
@@ -113,6 +121,7 @@ class Journal final : public ExperimentJournal {
       for (const std::string& text : std::exchange(records[i].discoveries, {})) {
         Discovery found = Discovery::decode(text).value();
         found.build = build_;
+        found.like = hand.like;
         if (points_.novelty_of(found.name, found.is_recovering, hand.known_points))
           records[i].discoveries.push_back(found.encode());
       }
@@ -147,11 +156,13 @@ class Journal final : public ExperimentJournal {
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
       lines += fmt::format("further points (the table is limited to {} rows)\n", kMostRows);
-    if (!pilot_.is_audit_repeatable && can_repeat_workload(scenario_)) {
-      lines +=
-          "load after an audit (`with.repeat_audit` is `never`, or the pilot run has not seen the "
-          "final commands pass twice, which may be a bug; set it to `always` if they change "
-          "nothing)\n";
+    if (!pilot_.audit_failure.empty()) {
+      lines += fmt::format(
+          "load after an audit (in the pilot run, {}; that is a bug unless the final commands "
+          "change what they check, so set `with.repeat_audit` to `always` or `never`)\n",
+          pilot_.audit_failure);
+    } else if (!pilot_.is_audit_repeatable && can_repeat_workload(scenario_)) {
+      lines += "load after an audit (it needs `with.repeat_audit: always`)\n";
     }
     if (external::libdw() == nullptr)
       lines += "points that differ only in their stacks (they need the library libdw)\n";
@@ -172,6 +183,9 @@ class Journal final : public ExperimentJournal {
   struct Origin {
     std::string point;
     bool is_recovering = false;
+    std::optional<std::uint64_t> like;      // As in Discovery.
+    std::uint64_t context = 0;              // The key of the row that has led to it.
+    bool needs_settings = false;            // Its rows have missed it with those of other seeds.
     std::uint64_t strikes = 0, misses = 0;  // Those of its rows.
   };
   struct Row {
@@ -183,6 +197,10 @@ class Journal final : public ExperimentJournal {
     bool is_ours = true, is_new = false, failed_earlier = false;
     Origin* origin = nullptr;
 
+    /// The seed whose settings it needs.
+    std::optional<std::uint64_t> like() const {
+      return origin != nullptr && origin->needs_settings ? origin->like : std::nullopt;
+    }
     void count(const Tries& more) {
       for (Tries* tries : {&own, of_trigger, of_subject}) {
         tries->pending += more.pending;
@@ -198,6 +216,11 @@ class Journal final : public ExperimentJournal {
   Row* find(const ExperimentRecord& record) {
     const auto found = by_key_.find(key_of(record));
     return found == by_key_.end() ? nullptr : found->second;
+  }
+
+  std::size_t size_of_hand(std::uint64_t like) const {
+    if (!pilot_.is_audit_repeatable) return 1;
+    return draws_many_clients(scenario_, like) ? kExperimentsOfBusyBoot : kExperimentsPerBoot;
   }
 
   /// An audit, a restart and four seconds of load cost about the same.
@@ -254,13 +277,18 @@ class Journal final : public ExperimentJournal {
     if (auto experiment = experiment_of_schedule(record)) add(std::move(*experiment), is_ours);
   }
 
-  /// Something else in its run may have led to a point, such as a setting of that seed. Its rows
-  /// then miss, and the next context that reaches it gets rows too.
+  /// Something else in its run may have led to a point, such as the clocks of that seed. So rows
+  /// that miss get its settings. If they keep missing, the next context that reaches it gets rows.
   void reconsider(Origin& origin, const ExperimentRecord& record) {
     const auto is_futile = [&] { return origin.misses >= 2 * (origin.strikes + 1); };
     const bool was_futile = is_futile();
     origin.strikes += record.strikes;
     origin.misses += record.misses;
+    if (origin.misses > origin.strikes && !std::exchange(origin.needs_settings, true)) {
+      // The other points of that experiment probably have the same cause.
+      for (Origin& other : origins_)
+        other.needs_settings |= other.context == origin.context && other.strikes == 0;
+    }
     if (!was_futile && is_futile()) points_.forget(origin.point, origin.is_recovering);
   }
 
@@ -286,7 +314,7 @@ class Journal final : public ExperimentJournal {
     row.record.discoveries.push_back(text);
     const std::size_t first = rows_.size();
     for (Experiment& experiment : more) add(std::move(experiment), row.is_ours);
-    origins_.push_back({novelty->name, found->is_recovering});
+    origins_.push_back({novelty->name, found->is_recovering, found->like, row.key});
     for (std::size_t i = first; i < rows_.size(); ++i) rows_[i].origin = &origins_.back();
   }
 
@@ -322,8 +350,7 @@ class Journal final : public ExperimentJournal {
     if (row.experiment.rank == Experiment::Rank::kLeast) doublings += 3;
     // The search goes on elsewhere, because a failure also costs the rest of its boot.
     if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
-    // Each try at a point of the load meets another occurrence, so even a long row is worth
-    // several.
+    // Each try at a point of the load meets another occurrence, so even a long row deserves many.
     const std::int64_t repeat = kRepeat * (row.experiment.family == Family::kLoad ? 2 : row.cost);
     return bounded(bounded(row.cost + repeat * bounded(row.own.hits())) << doublings);
   }
@@ -340,12 +367,14 @@ class Journal final : public ExperimentJournal {
     if (row.failed_earlier && row.own.pending == 0 && row.own.misses <= row.own.strikes + 2)
       return 3;
     if (row.own.hits() > 0 || row.own.misses > 1) return 0;
-    if (row.is_new) return 2;
+    if (row.is_new || row.experiment.rank == Experiment::Rank::kSuspect) return 2;
     return row.experiment.rank == Experiment::Rank::kBasic ? 1 : 0;
   }
 
-  /// Returns null if no row can follow those that are taken.
-  Row* choose(const std::vector<Row*>& taken, std::uint64_t seed) {
+  /// Returns null if no row can follow those that are taken. `like` is set once the settings of
+  /// the hand are decided.
+  Row* choose(const std::vector<Row*>& taken, std::uint64_t seed,
+              std::optional<std::uint64_t> like) {
     // Equal rows are ordered by the seed, so sweeps from different seeds try different ones.
     const auto order = [&](const Row* row) {
       const bool is_done = row->own.hits() > 0 || row->own.misses > 1;
@@ -356,6 +385,7 @@ class Journal final : public ExperimentJournal {
     for (Row& row : rows_) {
       if (!row.is_ours || std::ranges::count(taken, &row) > 0) continue;
       if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
+      if (like && row.like() && row.like() != like) continue;
       // It will probably fail again, which ends its boot.
       if (row.failed_earlier && !taken.empty()) continue;
       Row*& best = cheapest[row.experiment.family];
@@ -407,7 +437,8 @@ class Journal final : public ExperimentJournal {
   std::map<Family, std::int64_t> spent_;
   std::int64_t latest_spent_ = 0;
   std::uint64_t dealt_ = 0;
-  bool was_random_ = false;  // Whether the previous seed has had a random schedule.
+  bool was_random_ = false;    // Whether the previous seed has had a random schedule.
+  bool has_borrowed_ = false;  // Whether the previous hand has had another seed's settings.
 };
 
 }  // namespace

@@ -187,7 +187,7 @@ void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
 }
 
 /// A user's final command may destroy what it examines, so this tries it twice, with load between.
-bool is_audit_repeatable(Run& run) {
+bool is_audit_repeatable(Run& run, std::string& failure) {
   const ServerJournal& journal = run.world().history().shared<ServerJournal>();
   if (!journal.is_audit_repeatable || !can_repeat_workload(run.scenario())) return false;
   if (journal.is_audit_harmless) return true;
@@ -199,12 +199,22 @@ bool is_audit_repeatable(Run& run) {
   };
   if (!suite || std::ranges::none_of(suite->templates, has_own_final)) return true;
   if (suite->templates.size() > 1) return false;  // This run has only one of them.
-  for (const Duration load : {1_s, 2_s}) {
-    if (run.over() || (journal.phases.phase != Phase::kFaults && has_open_phase(run))) return false;
-    move_end_of_faults(run, run.world().now() + load);
-    while (has_open_phase(run) && run.step()) continue;
+  for (const auto& [load, which] : {std::pair{1_s, "first"}, {2_s, "second"}}) {
+    const bool can_audit =
+        !run.over() && (journal.phases.phase == Phase::kFaults || !has_open_phase(run));
+    if (can_audit) {
+      move_end_of_faults(run, run.world().now() + load);
+      while (has_open_phase(run) && run.step()) continue;
+    }
+    const Result result = judge(run);
+    if (can_audit && verdict_of_audit(result) == Verdict::kPass) continue;
+    failure = fmt::format("the {} audit did not pass", which);
+    if (result.first_violation)
+      failure += fmt::format(" because `{}` failed", result.first_violation->check);
+    std::ranges::replace(failure, '\n', ' ');
+    return false;
   }
-  return verdict_of_audit(judge(run)) == Verdict::kPass;
+  return true;
 }
 
 }  // namespace
@@ -257,14 +267,14 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   if (goes_on) measure_outage(run, pilot, counter);
   run.observe(nullptr);
   counter.begin({}, {});
-  pilot.is_audit_repeatable = is_audit_repeatable(run);
+  pilot.is_audit_repeatable = is_audit_repeatable(run, pilot.audit_failure);
   return pilot;
 }
 
 std::string encode_pilot(const Pilot& pilot) {
-  std::string bytes = fmt::format("{} {} {} {} {:d} {:d}\n", pilot.load.count(),
-                                  pilot.failover.count(), pilot.boot.count(), pilot.timeout.count(),
-                                  pilot.has_datagrams, pilot.is_audit_repeatable);
+  std::string bytes = fmt::format(
+      "{} {} {} {} {:d} {:d}{}\n", pilot.load.count(), pilot.failover.count(), pilot.boot.count(),
+      pilot.timeout.count(), pilot.has_datagrams, pilot.is_audit_repeatable, pilot.audit_failure);
   for (const Pilot::Point& p : pilot.points) {
     bytes += fmt::format("{} {} {} {} {}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
                          p.count, p.last.count(), p.longest_gap.count(),
@@ -283,6 +293,7 @@ Pilot decode_pilot(const std::string& bytes) {
   Pilot pilot = {Duration(number()), Duration(number()), Duration(number()),
                  Duration(number()), number() != 0,      {}};
   pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
+  std::getline(in, pilot.audit_failure);
   for (std::int64_t context = number(); in; context = number()) {
     Pilot::Point& p = pilot.points.emplace_back();
     p.context = static_cast<Pilot::Context>(context);

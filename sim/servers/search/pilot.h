@@ -41,6 +41,7 @@ struct Pilot {
   bool has_datagrams = false;
   std::vector<Point> points;        // By context and name.
   bool is_audit_repeatable = true;  // The workload can go on after an audit.
+  std::string audit_failure = {};   // What went wrong when the pilot run tried that, on one line.
 };
 
 /// Whether the scenario has services or test commands.

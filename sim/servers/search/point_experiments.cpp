@@ -363,8 +363,9 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
 }
 
 std::string Discovery::encode() const {
-  return fmt::format("{} {:d} {} {} {} {} {} {}", node.value, is_recovering, faults, count,
-                     last.count(), load.count(), build, name);
+  return fmt::format("{} {:d} {} {} {} {} {}{} {}", node.value, is_recovering, faults, count,
+                     last.count(), load.count(), build, like ? fmt::format("@{}", *like) : "",
+                     name);
 }
 
 std::optional<Discovery> Discovery::decode(const std::string& text) {
@@ -372,6 +373,7 @@ std::optional<Discovery> Discovery::decode(const std::string& text) {
   std::int64_t last = 0, load = 0;
   std::istringstream in(text);
   in >> d.node.value >> d.is_recovering >> d.faults >> d.count >> last >> load >> d.build;
+  if (in.peek() == '@') in.ignore() >> d.like.emplace();
   d.last = std::clamp(Duration(last), 0_s, 3600_s);
   d.load = std::clamp(Duration(load), 0_s, 3600_s);
   return std::getline(in.ignore(), d.name) ? std::optional(d) : std::nullopt;

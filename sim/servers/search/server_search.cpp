@@ -7,6 +7,7 @@
 #include "sim/servers/search/journal.h"
 #include "sim/servers/search/pilot.h"
 #include "sim/servers/search/server_story.h"
+#include "sim/servers/search/steps.h"
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/search/swarm_clients.h"
 #include "sim/servers/search/swarm_experiments.h"
@@ -56,6 +57,9 @@ class SearchOfServers final : public ProgramSearch {
     else out.settings = {{"with.reports_points", "true"}};
     out.settings_for_drawn_disk = {{"with.instant_recovery_syncs", "true"}};
     return drawn.has_value();
+  }
+  std::uint64_t seed_of_settings(const Words& experiments, std::uint64_t seed) const override {
+    return borrowed_seed(experiments).value_or(seed);
   }
   std::unique_ptr<ExperimentJournal> make_journal(const Scenario& s, const Pilot* pilot,
                                                   Shard shard) const override {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 #include "sim/base/text.h"
 #include "sim/protocol/protocol.h"
@@ -99,6 +100,24 @@ std::vector<ExperimentStep> ExperimentStep::parse(std::string_view text) {
   std::vector<ExperimentStep> steps;
   for (YamlNode& item : list->children) steps.push_back(ExperimentStep(std::move(item)));
   return steps;
+}
+
+std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments) {
+  std::optional<std::uint64_t> seed;
+  for (const std::string& text : experiments) {
+    const ExperimentStep first = ExperimentStep::parse(text).front();
+    const YamlNode* const like = first.node().find(kLikeKey);
+    if (like == nullptr) continue;
+    std::uint64_t own = 0;
+    const char* const end = like->text.data() + like->text.size();
+    const auto [rest, error] = std::from_chars(like->text.data(), end, own);
+    if (error != std::errc() || rest != end || (seed && seed != own)) {
+      throw CannotRun(fmt::format(
+          "--experiment {}: `like` must be a seed, and the same one in all experiments", text));
+    }
+    seed = own;
+  }
+  return seed;
 }
 
 }  // namespace seedbed::detail

@@ -2,9 +2,12 @@
 //
 //   [{ after: "reaches \"sync /data/wal\"", crash: it, for: 10ms }, audit, { crash: it }]
 //
-// Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode.
+// Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode. The
+// first one may also have the key `like`, which names the seed whose settings the run is to have.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -53,5 +56,9 @@ class ExperimentStep {
 
   YamlNode node_;
 };
+
+inline constexpr std::string_view kLikeKey = "like";
+/// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.
+std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments);
 
 }  // namespace seedbed::detail

@@ -42,7 +42,8 @@ std::vector<std::string> entries_of(const Scenario& scenario,
   std::map<std::uint64_t, int> uses;
   std::uint32_t episode = 0;
   for (const std::string& text : experiments) {
-    const std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
+    std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
+    steps[0] = steps[0].without(kLikeKey);
     const std::uint64_t key = hash_text(ExperimentStep::text_of(steps)) >> 32;
     const bool is_excluded = has_any_fault(scenario, steps, without);
     bool begins_episode = true;

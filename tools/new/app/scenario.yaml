@@ -9,6 +9,7 @@ protocol: servers
 with:
   env: { OUTBOX: "on" }
   needs: { python3: apt-get install python3 }
+  repeat_audit: always    # The final commands change nothing, so they must pass every time.
 compose: compose.yaml
 groups:    # These lines replace the images with this machine's Python, so that no Docker is needed.
   - { name: payments, image: host }

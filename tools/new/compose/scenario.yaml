@@ -4,6 +4,7 @@ protocol: servers
 with:
   project: @project@    # The paths below are relative to this folder.
   warmup: 30s           # It ends early if every service has passed a health check.
+  repeat_audit: always  # Use `never` if your final commands change what they check.
 groups: @groups@
 duration: 45s
 clocks: { start: @start@ }    # The date that programs see. Certificates must be valid on it.
