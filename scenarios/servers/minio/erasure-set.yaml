@@ -13,7 +13,7 @@ settle: 8s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
 workload: { kind: set, clients: 4, think: 400ms, reads: 10% }
-promise: { faults: minority }  # A power failure of all servers can lose an acknowledged object.
+promise: { faults: minority }  # While most drives are offline, a listing can omit objects.
 chaos:
   - { at: 6s..7s, isolate: random, for: 3s }
   - { at: 13s..14s, crash: random, for: 1s }

@@ -6,13 +6,13 @@ with:
   client: /usr/bin/python3 adapter.py
   needs: { weed: micromamba install -c conda-forge seaweedfs }
   warmup: 20s
+  recovery: 60s  # Each new leader refuses requests for 15 s.
 nodes: 3
 duration: 46s
 settle: 5s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
 workload: { kind: unique-ids, clients: 3, think: 400ms }
-promise: { faults: minority }  # After a power failure of all servers, an id can be assigned again.
 chaos:
   - { at: 22s..23s, isolate: n1, for: 6s }
   - { at: 43s..44s, crash: random, for: 1s }
