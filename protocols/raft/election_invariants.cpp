@@ -40,8 +40,9 @@ void ElectionRules::check(const RuleStep& step) {
   Voter& voter = voters_[step.n];
   // A lease may rest on a heartbeat that the server answered just before it crashed.
   if (step.booted) voter = {s.current_term() > 0 ? std::optional(step.now()) : std::nullopt, {}};
-  const bool hears_leader =
-      voter.heard_at && step.now() - *voter.heard_at < s.parameters().election_timeout.min;
+  const auto hears_leader = [&] {
+    return voter.heard_at && step.now() - *voter.heard_at < s.parameters().election_timeout.min;
+  };
   step.require(s.current_term() >= before.term, "a server's term never decreases");
   step.require(s.current_term() > before.term || !before.vote || s.voted_for() == before.vote,
                "a server remembers its vote until the term ends");
@@ -51,9 +52,9 @@ void ElectionRules::check(const RuleStep& step) {
     voter.heard_at = step.now();
   } else if (const auto* request = step.handled<RequestVote>()) {
     const bool is_deposed = s.current_term() > before.term;
-    check_vote(step, *request, step.led() ? !is_deposed : hears_leader);
+    check_vote(step, *request, step.led() ? !is_deposed : hears_leader());
   } else if (step.handled<ElectionTimeout>() != nullptr && !step.led()) {
-    const bool is_bound = s.parameters().lease_reads && hears_leader;
+    const bool is_bound = s.parameters().lease_reads && hears_leader();
     const bool stands = s.raft_role() != Role::kFollower;
     step.require(
         is_bound ? step.sent<RequestVote>() == nullptr : stands || !is_eligible(step.n, s),

@@ -1,7 +1,7 @@
 // One event at one server, as the rule invariants see it: the server before and after, the message
 // or timer that it handled, and the messages that it sent.
 //
-//   const RuleStep step = past_.advance(servers, n, s, report);
+//   const RuleStep step = past.advance(servers, n, s, report);
 //   step.require(s.current_term() >= step.before.term, "a server's term never decreases");
 //
 // The functions here restate the paper's definitions. They do not call the protocol's own versions,
@@ -63,6 +63,7 @@ struct Summary {
   Term term = 0;
   LogPosition last;
   Index commit = 0;
+  Index base = 0;
 };
 
 struct RuleStep {
@@ -73,11 +74,17 @@ struct RuleStep {
   Summary before;  // At a boot, this is the recovered state.
   bool booted;
   const PayloadHeader* event = nullptr;  // the handled message or timer
+  bool changes_role = true;              // This includes the term and the vote.
+  bool changes_log = true;               // This includes the commit index.
 
   template <class M>
   const M* handled() const {
     const bool is_one = event != nullptr && event->type == &kPayloadType<M>;
     return is_one ? static_cast<const M*>(event->object()) : nullptr;
+  }
+  template <class... Ms>
+  bool handled_any() const {
+    return ((handled<Ms>() != nullptr) || ...);
   }
   NodeId sender() const { return servers.sender(); }
   /// Calls `visit(receiver, message)` for each message of this type that the handler sent.
@@ -146,8 +153,13 @@ class Past {
     const Payload handled = servers.exchange().handled;
     RuleStep step{servers, n, s, report, summary, summary.incarnation != servers.incarnation(n)};
     if (handled) step.event = &servers.world().payloads().header(handled);
-    summary = {servers.incarnation(n), s.raft_role(),  s.voted_for(),
-               s.current_term(),       s.log().last(), s.commit_index()};
+    step.changes_role = step.booted || summary.role != s.raft_role() ||
+                        summary.term != s.current_term() || summary.vote != s.voted_for();
+    step.changes_log = step.booted || summary.last != s.log().last() ||
+                       summary.commit != s.commit_index() || summary.base != s.log().base().index;
+    if (!step.changes_role && !step.changes_log) return step;
+    summary = {servers.incarnation(n), s.raft_role(),    s.voted_for(),       s.current_term(),
+               s.log().last(),         s.commit_index(), s.log().base().index};
     if (step.booted) step.before = summary;
     return step;
   }

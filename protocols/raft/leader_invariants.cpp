@@ -89,7 +89,6 @@ void ReplicationRules::check_commit(const RuleStep& step, Leader& leader) {
 
 void LeadershipRules::check(const RuleStep& step) {
   const Server& s = step.s;
-  if (!step.led() && !step.leads()) return;
   Leader& leader = leaders_[step.n];
   if (step.was_elected()) {
     step.report.examined();
@@ -167,7 +166,6 @@ void LeadershipRules::check_reads(const RuleStep& step, Leader& leader) {
 }
 
 void ClientRules::check(const RuleStep& step) {
-  if (step.handled<kv::Request>() == nullptr) return;
   step.report.examined();
   const Server& s = step.s;
   const auto* reply = step.sent<kv::Reply>();

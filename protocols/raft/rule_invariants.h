@@ -14,17 +14,13 @@
 
 namespace seedbed::raft {
 
-/// The base of the invariants that look at every event: it calls `Rules::check(step)`.
+/// The base of the invariants that compare a server before and after an event, in `Rules::check`.
 template <class Rules>
 class StepInvariant {
  public:
   static constexpr bool kSeesMessages = true;
-  void after(const Servers<Server>& servers, NodeId n, const Server& s, Report& report) {
-    static_cast<Rules&>(*this).check(past_.advance(servers, n, s, report));
-  }
-
- private:
-  Past past_;
+  using Tracker = Past;
+  static bool is_affected(const RuleStep&) { return true; }
 };
 
 // state_invariants.cpp
@@ -54,6 +50,9 @@ class FollowerRules : public StepInvariant<FollowerRules> {
  public:
   static constexpr std::string_view kName = "follower_rules";
   static constexpr std::string_view kVacuousIf = "no follower received a message from a leader";
+  static bool is_affected(const RuleStep& step) {
+    return step.changes_log || step.handled_any<AppendEntries, InstallSnapshot>();
+  }
   static void check(const RuleStep& step);
 };
 
@@ -87,6 +86,10 @@ class ElectionRules : public StepInvariant<ElectionRules> {
  public:
   static constexpr std::string_view kName = "election_rules";
   static constexpr std::string_view kVacuousIf = "no leader was elected";
+  static bool is_affected(const RuleStep& step) {
+    return step.changes_role || step.is_from_leader() ||
+           step.handled_any<RequestVote, RequestVoteReply, ElectionTimeout>();
+  }
   void check(const RuleStep& step);
 
  private:
@@ -127,6 +130,9 @@ class ReplicationRules : public StepInvariant<ReplicationRules> {
  public:
   static constexpr std::string_view kName = "replication_rules";
   static constexpr std::string_view kVacuousIf = "no leader was elected";
+  static bool is_affected(const RuleStep& step) {
+    return step.led() || step.leads() || !step.servers.exchange().sent.empty();
+  }
   void check(const RuleStep& step);
 
  private:
@@ -147,6 +153,7 @@ class LeadershipRules : public StepInvariant<LeadershipRules> {
  public:
   static constexpr std::string_view kName = "leadership_rules";
   static constexpr std::string_view kVacuousIf = "no leader was elected";
+  static bool is_affected(const RuleStep& step) { return step.led() || step.leads(); }
   void check(const RuleStep& step);
 
  private:
@@ -182,6 +189,7 @@ class ClientRules : public StepInvariant<ClientRules> {
  public:
   static constexpr std::string_view kName = "client_rules";
   static constexpr std::string_view kVacuousIf = "no client sent a request";
+  static bool is_affected(const RuleStep& step) { return step.handled_any<kv::Request>(); }
   static void check(const RuleStep& step);
 };
 

@@ -20,6 +20,10 @@
 //       Whether anything that it looks at has changed. It runs after every event, so keep it short.
 //   void after(const Servers<Server>&, NodeId, const Server&, Report&)
 //       Checks the node that the last event touched.
+//   using Tracker = T;
+//       Replaces those two for invariants that compare a process before and after each event. They
+//       share one T, whose `advance` has the parameters of `after`, and returns what has changed.
+//       That is passed to `bool is_affected(changes)`, and if so to `void check(changes)`.
 //   void at_end(const Servers<Server>&, Report&)
 //       Checks what only the end of a run can show.
 //   void when_settled(const Servers<Server>&, Report&)
@@ -248,6 +252,25 @@ class WatchBase {
   const ProcessType* type_;
 };
 
+namespace detail {
+
+template <class Invariant>
+concept HasTracker = requires { typename Invariant::Tracker; };
+
+/// The `Tracker` of the first invariant that has one.
+template <class... Invariants>
+struct TrackerOf {
+  struct Type {};
+};
+template <class First, class... Rest>
+struct TrackerOf<First, Rest...> : TrackerOf<Rest...> {};
+template <HasTracker First, class... Rest>
+struct TrackerOf<First, Rest...> {
+  using Type = typename First::Tracker;
+};
+
+}  // namespace detail
+
 template <class P, class... Invariants>
 class Watch final : public WatchBase {
  public:
@@ -324,6 +347,9 @@ class Watch final : public WatchBase {
         if (asked_[i++]) h(invariant);
       };
       std::apply([&](const auto&... each) { (add(each), ...); }, invariants_);
+      if constexpr (kHasTracker) {
+        if (is_tracking()) h(tracker_);
+      }
     } else {
       h.reject(typeid(P));
     }
@@ -349,6 +375,13 @@ class Watch final : public WatchBase {
   }
 
  private:
+  using Tracker = typename detail::TrackerOf<Invariants...>::Type;
+  static constexpr bool kHasTracker = (detail::HasTracker<Invariants> || ...);
+  bool is_tracking() const {
+    std::size_t i = 0;
+    return ((asked_[i++] && detail::HasTracker<Invariants>) || ...);
+  }
+
   template <class I>
   static constexpr bool kReportsCoverage = requires { I::kVacuousIf; };
 
@@ -402,11 +435,27 @@ class Watch final : public WatchBase {
     ((asked_[Is] ? ask(std::get<Is>(invariants_), coverage_[Is], touched, process, report)
                  : void()),
      ...);
+    if constexpr (kHasTracker) {
+      if (!is_tracking()) return;
+      const Servers<P> servers(touched.world, touched.service);
+      const auto changes = tracker_.advance(servers, touched.node, process, report);
+      ((asked_[Is] ? tell(std::get<Is>(invariants_), coverage_[Is], changes, report) : void()),
+       ...);
+    }
+  }
+  template <class I>
+  static void tell(I& invariant, Coverage& coverage, const auto& changes, Report& report) {
+    if constexpr (detail::HasTracker<I>) {
+      static_assert(std::same_as<typename I::Tracker, Tracker>, "a process has one tracker");
+      if (!invariant.is_affected(changes)) return;
+      report.asks(I::kName, &coverage);
+      invariant.check(changes);
+    }
   }
   template <class I>
   static void ask(I& invariant, Coverage& coverage, const Touched& touched, const P& process,
                   Report& report) {
-    if constexpr (kLooksAtEvents<I>) {
+    if constexpr (kLooksAtEvents<I> && !detail::HasTracker<I>) {
       if constexpr (requires { invariant.concerned(touched.node, process); }) {
         if (!invariant.concerned(touched.node, process)) return;
       }
@@ -416,6 +465,7 @@ class Watch final : public WatchBase {
   }
 
   std::tuple<Invariants...> invariants_;
+  Tracker tracker_;
   std::array<bool, sizeof...(Invariants)> asked_;
   std::array<Coverage, sizeof...(Invariants)> coverage_ = {initial_coverage<Invariants>()...};
 };
