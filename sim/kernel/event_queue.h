@@ -60,6 +60,9 @@ class EventQueue {
     return window_.pop();
   }
 
+  /// Frees what a burst of simultaneous entries has needed. Like a push, it ends the last pop.
+  void trim() { window_.trim(); }
+
   /// The next entries in their order, as far as they are known: a hint for fetching ahead.
   std::span<const Entry> window() const { return window_.entries(); }
 

@@ -50,6 +50,7 @@ class Scheduler {
 
   /// No event comes before this time. (A cancelled one may still stand for it.)
   Time next_time() const { return queue_.next_time(); }
+  void trim() { queue_.trim(); }
 
   /// `event` comes at `time`, which is not before now(); see EventQueue for `tie`. It is none that
   /// may be cancelled.

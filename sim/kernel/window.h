@@ -80,6 +80,13 @@ class Window {
     return *place;
   }
 
+  /// Frees the memory of a large burst that has passed. It invalidates the last popped entry.
+  void trim() {
+    constexpr std::size_t kMostKept = 4096;
+    if (size() > kMany || room_.size() <= kMostKept) return;
+    room_ = std::vector<Entry>(entries().begin(), entries().end());
+    tail_ -= std::exchange(head_, 0);
+  }
   void clear() { head_ = tail_ = 0; }
   /// At the end, whatever its time: `sort` follows.
   void append(const Entry& entry) {

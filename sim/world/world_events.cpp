@@ -220,6 +220,7 @@ void World::schedule_wake(Node& n, NodeId id) {
 void World::boot(NodeId id, std::uint32_t after) {
   Node& n = node(id);
   if (n.state != Node::State::kDown || (after != 0 && after != n.incarnation)) return;
+  if (n.incarnation == 0) scheduler_.trim();  // All nodes have waited for the same instant.
   n.state = Node::State::kUp;
   ++n.incarnation;
   n.busy_until = now();
