@@ -6,6 +6,8 @@
 //   process.fields(terms);
 #pragma once
 
+#include <fmt/format.h>
+
 #include <concepts>
 #include <cstdint>
 #include <limits>
@@ -45,18 +47,23 @@ class FieldWriter {
   template <class T>
   FieldWriter& operator()(std::string_view name, const T& value) {
     const std::size_t above = path_.size();
-    if (above != 0) path_ += '.';
-    path_ += name;
     if constexpr (Describable<T> && !detail::PrintsItself<T>) {
+      extend_path(name);
       visit_fields(value, *this);
-    } else if (sink_.wants(path_)) {
-      sink_.see(path_, value_of(value));
+    } else if (const std::string_view path = above == 0 ? name : extend_path(name);
+               sink_.wants(path)) {
+      sink_.see(path, value_of(value));
     }
     path_.resize(above);
     return *this;
   }
 
  private:
+  std::string_view extend_path(std::string_view name) {
+    if (path_.size() != 0) path_.push_back('.');
+    path_.append(name);
+    return {path_.data(), path_.size()};
+  }
   template <class T>
   static FieldValue value_of(const T& value) {
     if constexpr (std::same_as<T, Duration> || std::same_as<T, Time>) {
@@ -96,7 +103,7 @@ class FieldWriter {
   static FieldValue word(std::string text) { return {FieldValue::Kind::kWord, 0, std::move(text)}; }
 
   FieldSink& sink_;
-  std::string path_;
+  fmt::memory_buffer path_;  // A walk may follow every event, so it must not allocate.
 };
 
 }  // namespace seedbed

@@ -5,6 +5,7 @@
 #include <new>
 
 #include "bench/nodes.h"
+#include "sim/run/adversary/field_watch.h"
 
 namespace {
 std::uint64_t allocations = 0;
@@ -63,6 +64,35 @@ TEST(Allocation, MessagesOfFewNodesAllocateNothing) {
   expect_none<bench::full::RequestReply>(5);
   expect_none<bench::full::Broadcast>(5);
 }
+struct Membership {
+  int voters = 0;
+  void describe(auto& d) const { d("number_of_the_voters", voters); }
+};
+struct Member : Process<Member, bench::full::Tick> {
+  Membership membership;
+  void start(Context&, const Recovered&) {}
+  void on(Context&, const bench::full::Tick&) {}
+  void describe(auto& d) const { d("latest_membership", membership); }
+};
+
+TEST(Allocation, TheAdversaryWatchesAFieldWithoutAllocating) {
+  Member member;
+  adversary::FieldWatch watch(1, 0);
+  const std::uint64_t before = allocations;
+  EXPECT_FALSE(watch.has_changed({1}, member));
+  ++member.membership.voters;
+  EXPECT_TRUE(watch.has_changed({1}, member));
+  EXPECT_EQ(allocations, before);
+}
+
+TEST(Allocation, TrimmingAQueueKeepsTheRestOfItsBurstInOrder) {
+  EventQueue<int> queue;
+  for (int i = 0; i < 10'000; ++i) queue.push(Time{}, 0, i);
+  const std::uint64_t before = allocations;
+  for (int i = 0; i < 10'000; ++i, queue.trim()) ASSERT_EQ(queue.pop().item, i);
+  EXPECT_EQ(allocations - before, 1U);
+}
+
 TEST(Allocation, MessagesOfManyNodesAllocateNothing) {
   expect_none<bench::full::Ring>(1'000);
   expect_none<bench::full::Random>(1'000);

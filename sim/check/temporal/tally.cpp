@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
+#include <span>
 
 namespace seedbed::temporal {
 
@@ -11,7 +13,7 @@ namespace {
 /// The fields that a quantifier asks for, of one process.
 class Asked final : public FieldSink {
  public:
-  Asked(const std::vector<std::string>& names, const ProcessBase& process, const World& world)
+  Asked(std::span<const std::string> names, const ProcessBase& process, const World& world)
       : names_(names), values_(names.size()), seen_(names.size(), false) {
     if (wants("role")) see("role", {FieldValue::Kind::kWord, 0, std::string(process.role())});
     if (wants("epoch")) {
@@ -35,9 +37,9 @@ class Asked final : public FieldSink {
   }
 
  private:
-  const std::vector<std::string>& names_;
-  std::vector<FieldValue> values_;
-  std::vector<bool> seen_;
+  std::span<const std::string> names_;
+  boost::container::small_vector<FieldValue, 4> values_;
+  boost::container::small_vector<bool, 4> seen_;
   std::size_t at_ = 0;
 };
 
@@ -81,8 +83,7 @@ std::string text_of(const FieldValue& value) {
 std::uint64_t hash_of_field(const World& world, NodeId n, const std::string& field) {
   const ProcessBase* process = world.process(n);
   if (process == nullptr) return 0;
-  const std::vector<std::string> names = {field};
-  const Asked asked(names, *process, world);
+  const Asked asked({&field, 1}, *process, world);
   return hash_of(hash_text(asked[0].word), static_cast<std::uint64_t>(asked[0].number));
 }
 

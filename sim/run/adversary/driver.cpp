@@ -40,12 +40,17 @@ void Driver::observe(Run& run, const Step& step) {
   }
 }
 
-void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults faults) {
+void Driver::begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault) {
   if (owner) {
     owned_.resize(std::max(owned_.size(), *owner + 1));
-    owned_[*owner].open += faults.size();
+    ++owned_[*owner].open;
   }
-  for (Fault& fault : faults) enqueue(run, BeginFault{owner, std::move(fault)});
+  faults_.push(std::move(fault));
+  enqueue(run, BeginFault{owner});
+}
+
+void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults faults) {
+  for (Fault& fault : faults) begin_fault(run, owner, std::move(fault));
 }
 
 void Driver::end_faults(Run& run, Owner owner) {
@@ -75,7 +80,7 @@ void Driver::close_early(Run& run, std::optional<Faults> last_move) {
 
 void Driver::enqueue(Run& run, Task task) {
   if (tasks_.empty()) run.wake_adversary(next_task_at_ = run.world().now() + kTick);
-  tasks_.push(std::move(task));
+  tasks_.push(task);
 }
 
 void Driver::act(Run& run) {
@@ -88,10 +93,11 @@ void Driver::act(Run& run) {
 }
 
 void Driver::carry_out(Run& run, const BeginFault& task) {
+  const Fault fault = faults_.pop();
   const Time now = run.world().now();
   if (now >= Time{} + run.scenario().duration) return;
-  const auto record = run.begin_fault(task.fault, keeps_majority_);
-  if (task.fault.action != nullptr) detector_.expect_action(now);
+  const auto record = run.begin_fault(fault, keeps_majority_);
+  if (fault.action != nullptr) detector_.expect_action(now);
   if (record && task.owner) owned_[*task.owner].records.push_back(*record);
 }
 

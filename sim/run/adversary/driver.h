@@ -34,8 +34,10 @@ class Driver : public detail::Adversary {
   virtual void on_fault_end(Run& /*run*/, Owner /*owner*/, const FaultRecord& /*fault*/) {}
 
   // Each of these queues steps. A fault without an owner lasts until the end of the fault phase.
+  void begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault);
   void begin_faults(Run& run, std::optional<Owner> owner, Faults faults);
   void end_faults(Run& run, Owner owner);
+  void send(Run& run, const ExtraOperation& request) { enqueue(run, request); }
   void send(Run& run, const std::vector<ExtraOperation>& requests);
   /// Ends all faults, and begins those for the recovery phase, which Moves chooses by default.
   void close(Run& run, std::optional<Faults> last_move = {});
@@ -57,9 +59,9 @@ class Driver : public detail::Adversary {
   Duration round_;  // About how long the servers take to replace a leader.
 
  private:
+  /// A fault is large, so it waits in `faults_`.
   struct BeginFault {
     std::optional<Owner> owner;
-    Fault fault;
   };
   struct EndFault {
     Owner owner = 0;
@@ -84,6 +86,7 @@ class Driver : public detail::Adversary {
   static void carry_out(Run& run, EndRun /*task*/) { run.end_if_recovered(); }
 
   Pending<Task> tasks_;
+  Pending<Fault> faults_;  // There is one for each BeginFault among the tasks.
   Time next_task_at_;
   Time faults_end_;  // Shortly before the end of the fault phase, which leaves time for last steps.
   std::vector<Owned> owned_;

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <string>
+#include "sim/base/small_vector.h"
 
 namespace seedbed::adversary {
 
 void OldMessages::catch_up(const World& world) {
   groups_.resize(world.servers());
+  types_.resize(world.servers());
   for (const auto& all = world.archive().messages(); seen_ < all.size(); ++seen_) {
     const detail::MessageArchive::Message& m = all[seen_];
     if (std::max(m.arrival.from, m.arrival.node).value > world.servers()) continue;
@@ -17,6 +19,8 @@ void OldMessages::catch_up(const World& world) {
     Group& group = found != groups.rend()
                        ? *found
                        : groups.emplace_back(Group{m.type, m.arrival.from, m.epoch});
+    std::vector<const PayloadType*>& types = types_[m.arrival.node.value - 1];
+    if (group.sent.empty() && std::ranges::count(types, m.type) == 0) types.push_back(m.type);
     group.sent.push_back(m.sent);
     group.has_lost_one |= m.arrives == Time::never();
   }
@@ -31,15 +35,11 @@ Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t perc
   catch_up(world);
   std::vector<Group>& groups = groups_[server.value - 1];
   if (groups.empty()) return {};
-  std::vector<const PayloadType*> types;
-  for (const Group& group : groups) {
-    if (std::ranges::count(types, group.type) == 0) types.push_back(group.type);
-  }
+  const std::vector<const PayloadType*>& types = types_[server.value - 1];
   const PayloadType* const only = random.percent(50) ? random.among(types) : nullptr;
   const std::uint64_t epoch = world.process(server)->epoch();
-  Faults faults;
-  faults.reserve(std::min(groups.size(), kMostAtOnce));
-  for (auto group = groups.rbegin(); group != groups.rend() && faults.size() < kMostAtOnce;
+  SmallVector<std::pair<const Group*, Time>, kMostAtOnce> chosen;
+  for (auto group = groups.rbegin(); group != groups.rend() && chosen.size() < kMostAtOnce;
        ++group) {
     if (group->epoch > epoch || (only != nullptr && group->type != only)) continue;
     const bool is_missed = group->has_lost_one && group->epoch == epoch;
@@ -49,12 +49,17 @@ Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t perc
     const Time sent = which < 60   ? group->sent.back()
                       : which < 75 ? group->sent.front()
                                    : random.among(group->sent);
+    chosen.emplace_back(&*group, sent);
+  }
+  random.shuffle(chosen);
+  Faults faults;
+  faults.reserve(chosen.size());
+  for (const auto& [group, sent] : chosen) {
     faults.push_back({.info = &faults::kRedeliver,
                       .link = link({group->from}, {server}),
                       .only = std::string(group->type->name),
                       .sent = std::max(sent - Time{}, 1_ns)});
   }
-  random.shuffle(faults);
   return faults;
 }
 

@@ -26,8 +26,9 @@ class OldMessages {
 
   void catch_up(const World& world);
 
-  std::size_t seen_ = 0;                    // Of the world's archive.
-  std::vector<std::vector<Group>> groups_;  // By receiver, from the oldest on.
+  std::size_t seen_ = 0;                                // Of the world's archive.
+  std::vector<std::vector<Group>> groups_;              // By receiver, from the oldest on.
+  std::vector<std::vector<const PayloadType*>> types_;  // Those of the groups, each once.
 };
 
 }  // namespace seedbed::adversary

@@ -28,8 +28,7 @@ struct Random : Rng {
     const Duration upper = most / (std::int64_t{1} << below(octaves));
     return between({upper / 2, upper});
   }
-  template <class T>
-  void shuffle(std::vector<T>& items) {
+  void shuffle(auto& items) {
     for (std::size_t i = items.size(); i > 1; --i) std::swap(items[i - 1], items[below(i)]);
   }
 };

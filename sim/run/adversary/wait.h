@@ -3,8 +3,8 @@
 
 #include <cstddef>
 #include <string_view>
-#include <vector>
 
+#include "sim/base/small_vector.h"
 #include "sim/run/adversary/cues.h"
 
 namespace seedbed::adversary {
@@ -28,11 +28,12 @@ struct Condition {
 struct Wait {
   Time deadline = Time::never();
   /// They must be met in this order. A wait without conditions lasts until its deadline.
-  std::vector<Condition> conditions = {};
+  SmallVector<Condition, 4> conditions = {};
   /// The cue of the main condition, and its server once it has come.
   Cue cue = Cue::kTime;
   NodeId subject = {};
-  std::vector<Cue> interrupts = {};  // Each of these ends the wait at once, and replaces `cue`.
+  /// Each of these ends the wait at once, and replaces `cue`.
+  SmallVector<Cue, 8> interrupts = {};
   /// After this many acknowledgements the service is stable, and waiting is pointless. 0: no limit.
   int acknowledgements = 0;
   std::size_t met = 0;  // The number of conditions that are met.

@@ -263,7 +263,7 @@ void Walk::end_phase(Run& run) {
 void Walk::probe(Run& run) {
   if (to_probe_.empty()) return begin_phase(run);
   if (sends_requests(run.scenario()))
-    send(run, {request_to(run.scenario(), to_probe_.back(), 0, false)});
+    send(run, request_to(run.scenario(), to_probe_.back(), 0, false));
   const Latency& latency = run.world().config().network.latency;
   wait(run, latency.quantile(Probability::percent(99)) + 1_us, {.next = &Walk::deliver_to_probed});
 }
@@ -369,7 +369,7 @@ void Walk::filter(Run& run, const PayloadType& type) {
 }
 
 void Walk::begin_allowed(Run& run, Owner owner, Fault fault) {
-  if (may_inject(run.scenario(), *fault.info)) begin_faults(run, owner, {std::move(fault)});
+  if (may_inject(run.scenario(), *fault.info)) begin_fault(run, owner, std::move(fault));
 }
 
 /// Without a leader, some protocols begin to choose one only when a request waits.
@@ -385,7 +385,7 @@ void Walk::write_to(Run& run, NodeId server, int count) {
   for (; count > 0 && sends_requests(scenario); --count) {
     const bool spreads = has_many_keys(scenario) && random_.percent(60);
     const std::uint64_t key = spreads ? random_.below(scenario.workload->keys) : 0;
-    send(run, {request_to(scenario, server, key, true)});
+    send(run, request_to(scenario, server, key, true));
   }
 }
 
