@@ -269,12 +269,14 @@ void ResultStore::add_details(const RunRow& row) {
 }
 
 std::int64_t ResultStore::coverage_id(const std::string& coverage) {
-  if (coverage == last_coverage_.first) return last_coverage_.second;
+  constexpr std::size_t kMostCached = 1'000;
+  const auto known = coverage_ids_.find(coverage);
+  if (known != coverage_ids_.end()) return known->second;
+  if (coverage_ids_.size() == kMostCached) coverage_ids_.clear();
   Statement(db_, "INSERT OR IGNORE INTO coverage (checks) VALUES (?)").bind(1, coverage).run();
   Statement id(db_, "SELECT id FROM coverage WHERE checks = ?");
   id.bind(1, coverage).step();
-  last_coverage_ = {coverage, id.integer(0)};
-  return last_coverage_.second;
+  return coverage_ids_[coverage] = id.integer(0);
 }
 
 void ResultStore::grow(SeedRange seeds) {

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -93,7 +94,7 @@ class ResultStore {
   std::unique_ptr<Statement> insert_, insert_details_;
   bool has_details_ = false;  // Earlier releases did not create the table `details`.
   bool extended_ = false;  // it has the tables that the first release did not have
-  std::pair<std::string, std::int64_t> last_coverage_;  // and its id: most runs have the same
+  std::map<std::string, std::int64_t> coverage_ids_;  // A cache, because most runs share a few.
 };
 
 /// Joins the databases of shards, or of any parts of one sweep, in a new one. A run that is in

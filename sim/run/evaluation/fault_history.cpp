@@ -107,6 +107,14 @@ Time end_of_effects(const FaultRecord& fault, const WorldConfig& world) {
   return world.network.streams ? end + world.network.streams->reset_after / 2 : end;
 }
 
+/// An adversary injects thousands of faults, so those of one episode are joined at once.
+void add_disturbance(FaultHistory& history, Time from, Time until) {
+  auto& all = history.disturbances;
+  SEEDBED_ASSERT(all.empty() || all.back().from <= from, "faults are recorded as they begin");
+  if (all.empty() || from - all.back().until >= history.settles_in) all.push_back({from, until});
+  else all.back().until = std::max(all.back().until, until);
+}
+
 Duration clock_skew(const World& world) {
   std::vector<Time> clocks;
   for (const NodeId n : faults::server_range(1, world.initial_servers()))
@@ -152,7 +160,6 @@ FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
                                                network.corrupt || network.decisions != nullptr))
     history.disturbances.push_back({Time{}, world.calm_since().value_or(world.now())});
   Configurations configurations(history);
-  history.disturbances.reserve(run.chaos().records().size() + 1);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty() || fault.info->harm == Harm::kGone || fault.info == &faults::kHeal)
       continue;
@@ -160,7 +167,7 @@ FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
     if (action != nullptr && action->members != Members::kUnchanged)
       configurations.add(fault, world.servers());
     if (!still_persists(fault) && may_hold_back(fault))
-      history.disturbances.push_back({fault.at, end_of_effects(fault, run.scenario().world)});
+      add_disturbance(history, fault.at, end_of_effects(fault, run.scenario().world));
   }
   add_losses(run, tolerance, history);
   add_stops(run, history);

@@ -197,7 +197,7 @@ std::string wanted(const UnitForm& form);
 /// Sets `out` to what `parse` makes of the text here, or complains.
 template <class T, class Parse>
 void read_unit(const Cursor& at, T& out, const UnitForm& form, Parse parse) {
-  const auto text = at.scalar(wanted(form));
+  const auto text = at.scalar(at.node().is_scalar() ? "" : wanted(form));
   if (!text) return;
   auto parsed = parse(*text);
   if (parsed.value) {
