@@ -122,6 +122,24 @@ TEST(Decoders, RedisHasNestedRepliesAndStreams) {
                           "SUBSCRIBE | ok | SUBSCRIBE c | subscribe c 1"));
 }
 
+TEST(Decoders, ACopyOfAnHttp2DecoderHasItsOwnTableOfHeaders) {
+  const auto route = [](Http2Decoder& decoder, char stream, const std::string& path) {
+    const std::string head = {0, 0, static_cast<char>(path.size() + 1), 1, 5, 0, 0, 0, stream};
+    Parts parts;
+    decoder.feed(true, head + "\x82" + path, parts);
+    return parts.at(0).name;
+  };
+  Http2Decoder original;
+  Parts none;
+  original.feed(true, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", none);
+  route(original, 1, "\x44\2/a");
+  route(original, 3, "\x44\2/b");
+  Http2Decoder copy = original;
+  EXPECT_EQ(route(copy, 5, "\x44\2/c"), "GET /c");
+  EXPECT_EQ(route(copy, 7, "\xc0"), "GET /a");
+  EXPECT_EQ(route(original, 5, "\xbe"), "GET /b");
+}
+
 TEST(Decoders, Http2AnswersInAnyOrderAndCarriesGrpc) {
   const auto frame = [](char type, char flags, char stream, const std::string& body) {
     return std::string{0, 0, static_cast<char>(body.size()), type, flags, 0, 0, 0, stream} + body;

@@ -85,7 +85,7 @@ class HttpDecoder {
 /// Returns the method and the path, with `*` for each identifier.
 std::string http_route(const std::string& method, std::string_view target);
 
-/// It also decodes gRPC. Its copies share their tables of headers, so only one may be fed.
+/// It also decodes gRPC. Its copies share their tables of headers until one of them is fed.
 class Http2Decoder {
  public:
   static constexpr std::string_view kName = "HTTP/2", kGrpc = "gRPC";

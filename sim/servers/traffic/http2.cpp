@@ -36,11 +36,39 @@ struct Hpack {
       load<decltype(nghttp2_hd_inflate_end_headers)>("end_headers");
   decltype(&nghttp2_hd_inflate_change_table_size) allow =
       load<decltype(nghttp2_hd_inflate_change_table_size)>("change_table_size");
+  decltype(&nghttp2_hd_inflate_get_num_table_entries) entries =
+      load<decltype(nghttp2_hd_inflate_get_num_table_entries)>("get_num_table_entries");
+  decltype(&nghttp2_hd_inflate_get_table_entry) entry =
+      load<decltype(nghttp2_hd_inflate_get_table_entry)>("get_table_entry");
+  decltype(&nghttp2_hd_inflate_get_max_dynamic_table_size) capacity =
+      load<decltype(nghttp2_hd_inflate_get_max_dynamic_table_size)>("get_max_dynamic_table_size");
 };
 
 const Hpack& hpack() {
   static const Hpack functions;
   return functions;
+}
+
+/// RFC 7541, section 5.1. `mask` has the bits of the first byte that belong to the number.
+std::string hpack_integer(std::size_t number, std::size_t tag, std::size_t mask) {
+  std::string bytes(1, static_cast<char>(tag | std::min(number, mask)));
+  if (number < mask) return bytes;
+  for (number -= mask; number >= 0x80; number >>= 7) bytes += static_cast<char>(number | 0x80);
+  return bytes + static_cast<char>(number);
+}
+
+/// Returns a block of headers that gives a new inflater the dynamic table of this one.
+std::string block_of_table(nghttp2_hd_inflater* inflater) {
+  constexpr std::size_t kStaticEntries = 61;
+  std::string block = hpack_integer(hpack().capacity(inflater), 0x20, 0x1f);
+  for (std::size_t i = hpack().entries(inflater); i > kStaticEntries; --i) {
+    const nghttp2_nv& field = *hpack().entry(inflater, i);
+    block += '\x40' + hpack_integer(field.namelen, 0, 0x7f);
+    block.append(field.name, field.name + field.namelen);
+    block += hpack_integer(field.valuelen, 0, 0x7f);
+    block.append(field.value, field.value + field.valuelen);
+  }
+  return block;
 }
 
 std::uint32_t big_endian(std::string_view bytes) {
@@ -119,6 +147,12 @@ std::uint64_t Http2Decoder::read_frame(bool is_request, std::string_view bytes, 
 
 /// It keeps only the headers that hold no credentials.
 Http2Decoder::Headers Http2Decoder::inflate(Side& side) {
+  if (side.inflater.use_count() > 1) {
+    Side own;
+    own.block = block_of_table(static_cast<nghttp2_hd_inflater*>(side.inflater.get()));
+    inflate(own);
+    side.inflater = std::move(own.inflater);
+  }
   if (!side.inflater) {
     nghttp2_hd_inflater* made = nullptr;
     if (hpack().create(&made) != 0) return has_ended_ = true, Headers();
