@@ -96,7 +96,7 @@ Finding look(Session& session, Moment moment, NodeId node, const std::string& qu
   session.move_to(moment);
   if (!session.recording().has_programs())
     return {true, state_text(session.present(), node, question)};
-  const std::unique_ptr<Run> run = session.take_present();
+  const std::unique_ptr<Run> run = session.copy_present();
   const external::RealNode* const machine = programs::machine_of(run->world(), node);
   if (machine == nullptr || machine->last_program() == nullptr)
     return {false, "", "could not run, because the node had not started"};
@@ -197,7 +197,7 @@ void run_on_node(Session& session, std::string_view node_and_command) {
   const NodeId node = session.node(take_word(node_and_command));
   if (node_and_command.empty()) throw BadInput("expected a command after the node");
   started_machine(session, session.present(), node);
-  const std::unique_ptr<Run> run = session.take_present();
+  const std::unique_ptr<Run> run = session.copy_present();
   warn_of_writable_paths(run->scenario());
   Inspection inspection(run->world(), node);
   run_and_print(session, *run, inspection, std::string(node_and_command));
@@ -207,7 +207,7 @@ void run_on_node(Session& session, std::string_view node_and_command) {
 void open_shell(Session& session, std::string_view node_name) {
   const NodeId node = session.node(node_name);
   started_machine(session, session.present(), node);
-  const std::unique_ptr<Run> run = session.take_present();
+  const std::unique_ptr<Run> run = session.copy_present();
   Inspection inspection(run->world(), node);
   warn_of_writable_paths(run->scenario());
   std::string settings;

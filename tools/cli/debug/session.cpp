@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/external/real_node.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
+#include "sim/programs/inspection.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/text/terminal.h"
 
@@ -54,9 +56,13 @@ const Run& Session::present() {
   return *run_;
 }
 
-std::unique_ptr<Run> Session::take_present() {
-  present();
-  return std::move(run_);
+std::unique_ptr<Run> Session::copy_present() {
+  const World& world = present().world();
+  for (NodeId n{1}; n.value <= recording().nodes; ++n.value) {
+    const external::RealNode* const machine = programs::machine_of(world, n);
+    if (machine != nullptr && !machine->can_be_copied()) return std::move(run_);
+  }
+  return std::make_unique<Run>(*run_);
 }
 
 void Session::change_to(Reproduction source) {

@@ -1,6 +1,6 @@
 // The state of `seedbed debug`: a recorded run, and the moment of it that the user is at.
 //
-// Nothing changes the recording. A command that looks at a machine uses a replay up to the moment,
+// Nothing changes the recording. A command that looks at a machine uses a copy of the run,
 // and discards it. The turns of real programs come from a cache, so a replay runs only the programs
 // that the command touches.
 #pragma once
@@ -38,8 +38,9 @@ class Session {
   void return_to(Moment moment);
   /// Returns the run at the present moment, which the caller must not change.
   const Run& present();
-  /// The same for a caller that does. The next move starts from the beginning.
-  std::unique_ptr<Run> take_present();
+  /// Returns a copy for a caller that does, so that the next move goes on from the original. If a
+  /// machine cannot be copied, it returns the original, and the next move starts again.
+  std::unique_ptr<Run> copy_present();
 
   /// Records another version of the scenario, and moves to the same time in it.
   void change_to(Reproduction source);
