@@ -34,6 +34,8 @@ RunDetails details_of(const Result& result) {
   RunDetails details;
   details.gaps = result.gaps;
   details.goals.insert(result.goals.begin(), result.goals.end());
+  for (const auto& [shape, text] : result.warnings)
+    details.warnings.emplace(one_line(shape), one_line(text));
   if (result.first_violation) {
     details.has_other_violations = !result.as_expected;
     details.is_message_storm = result.first_violation->is_message_storm;
@@ -125,6 +127,8 @@ std::string record_of(const RunDetails& details) {
   }
   for (const std::string& experiment : details.dealt)
     record += "dealt " + one_line(experiment) + '\n';
+  for (const auto& [shape, text] : details.warnings)
+    record += fmt::format("warning {}\t{}\n", shape, text);
   record += encode_experiments(details.outcomes);
   for (LaterFailure later : details.later_failures) {
     std::ranges::replace(later.message, '\n', '\v');
@@ -169,6 +173,8 @@ RunDetails parse_details(std::string_view record) {
       for (std::string cell; std::getline(in, cell, '\t') && !cell.empty();)
         details.experiments[trigger][cell.substr(1)] = cell[0] == '1';
     }
+    if (std::string shape; key == "warning" && std::getline(in.ignore(), shape, '\t'))
+      std::getline(in, details.warnings[shape]);
     if (key == "dealt") std::getline(in.ignore(), details.dealt.emplace_back());
     if (key == "later" && in >> entry) {
       LaterFailure& later = details.later_failures.emplace_back(LaterFailure{entry, "", ""});

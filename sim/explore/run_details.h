@@ -57,6 +57,7 @@ struct RunDetails {
   std::vector<std::string> dealt;  // The values of --experiment that repeat the run.
   /// Those of all experiments of its seed, even if a failing one was then repeated alone.
   std::vector<ExperimentRecord> outcomes;
+  std::map<std::string, std::string> warnings;  // As in Result.
 
   bool operator==(const RunDetails&) const = default;
 };

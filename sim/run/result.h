@@ -106,6 +106,8 @@ struct Result {
   std::vector<std::pair<std::string, bool>> goals;
   std::vector<detail::RouteTally> requests;  // Of real servers, by service and route.
   std::vector<detail::UndecodedTraffic> undecoded;
+  /// Those of the notes that describe a likely bug, each after the shape that equal ones share.
+  std::vector<std::pair<std::string, std::string>> warnings;
 };
 
 class Run;

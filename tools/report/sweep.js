@@ -112,6 +112,15 @@ function experiments() {
   });
 }
 
+/** The likely bugs for which the scenario has no check. */
+function notes() {
+  const items = (result.notes ?? []).flatMap((note) => [
+    element("p", {}, note.message),
+    command(note.command, "Replay:"),
+  ]);
+  return items.length === 0 ? [] : [section("Notes", ...items)];
+}
+
 /** The parts of Linux that real programs used in any run, and that are not simulated. */
 function notSimulated() {
   const rows = gapRows(result.gaps);
@@ -186,6 +195,6 @@ function readMessage(run, group) {
   return violation ? `${violation.message}, at ${at(violation.at_s)}` : group.cheapest.message;
 }
 
-const sections = [summary(), scenarios(), ...result.failures.map(failure), ...checks(), ...experiments()];
-sections.push(...notSimulated(), ...gaps());
+const sections = [summary(), scenarios(), ...result.failures.map(failure), ...notes(), ...checks()];
+sections.push(...experiments(), ...notSimulated(), ...gaps());
 document.querySelector("#page").replaceChildren(...sections);

@@ -75,6 +75,10 @@ void SweepSummary::add_details(const RunRow& row) {
     }
   }
   add_experiments(row.job.scenario, row.details.outcomes);
+  for (const auto& [shape, text] : row.details.warnings) {
+    RunRow& first = all.warnings.try_emplace(shape, row).first->second;
+    if (row.job < first.job) first = row;
+  }
   if (row.ending == Ending::kUnknown) {
     Undecided& same = all.undecided[row.details.idle_entries];
     if (++same.count == 1 || row.job < same.first.job) same.first = row;

@@ -112,6 +112,10 @@ class SweepSummary {
   const ExperimentRecords& outcomes(std::uint32_t scenario) const {
     return details_[scenario].outcomes;
   }
+  /// For each shape of RunDetails::warnings, the run with the lowest seed that has it.
+  const std::map<std::string, RunRow>& warnings(std::uint32_t scenario) const {
+    return details_[scenario].warnings;
+  }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
   /// A violation of exactly what the scenario should violate.
@@ -137,6 +141,7 @@ class SweepSummary {
     std::map<std::string, std::string> duties;
     ExperimentTally experiments;
     ExperimentRecords outcomes;
+    std::map<std::string, RunRow> warnings;
     /// By their idle entries. Runs that are undecided for another reason have none.
     std::map<std::set<std::uint64_t>, Undecided> undecided;
   };

@@ -72,8 +72,12 @@ std::string checks_markdown(const SweepSummary& summary, std::size_t most) {
          first_lines(rows, most, "| ");
 }
 
-std::string search_markdown(const SweepSummary& summary, std::size_t most) {
+std::string search_markdown(const SweepReport& report, std::size_t most) {
+  const SweepSummary& summary = *report.summary;
   std::vector<std::string> rows;
+  for (const SweepWarning& warning : warnings_of(report))
+    rows.push_back(
+        fmt::format("| note: {} |\n", markdown_cell(masked_for(report, warning.message))));
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
     for (const std::string& line : experiment_lines(summary, i))
       rows.push_back(fmt::format("| {} |\n", markdown_cell(line)));
@@ -136,7 +140,7 @@ std::string page(const SweepReport& report, std::size_t most) {
       "| verdict |\n|---|--:|--:|--:|--:|---|\n{}",
       name_of(verdict_of(report)), unfinished_markdown(report, part),
       first_lines(scenarios, part, "| "));
-  text += search_markdown(summary, part / 2);
+  text += search_markdown(report, part / 2);
   std::vector<std::string> unmet;
   for (const std::string& line : unmet_goal_lines(report)) {
     unmet.push_back(fmt::format("| {} |\n", markdown_cell(line)));

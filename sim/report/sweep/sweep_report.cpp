@@ -178,6 +178,15 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
   return lines;
 }
 
+std::vector<SweepWarning> warnings_of(const SweepReport& report) {
+  std::vector<SweepWarning> warnings;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    for (const auto& [shape, row] : report.summary->warnings(i))
+      warnings.push_back({row.details.warnings.at(shape), command_of(report, row)});
+  }
+  return warnings;
+}
+
 std::vector<std::string> experiment_lines(const SweepReport& report) {
   std::vector<std::string> lines;
   for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
@@ -272,6 +281,14 @@ std::string servers_text(const std::vector<ServerTally>& servers) {
   return text;
 }
 
+static void add_coverage_and_notes(const SweepReport& report, Json& json) {
+  json["checks"] = checks_json(report.summary->checks());
+  json["gaps"] = gap_list_json(report.summary->gaps());
+  json["not_exercised"] = gaps_json(report);
+  for (const auto& [message, command] : warnings_of(report))
+    json["notes"].push_back({{"message", message}, {"command", command}});
+}
+
 /// A message may hold bytes of a protocol that are no text, which this replaces.
 std::string sweep_json(const SweepReport& report) {
   const Tally total = report.summary->total();
@@ -314,9 +331,7 @@ std::string sweep_json(const SweepReport& report) {
          {"unmet_duties", unmet_duty_lines(report, i)},
          {"first_undecided", undecided_json(report, report.summary->first_undecided(i))}});
   }
-  json["checks"] = checks_json(report.summary->checks());
-  json["gaps"] = gap_list_json(report.summary->gaps());
-  json["not_exercised"] = gaps_json(report);
+  add_coverage_and_notes(report, json);
   json["like"] = report.header->like ? Json(*report.header->like) : Json(nullptr);
   json["stragglers"] = stragglers_json(report);
   json["failures"] = Json::array();

@@ -82,6 +82,11 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
                                           std::optional<std::uint32_t> scenario = {});
 /// Says how much of its table of experiments each swarm of real servers has covered.
 std::vector<std::string> experiment_lines(const SweepReport& report);
+/// A likely bug that is no failure, because the scenario has not asked for its check.
+struct SweepWarning {
+  std::string message, command;
+};
+std::vector<SweepWarning> warnings_of(const SweepReport& report);
 
 int exit_code_of(const SweepReport& report);
 

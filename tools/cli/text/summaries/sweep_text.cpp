@@ -177,6 +177,9 @@ std::string totals_text(const SweepReport& report) {
   for (const std::string& line : experiment_lines(report)) unmet += line + '\n';
   for (const std::string& line : unmet_goal_lines(report)) unmet += line + '\n';
   for (const std::string& line : unmet_duty_lines(report)) unmet += line + '\n';
+  const std::vector<SweepWarning> warnings = warnings_of(report);
+  for (const SweepWarning& warning : warnings) unmet += "note: " + warning.message + '\n';
+  if (!warnings.empty()) unmet += "--json and --report list the command that replays each note\n";
   text += wrapped(shown(unmet), screen_width(stdout));
   const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
