@@ -24,6 +24,8 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"fail_request", "reset"},
     {"lose_reply", "reset"},
     {"delay_reply", "delay, pause"},
+    {"hang_request", "drop, delay_reply, lose_request"},
+    {"truncate_reply", "lose_reply"},
 };
 
 inline void add_inherited_exclusions(std::vector<std::string>& without) {

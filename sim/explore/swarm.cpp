@@ -13,6 +13,7 @@
 #include "sim/explore/swarm_faults.h"
 #include "sim/explore/swarm_parameters.h"
 #include "sim/explore/swarm_size.h"
+#include "sim/explore/swarm_slo.h"
 #include "sim/explore/swarm_weather.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/yaml/units.h"
@@ -106,7 +107,7 @@ class SwarmBuilder {
     }
     turn_progress_off();
     // Objectives hold for the scenario's own load and faults, not for random ones.
-    if (!scenario_.slo.empty() && !is_pinned("slo")) add({{"slo", "{}"}});
+    if (!scenario_.slo.empty() && !is_pinned("slo")) add({{"slo", slo_of_swarm(scenario_.slo)}});
     if (has_other_targets()) add(choose("targets", "false"));
     return std::move(draw_);
   }

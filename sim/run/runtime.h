@@ -76,6 +76,8 @@ class Runtime {
   virtual std::vector<Operation> requests_of(const Run&, std::string_view /*route*/) const {
     return {};
   }
+  /// Returns the value of the objective `amplification`, or nothing if no call has failed.
+  virtual std::optional<std::int64_t> amplification(const Run&) const { return std::nullopt; }
   /// Passes on a trace for each request so far. Its texts last only for the call.
   virtual void trace_requests(const Run&, const std::function<void(const Trace&)>&) const {}
   /// What some run of a sweep must show, and whether this one has.

@@ -12,18 +12,19 @@ std::string exact_text(Objective::Metric metric, std::int64_t value) {
   if (metric == Objective::Metric::kSuccessRate) {
     return to_text(Probability{static_cast<std::uint32_t>(value)});
   }
-  if (metric != Objective::Metric::kThroughput) return to_text(Duration(value));
+  const bool is_rate = metric == Objective::Metric::kThroughput;
+  if (!is_rate && metric != Objective::Metric::kAmplification) return to_text(Duration(value));
   std::string text = fmt::format("{}.{:09}", value / 1'000'000'000, value % 1'000'000'000);
   text.erase(text.find_last_not_of('0') + 1);
   if (text.back() == '.') text.pop_back();
-  return text + "/s";
+  return is_rate ? text + "/s" : text;
 }
 
 }  // namespace
 
 std::string_view Objective::name() const {
-  constexpr std::string_view kNames[] = {"success_rate", "throughput", "p50",
-                                         "p99",          "outage",     "recovery"};
+  constexpr std::string_view kNames[] = {"success_rate", "throughput", "p50",          "p99",
+                                         "outage",       "recovery",   "amplification"};
   return kNames[static_cast<std::uint8_t>(metric)];
 }
 

@@ -10,9 +10,17 @@ namespace seedbed {
 
 inline constexpr std::string_view kSloCheck = "slo";
 
-/// Times are in nanoseconds. Fractions, and rates per second, are in billionths.
+/// Times are in nanoseconds. Fractions, ratios and rates per second are in billionths.
 struct Objective {
-  enum class Metric : std::uint8_t { kSuccessRate, kThroughput, kP50, kP99, kOutage, kRecovery };
+  enum class Metric : std::uint8_t {
+    kSuccessRate,
+    kThroughput,
+    kP50,
+    kP99,
+    kOutage,
+    kRecovery,
+    kAmplification
+  };
   /// The recovery time of a service that did not recover.
   static constexpr std::int64_t kNotReached = std::numeric_limits<std::int64_t>::max();
 

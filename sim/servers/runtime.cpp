@@ -8,11 +8,13 @@
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/duties.h"
+#include "sim/servers/checks/everyday_checks.h"
 #include "sim/servers/checks/lost_history.h"
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
+#include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
@@ -113,6 +115,7 @@ class ServerRuntime final : public ProgramRuntime {
     const ApplicationCase application(run);
     add_own_test_outcomes(run, application, outcomes);
     add_server_outcomes(run, application, operations, outcomes);
+    add_everyday_outcomes(run, outcomes);
     doubt_lost_history(run, operations, outcomes);
     yield_names_to_assertions(run, outcomes);
   }
@@ -120,6 +123,7 @@ class ServerRuntime final : public ProgramRuntime {
     result.servers = server_statuses(run);
     result.goals = goals_of(run);
     add_request_tallies(run, result);
+    add_everyday_warnings(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
     for (const std::string& name : waived_duties(run.scenario()))
       result.notes.push_back(fmt::format("`with.waive` waives any duty named '{}'", name));
@@ -130,6 +134,10 @@ class ServerRuntime final : public ProgramRuntime {
   }
   std::vector<Operation> requests_of(const Run& run, std::string_view route) const override {
     return requests_as_operations(run, route);
+  }
+  std::optional<std::int64_t> amplification(const Run& run) const override {
+    const std::optional<CalleeOutage> outage = worst_outage(run);
+    return outage ? std::optional(outage->amplification()) : std::nullopt;
   }
   void trace_requests(const Run& run, const SpanTrace::Sink& sink) const override {
     detail::trace_requests(run, sink);

@@ -85,10 +85,12 @@ std::string Column::text(std::int64_t value) const {
 
 Column column_of(const Objective& objective) {
   const bool is_share = objective.metric == Objective::Metric::kSuccessRate;
+  const bool is_ratio = objective.metric == Objective::Metric::kAmplification;
   return {.key = key_of(objective),
           .name = std::string(objective.name()),
           .unit = is_share                 ? Unit::kShare
                   : objective.is_minimum() ? Unit::kRate
+                  : is_ratio               ? Unit::kNumber
                                            : Unit::kTime};
 }
 

@@ -47,6 +47,11 @@ MeasuredObjective measure_recovery(const Run& run, const Objective& objective) {
 MeasuredObjective measure_objective(const Run& run, const std::vector<Operation>& operations,
                                     const Objective& objective) {
   using Metric = Objective::Metric;
+  if (objective.metric == Metric::kAmplification) {
+    const auto ratio = detail::runtime_of(run.scenario()).amplification(run);
+    return {objective, ratio, ratio ? "" : "no service met an outage of another",
+            ratio.has_value()};
+  }
   std::int64_t issued = 0, served = 0;
   for (const Operation& op : operations) {
     if (op.invoked_at >= Time{} + run.scenario().duration) continue;
@@ -63,6 +68,7 @@ MeasuredObjective measure_objective(const Run& run, const std::vector<Operation>
     case Metric::kOutage:
       return {objective, longest_gap(run, operations, {}).value_or(Gap{}).length.count(), ""};
     case Metric::kRecovery: return measure_recovery(run, objective);
+    case Metric::kAmplification:
     case Metric::kP50:
     case Metric::kP99: break;
   }

@@ -112,9 +112,9 @@ void verdict_fields(F& f, Draft& d) {
     PromiseForm{});
   f("lost_writes", s, LostWritesForm::kAbout, LostWritesForm{});
   f("targets", d.has_targets,
-    "whether to check `availability`, `slo`, `progress.within` and the temporal properties with a "
-    "deadline; a swarm turns them off, because they hold only for the scenario's own faults "
-    "(default: true)");
+    "whether to check `availability`, `slo` except `amplification`, `progress.within` and the "
+    "temporal properties with a deadline; a swarm turns them off, because they hold only for the "
+    "scenario's own faults (default: true)");
   f("slo", s.slo,
     "service level objectives, which each run must meet and by which `bench` ranks settings",
     SloForm{});

@@ -311,6 +311,10 @@ void check_objectives(const Cursor& root, const Scenario& s) {
   if (!s.slo.empty() && !s.workload && root.errors().clean("workload")) {
     root.nearest("slo").error("objectives require a workload, but the scenario has none");
   }
+  if (s.protocol != nullptr && s.protocol->network_servers == nullptr &&
+      std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) > 0) {
+    root.nearest("slo").nearest("amplification").key_error("requires `protocol: servers`");
+  }
   if (detail::has_property(s, kSloCheck) && !s.slo.empty()) {
     root.nearest("slo").error("a property under `check` is also named 'slo'; rename it");
   } else if (s.protocol != nullptr && s.slo.empty() && detail::expects_built_in(s, kSloCheck)) {
@@ -348,7 +352,8 @@ void check_expectation(const Cursor& root, const Scenario& s) {
 
 void drop_targets(Scenario& s) {
   s.availability.reset();
-  s.slo.clear();
+  std::erase_if(s.slo,
+                [](const Objective& o) { return o.metric != Objective::Metric::kAmplification; });
   s.steady.reset();
   std::erase_if(s.properties, [](const temporal::Property& property) {
     using enum temporal::Operator;

@@ -13,6 +13,7 @@ struct SloKeys {
   std::optional<Probability> success_rate;
   std::optional<std::uint64_t> throughput_millihertz;
   std::optional<Duration> p50, p99, outage, recovery;
+  std::optional<std::int64_t> amplification;
   std::string route;
 };
 
@@ -29,6 +30,10 @@ void fields(F& f, SloKeys& keys) {
     DurationForm{1_ns});
   f("recovery", keys.recovery,
     "longest time from the start of a fault until throughput returns to 90%", DurationForm{1_ns});
+  f("amplification", keys.amplification,
+    "for real servers: most calls or connection attempts that a service may make for each incoming "
+    "request while its callee fails; a swarm keeps this objective",
+    IntegerForm{1, 1'000'000});
   f("route", keys.route,
     "for real servers: measure the requests of this route, such as `POST /orders`, instead of "
     "the operations");
@@ -53,6 +58,8 @@ void SloForm::read(const Cursor& at, std::vector<Objective>& out) const {
   if (keys.outage) out.push_back({Metric::kOutage, keys.outage->count()});
   if (keys.recovery) out.push_back({Metric::kRecovery, keys.recovery->count()});
   for (Objective& objective : out) objective.route = keys.route;
+  if (keys.amplification)
+    out.push_back({Metric::kAmplification, *keys.amplification * Probability::kOne});
   if (!keys.route.empty() && keys.recovery)
     at.nearest("recovery").key_error("cannot be combined with `route`");
 }

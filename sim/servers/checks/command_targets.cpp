@@ -39,7 +39,7 @@ class RequestsOfCommands {
 
   std::string miss_of(const Objective& objective) const {
     using enum Objective::Metric;
-    if (!objective.route.empty()) return "";
+    if (!objective.route.empty() || objective.metric == kAmplification) return "";
     if (objective.metric == kP50 || objective.metric == kP99) return slower_than(objective);
     if (objective.metric == kSuccessRate) return below(objective.target);
     if (objective.metric != kThroughput) return outage_beyond(Duration(objective.target));

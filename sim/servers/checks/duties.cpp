@@ -7,6 +7,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
@@ -83,6 +84,11 @@ DeclaredDuties all_duties(const Run& run, bool is_swarm) {
       !scenario.promise.survives) {
     duties.push_back(duty_of_rule(c, verdict::kHealthy, verdict::excused_service,
                                   "ended with healthy services"));
+  }
+  if (scenario.names(kLeaksCheck.name)) {
+    const bool is_met = server_journal(run.world()).leaks.has_examined;
+    duties.push_back({"looked for leaks", is_met ? "" : "no fault was repeated to its end",
+                      std::string(kLeaksCheck.name)});
   }
   if (!runs_commands(scenario.workload)) return duties;
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "sim/servers/checks/phases.h"
+#include "sim/servers/checks/retry_storms.h"
+#include "sim/servers/checks/server_checks.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/verdict/rules.h"
 
@@ -17,7 +19,8 @@ bool is_about_whole_run(const CheckResult& check) {
   constexpr std::string_view kOfWholeRun[] = {verdict::kProgress, verdict::kAvailability,
                                               verdict::kSlo,      verdict::kActions,
                                               verdict::kUpgrades, verdict::kRequests};
-  if (check.kind == "temporal") return check.verdict != Verdict::kFail;
+  if (check.kind == "temporal" || check.name == kLeaksCheck.name)
+    return check.verdict != Verdict::kFail;
   return check.kind == "run" && std::ranges::count(kOfWholeRun, check.name) > 0;
 }
 
@@ -42,7 +45,12 @@ bool is_audit_over(const Run& run, const ServerJournal& journal) {
 bool can_go_on(const Run& run, const ServerJournal& journal) {
   const Scenario& s = run.scenario();
   // The silence of an audit would count against these targets.
-  if (s.steady || s.availability || !s.slo.empty()) return false;
+  if (s.steady || s.availability) return false;
+  for (const Objective& objective : s.slo) {
+    if (objective.metric != Objective::Metric::kAmplification) return false;
+    if (!objective.is_met_by(worst_outage(run).value_or(CalleeOutage{}).amplification()))
+      return false;
+  }
   const History& history = run.world().history();
   const auto is_later = [&](const ChaosEntry& e) { return e.episode > journal.episodes.number; };
   return std::ranges::any_of(s.chaos, is_later) && journal.is_audit_repeatable &&

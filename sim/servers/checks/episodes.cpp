@@ -5,6 +5,7 @@
 
 #include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/boot.h"
+#include "sim/servers/checks/leaks.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
@@ -26,7 +27,8 @@ class Episodes {
     constexpr Duration kInterval = 20_ms;  // Not every change of state is an event.
     if (state_.stage == Stage::kNotBegun) begin_next_episode();
     if (state_.stage == Stage::kStriking) strike();
-    if (state_.stage == Stage::kEnding && have_faults_ended()) begin_recovery();
+    const bool repeats = advance_repeated_faults(run_, journal_);
+    if (state_.stage == Stage::kEnding && !repeats && have_faults_ended()) begin_recovery();
     if (state_.stage == Stage::kWaiting) await_recovery();
     if (state_.stage != Stage::kOver && now_ >= state_.wakes_at)
       run_.wake_at(state_.wakes_at = now_ + kInterval);

@@ -176,7 +176,7 @@ std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
         duties.try_emplace(fmt::format("applied {} to {}", record.name, fault.pattern),
                            fmt::format("{} met no request `{}`; --verbose lists the routes",
                                        record.name, fault.pattern));
-    if (fault.has_struck) duty.first->second.clear();
+    if (fault.strikes > 0) duty.first->second.clear();
   }
   if (runs_commands(run.scenario().workload) && must_be_served(run.scenario()))
     add_route_duties(run, duties);

@@ -1,5 +1,5 @@
 // The checks that apply only to real servers. Every run of them has these checks, whatever its
-// scenario lists under `check:`.
+// scenario lists under `check:`, except for those of everyday_checks.h.
 #pragma once
 
 #include <string_view>
@@ -60,11 +60,24 @@ inline constexpr ServerCheck kRequestsCheck = {
     "and some request "
     "a status below 400. The same applies to the methods and statuses of gRPC. Each fault on a "
     "request meets one. Otherwise the verdict is unknown."};
+inline constexpr ServerCheck kServerErrorsCheck = {
+    "server_errors",
+    "No service answers with a server error of HTTP or gRPC, except during a fault or its recovery "
+    "time, and no transaction of PostgreSQL deadlocks. `with.expected_errors` lists exceptions. "
+    "Without `with: { server_errors: forbid }`, its findings are only notes."};
+inline constexpr ServerCheck kLeaksCheck = {
+    "leaks",
+    "No service keeps sockets, other descriptors, threads or open transactions in proportion to "
+    "the failures of a fault with `times` and `confirm`, which a swarm injects. Without `with: { "
+    "leaks: forbid }`, its findings are only notes."};
 }  // namespace detail
-inline constexpr ServerCheck kServerChecks[] = {
-    kNoCrashCheck,         kRunningCheck,          kServingCheck,          kDurabilityCheck,
-    kContainmentCheck,     detail::kHealthyCheck,  detail::kCommandsCheck, detail::kAssertionsCheck,
-    detail::kActionsCheck, detail::kUpgradesCheck, detail::kRequestsCheck};
+inline constexpr ServerCheck kServerChecks[] = {kNoCrashCheck,          kRunningCheck,
+                                                kServingCheck,          kDurabilityCheck,
+                                                kContainmentCheck,      detail::kHealthyCheck,
+                                                detail::kCommandsCheck, detail::kAssertionsCheck,
+                                                detail::kActionsCheck,  detail::kUpgradesCheck,
+                                                detail::kRequestsCheck, detail::kServerErrorsCheck,
+                                                detail::kLeaksCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

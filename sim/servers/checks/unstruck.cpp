@@ -17,7 +17,7 @@ bool has_struck(const Run& run, std::size_t entry) {
   const std::vector<FaultRecord>& records = run.chaos().records();
   const auto traffic = server_journal(run.world()).shared_traffic;
   const auto missed = std::ranges::count_if(traffic->faults, [&](const auto& fault) {
-    return !fault.has_struck && records.at(fault.record).entry == entry;
+    return fault.strikes == 0 && records.at(fault.record).entry == entry;
   });
   return missed < std::ranges::count(records, entry, &FaultRecord::entry);
 }

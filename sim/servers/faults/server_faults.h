@@ -6,7 +6,8 @@
 namespace seedbed::detail {
 
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile;
-extern const FaultInfo kLoseRequest, kFailRequest, kLoseReply, kDelayReply;
+extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
+    kDelayReply;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -19,9 +20,15 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kLoseRequest,
                                                      &kFailRequest,
                                                      &kLoseReply,
-                                                     &kDelayReply};
+                                                     &kDelayReply,
+                                                     &kHangRequest,
+                                                     &kTruncateReply};
 
 /// Where faults keep the name of an action, the pattern of a file, or the route of a request.
 inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
+/// Where a fault on requests keeps its keys `status`, `times` and `confirm`.
+inline constexpr std::string Fault::*kStatusOfFault = &Fault::field;
+inline constexpr std::uint64_t Fault::*kTimesOfFault = &Fault::entries;
+inline constexpr std::uint64_t Fault::*kConfirmOfFault = &Fault::off_by;
 
 }  // namespace seedbed::detail

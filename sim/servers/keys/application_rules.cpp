@@ -9,10 +9,12 @@
 #include "sim/base/text.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/scenario/forms/reader.h"
+#include "sim/servers/checks/server_errors.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/keys/commands_in_image.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
+#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::detail {
 
@@ -59,6 +61,14 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
         at.nearest("action").error(fmt::format("`with.actions` does not declare {}{}",
                                                in_quotes(name), suggestion(name, known)));
       }
+      const std::string status = traffic::in_upper_case(fault.*kStatusOfFault);
+      if (fault.info == &kFailRequest && !status.empty() &&
+          traffic::protocol_of_error(status).empty())
+        at.nearest("status").error(
+            "expected 400 to 599, a SQLSTATE such as 40001, or an error of Redis such as OOM");
+      if (at.node().find("confirm") != nullptr &&
+          (s.chaos[i].episode == 0 || fault.*kTimesOfFault < 10))
+        at.nearest("confirm").key_error("requires `episode`, and at least `times: 10`");
       if ((fault.info == &kCorruptFile || fault.info == &kTruncateFile) && !name.starts_with('/')) {
         at.nearest("file").error("expected an absolute path, such as /data/wal/*.log");
       }
@@ -135,6 +145,14 @@ void settle_application(const Cursor& root, Draft& draft) {
   Scenario& s = draft.scenario;
   choose_for_servers(root, s);
   check_server_faults(root, s);
+  if (const std::string wrong = root.errors().none() ? malformed_expectation(s) : "";
+      !wrong.empty()) {
+    root.nearest("with")
+        .nearest("expected_errors")
+        .error(fmt::format("expected a status from 500 to 599, one of gRPC or 40P01, which may "
+                           "follow a route; got {}",
+                           in_quotes(wrong)));
+  }
   if (s.application && s.spares > 0)
     root.nearest("spares").key_error("cannot be combined with services");
   if (!s.application && root.nearest("with").node().find("setup_timeout") != nullptr)

@@ -6,6 +6,9 @@ namespace seedbed::servers {
 
 Connections::Action Connections::filter(const ip::Segment& segment, NodeId peer, bool is_outgoing) {
   using Kind = ip::Segment::Kind;
+  const bool needs_response = ip::is_numbered(segment) || segment.kind == Kind::kProbe;
+  if (taken_over_.contains(segment.connection) && (is_outgoing || segment.kind != Kind::kReset))
+    return needs_response && !is_outgoing ? Action::kAcknowledge : Action::kDiscard;
   if (segment.kind == Kind::kAccept) {
     ip::Segment reset = ip::response_to(segment, Kind::kReset);
     if (!is_outgoing) reset = ip::response_to(reset, Kind::kReset);
@@ -17,7 +20,6 @@ Connections::Action Connections::filter(const ip::Segment& segment, NodeId peer,
   Connection& connection = known->second;
   if (connection.silenced_by) return Action::kDiscard;
   if (connection.is_dropped && (is_outgoing || segment.kind != Kind::kReset)) {
-    const bool needs_response = ip::is_numbered(segment) || segment.kind == Kind::kProbe;
     return needs_response ? Action::kRespondWithReset : Action::kDiscard;
   }
   if (segment.kind == Kind::kClose) {

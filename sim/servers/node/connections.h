@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "sim/base/ids.h"
@@ -14,7 +15,7 @@ namespace seedbed::servers {
 
 class Connections {
  public:
-  enum class Action : std::uint8_t { kForward, kDiscard, kRespondWithReset };
+  enum class Action : std::uint8_t { kForward, kDiscard, kRespondWithReset, kAcknowledge };
 
   /// Sees a segment that leaves for the peer or comes from it, and returns what becomes of it.
   Action filter(const ip::Segment& segment, NodeId peer, bool is_outgoing);
@@ -29,6 +30,8 @@ class Connections {
   void silence(std::uint64_t connection, std::uint64_t fault);
   /// Forgets one connection, and returns the reset that ends it on this node.
   std::optional<ip::Segment> reset(std::uint64_t connection);
+  /// From now on, the peer's segments are only acknowledged, and the node's own ones are discarded.
+  void take_over(std::uint64_t connection) { taken_over_.insert(connection); }
 
  private:
   struct Connection {
@@ -40,6 +43,7 @@ class Connections {
   };
 
   std::map<std::uint64_t, Connection> connections_;  // By number.
+  std::set<std::uint64_t> taken_over_;
 };
 
 }  // namespace seedbed::servers

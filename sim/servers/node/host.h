@@ -76,6 +76,14 @@ class Host : public programs::Host, public detail::Supervisor {
   void send_traffic(Context& ctx) override;
   /// Passes a segment to the decoders, and returns whether it goes on. See requests.cpp.
   bool lets_pass(Context& ctx, const ip::Segment& segment, Address peer, bool is_outgoing);
+  /// Applies the fault to one of the exchanges of the segment, which then does not go on. Returns
+  /// false if the fault must wait for another request.
+  bool strike(Context& ctx, const traffic::RequestFault& fault, const ip::Segment& segment,
+              Address peer, std::span<traffic::Exchange* const> exchanges, std::size_t index);
+  /// Ends the connection on this node, and sends the peer what the fault has in store for it.
+  void break_connection(Context& ctx, const traffic::RequestFault& fault,
+                        const ip::Segment& segment, Address peer, traffic::Exchange& exchange);
+  static void acknowledge(Context& ctx, const ip::Segment& segment, Address peer);
   void on_sdk_output(Context& ctx, std::string_view bytes) override;
   void record(Context& ctx, const SdkSetupComplete&) const;
   static void record(Context& ctx, const SdkStopFaults& request);

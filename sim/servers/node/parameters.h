@@ -48,7 +48,7 @@ struct Parameters {
   std::uint32_t processors = 1;
   bool shuffle = false;
   std::uint32_t memory = 2'048;
-  Exits exits = Exits::kAllow;
+  Exits exits = Exits::kAllow, server_errors = Exits::kAllow, leaks = Exits::kAllow;
   Serving serving = Serving::kAll;
   CommandLine install;
   CommandLine ready;
@@ -64,7 +64,7 @@ struct Parameters {
   bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
-  CommandLine routes, waive;
+  CommandLine routes, waive, expected_errors;
 
   /// A duty's name is its description, with or without the verb.
   bool waives(std::string_view duty) const {
@@ -187,6 +187,15 @@ struct Parameters {
       "whether syncs take no time once a recovery has lasted for a second; a swarm sets it if "
       "it has chosen `disk.sync`",
       kNotDrawn);
+    p("leaks", leaks, "whether resources that grow with repeated faults cause a note or a failure",
+      Exits::kAllow, Exits::kForbid, kNotDrawn);
+    p("server_errors", server_errors,
+      "whether a server error or a database deadlock that no fault explains causes a note or a "
+      "failure",
+      Exits::kAllow, Exits::kForbid, kNotDrawn);
+    declare_words(p, "expected_errors", expected_errors, WordList::kTexts,
+                  "statuses that `server_errors` accepts without a fault, each with an optional "
+                  "route, such as `40P01` or `GET /ready 503`");
   }
 };
 

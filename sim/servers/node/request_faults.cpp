@@ -1,5 +1,7 @@
-// Faults that strike one request. They only arm a rule in the journal, which requests.cpp carries
-// out.
+// Faults that strike single requests. They only arm a rule in the journal, which requests.cpp
+// carries out.
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/chaos/selector.h"
@@ -17,14 +19,38 @@ using traffic::RequestFault;
 constexpr std::string_view kRoute = "route of the request, such as `POST /charges` or `COMMIT`";
 constexpr FaultField kCallees = {"on", &Fault::who, false,
                                  "servers that receive it (default: all)"};
-constexpr FaultField kLoseRequestFields[] = {{"lose_request", kSubjectOfFault, true, kRoute},
-                                             kCallees};
-constexpr FaultField kFailRequestFields[] = {{"fail_request", kSubjectOfFault, true, kRoute},
-                                             kCallees};
-constexpr FaultField kLoseReplyFields[] = {{"lose_reply", kSubjectOfFault, true, kRoute}, kCallees};
+constexpr FaultField kTimes = {
+    "times", kTimesOfFault, false, "number of requests in a row that it affects (default: 1)", "",
+    1,       10'000};
+constexpr FaultField kConfirm = {
+    "confirm",
+    kConfirmOfFault,
+    false,
+    "in an episode, the number of further requests that it affects if a service then seems to leak",
+    "",
+    20,
+    10'000};
+constexpr FaultField kLoseRequestFields[] = {
+    {"lose_request", kSubjectOfFault, true, kRoute}, kCallees, kTimes, kConfirm};
+constexpr FaultField kHangRequestFields[] = {
+    {"hang_request", kSubjectOfFault, true, kRoute}, kCallees, kTimes, kConfirm};
+constexpr FaultField kLoseReplyFields[] = {
+    {"lose_reply", kSubjectOfFault, true, kRoute}, kCallees, kTimes, kConfirm};
+constexpr FaultField kTruncateReplyFields[] = {
+    {"truncate_reply", kSubjectOfFault, true, kRoute}, kCallees, kTimes, kConfirm};
+constexpr FaultField kFailRequestFields[] = {
+    {"fail_request", kSubjectOfFault, true, kRoute},
+    kCallees,
+    kTimes,
+    kConfirm,
+    {"status", kStatusOfFault, false,
+     "status of HTTP such as 429, SQLSTATE such as 40001, or error of Redis such as OOM"},
+    {"retry_after", &Fault::grace, false,
+     "value of the header Retry-After (default: 1s with 429, and otherwise none)"}};
 constexpr FaultField kDelayReplyFields[] = {
     {"delay_reply", kSubjectOfFault, true, kRoute},
     kCallees,
+    kTimes,
     {"by", &Fault::by, true, "time for which the reply is held"},
     {"for", &Fault::lasts, false,
      "time after which no reply is held any more (default: until `duration` ends)"}};
@@ -37,15 +63,20 @@ void arm(World& world, Firing& firing) {
                              ? pick(firing.rng.next(), firing.fault.by)
                              : Duration{};
   firing.exact.by = {delay, delay};
+  const std::string status = traffic::in_upper_case(firing.fault.*kStatusOfFault);
+  const std::uint64_t times = std::max<std::uint64_t>(firing.fault.*kTimesOfFault, 1);
   world.history().shared<ServerJournal>().own_traffic().faults.push_back(
-      {kKind, firing.record.detail, firing.record.on, firing.under_way.record, delay});
+      {kKind, firing.record.detail, firing.record.on, firing.under_way.record,
+       kKind == RequestFault::Kind::kFailRequest ? firing.fault.grace : delay, status, times});
+  if (!status.empty()) firing.record.detail += " with " + status;
+  if (times > 1) firing.record.detail += fmt::format(", {} times", times);
 }
 
 void end_delay_of_reply(World& world, const UnderWay& under_way) {
   auto& faults = world.history().shared<ServerJournal>().own_traffic().faults;
   const auto fault = std::ranges::find(faults, under_way.record, &RequestFault::record);
   if (fault == faults.end()) return;
-  fault->is_armed = false;
+  fault->left = 0;
   for (const NodeId n : std::vector(fault->callees)) {
     if (n.value <= world.servers() && world.is_up(n))
       world.inject(n, ServiceId{}, EndOfDrop{under_way.record});
@@ -70,7 +101,8 @@ constinit const FaultInfo kFailRequest = {
     .name = "fail_request",
     .about =
         "The next request of a route does not reach its server. The caller gets the status 503, "
-        "PostgreSQL's error 57P01 or an error of Redis, and the connection closes.",
+        "PostgreSQL's error 57P01 or an error of Redis, and the connection closes. `status` "
+        "chooses another error, after which a database keeps the connection.",
     .source = kFilibuster,
     .fields = kFailRequestFields,
     .begin = arm<RequestFault::Kind::kFailRequest>,
@@ -84,6 +116,26 @@ constinit const FaultInfo kLoseReply = {
     .source = kFilibuster,
     .fields = kLoseReplyFields,
     .begin = arm<RequestFault::Kind::kLoseReply>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kHangRequest = {
+    .name = "hang_request",
+    .about =
+        "The next request of a route does not reach its server. TCP acknowledges it, but its "
+        "connection never carries a reply, even after the faults have ended.",
+    .source = kFilibuster,
+    .fields = kHangRequestFields,
+    .begin = arm<RequestFault::Kind::kHangRequest>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kTruncateReply = {
+    .name = "truncate_reply",
+    .about =
+        "The server carries out the next request of a route, but the connection closes in the "
+        "middle of its reply.",
+    .source = kFilibuster,
+    .fields = kTruncateReplyFields,
+    .begin = arm<RequestFault::Kind::kTruncateReply>,
     .needs_servers = true,
 };
 constinit const FaultInfo kDelayReply = {

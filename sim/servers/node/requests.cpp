@@ -6,6 +6,7 @@
 
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::servers {
 
@@ -18,21 +19,12 @@ std::string service_name(const Cluster& cluster, NodeId node) {
   return name.empty() ? cluster.name_of(node) : name;
 }
 
-/// Returns the first armed fault that matches one of these exchanges, and disarms it.
-const RequestFault* take_fault(traffic::Traffic& traffic,
-                               const std::vector<traffic::Exchange*>& exchanges, bool is_reply) {
-  for (RequestFault& fault : traffic.faults) {
-    if (!fault.is_armed || is_reply != (fault.kind >= RequestFault::Kind::kLoseReply)) continue;
-    for (traffic::Exchange* const exchange : exchanges) {
-      if (std::ranges::count(fault.callees, exchange->callee) == 0 ||
-          !traffic::matches_route(fault.pattern, exchange->route))
-        continue;
-      fault.is_armed = false, fault.has_struck = true;
-      exchange->fault = fault.record;
-      return &fault;
-    }
-  }
-  return nullptr;
+bool applies_to(const RequestFault& fault, const traffic::Exchange& exchange) {
+  const std::string_view protocol =
+      exchange.stream != 0 ? traffic::HttpDecoder::kName : exchange.protocol;
+  return std::ranges::count(fault.callees, exchange.callee) > 0 &&
+         (fault.status.empty() || traffic::protocol_of_error(fault.status) == protocol) &&
+         traffic::matches_route(fault.pattern, exchange.route);
 }
 
 }  // namespace
@@ -56,26 +48,70 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
   }
   const bool is_callee = is_outgoing != segment.from_opener;
   if (exchanges.empty() || !is_callee || journal.phases.phase > detail::Phase::kFaults) return true;
-  const RequestFault* const fault = take_fault(traffic, exchanges, is_outgoing);
-  if (fault == nullptr) return true;
-  journal.request_struck_at = ctx.true_now();
-  if (fault->kind == RequestFault::Kind::kDelayReply) {
-    connections_.silence(segment.connection, fault->record);
-    ctx.after(fault->delay, detail::EndOfDrop{fault->record});
-    return false;
+  for (RequestFault& fault : traffic.faults) {
+    if (fault.left == 0 || fault.is_on_reply() != is_outgoing) continue;
+    for (std::size_t i = 0; i < exchanges.size(); ++i) {
+      if (!applies_to(fault, *exchanges[i]) || !strike(ctx, fault, segment, peer, exchanges, i))
+        continue;
+      --fault.left, ++fault.strikes;
+      journal.request_struck_at = fault.struck_at = ctx.true_now();
+      exchanges[i]->fault = fault.record;
+      return false;
+    }
   }
+  return true;
+}
+
+bool Host::strike(Context& ctx, const RequestFault& fault, const ip::Segment& segment, Address peer,
+                  std::span<traffic::Exchange* const> exchanges, std::size_t index) {
+  traffic::Exchange& exchange = *exchanges[index];
+  if (fault.kind == RequestFault::Kind::kDelayReply) {
+    connections_.silence(segment.connection, fault.record);
+    ctx.after(fault.delay, detail::EndOfDrop{fault.record});
+  } else if (fault.status.empty() ||
+             traffic::protocol_of_error(fault.status) == traffic::HttpDecoder::kName) {
+    break_connection(ctx, fault, segment, peer, exchange);
+  } else {
+    auto bytes = traffic::with_failing_request(segment.bytes, index, exchanges.size(), exchange,
+                                               fault.status);
+    if (!bytes) return false;
+    ip::Segment forged = segment;
+    forged.bytes = std::move(*bytes);
+    ctx.after({}, std::move(forged));
+  }
+  return true;
+}
+
+void Host::break_connection(Context& ctx, const RequestFault& fault, const ip::Segment& segment,
+                            Address peer, traffic::Exchange& exchange) {
+  using enum RequestFault::Kind;
   const std::optional<ip::Segment> reset = connections_.reset(segment.connection);
-  if (!reset) return false;
-  ctx.after({}, *reset);
-  if (fault->kind != RequestFault::Kind::kFailRequest) {
-    ip::Segment for_caller = ip::response_to(*reset, Kind::kReset);
+  if (reset) ctx.after({}, *reset);
+  if (fault.kind == kHangRequest || fault.kind == kTruncateReply)
+    connections_.take_over(segment.connection);
+  else if (!reset) return;
+  if (fault.kind == kHangRequest) return acknowledge(ctx, segment, peer);
+  if (fault.kind == kLoseRequest || fault.kind == kLoseReply) {
+    ip::Segment for_caller = ip::response_to(*reset, ip::Segment::Kind::kReset);
     for_caller.number = 0;
-    return ctx.send_unsynced(peer, std::move(for_caller)), false;
+    return ctx.send_unsynced(peer, std::move(for_caller));
   }
-  ip::Segment error = traffic.error_response(segment, ctx.true_now());
-  ctx.send_unsynced(peer, error);
-  error.kind = Kind::kClose, error.bytes.clear(), ++error.number;
-  return ctx.send_unsynced(peer, std::move(error)), false;
+  ip::Segment last = segment;
+  if (fault.kind == kTruncateReply) {
+    last.bytes = traffic::truncated(segment.bytes, exchange);
+    exchange.status = traffic::kBrokenOff, exchange.broken_at = ctx.true_now();
+  } else {
+    last = server_journal(ctx).own_traffic().error_response(segment, fault, ctx.true_now());
+  }
+  ctx.send_unsynced(peer, last);
+  last.kind = ip::Segment::Kind::kClose, last.bytes.clear(), ++last.number;
+  ctx.send_unsynced(peer, std::move(last));
+}
+
+void Host::acknowledge(Context& ctx, const ip::Segment& segment, Address peer) {
+  ip::Segment ack = ip::response_to(segment, ip::Segment::Kind::kAck);
+  ack.received = segment.number + (ip::is_numbered(segment) ? 1 : 0);
+  ctx.send_unsynced(peer, std::move(ack));
 }
 
 }  // namespace seedbed::servers

@@ -98,6 +98,12 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
     record.last_accept = ctx.true_now();
     journal.tests.has_driver_reached_a_service |= journal.phases.told == detail::Phase::kFaults;
   }
+  if (incidents.usage) {
+    record.threads = incidents.usage->threads;
+    record.descriptors = {{kNobody, incidents.usage->other_descriptors}};
+    for (const auto& [address, count] : incidents.usage->sockets)
+      record.descriptors[cluster_.find(address).value_or(Address{}).node] += count;
+  }
   for (const auto& [signal, is_child] : incidents.fatal_signals) {
     const std::string how =
         signal == 0 ? "ended with a report of its sanitizer" : programs::death_by(signal);
@@ -105,6 +111,12 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
         exit_now(ctx, (is_child ? "had a child process that " : "") + how));
     record.fatal_signals.back().is_abort = signal == SIGABRT;
   }
+}
+
+void Server::on(Context& ctx, const detail::CountUsage&) {
+  if (!is_running()) return;
+  ProgramNode(ctx)->count_usage();
+  run(ctx);
 }
 
 void Server::on_packet(Context& ctx, const ip::Packet& packet) {

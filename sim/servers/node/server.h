@@ -37,7 +37,8 @@ class Server final
     : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
                          detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
-                         detail::EndOfStall, detail::RunAction, detail::DamageFile>,
+                         detail::EndOfStall, detail::RunAction, detail::DamageFile,
+                         detail::CountUsage>,
       public Host,
       public ObservedProgram {
  public:
@@ -61,6 +62,7 @@ class Server final
   void on(Context& ctx, const detail::EndOfStall&);
   void on(Context& ctx, const detail::RunAction& m);
   void on(Context& ctx, const detail::DamageFile& m);
+  void on(Context& ctx, const detail::CountUsage&);
 
   std::vector<std::string> find_files(const World& world, NodeId self,
                                       const std::string& pattern) const override;

@@ -11,6 +11,7 @@
 
 #include "sim/protocol/observations.h"
 #include "sim/servers/faults/supervisor.h"
+#include "sim/servers/node/leak_record.h"
 #include "sim/servers/node/test_record.h"
 #include "sim/servers/traffic/traffic.h"
 #include "sim/world/context.h"
@@ -58,6 +59,9 @@ struct ServerRecord {
   bool is_being_deployed = false;         // Its next start is part of a rolling restart.
   std::string lost_in_deployment;         // The files of its container that one has discarded.
   std::string image, image_id;
+  /// What it held at the latest CountUsage. Descriptors are listed by the other end, or by nobody.
+  std::map<NodeId, std::int64_t> descriptors;
+  std::int64_t threads = 0;
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
@@ -121,6 +125,7 @@ struct ServerJournal {
   PhaseState phases;
   BootState boot;
   EpisodeState episodes;
+  detail::LeakRecord leaks;
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.

@@ -180,6 +180,17 @@ void add_control_of_pilot(Table& t, const std::vector<std::string>& actions) {
                   t.pilot.load + 6_s);
 }
 
+/// A recent fault excuses any error, so this comes first in its boot. Its last step only ends it.
+void add_plain_load(Table& t) {
+  if (!runs_commands(t.scenario.workload)) return;
+  t.rows.push_back({Experiment::Family::kFirstUse,
+                    kBasic,
+                    "after load without faults",
+                    "pause",
+                    {Table::step("pause", "random").with("for", 1_ms).at(15_s)},
+                    4_s});
+}
+
 bool is_stock_server(const ServiceSpec& service) {
   if (!service.container) return !service.like.empty();
   std::string_view image = service.container->image;
@@ -215,6 +226,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   if (only_deploys) return std::move(t.rows);
   if (!pilot.audit_failure.empty()) add_control_of_pilot(t, actions);
   add_total_failures(t);
+  add_plain_load(t);
   add_slow_client(t);
   add_silence(t);
   // Rotations and checkpoints need more load than the pilot run has seen.

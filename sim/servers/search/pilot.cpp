@@ -14,6 +14,7 @@
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/phases.h"
+#include "sim/servers/checks/request_operations.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/search/point.h"
@@ -186,6 +187,22 @@ void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
       run, [&] { return server_journal(run.world()).of(victim).last_served > restarted; });
 }
 
+/// An expired token matters only to a caller that sends one.
+void add_likely_errors(const Run& run, Pilot& pilot) {
+  std::map<std::pair<std::string, std::string>, std::string> errors;
+  const auto traffic = server_journal(run.world()).shared_traffic;
+  for (const traffic::Exchange& e : traffic->exchanges()) {
+    std::string& error = errors[{e.route, service_at(run, e.callee)}];
+    if (e.protocol == traffic::PostgresDecoder::kName) error = "40001";
+    if (e.protocol == traffic::RedisDecoder::kName) error = "OOM";
+    if (e.has_credentials) error = "401";
+  }
+  for (Pilot::Point& point : pilot.points) {
+    const PointName name(point.name);
+    if (name.call == PointName::Call::kRequest) point.error = errors[{name.subject, name.callee}];
+  }
+}
+
 /// A user's final command may destroy what it examines, so this tries it twice, with load between.
 bool is_audit_repeatable(Run& run, std::string& failure) {
   const ServerJournal& journal = run.world().history().shared<ServerJournal>();
@@ -267,6 +284,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   if (goes_on) measure_outage(run, pilot, counter);
   run.observe(nullptr);
   counter.begin({}, {});
+  add_likely_errors(run, pilot);
   pilot.is_audit_repeatable = is_audit_repeatable(run, pilot.audit_failure);
   return pilot;
 }
@@ -276,9 +294,10 @@ std::string encode_pilot(const Pilot& pilot) {
       "{} {} {} {} {:d} {:d}{}\n", pilot.load.count(), pilot.failover.count(), pilot.boot.count(),
       pilot.timeout.count(), pilot.has_datagrams, pilot.is_audit_repeatable, pilot.audit_failure);
   for (const Pilot::Point& p : pilot.points) {
-    bytes += fmt::format("{} {} {} {} {}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
+    bytes += fmt::format("{} {} {} {} {}{}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
                          p.count, p.last.count(), p.longest_gap.count(),
-                         p.overtakes_write ? '!' : ' ', p.action, p.name);
+                         p.error.empty() ? "" : '=' + p.error + '=', p.overtakes_write ? '!' : ' ',
+                         p.action, p.name);
   }
   return bytes;
 }
@@ -300,6 +319,7 @@ Pilot decode_pilot(const std::string& bytes) {
     in >> p.node.value >> p.count;
     p.last = Duration(number());
     p.longest_gap = Duration(number());
+    if (in.peek() == '=') std::getline(in.ignore(), p.error, '=');
     p.overtakes_write = in.get() == '!';
     std::getline(std::getline(in, p.action, ':'), p.name);
   }

@@ -33,6 +33,8 @@ struct Pilot {
     Duration longest_gap = {};  // Before any occurrence.
     /// It has made a change durable while an earlier write to another file still awaited its sync.
     bool overtakes_write = false;
+    /// For a request, an error that its callee could well give besides its usual one, or "".
+    std::string error = {};
   };
   Duration load;      // How long the load was watched.
   Duration failover;  // From the crash until the others accepted a write. Zero if they did not.

@@ -8,7 +8,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/search/experiment_table.h"
 #include "sim/servers/search/point.h"
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::detail {
 
@@ -143,27 +143,66 @@ class PointRows {
             {Step("pause", "it").with("for", Range<Duration>{12_s, 16_s})}, 14_s);
   }
 
+  Step on_request(std::string_view fault) const {
+    return Step(fault, point_.subject).with("on", point_.callee);
+  }
+  void add_request_row(Rank rank, std::string_view name, const Step& step, Duration length = {}) {
+    Experiment& row = add_row(rank, name, {step}, length);
+    if (!is_under_load()) return;
+    row.family = Family::kRequest;
+    if (rank == Rank::kPromising) row.rank = Rank::kBasic;
+  }
+
   /// The node of such a point is the caller.
   void add_request_faults() {
     const std::string& route = point_.subject;
-    const auto add_fault = [&](Rank rank, std::string_view fault, Duration length = {}) {
-      Step step = Step(fault, route).with("on", point_.callee);
-      if (length > Duration{}) step = step.with("by", length).with("for", length);
-      Experiment& row = add_row(rank, fault, {step}, length);
-      if (!is_under_load()) return;
-      row.family = Family::kRequest;
-      if (rank == Rank::kPromising) row.rank = Rank::kBasic;
+    const auto add_fault = [&](Rank rank, std::string_view fault) {
+      add_request_row(rank, fault, on_request(fault));
     };
     // It hardly matters whether a read has taken effect.
     const bool may_change = std::ranges::none_of(
         kReads, [&](std::string_view read) { return traffic::matches_route(read, route); });
     // Nor is the outcome in doubt within a transaction, which the broken connection rolls back.
     add_fault(promising_if(may_change && !point_.is_in_transaction), "lose_reply");
-    if (!may_change || node_.value > t_.scenario.nodes) return;
+    if (node_.value > t_.scenario.nodes) return;
+    // The clients of databases rely on the server's timeouts, and on the framing of its protocol.
+    if (is_http_or_grpc()) {
+      add_fault(promising_if(is_under_load()), "hang_request");
+      add_fault(promising_if(!may_change), "truncate_reply");
+    }
+    if (is_under_load()) add_errors(may_change);
+    if (!may_change) return;
     add_fault(Rank::kOther, "lose_request");
     add_fault(promising_if(route.find(" /") != route.npos), "fail_request");
-    add_fault(Rank::kOther, "delay_reply", t_.pilot.timeout + 1_s);
+    const Duration delay = t_.pilot.timeout + 1_s;
+    add_request_row(Rank::kOther, "delay_reply",
+                    on_request("delay_reply").with("by", delay).with("for", delay), delay);
     add_kill(Rank::kPromising, "terminate");
+  }
+
+  bool is_http_or_grpc() const { return point_.subject.find('/') != std::string::npos; }
+
+  /// Each kind of error takes its own path through the caller, and that path may leak.
+  void add_errors(bool may_change) {
+    const auto add_many = [&](Rank rank, const std::string& name, const Step& step) {
+      add_request_row(rank, "repeated " + name, step.with("times", "20").with("confirm", "160"),
+                      6_s);
+    };
+    const auto error = [&](const std::string& status) {
+      return on_request("fail_request").with("status", status);
+    };
+    add_many(promising_if(!point_.is_in_transaction), "lose_request", on_request("lose_request"));
+    if (is_http_or_grpc()) {
+      add_request_row(Rank::kOther, "429", error("429"));
+      add_many(Rank::kOther, "503", error("503"));
+      add_many(Rank::kLeast, "hang_request", on_request("hang_request"));
+    }
+    const auto seen = std::ranges::find(t_.pilot.points, point_.text, &Pilot::Point::name);
+    if (seen == t_.pilot.points.end() || seen->error.empty()) return;
+    if (is_http_or_grpc()) return add_request_row(Rank::kOther, seen->error, error(seen->error));
+    if (!may_change || !traffic::can_be_refused(point_.subject)) return;
+    add_request_row(Rank::kPromising, seen->error, error(seen->error));
+    add_many(Rank::kOther, seen->error, error(seen->error));
   }
 
   void add_kill(Rank rank, std::string_view fault) {

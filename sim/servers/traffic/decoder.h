@@ -35,6 +35,7 @@ struct Part {
   std::uint32_t stream = 0;
   bool is_grpc = false;
   bool has_more = false;  // The response has a body whose end can be told from a broken connection.
+  bool has_credentials = false;
 };
 inline constexpr const char* kBrokenOff = "broken off";
 using Parts = std::vector<Part>;

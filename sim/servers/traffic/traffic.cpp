@@ -7,6 +7,7 @@
 
 #include "sim/base/credentials.h"
 #include "sim/programs/log.h"
+#include "sim/servers/traffic/forgery.h"
 #include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/stub_port.h"
 
@@ -62,22 +63,6 @@ void note_end(Connect& connect, const ip::Segment& segment, Time now) {
   // A caller that has timed out has no socket left, so it resets the connection at its acceptance.
   if (is_reset && segment.from_opener && connect.ended_at == now && segment.received == 0)
     connect.is_accepted = false;
-}
-
-std::string error_bytes(const Exchange& exchange) {
-  using namespace std::string_view_literals;
-  const std::string_view protocol = exchange.protocol;
-  if (exchange.stream != 0) {  // Empty settings, and the only headers of the stream.
-    std::string frames("\0\0\0\4\0\0\0\0\0\0\0\5\1\5"sv);
-    for (int shift = 24; shift >= 0; shift -= 8)
-      frames += static_cast<char>(exchange.stream >> shift);
-    return frames + "\10\003503";
-  }
-  if (protocol == RedisDecoder::kName) return "-ERR injected by Seedbed\r\n";
-  if (protocol == HttpDecoder::kName)
-    return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
-  constexpr std::string_view kFields = "SFATAL\0VFATAL\0C57P01\0Minjected by Seedbed\0\0"sv;
-  return fmt::format("{}{}{}", "E\0\0\0"sv, static_cast<char>(4 + kFields.size()), kFields);
 }
 
 }  // namespace
@@ -253,6 +238,9 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));
     carried.back()->circumstance = follow_transaction(name, connection.last_change);
+    carried.back()->has_credentials = part.has_credentials;
+    carried.back()->is_queued = connection.is_queueing;
+    if (list_contains("MULTI, EXEC, DISCARD", name)) connection.is_queueing = name == "MULTI";
     if (part.is_grpc) carried.back()->protocol = Http2Decoder::kGrpc;
     carried.back()->stream = part.stream;
     name_route(*carried.back(), std::move(name), part.text);
@@ -304,17 +292,27 @@ std::vector<Exchange*> Traffic::on_arrival(const ip::Segment& segment, Time now)
   return carried;
 }
 
-ip::Segment Traffic::error_response(const ip::Segment& request, Time now) {
+std::vector<Connect> Traffic::open_transactions() const {
+  std::vector<Connect> open;
+  for (const auto& [number, connection] : connections_) {
+    const auto connect = connects.find(number);
+    if (connection.last_change && connect != connects.end() &&
+        connect->second.closed_at == Time::never())
+      open.push_back(connect->second);
+  }
+  return open;
+}
+
+ip::Segment Traffic::error_response(const ip::Segment& request, const RequestFault& fault,
+                                    Time now) {
   Connection& connection = connections_.at(request.connection);
   ip::Segment response = connection.last_reply;
   const Exchange& failed = exchanges_[connection.last_request.value_or(0)];
   ++response.number;
   response.received = request.number + 1;
-  response.bytes = error_bytes(failed);
+  response.bytes = forged_response(failed, fault.status, fault.delay);
   std::vector<Exchange*> carried;
-  const std::string status = failed.protocol == PostgresDecoder::kName ? "57P01"
-                             : failed.protocol == RedisDecoder::kName  ? "ERR"
-                                                                       : "503";
+  const std::string status = fault.status.empty() ? usual_error(failed) : fault.status;
   add(connection, {Part::Kind::kResponse, status, "", failed.stream},
       {.sent_at = now, .request_segment = response.number}, carried);
   return response;

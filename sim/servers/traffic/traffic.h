@@ -49,6 +49,8 @@ struct Exchange {
   std::uint16_t port = 0;                 // The callee's.
   bool is_point = true;                   // Only a server's first routes are.
   std::uint64_t connection = 0;           // Its key in Traffic::connects.
+  bool has_credentials = false;           // It has the header Authorization.
+  bool is_queued = false;                 // It follows a MULTI of Redis.
 };
 
 /// An attempt to open a connection.
@@ -69,15 +71,27 @@ struct Attempt {
   Time began_at, ended_at;
 };
 
-/// A fault that waits for the next request of a route.
+/// A fault that waits for the next requests of a route.
 struct RequestFault {
-  enum class Kind : std::uint8_t { kLoseRequest, kFailRequest, kLoseReply, kDelayReply };
+  enum class Kind : std::uint8_t {
+    kLoseRequest,
+    kFailRequest,
+    kHangRequest,
+    kLoseReply,
+    kTruncateReply,
+    kDelayReply
+  };
+  bool is_on_reply() const { return kind >= Kind::kLoseReply; }
+
   Kind kind = Kind::kLoseRequest;
   std::string pattern;
   std::vector<NodeId> callees;
   std::size_t record = 0;
-  Duration delay;
-  bool is_armed = true, has_struck = false;
+  Duration delay;          // That of a reply, or the value of Retry-After.
+  std::string status;      // It is empty for the protocol's usual error.
+  std::uint64_t left = 1;  // How many more requests it strikes.
+  std::uint64_t strikes = 0;
+  Time struck_at = {};  // The latest time.
 };
 
 /// A pattern is a route, or its first words: "POST" and "INSERT" match those of any path or table.
@@ -98,7 +112,9 @@ class Traffic {
   std::vector<const Exchange*> take_sent_requests(std::uint64_t connection);
   /// Returns the callee's next segment, with an error of the connection's protocol, and records
   /// that as the response to its oldest request.
-  ip::Segment error_response(const ip::Segment& request, Time now);
+  ip::Segment error_response(const ip::Segment& request, const RequestFault& fault, Time now);
+  /// Returns the connections to PostgreSQL that are between a BEGIN and its end.
+  std::vector<Connect> open_transactions() const;
 
   const std::deque<Exchange>& exchanges() const { return exchanges_; }
   /// The bytes that were not decoded, by callee, port and the reason.
@@ -119,6 +135,7 @@ class Traffic {
     std::deque<std::size_t> unsent;
     std::optional<std::size_t> last_request, last_response;
     ip::Segment last_reply;  // The callee's latest numbered segment, without its bytes.
+    bool is_queueing = false;
     int closes = 0;
     std::map<std::uint32_t, std::size_t>
         unfinished;  // By stream, the responses that lack their end.

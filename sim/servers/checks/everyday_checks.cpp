@@ -1,0 +1,101 @@
+#include "sim/servers/checks/everyday_checks.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/servers/checks/leaks.h"
+#include "sim/servers/checks/retry_storms.h"
+#include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/server_errors.h"
+#include "sim/servers/node/parameters.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+constexpr std::int64_t kAmplificationOfStorm = 50;
+
+bool asks_for(const Scenario& scenario, const ServerCheck& check) {
+  const auto with = bind_parameters<servers::Parameters>(scenario.parameters);
+  const auto choice = check.name == kLeaksCheck.name ? with.leaks : with.server_errors;
+  return choice == servers::Exits::kForbid || scenario.names(check.name) ||
+         scenario.expects_violation_of(check.name);
+}
+
+const Objective* amplification_limit(const Scenario& scenario) {
+  const auto found =
+      std::ranges::find(scenario.slo, Objective::Metric::kAmplification, &Objective::metric);
+  return found == scenario.slo.end() ? nullptr : &*found;
+}
+
+/// `why_vacuous` is empty if the check has examined something.
+CheckOutcome outcome_of_findings(const ServerCheck& check, std::vector<Violation> found,
+                                 std::string_view why_vacuous) {
+  const std::string name(check.name);
+  if (!found.empty()) return CheckResult{name, "run", Verdict::kFail, "", std::move(found)};
+  if (!why_vacuous.empty()) return NotChecked{name, "run", std::string(why_vacuous)};
+  return CheckResult{name, "run", Verdict::kPass, "", {}};
+}
+
+/// The engine's message has only the ratio.
+void name_storm(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const Objective* const limit = amplification_limit(run.scenario());
+  const std::optional<CalleeOutage> outage = limit != nullptr ? worst_outage(run) : std::nullopt;
+  if (!outage || limit->is_met_by(outage->amplification())) return;
+  for (CheckOutcome& outcome : outcomes) {
+    auto* const check = std::get_if<CheckResult>(&outcome);
+    if (check == nullptr || check->name != kSloCheck || check->violations.empty()) continue;
+    Violation storm = describe_storm(run, *outage);
+    storm.message += "\n" + check->violations.back().message;
+    check->violations.back() = std::move(storm);
+  }
+}
+
+}  // namespace
+
+void add_everyday_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const ServerJournal journal = server_journal(run.world());
+  if (asks_for(run.scenario(), kServerErrorsCheck)) {
+    const bool is_blind = journal.shared_traffic->exchanges().empty();
+    outcomes.push_back(outcome_of_findings(kServerErrorsCheck, unexplained_errors(run),
+                                           is_blind ? "no request was decoded" : ""));
+  }
+  if (asks_for(run.scenario(), kLeaksCheck)) {
+    std::vector<Violation> found;
+    for (const Leak& leak : journal.leaks.leaks) {
+      if (!leak.grows_at_rest) found.push_back(describe_leak(run, leak));
+    }
+    outcomes.push_back(outcome_of_findings(
+        kLeaksCheck, std::move(found),
+        journal.leaks.has_examined ? "" : "no fault with `confirm` was repeated to its end"));
+  }
+  name_storm(run, outcomes);
+}
+
+void add_everyday_warnings(const Run& run, Result& result) {
+  const Scenario& s = run.scenario();
+  const auto warn = [&](const Violation& finding, std::string_view key) {
+    const std::string remedy = key.empty() ? "" : fmt::format("; `{}` makes this a failure", key);
+    result.notes.push_back(finding.message + remedy);
+    result.warnings.emplace_back(finding.shape, result.notes.back());
+  };
+  const ServerJournal journal = server_journal(run.world());
+  for (const Leak& leak : journal.leaks.leaks) {
+    if (leak.grows_at_rest) warn(describe_leak(run, leak), "");
+    else if (!asks_for(s, kLeaksCheck)) warn(describe_leak(run, leak), "with: { leaks: forbid }");
+  }
+  // The workloads of adapters provoke conflicts on purpose.
+  if (!runs_commands(s.workload)) return;
+  if (!asks_for(s, kServerErrorsCheck)) {
+    for (const Violation& error : unexplained_errors(run))
+      warn(error, "with: { server_errors: forbid }");
+  }
+  const auto outage = amplification_limit(s) == nullptr ? worst_outage(run) : std::nullopt;
+  if (outage && outage->amplification() > kAmplificationOfStorm * Probability::kOne)
+    warn(describe_storm(run, *outage),
+         fmt::format("slo: {{ amplification: {} }}", kAmplificationOfStorm));
+}
+
+}  // namespace seedbed::detail
