@@ -106,6 +106,8 @@ class ServerRuntime final : public ProgramRuntime {
   void complete_evidence(const Run& run, verdict::Evidence& evidence) const override {
     const ServerJournal journal = server_journal(run.world());
     evidence.conditions.ends_early = journal.ends_early || sends_rounds(run.scenario());
+    if (journal.audits_episodes && evidence.still_loses_messages())
+      evidence.extension.reliable_at = run.world().calm_since();
     if (!sends_rounds(run.scenario())) return;
     evidence.application.commands.has_passed_final_check = journal.tests.has_passed_final_check;
     add_rounds(run, needs_one_server(run), evidence);

@@ -23,6 +23,14 @@ struct Series {
   bool is_expected = false;  // It has worked, or a fault came first and it has worked elsewhere.
 };
 
+/// Such a failure says nothing about how reliable a service is without faults.
+bool may_have_lost_packet(const Case& c, const Operation& op) {
+  constexpr Duration kFirstRetransmission = 200_ms;
+  return c.evidence.names.of_programs && c.evidence.conditions.is_lossy &&
+         !metrics::is_served(op) && op.returned_at < c.evidence.faults.first &&
+         (op.timed_out || op.returned_at >= op.invoked_at + kFirstRetransmission);
+}
+
 /// Returns the kinds that each server must serve. Unless the promise says more, those are the kinds
 /// that several served before the faults and none refused, so that none is a standby.
 std::set<std::string_view> kinds_of_each_server(const Case& c) {
@@ -30,6 +38,7 @@ std::set<std::string_view> kinds_of_each_server(const Case& c) {
   for (const Operation& op : c.evidence.attempts()) {
     served[op.function];
     if (op.returned_at >= c.evidence.faults.first.value_or(Time::never())) continue;
+    if (may_have_lost_packet(c, op)) continue;
     (metrics::is_served(op) ? served : refused)[op.function].insert(op.server);
   }
   std::set<std::string_view> kinds;
@@ -52,7 +61,7 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
     const bool is_of_each = of_each.contains(op.function);
     // A standby may refuse a connection, and the caller then tries the next address.
     const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
-    if (is_passed_on || !is_decided_attempt(c, op)) continue;
+    if (is_passed_on || !is_decided_attempt(c, op) || may_have_lost_packet(c, op)) continue;
     Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
     if (metrics::is_served(op)) series.servers.insert(op.server);
     else series.is_flaky |= !series.servers.empty() && op.returned_at < faults.first;
@@ -120,6 +129,7 @@ Found late_end_of_outage(const Case& c) {
   if (!c.evidence.names.of_programs) return std::nullopt;
   std::set<NodeId> untried;  // The servers that serve at some time, and have not failed yet.
   for (const Operation& op : c.evidence.attempts()) {
+    if (may_have_lost_packet(c, op)) continue;
     if (metrics::is_served(op)) untried.insert(op.server);
     else if (!untried.empty() && op.returned_at < faults.first) return std::nullopt;
   }

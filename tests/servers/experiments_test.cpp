@@ -153,6 +153,26 @@ TEST_F(Experiments, PacketLossDoesNotExtendThePromisedRecoveryTime) {
   }
 }
 
+TEST_F(Experiments, PacketLossExcusesNoApplication) {
+  SEEDBED_NEEDS("curl");
+  command("parallel_driver_get", "curl -sm 1 api; true");
+  for (const std::string kind : {"http, requests: 'GET http://api/'", "commands, folder: tests"}) {
+    scenario(R"(groups: [{ name: api, command: sh start.sh }]
+network: { loss: 1% }
+duration: 6s
+promise: { recovery: 3s }
+workload: { clients: 1, think: 300ms, kind: )" +
+             kind + " }");
+    for (const std::string seconds : {"1", "5.5"}) {
+      write("start.sh",
+            "mkdir booted || sleep " + seconds + "; exec python3 -SB -m http.server 80");
+      for (const char* fault : {kKill, "--set 'chaos=[{ at: 5.5s, sigkill: api, for: 10ms }]'"})
+        EXPECT_THAT(run(fault), Ends(seconds == "1" ? 0 : 1, "recovery")) << kind << fault;
+    }
+  }
+  EXPECT_THAT(run("--set with.install=false"), Ends(0, "with.install: has no effect"));
+}
+
 TEST_F(Experiments, LatentDamageShowsInTheSecondAudit) {
   const std::string torn =
       std::string("run ") + kStore + R"( --set with.env.BUG=latent --experiment '[

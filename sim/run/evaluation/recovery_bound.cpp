@@ -183,10 +183,11 @@ Time end_of_faults(const Run& run) {
   const Scenario& s = run.scenario();
   const bool counts_from_calm =
       !s.promise.recovery_time || s.adversary || (s.workload && s.workload->rates.size() > 1);
-  if ((has_calm_phase(run) && counts_from_calm) || run.extension().reliable_at)
-    return std::max(last, healed);
-  if (has_calm_phase(run) && is_rough(s))
-    last = std::max(last, std::min(run.world().calm_since().value_or(healed), healed));
+  if (has_calm_phase(run) && counts_from_calm) return std::max(last, healed);
+  // An audited episode calms the world before the end of its fault phase.
+  const Time calm = std::min(run.world().calm_since().value_or(healed), healed);
+  if (run.extension().reliable_at || (is_rough(s) && (has_calm_phase(run) || calm < healed)))
+    last = std::max(last, calm);
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty()) continue;
     Time end = fault.until.value_or(fault.at);

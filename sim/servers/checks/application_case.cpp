@@ -7,6 +7,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/recovery.h"
+#include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/server_checks.h"
@@ -217,6 +218,13 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
   evidence_.extension = {};
   evidence_.ending = ending_of(run);
   evidence_.faults.end = end_of_last_fault(run, journal);
+  // The drivers go on after the losses have ended, and the services must then recover.
+  const std::optional<Time> calm = run.world().calm_since();
+  if (calm && evidence_.still_loses_messages() && evidence_.faults.first &&
+      can_repeat_workload(scenario)) {
+    evidence_.extension.reliable_at = calm;
+    evidence_.faults.end = std::max(evidence_.faults.end, *calm);
+  }
 
   verdict::ApplicationEvidence& application = evidence_.application;
   std::uint32_t harmed = 0;

@@ -99,9 +99,7 @@ class Episodes {
     if (std::ranges::none_of(records(), [this](const auto& r) { return is_own(r); }))
       return begin_next_episode();
     // A promised recovery time runs only on a reliable network, and must include the wait below.
-    const Scenario& s = run_.scenario();
-    if (journal_.audits_episodes && s.promise.recovery_time && s.calm > Duration{})
-      run_.world().calm_down();
+    if (journal_.audits_episodes && run_.scenario().promise.recovery_time) run_.world().calm_down();
     state_.stage = Stage::kWaiting;
     state_.since = now_;
     state_.completions = run_.world().history().completions();
