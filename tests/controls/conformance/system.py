@@ -17,13 +17,19 @@ IS_PRIMARY, BOOTED = os.environ["NODE"] == NODES[0], time.monotonic()
 PORT, NOT_DONE, UNKNOWN = 7000, 11, 13
 
 
-def call(host, port, text):
+def call(host, port, text, retries=60 if FLAW == "storms" else 0):
     peer = _socket.socket()
     try:
         peer.settimeout(0.5)
         peer.connect((host.encode(), port))
         peer.sendall(text.encode())
         return receive(peer)
+    except OSError:
+        if FLAW == "leaks":
+            peer.detach()
+        if retries == 0:
+            raise
+        return call(host, port, text, retries - 1)
     finally:
         peer.close()
 
@@ -83,6 +89,8 @@ class Store:
         self.requests += 1
         if FLAW == "erratic" and self.restarts > 0 and self.requests % 2 == 0:
             return error(UNKNOWN), False
+        if FLAW == "fails-once" and self.requests == 6:
+            return error(NOT_DONE), False
         if not IS_PRIMARY and FLAW != "diverges":
             return json.loads(call(NODES[0], PORT, json.dumps(request) + "\n")), False
         response = self.services.apply(request)
