@@ -74,7 +74,7 @@ struct FieldText {
   }
   std::string operator()(Range<Duration> Fault::*m) const { return text_of(fault.*m); }
   std::string operator()(std::uint64_t Fault::*m) const {
-    return m == &Fault::off_by && fault.off_by == 0 ? "" : fmt::format("{}", fault.*m);
+    return fault.*m == 0 ? "" : fmt::format("{}", fault.*m);
   }
   std::string operator()(Factor Fault::*m) const { return thousandths((fault.*m).permille) + "x"; }
   std::string operator()(Range<std::int64_t> Fault::*m) const {
