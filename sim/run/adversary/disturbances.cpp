@@ -8,18 +8,18 @@ namespace seedbed::adversary {
 
 Faults Moves::disturb(NodeId subject, std::uint64_t pattern_seed) {
   using namespace faults;
-  std::vector<const FaultInfo*> kinds = {&kSlow,     &kIsolate,   &kCut,       &kFlap,
-                                         &kSwizzle,  &kLoss,      &kDelay,     &kReorder,
-                                         &kCorrupt,  &kBandwidth, &kClockJump, &kClockDrift,
-                                         &kDiskFull, &kDiskError, &kSyncLies};
-  std::erase_if(kinds, [&](const FaultInfo* kind) { return !may_inject(run_.scenario(), *kind); });
+  SmallVector<const FaultInfo*, 16> kinds = {&kSlow,     &kIsolate,   &kCut,       &kFlap,
+                                             &kSwizzle,  &kLoss,      &kDelay,     &kReorder,
+                                             &kCorrupt,  &kBandwidth, &kClockJump, &kClockDrift,
+                                             &kDiskFull, &kDiskError, &kSyncLies};
+  erase_if(kinds, [&](const FaultInfo* kind) { return !may_inject(run_.scenario(), *kind); });
   if (kinds.empty()) return {};
   const FaultInfo& kind = *Random(pattern_seed).among(kinds);
   Nodes who = {subject};
   const bool is_link = &kind == &kCut || &kind == &kFlap || &kind == &kSwizzle;
   const NodeId other = random_.among(joined_servers(world_));
   if (other != subject && (is_link || random_.percent(25))) who.push_back(other);
-  Fault fault = against(kind, std::move(who));
+  Fault fault = against(kind, who);
   const auto fixed = [](Duration by) { return Range<Duration>{by, by}; };
   if (kind.weather) fault.on = links_of(subject);
   if (&kind == &kSlow) {
@@ -41,7 +41,7 @@ Faults Moves::disturb(NodeId subject, std::uint64_t pattern_seed) {
     const std::int64_t ppb = random_.among({-500'000, 200'000, 500'000});
     fault.drift_ppb = {ppb, ppb};
   }
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 }  // namespace seedbed::adversary

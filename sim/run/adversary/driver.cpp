@@ -49,7 +49,7 @@ void Driver::begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault) {
   enqueue(run, BeginFault{owner});
 }
 
-void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults faults) {
+void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults&& faults) {
   for (Fault& fault : faults) begin_fault(run, owner, std::move(fault));
 }
 
@@ -57,7 +57,7 @@ void Driver::end_faults(Run& run, Owner owner) {
   for (; has_faults(owner); --owned_[owner].open) enqueue(run, EndFault{owner});
 }
 
-void Driver::send(Run& run, const std::vector<ExtraOperation>& requests) {
+void Driver::send(Run& run, const Requests& requests) {
   for (const ExtraOperation& request : requests) enqueue(run, request);
 }
 

@@ -12,6 +12,7 @@
 #include "sim/run/adversary/cues.h"
 #include "sim/run/adversary/ending.h"
 #include "sim/run/adversary/moves.h"
+#include "sim/run/adversary/requests.h"
 #include "sim/run/run.h"
 #include "sim/world/pending.h"
 
@@ -35,10 +36,10 @@ class Driver : public detail::Adversary {
 
   // Each of these queues steps. A fault without an owner lasts until the end of the fault phase.
   void begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault);
-  void begin_faults(Run& run, std::optional<Owner> owner, Faults faults);
+  void begin_faults(Run& run, std::optional<Owner> owner, Faults&& faults);
   void end_faults(Run& run, Owner owner);
   void send(Run& run, const ExtraOperation& request) { enqueue(run, request); }
-  void send(Run& run, const std::vector<ExtraOperation>& requests);
+  void send(Run& run, const Requests& requests);
   /// Ends all faults, and begins those for the recovery phase, which Moves chooses by default.
   void close(Run& run, std::optional<Faults> last_move = {});
   /// The same, and the recovery phase follows at once. It requires `can_extend`.

@@ -13,13 +13,14 @@ Faults Moves::keep_messages(const Occasion& occasion) {
   const FaultInfo& kind = random_.percent(50) ? faults::kHold : faults::kReplay;
   const auto count = random_.among<std::uint64_t>({1, 2, 5, 20});
   if (run_.scenario().workload && random_.percent(8)) {
-    return {on_links(kind, links_of_clients(), count)};
+    return single(on_links(kind, links_of_clients(), count));
   }
   constexpr std::uint64_t kMostReplayed = 100;
-  if (random_.percent(30)) return {on_links(faults::kReplay, links_of(subject), kMostReplayed)};
+  if (random_.percent(30))
+    return single(on_links(faults::kReplay, links_of(subject), kMostReplayed));
   Fault fault = on_links(kind, links_of(subject), count);
   if (random_.percent(60)) fault.only = message_type();
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 Faults Moves::hold_effect_of_action() {
@@ -33,7 +34,7 @@ Faults Moves::hold_effect_of_action() {
   const auto& types = detector_.caused_by_actions();
   fault.only =
       (random_.percent(70) ? std::ranges::max(types, {}, first_seen) : random_.among(types))->name;
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 }  // namespace seedbed::adversary

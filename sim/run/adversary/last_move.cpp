@@ -1,6 +1,7 @@
 // The move that ends the fault phase. What it does lasts through the recovery phase, and stays
 // within what the protocol promises to serve through.
 #include <algorithm>
+#include <array>
 
 #include "sim/run/adversary/moves.h"
 #include "sim/run/evaluation/fault_history.h"
@@ -11,9 +12,9 @@ namespace seedbed::adversary {
 
 bool keeps_promise(const Run& run, const Fault& fault) {
   if (fault.info == &faults::kKill) {
-    Nodes victims = fault.who.nodes;
-    std::erase_if(victims, [&](NodeId n) { return !run.world().is_up(n); });
-    return !victims.empty() && detail::must_recover_without(run, victims);
+    Nodes victims(fault.who.nodes.begin(), fault.who.nodes.end());
+    erase_if(victims, [&](NodeId n) { return !run.world().is_up(n); });
+    return !victims.empty() && detail::must_recover_without(run, {victims.data(), victims.size()});
   }
   // The other faults are rare here, and may run the protocol's own code, so only a trial can tell.
   Run trial = run;
@@ -37,7 +38,7 @@ Faults Moves::last_move() {
   if (choices.empty()) return {};
   Fault fault = random_.among(choices);
   fault.persists = true;
-  return keeps_promise(run_, fault) ? Faults{std::move(fault)} : Faults{};
+  return keeps_promise(run_, fault) ? single(std::move(fault)) : Faults{};
 }
 
 /// Stops servers permanently, so that a quorum depends on each of the others. If the membership can
@@ -51,7 +52,7 @@ Faults Moves::switch_off(const Nodes& spared) {
   const bool has_members = scenario.protocol->members && (scenario.protocol->cannot_recover ||
                                                           scenario.protocol->promise.tolerance);
   const std::size_t most = has_members ? candidates.size() - 1 : (candidates.size() - 1) / 2;
-  std::erase_if(candidates, [&](NodeId n) { return std::ranges::count(spared, n) > 0; });
+  erase_if(candidates, [&](NodeId n) { return std::ranges::count(spared, n) > 0; });
   random_.shuffle(candidates);
   const auto first = std::ranges::find(candidates, leader());
   if (first != candidates.end() && !spared.empty()) std::iter_swap(first, candidates.begin());
@@ -61,7 +62,7 @@ Faults Moves::switch_off(const Nodes& spared) {
     victims.push_back(n);
     if (!keeps_promise(run_, against(kind, victims))) victims.pop_back();
   }
-  return victims.empty() ? Faults{} : Faults{against(kind, std::move(victims))};
+  return victims.empty() ? Faults{} : single(against(kind, victims));
 }
 
 /// The faults of one server that the protocol promises to serve through.
@@ -75,15 +76,14 @@ Faults Moves::persistent_faults() {
   std::ranges::sort(others);
   Fault stall = against(kDiskSlow, {subject});
   stall.by = {3600_s, 3600_s};
-  Faults choices = {
-      against(kIsolate, {subject}),
-      against(kPause, {subject}),
-      against(kCut, {subject, others.back()}),
-      {.info = &kPartition, .partition = {PartitionShape::Kind::kGroups, {others, {subject}}}},
-      {.info = &kOneWay, .link = link(others, {subject})},
-      {.info = &kOneWay, .link = link({subject}, others)},
-      stall};
-  std::erase_if(choices, [&](const Fault& fault) {
+  Faults choices = {against(kIsolate, {subject}),
+                    against(kPause, {subject}),
+                    against(kCut, {subject, others.back()}),
+                    partition_of(std::array{others, Nodes{subject}}),
+                    {.info = &kOneWay, .link = link(others, {subject})},
+                    {.info = &kOneWay, .link = link({subject}, others)},
+                    stall};
+  erase_if(choices, [&](const Fault& fault) {
     return !may_inject(run_.scenario(), *fault.info) ||
            !detail::time_to_notice(run_.scenario(), *fault.info);
   });

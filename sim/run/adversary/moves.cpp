@@ -5,15 +5,29 @@
 
 namespace seedbed::adversary {
 
-Link link(Nodes from, Nodes to) {
-  std::ranges::sort(from);
-  std::ranges::sort(to);
-  return {Selector::of(std::move(from)), Selector::of(std::move(to))};
+static Selector selector_of(const Nodes& nodes) {
+  Selector selector = Selector::of({nodes.begin(), nodes.end()});
+  std::ranges::sort(selector.nodes);
+  return selector;
 }
 
-Fault against(const FaultInfo& kind, Nodes who) {
-  std::ranges::sort(who);
-  return {.info = &kind, .who = Selector::of(std::move(who))};
+Faults single(Fault&& fault) {
+  Faults faults;
+  faults.push_back(std::move(fault));
+  return faults;
+}
+
+Link link(const Nodes& from, const Nodes& to) { return {selector_of(from), selector_of(to)}; }
+
+Fault against(const FaultInfo& kind, const Nodes& who) {
+  return {.info = &kind, .who = selector_of(who)};
+}
+
+Fault partition_of(std::span<const Nodes> groups) {
+  Fault fault = {.info = &faults::kPartition, .partition = {PartitionShape::Kind::kGroups, {}}};
+  fault.partition.groups.reserve(groups.size());
+  for (const Nodes& group : groups) fault.partition.groups.emplace_back(group.begin(), group.end());
+  return fault;
 }
 
 Fault on_links(const FaultInfo& kind, Scope links, std::uint64_t count) {
@@ -26,7 +40,6 @@ static bool is_left_out(const Scenario& scenario, std::string_view name) {
 
 Nodes joined_servers(const World& world) {
   Nodes nodes;
-  nodes.reserve(world.servers());
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     if (!world.is_spare(n)) nodes.push_back(n);
   }
@@ -71,7 +84,7 @@ Faults Moves::choose(Move move, const Occasion& occasion) {
     case Move::kLate: return keep_messages(occasion);
     case Move::kRestart: return restart(subject);
     case Move::kOutage:
-      return {against(random_.percent(65) ? faults::kCrash : faults::kPause, {subject})};
+      return single(against(random_.percent(65) ? faults::kCrash : faults::kPause, {subject}));
     case Move::kFilter: return filter(subject, pattern_seed);
     case Move::kStallDisk: return stall_disk(subject);
     case Move::kDrift: return drift(subject, pattern_seed);
@@ -93,8 +106,8 @@ NodeId Moves::some_subject() {
 Faults Moves::restart(NodeId subject) {
   const bool tears = random_.percent(world_.is_synced(subject) ? 10 : 80) &&
                      may_inject(run_.scenario(), faults::kTornWrite);
-  return {against(tears ? faults::kTornWrite : faults::kCrash,
-                  random_.percent(12) ? joined_servers(world_) : Nodes{subject})};
+  return single(against(tears ? faults::kTornWrite : faults::kCrash,
+                        random_.percent(12) ? joined_servers(world_) : Nodes{subject}));
 }
 
 Faults Moves::filter(NodeId subject, std::uint64_t pattern_seed) {
@@ -104,14 +117,14 @@ Faults Moves::filter(NodeId subject, std::uint64_t pattern_seed) {
                          hits_clients ? links_of_clients() : links_of(subject));
   fault.chance = Probability::percent(100);
   if (!hits_clients) fault.only = message_type();
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 Faults Moves::stall_disk(NodeId subject) {
   Fault fault = against(faults::kDiskSlow, {subject});
   const Duration by = 1_ms * random_.among({5, 20, 100, 500});
   fault.by = {by, by};
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 /// The leader's clock runs at one bound, and all others at the other.
@@ -128,9 +141,9 @@ Faults Moves::drift(NodeId subject, std::uint64_t pattern_seed) {
 
 Faults Moves::freeze_others() {
   Nodes bystanders = all_but(detector_.former_leader());
-  for (const NodeId n : claimants(run_)) std::erase(bystanders, n);
+  for (const NodeId n : claimants(run_)) erase(bystanders, n);
   if (!detector_.former_leader() || bystanders.empty()) return {};
-  return {against(faults::kClockFreeze, std::move(bystanders))};
+  return single(against(faults::kClockFreeze, bystanders));
 }
 
 Faults Moves::act(NodeId subject, std::uint64_t pattern_seed) {
@@ -145,16 +158,16 @@ Faults Moves::call(const ProtocolAction& action, NodeId subject) {
   random_.shuffle(who);
   who.resize(random_.percent(60) ? 1 : 1 + random_.below(who.size()));
   if (who.size() == 1 && random_.percent(20)) who = {subject};
-  Fault fault = against(faults::kAction, std::move(who));
+  Fault fault = against(faults::kAction, who);
   fault.action = &action;
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 Faults Moves::lose_tail(NodeId subject) {
   if (!world_.is_up(subject)) return {};
   Fault fault = against(faults::kLoseTail, {subject});
   fault.entries = random_.among<std::uint64_t>({1, 1, 3, 20});
-  return {std::move(fault)};
+  return single(std::move(fault));
 }
 
 Faults Moves::corrupt_disk(NodeId subject, std::uint64_t pattern_seed) {
@@ -162,7 +175,7 @@ Faults Moves::corrupt_disk(NodeId subject, std::uint64_t pattern_seed) {
   if (Random(pattern_seed).percent(25)) {
     Fault fault = against(faults::kMisdirect, {subject});
     fault.chance = Probability::percent(random_.among({20U, 100U}));
-    return {std::move(fault)};
+    return single(std::move(fault));
   }
   Fault fault = against(faults::kBitRot, {subject});
   fault.entries = random_.among<std::uint64_t>({1, 10, 1000});
@@ -171,7 +184,7 @@ Faults Moves::corrupt_disk(NodeId subject, std::uint64_t pattern_seed) {
 
 Nodes Moves::all_but(NodeId server) const {
   Nodes others = joined_servers(world_);
-  std::erase(others, server);
+  erase(others, server);
   return others;
 }
 
@@ -179,7 +192,7 @@ Nodes Moves::members() const {
   Nodes nodes = joined_servers(world_);
   if (const auto members = run_.scenario().protocol->members) {
     const ServerSet known = members(world_);
-    std::erase_if(nodes, [&](NodeId n) { return !known.contains(n); });
+    erase_if(nodes, [&](NodeId n) { return !known.contains(n); });
   }
   return nodes.size() < 2 ? joined_servers(world_) : nodes;
 }

@@ -1,10 +1,12 @@
 // Chooses the faults of an adversary's moves. All of them are within the protocol's fault model.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <span>
 #include <string>
-#include <vector>
 
+#include "sim/base/small_vector.h"
 #include "sim/run/adversary/cues.h"
 #include "sim/run/adversary/random.h"
 #include "sim/run/run.h"
@@ -43,11 +45,23 @@ struct Occasion {
 /// A hold of this many messages is practically one of all messages.
 inline constexpr std::uint64_t kMostHeld = 200;
 
-using Nodes = std::vector<NodeId>;
-using Faults = std::vector<Fault>;
+/// A decision allocates nothing but the lists inside its faults, which the run keeps as its record.
+using Nodes = SmallVector<NodeId, 16>;
+using Faults = SmallVector<Fault, 2>;
 
-Link link(Nodes from, Nodes to);
-Fault against(const FaultInfo& kind, Nodes who);
+template <class T, std::size_t N>
+void erase_if(SmallVector<T, N>& items, const auto& is_unwanted) {
+  items.erase(std::remove_if(items.begin(), items.end(), is_unwanted), items.end());
+}
+inline void erase(Nodes& nodes, NodeId unwanted) {
+  erase_if(nodes, [unwanted](NodeId n) { return n == unwanted; });
+}
+
+/// A list in braces would copy the fault.
+Faults single(Fault&& fault);
+Link link(const Nodes& from, const Nodes& to);
+Fault against(const FaultInfo& kind, const Nodes& who);
+Fault partition_of(std::span<const Nodes> groups);
 Fault on_links(const FaultInfo& kind, Scope links, std::uint64_t count = 0);
 
 /// The servers that are not spares.

@@ -1,8 +1,6 @@
 #include "sim/run/adversary/old_messages.h"
 
 #include <algorithm>
-#include <string>
-#include "sim/base/small_vector.h"
 
 namespace seedbed::adversary {
 
@@ -27,9 +25,8 @@ void OldMessages::catch_up(const World& world) {
 }
 
 /// A message of a later epoch would only bring the server up to date, so it stays away.
-Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t percent,
-                               Random& random) {
-  constexpr std::size_t kMostAtOnce = 16;
+OldMessages::Messages OldMessages::for_server(const Run& run, NodeId server, std::uint32_t percent,
+                                              Random& random) {
   const World& world = run.world();
   if (!world.archive().is_on() || !world.is_up(server)) return {};
   catch_up(world);
@@ -38,7 +35,7 @@ Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t perc
   const std::vector<const PayloadType*>& types = types_[server.value - 1];
   const PayloadType* const only = random.percent(50) ? random.among(types) : nullptr;
   const std::uint64_t epoch = world.process(server)->epoch();
-  SmallVector<std::pair<const Group*, Time>, kMostAtOnce> chosen;
+  Messages chosen;
   for (auto group = groups.rbegin(); group != groups.rend() && chosen.size() < kMostAtOnce;
        ++group) {
     if (group->epoch > epoch || (only != nullptr && group->type != only)) continue;
@@ -49,18 +46,10 @@ Faults OldMessages::for_server(const Run& run, NodeId server, std::uint32_t perc
     const Time sent = which < 60   ? group->sent.back()
                       : which < 75 ? group->sent.front()
                                    : random.among(group->sent);
-    chosen.emplace_back(&*group, sent);
+    chosen.push_back({group->type, group->from, sent});
   }
   random.shuffle(chosen);
-  Faults faults;
-  faults.reserve(chosen.size());
-  for (const auto& [group, sent] : chosen) {
-    faults.push_back({.info = &faults::kRedeliver,
-                      .link = link({group->from}, {server}),
-                      .only = std::string(group->type->name),
-                      .sent = std::max(sent - Time{}, 1_ns)});
-  }
-  return faults;
+  return chosen;
 }
 
 }  // namespace seedbed::adversary

@@ -10,9 +10,17 @@ namespace seedbed::adversary {
 
 class OldMessages {
  public:
-  /// Returns the faults that deliver some to this server. Of the groups of messages that it has not
-  /// missed in its present epoch, `percent` contribute one.
-  Faults for_server(const Run& run, NodeId server, std::uint32_t percent, Random& random);
+  struct Message {
+    const PayloadType* type = nullptr;
+    NodeId from;
+    Time sent;
+  };
+  static constexpr std::size_t kMostAtOnce = 16;
+  using Messages = SmallVector<Message, kMostAtOnce>;
+
+  /// Returns some that were sent to this server. Of the groups of messages that it has not missed
+  /// in its present epoch, `percent` contribute one.
+  Messages for_server(const Run& run, NodeId server, std::uint32_t percent, Random& random);
 
  private:
   /// The messages of one type that one server has sent to another in one epoch.

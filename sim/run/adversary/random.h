@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <initializer_list>
 #include <utility>
-#include <vector>
 
 #include "sim/base/rng.h"
 
@@ -19,10 +18,7 @@ struct Random : Rng {
   T among(std::initializer_list<T> items) {
     return items.begin()[below(items.size())];
   }
-  template <class T>
-  T among(const std::vector<T>& items) {
-    return items[below(items.size())];
-  }
+  auto among(const auto& items) { return items[below(items.size())]; }
   /// Returns at most `most`. Each of these binary orders of magnitude is equally likely.
   Duration scaled(Duration most, std::uint32_t octaves) {
     const Duration upper = most / (std::int64_t{1} << below(octaves));

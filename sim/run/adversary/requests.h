@@ -2,14 +2,14 @@
 #pragma once
 
 #include <cstdint>
-#include <vector>
 
+#include "sim/base/small_vector.h"
 #include "sim/run/adversary/random.h"
 #include "sim/run/run.h"
 
 namespace seedbed::adversary {
 
-using Requests = std::vector<ExtraOperation>;
+using Requests = SmallVector<ExtraOperation, 16>;
 
 /// Whether the scenario has clients, and lets the adversary add requests.
 bool sends_requests(const Scenario& scenario);

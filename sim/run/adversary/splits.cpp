@@ -1,15 +1,14 @@
 // The moves that partition the network.
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "sim/run/adversary/moves.h"
 
 namespace seedbed::adversary {
 
-static Faults partition_into(Nodes side, Nodes others) {
-  if (others.empty()) return {};
-  return {{.info = &faults::kPartition,
-           .partition = {PartitionShape::Kind::kGroups, {std::move(side), std::move(others)}}}};
+static Faults partition_into(const Nodes& side, const Nodes& others) {
+  return others.empty() ? Faults{} : single(partition_of(std::array{side, others}));
 }
 
 Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
@@ -18,7 +17,7 @@ Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
   Random shapes(random_.percent(50) ? pattern_seed : random_.next());
   const std::size_t size = shapes.among(
       {std::size_t{1}, minority, minority, others.size() / 2, others.size() - minority});
-  std::erase(others, subject);
+  erase(others, subject);
   random_.shuffle(others);
   // Many bugs need two leaders to take turns, so the former one often gets the other side.
   const auto former = std::ranges::find(others, detector_.former_leader());
@@ -34,7 +33,7 @@ Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
   const std::uint64_t shape = shapes.below(100);
   if (shape < 10) {
     if (random_.percent(50)) std::swap(side, others);
-    return {{.info = &faults::kOneWay, .link = link(side, others)}};
+    return single({.info = &faults::kOneWay, .link = link(side, others)});
   }
   if (shape < 22 && may_inject(run_.scenario(), faults::kHold)) {
     return {on_links(faults::kHold, {.link = link(side, others)}, kMostHeld),
@@ -42,7 +41,7 @@ Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
   }
   // A server in neither group is a bridge, which reaches both.
   if (shape < 45 && others.size() > 1) others.pop_back();
-  return partition_into(std::move(side), std::move(others));
+  return partition_into(side, others);
 }
 
 /// The cluster moves on without one end of a held message. When the message arrives, a majority
@@ -55,8 +54,8 @@ Faults Moves::split_around_message(const Occasion& occasion) {
 
 /// Leaves a bare majority that includes `needed`, and preferably the servers that are behind.
 Faults Moves::depend_on(NodeId needed, bool with_leader) {
-  Nodes majority = members();
-  random_.shuffle(majority);
+  Nodes candidates = members();
+  random_.shuffle(candidates);
   const NodeId first = leader();
   const Nodes behind = last_minority();
   const auto rank = [&](NodeId n) {
@@ -64,10 +63,12 @@ Faults Moves::depend_on(NodeId needed, bool with_leader) {
     if (n == first) return with_leader ? 1 : 4;
     return std::ranges::count(behind, n) > 0 ? 2 : 3;
   };
-  std::ranges::stable_sort(majority, {}, rank);
-  Nodes minority(majority.begin() + std::ssize(majority) / 2 + 1, majority.end());
+  Nodes majority;
+  for (const NodeId n : candidates)
+    majority.insert(std::ranges::upper_bound(majority, rank(n), {}, rank), n);
+  const Nodes minority(majority.begin() + std::ssize(majority) / 2 + 1, majority.end());
   majority.resize(majority.size() - minority.size());
-  return partition_into(std::move(majority), std::move(minority));
+  return partition_into(majority, minority);
 }
 
 /// The smaller side of the latest partition, which is probably behind the other.
@@ -77,8 +78,9 @@ Nodes Moves::last_minority() const {
     return fault.info == &faults::kPartition && !fault.on.empty();
   });
   if (last == records.rend() || last->exact->partition.groups.empty()) return {};
-  return std::ranges::min(last->exact->partition.groups, {},
-                          [](const Nodes& n) { return n.size(); });
+  const auto smaller =
+      std::ranges::min_element(last->exact->partition.groups, {}, std::ranges::size);
+  return {smaller->begin(), smaller->end()};
 }
 
 }  // namespace seedbed::adversary

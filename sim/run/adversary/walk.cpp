@@ -47,7 +47,7 @@ WalkWeights draw_walk_weights(Random& random) {
 bool includes(const Nodes& nodes, NodeId n) { return std::ranges::count(nodes, n) > 0; }
 
 Nodes except(Nodes nodes, const Nodes& others) {
-  std::erase_if(nodes, [&](NodeId n) { return includes(others, n); });
+  erase_if(nodes, [&](NodeId n) { return includes(others, n); });
   return nodes;
 }
 
@@ -88,7 +88,7 @@ class Walk final : public Driver {
 
   bool choose_side(const Run& run);
   void partition(Run& run);
-  void delay_timers(Run& run, Nodes late);
+  void delay_timers(Run& run, const Nodes& late);
   void disturb(Run& run);
   void filter(Run& run, const PayloadType& type);
   void begin_allowed(Run& run, Owner owner, Fault fault);
@@ -108,7 +108,7 @@ class Walk final : public Driver {
   bool has_served_ = false, expects_service_ = false;
   int retries_ = 0;
   std::uint32_t too_small_sides_ = 0;  // How often a majority was too few for the protocol.
-  std::vector<Nodes> groups_;          // Those of the present partition.
+  SmallVector<Nodes, 4> groups_;       // Those of the present partition.
   Owner timers_ = kTimers;
   Time lost_message_due_ = Time::never();
   Nodes to_probe_;
@@ -210,7 +210,7 @@ void Walk::begin_phase(Run& run) {
     for (const NodeId n : except(side_, {active})) late.push_back(n);
   }
   disturb(run);
-  delay_timers(run, std::move(late));
+  delay_timers(run, late);
   wait(run, 1_us, {.next = &Walk::serve});
 }
 
@@ -242,7 +242,7 @@ void Walk::end_phase(Run& run) {
     to_probe_ = claimants(run);
     // Of a protocol without leaders, any server may serve a stale value.
     if (run.scenario().protocol->roles.empty()) to_probe_ = joined_servers(run.world());
-    std::erase_if(to_probe_, [&](NodeId n) {
+    erase_if(to_probe_, [&](NodeId n) {
       return (n == moves(run).leader() && includes(side_, n)) || !random_.percent(weights_.probes);
     });
     return probe(run);
@@ -305,9 +305,9 @@ bool Walk::choose_side(const Run& run) {
   if (shape < 10) {
     size = members.size();
   } else if (shape < 50 && size < members.size()) {
-    std::erase(others, leader);
+    erase(others, leader);
   } else if (shape < 70 && leader) {
-    std::erase(others, leader);
+    erase(others, leader);
     side_ = {leader};
     size = majority - 1;
   }
@@ -321,7 +321,7 @@ bool Walk::choose_side(const Run& run) {
 
 void Walk::partition(Run& run) {
   std::ranges::sort(side_);
-  std::vector<Nodes> groups = {side_};
+  SmallVector<Nodes, 4> groups = {side_};
   for (const NodeId n : outside(run)) {
     if (is_asleep_ || groups.size() == 1) groups.emplace_back();
     groups.back().push_back(n);
@@ -329,14 +329,12 @@ void Walk::partition(Run& run) {
   if (std::exchange(groups_, groups) == groups) return;
   end_faults(run, kPartition);
   if (groups.size() == 1) return;
-  begin_allowed(run, kPartition,
-                {.info = &faults::kPartition,
-                 .partition = {PartitionShape::Kind::kGroups, std::move(groups)}});
+  begin_allowed(run, kPartition, partition_of({groups.data(), groups.size()}));
 }
 
-void Walk::delay_timers(Run& run, Nodes late) {
+void Walk::delay_timers(Run& run, const Nodes& late) {
   const Owner earlier = std::exchange(timers_, timers_ == kTimers ? kTimers + 1 : kTimers);
-  if (!late.empty()) begin_allowed(run, timers_, against(faults::kDelayTimers, std::move(late)));
+  if (!late.empty()) begin_allowed(run, timers_, against(faults::kDelayTimers, late));
   end_faults(run, earlier);
 }
 
@@ -390,7 +388,13 @@ void Walk::write_to(Run& run, NodeId server, int count) {
 }
 
 void Walk::deliver_late(Run& run, NodeId server) {
-  begin_faults(run, std::nullopt, old_messages_.for_server(run, server, weights_.floods, random_));
+  for (const auto& old : old_messages_.for_server(run, server, weights_.floods, random_)) {
+    begin_fault(run, std::nullopt,
+                {.info = &faults::kRedeliver,
+                 .link = link({old.from}, {server}),
+                 .only = std::string(old.type->name),
+                 .sent = std::max(old.sent - Time{}, 1_ns)});
+  }
 }
 
 }  // namespace
