@@ -282,6 +282,12 @@ class ProgramShrinker {
     const std::optional<Reproduction> listed = write_down(now_, failing_);
     if (!listed || listed->lists->keeps_workload) return;
     Reproduction few = minimize_operations(*listed, failing_);
+    // The audit extends a run only while it fails, so a repaired program would not get these.
+    const std::shared_ptr<const Scenario> smaller = scenario_of(few);
+    const auto is_late = [&](const ListedOperation& op) { return op.at > smaller->clients_stop(); };
+    if (smaller && smaller->workload && smaller->workload->suite &&
+        std::ranges::any_of(smaller->workload->listed, is_late))
+      return;
     if (few.lists->operations.size() <= kMostListedOperations) now_ = std::move(few);
   }
 
