@@ -127,6 +127,8 @@ class ServerRuntime final : public ProgramRuntime {
     add_request_tallies(run, result);
     add_everyday_warnings(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
+    if (std::string note = note_on_postponed_deadline(run); !note.empty())
+      result.notes.push_back(std::move(note));
     for (const std::string& name : waived_duties(run.scenario()))
       result.notes.push_back(fmt::format("`with.waive` waives any duty named '{}'", name));
     const std::optional<Time> at = server_journal(run.world()).available_at;

@@ -131,7 +131,8 @@ Rule rule_of_late_recovery(std::string_view check) {
           fmt::format("A kind of request that was reliable before the faults failed {} times in a "
                       "row, until after the time in `promise.recovery`. One server is enough if "
                       "several served it before the faults, or with `serving: all`. For real "
-                      "programs, two failures at each server suffice if nothing has succeeded yet.",
+                      "programs, two failures at each server suffice if nothing has succeeded yet, "
+                      "and so does a request that waits unusually long beyond that time.",
                       kFew)};
 }
 

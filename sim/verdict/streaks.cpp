@@ -149,6 +149,47 @@ Found late_end_of_outage(const Case& c) {
   return std::nullopt;
 }
 
+/// How long a request of this kind may take, judged by those outside the faults and the outage.
+Duration usual_wait(const Case& c, std::string_view kind, Time end_of_outage) {
+  constexpr Duration kSlack = 250_ms;
+  Duration longest;
+  for (const Operation& op : c.evidence.attempts()) {
+    const bool is_usual =
+        op.returned_at < c.evidence.faults.first || op.invoked_at >= end_of_outage;
+    if (op.function == kind && is_usual && metrics::is_served(op))
+      longest = std::max(longest, op.returned_at - op.invoked_at);
+  }
+  return longest + kSlack;
+}
+
+/// A server that hangs causes few failures, or none if its clients are patient. A client's first
+/// request may have used a broken connection, so it counts only if it is served in the end.
+Found late_first_response(const Case& c, const Series& series, NodeId server) {
+  if (!c.evidence.names.of_programs) return std::nullopt;
+  Time back = c.evidence.now;
+  for (const Operation* op : series.attempts) {
+    if (metrics::is_served(*op)) back = std::min(back, op->returned_at);
+  }
+  std::set<NodeId> untried = series.servers;
+  std::set<std::pair<NodeId, NodeId>> tried;
+  for (const Operation* op : series.attempts) {
+    if (op->client.value <= c.evidence.servers.size()) continue;  // A service may be polling.
+    const bool is_first = tried.emplace(op->client, op->server).second;
+    if (is_first && (!metrics::is_served(*op) || op->invoked_at > c.due)) continue;
+    if (op->returned_at == Time::never()) continue;  // Its client may have stopped waiting.
+    const Time from = std::max(op->invoked_at, c.due), until = std::min(op->returned_at, back);
+    if (until <= from || until - from <= usual_wait(c, op->function, back)) continue;
+    if (untried.erase(op->server); !untried.empty()) continue;
+    return Finding{
+        fmt::format("all faults ended at {} and the service had {} to recover, but a `{}` request "
+                    "to {} was still waiting at {}, and none had succeeded",
+                    to_text(c.evidence.faults.end), to_text(c.due - c.evidence.faults.end),
+                    op->function, c.evidence.names(op->server), to_text(until)),
+        "the service did not come back", until, server};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 bool owes_recovery(const Case& c) {
@@ -175,6 +216,7 @@ Found late_recovery(const Case& c) {
                       to_text(end), to_text(c.due - end), describe_streak(c, streak, key.second)),
           "the service did not come back", streak.back()->invoked_at, key.second};
     }
+    if (Found found = late_first_response(c, series, key.second)) return found;
   }
   return late_end_of_outage(c);
 }

@@ -173,6 +173,35 @@ workload: { clients: 1, think: 300ms, kind: )" +
   EXPECT_THAT(run("--set with.install=false"), Ends(0, "with.install: has no effect"));
 }
 
+TEST_F(Experiments, AServerThatHangsIsLateWhetherOrNotItsClientsWait) {
+  SEEDBED_NEEDS("curl");
+  write("api.py", R"(import os, socket, sys, time
+server = socket.create_server(("", 80))
+time.sleep(int(sys.argv[1])) if os.path.exists("booted") else os.mkdir("booted")
+while True:
+    with server.accept()[0] as client:
+        client.recv(999)
+        client.send(b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n")
+)");
+  write("hasty/parallel_driver_get", "#!/bin/sh\ncurl -sm 1 api; true\n");
+  command("parallel_driver_get", "curl -s api; true");
+  for (const std::string kind : {"http, requests: 'GET http://api/', timeout: 30s",
+                                 "commands, folder: tests", "commands, folder: hasty"}) {
+    for (const std::string seconds : {"2", "7"}) {
+      scenario("groups: [{ name: api, command: python3 -SB api.py " + seconds + R"( }]
+promise: { recovery: 3s }
+workload: { clients: 1, think: 300ms, kind: )" +
+               kind + " }");
+      EXPECT_THAT(run(std::string("--set with.split=0%") + kKill),
+                  Ends(seconds == "2" ? 0 : 1, "recovery"))
+          << kind;
+    }
+  }
+  EXPECT_THAT(run("--set duration=12s --set network.loss=0.01% --set with.split=0% "
+                  "--set 'chaos=[{ at: 3s, sigkill: api, for: 10ms }]'"),
+              Ends(0, "`promise.recovery` counts only from 12"));
+}
+
 TEST_F(Experiments, LatentDamageShowsInTheSecondAudit) {
   const std::string torn =
       std::string("run ") + kStore + R"( --set with.env.BUG=latent --experiment '[

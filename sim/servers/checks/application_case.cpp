@@ -188,6 +188,20 @@ std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJo
 
 }  // namespace
 
+std::string note_on_postponed_deadline(const Run& run) {
+  const Scenario& s = run.scenario();
+  if (!s.promise.recovery_time || run.chaos().records().empty() || run.stopped_early()) return "";
+  const Time healed = Time{} + s.duration;
+  const Time calm = std::min(run.world().calm_since().value_or(healed), healed);
+  const bool is_postponed = loses_messages(s.world) || end_of_faults(run) >= calm;
+  if (!is_postponed || end_of_last_fault(run, server_journal(run.world())) + 500_ms > calm)
+    return "";
+  return fmt::format(
+      "`promise.recovery` counts only from {}, because the network or the load was irregular until "
+      "then; to count from the end of a fault, run it with --experiment",
+      to_text(calm));
+}
+
 bool has_suffered(const Run& run, NodeId node, Harm harm, Time until) {
   return std::ranges::any_of(run.chaos().records(), [&](const FaultRecord& fault) {
     return fault.info->harm == harm && fault.at <= until && std::ranges::count(fault.on, node) > 0;

@@ -37,4 +37,7 @@ inline bool must_be_served(const Scenario& scenario) {
   return scenario.progress || std::ranges::any_of(scenario.chaos, &ChaosEntry::is_generated);
 }
 
+/// Returns "" unless the promised recovery time begins well after the last fault.
+std::string note_on_postponed_deadline(const Run& run);
+
 }  // namespace seedbed::detail

@@ -59,6 +59,12 @@ Time start_of_request(const traffic::Exchange& e, const traffic::Connect& c, Dur
   return has_waited ? c.sent_at : e.sent_at;
 }
 
+/// A caller that closes at once may want no reply, or may have closed only its sending half.
+bool has_given_up(const traffic::Exchange& e, const traffic::Connect& c) {
+  constexpr Duration kShortestWait = 100_ms;
+  return c.closed_at < e.answered_at && c.closed_at >= e.sent_at + kShortestWait;
+}
+
 bool has_good_reply(const traffic::Exchange& e) { return e.received_at && !e.is_server_error(); }
 
 /// How a check looks at an exchange.
@@ -98,6 +104,10 @@ std::vector<Operation> observed_requests(const Run& run, View view) {
                                : Time::never();
     requests.push_back(request_operation(e.caller, e.callee, e.route, from,
                                          e.received_at.value_or(closed_at), view.is_served(e)));
+    if (connect != traffic->connects.end() && has_given_up(e, connect->second)) {
+      requests.back().returned_at = connect->second.closed_at;
+      requests.back().completion = Completion::kInfo;
+    }
   }
   for (const auto& [id, c] : traffic->connects) {
     Destination& to = destination_of(c);
