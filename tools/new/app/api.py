@@ -55,5 +55,6 @@ def relay() -> None:
 
 sql("CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY, paid DEFAULT 0)")
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+threading.excepthook = lambda _: os._exit(1)  # If the relay fails, as on a full disk, start again.
 threading.Thread(target=relay, daemon=True).start()
 ThreadingHTTPServer(("", 8080), Api).serve_forever()
