@@ -26,6 +26,9 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"delay_reply", "delay, pause"},
     {"hang_request", "drop, delay_reply, lose_request"},
     {"truncate_reply", "lose_reply"},
+    {"repeat_request", ""},
+    {"skip_time", "clock_jump, pause"},
+    {"skip_to", "skip_time"},
 };
 
 inline void add_inherited_exclusions(std::vector<std::string>& without) {

@@ -92,6 +92,16 @@ TEST_F(EverydayBugs, APoolThatFillsAndALateReleaseAreNoLeaks) {
   EXPECT_THAT(run("--set 'check=[leaks]'").out, HasSubstr("UNKNOWN"));
 }
 
+TEST_F(EverydayBugs, ACheckThatCouldNotHaveFailedDoesNotPass) {
+  api("kept.append(peer)", "if count == 60: raise SystemExit");
+  EXPECT_THAT(run(std::string("--set 'check=[leaks]'") + kRepeated).out,
+              AllOf(HasSubstr("api may leak sockets to payments"), HasSubstr("UNKNOWN")));
+  api("pass");
+  EXPECT_THAT(
+      run("--set 'check=[server_errors]' --set promise.recovery=60s --set network.loss=0.01%").out,
+      AllOf(HasSubstr("would explain any error"), HasSubstr("UNKNOWN")));
+}
+
 TEST_F(EverydayBugs, RetriesWithoutAPauseExceedTheObjectiveAlsoInASwarm) {
   const std::string outage =
       " --experiment '{ sigkill: payments, for: 2s }' --set network.latency=2ms --set "

@@ -15,7 +15,11 @@ using Arguments = std::span<const std::string>;
 /// whether all were accepted. It reports to Seedbed as sim/servers/traffic/round_report.h
 /// describes.
 int run_round(Arguments arguments);
-/// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats that, without the reports, until it succeeds.
+/// COPIES LATER, and the same: COPIES has the digit 1 or 2 for each request. The second copy
+/// follows the first response after LATER, or with 0, is sent together with the first.
+int run_round_with_copies(Arguments arguments);
+/// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats a round, without the reports, until it
+/// succeeds.
 int send_requests(Arguments arguments);
 /// WITHIN LINGER MOST BATCHES (STUB ROUTE)...: checks that each accepted identifier reaches each
 /// stub, and that none does so more than MOST times, unless that is 0. BATCHES is

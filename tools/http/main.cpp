@@ -10,6 +10,7 @@ int main(int count, char** words) try {
   const std::vector<std::string> arguments(words + (count > 1 ? 2 : count), words + count);
   if (command == "send") return send_requests(arguments);
   if (command == "round") return run_round(arguments);
+  if (command == "repeat") return run_round_with_copies(arguments);
   if (command == "check") return check_arrivals(arguments);
   if (command == "stub") return run_stub(arguments);
   if (command == "probe") return calls_of("localhost"), 0;

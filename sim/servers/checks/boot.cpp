@@ -1,6 +1,7 @@
 #include "sim/servers/checks/boot.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/control_runs.h"
+#include "sim/servers/node/parameters.h"
 #include "sim/verdict/rules.h"
 
 namespace seedbed::detail {
@@ -18,7 +20,7 @@ constexpr Duration kShortestUptime = 100_ms;  // A server in a restart loop exit
 
 /// By this time on the boot's clock, a service that is late has reported its failure.
 Time latest_deadline(const ServerJournal& journal) {
-  Time latest = journal.boot.fails_at.value_or(Time{});
+  Time latest = std::max(journal.boot.fails_at.value_or(Time{}), journal.boot.slow_until);
   for (const ServerRecord& record : journal.servers)
     latest = std::max(latest, record.boot_deadline);
   return latest + 2_s;
@@ -28,7 +30,8 @@ void notice_missing_setup(const Run& run, ServerJournal& journal) {
   BootState& boot = journal.boot;
   if (boot.failure || journal.setup_completed_at || boot.setup_timeout == Duration{}) return;
   const Time now = run.world().now();
-  if (boot.clock(now) < Time{} + boot.setup_timeout && now < run.scenario().clients_stop()) return;
+  if (boot.clock(now) < boot.slow_until + boot.setup_timeout && now < run.scenario().clients_stop())
+    return;
   boot.failure = {.node = {1},
                   .shape = "the setup does not complete",
                   .message = fmt::format(
@@ -47,6 +50,7 @@ bool are_servers_available(const World& world, Duration margin) {
 }
 
 bool has_booted(const World& world, const ServerJournal& journal) {
+  if (journal.boot.is_slow(world.now())) return false;
   return journal.setup_completed_at || (journal.boot.setup_timeout == Duration{} &&
                                         are_servers_available(world, kShortestUptime));
 }
@@ -71,6 +75,7 @@ void judge_boot(Run& run, ServerJournal& journal) {
   BootState& boot = journal.boot;
   std::optional<BootState::Failure> failure = std::exchange(boot.failure, std::nullopt);
   if (!failure || run.over()) return;
+  if (!failure->is_final && boot.is_slow(run.world().now())) return;
   const Time now = boot.clock(run.world().now());
   if (!boot.fails_at) {
     // A fault during the boot may be the cause.
@@ -85,8 +90,13 @@ void judge_boot(Run& run, ServerJournal& journal) {
     boot.fails_at = Time{} + (now - Time{}) * kPatience;
   }
   if (!failure->is_final && now < *boot.fails_at) return;
+  const CommandLine slow =
+      bind_parameters<servers::Parameters>(run.scenario().parameters).slow_start;
+  const std::string contrast = slow ? fmt::format("usually starts, but after a slow start of {},",
+                                                  fmt::join(slow.words(), " and "))
+                                    : "starts with other seeds, but here";
   run.report({verdict::kHealthy,
-              "the application starts with other seeds, but here " + failure->message,
+              fmt::format("the application {} {}", contrast, failure->message),
               std::move(failure->shape),
               {failure->node}});
   run.end_at(run.world().now());

@@ -35,6 +35,10 @@ bool starts_with_other_seeds(const Scenario& scenario) {
     other->world.seed = seed;
     other->chaos.clear();
     other->triggers.clear();
+    for (std::size_t i = 0; i < other->parameters.size(); ++i) {
+      const Parameter& parameter = scenario.protocol->parameters[i];
+      if (parameter.name == "slow_start") other->parameters[i] = parameter.initial;
+    }
     if (starts(other)) return true;
   }
   return false;

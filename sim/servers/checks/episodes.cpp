@@ -89,6 +89,7 @@ class Episodes {
   }
 
   bool have_faults_ended() const {
+    if (now_ < journal_.request_struck_at) return false;  // A request is yet to be repeated.
     return std::ranges::none_of(records(), [this](const FaultRecord& record) {
       return is_own(record) && record.info->end != nullptr &&
              (record.until ? record.until >= now_ : !has_waited_too_long());

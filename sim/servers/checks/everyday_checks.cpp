@@ -58,18 +58,18 @@ void name_storm(const Run& run, std::vector<CheckOutcome>& outcomes) {
 void add_everyday_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   const ServerJournal journal = server_journal(run.world());
   if (asks_for(run.scenario(), kServerErrorsCheck)) {
-    const bool is_blind = journal.shared_traffic->exchanges().empty();
     outcomes.push_back(outcome_of_findings(kServerErrorsCheck, unexplained_errors(run),
-                                           is_blind ? "no request was decoded" : ""));
+                                           why_no_error_could_show(run)));
   }
   if (asks_for(run.scenario(), kLeaksCheck)) {
     std::vector<Violation> found;
     for (const Leak& leak : journal.leaks.leaks) {
       if (!leak.grows_at_rest) found.push_back(describe_leak(run, leak));
     }
-    outcomes.push_back(outcome_of_findings(
-        kLeaksCheck, std::move(found),
-        journal.leaks.has_examined ? "" : "no fault with `confirm` was repeated to its end"));
+    const char* why =
+        journal.leaks.has_examined ? "" : "no fault with `confirm` was repeated to its end";
+    if (!journal.leaks.suspicions.empty()) why = "a suspected leak could not be confirmed";
+    outcomes.push_back(outcome_of_findings(kLeaksCheck, std::move(found), why));
   }
   name_storm(run, outcomes);
 }
@@ -85,6 +85,13 @@ void add_everyday_warnings(const Run& run, Result& result) {
   for (const Leak& leak : journal.leaks.leaks) {
     if (leak.grows_at_rest) warn(describe_leak(run, leak), "");
     else if (!asks_for(s, kLeaksCheck)) warn(describe_leak(run, leak), "with: { leaks: forbid }");
+  }
+  for (const Leak& leak : journal.leaks.suspicions) warn(describe_suspicion(leak), "");
+  if (journal.calendar.skipped > Duration{}) {
+    result.notes.push_back(fmt::format(
+        "the clocks skipped ahead to {}; if a certificate, a login or the data of the tests is "
+        "meant to expire before that, set `with.latest_date`",
+        date_text(journal.calendar.skipped_to)));
   }
   // The workloads of adapters provoke conflicts on purpose.
   if (!runs_commands(s.workload)) return;

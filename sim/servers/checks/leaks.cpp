@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/server_checks.h"
@@ -87,9 +88,16 @@ class RepeatedFault {
     });
     const Duration rested = now_ - *series_.rests_since;
     series_.counts_at = now_ + std::clamp(rested / 2, kInterval, 5_s);
-    if (suspects.empty()) return journal_.leaks.has_examined = true, false;
+    LeakRecord& record = journal_.leaks;
+    if (std::exchange(series_.has_suspicion, false)) record.suspicions.pop_back();
+    if (suspects.empty() || (series_.batch == kLastBatch && rested >= kRest)) {
+      if (!suspects.empty()) record.leaks.push_back(likeliest_leak(levels));
+      record.has_examined = true;
+      return false;
+    }
+    record.suspicions.push_back(likeliest_leak(levels));
+    series_.has_suspicion = true;
     if (series_.batch != 1 && rested < kRest) return true;
-    if (series_.batch == kLastBatch) return report(levels), false;
     begin_next_batch(std::move(levels));
     return true;
   }
@@ -106,7 +114,7 @@ class RepeatedFault {
   }
 
   /// The callee's end of a leaked connection is a suspect too, so the other services come first.
-  void report(ResourceLevels& levels) {
+  Leak likeliest_leak(ResourceLevels& levels) {
     const auto grows_at_rest = [&](const auto& suspect) {
       const auto& [resource, lowest] = suspect;
       return (levels[resource] - lowest) * 2 > lowest - series_.before[resource];
@@ -116,10 +124,13 @@ class RepeatedFault {
       return std::pair(grows_at_rest(s), std::ranges::any_of(fault_.callees, holds_it));
     });
     const Resource& resource = suspect->first;
-    journal_.leaks.has_examined = true;
-    journal_.leaks.leaks.push_back({resource, now_, fault_.pattern, series_.initial[resource],
-                                    suspect->second, static_cast<std::int64_t>(fault_.strikes),
-                                    grows_at_rest(*suspect)});
+    return {resource,
+            now_,
+            fault_.pattern,
+            series_.initial[resource],
+            suspect->second,
+            static_cast<std::int64_t>(fault_.strikes),
+            grows_at_rest(*suspect)};
   }
 
   Run& run_;
@@ -155,6 +166,16 @@ bool advance_repeated_faults(Run& run, ServerJournal& journal) {
     RepeatedFault(run, journal).begin();
   }
   return state.series.has_value();
+}
+
+Violation describe_suspicion(const Leak& leak) {
+  Violation finding;
+  finding.shape =
+      fmt::format("{} may leak {}", leak.resource.service, name_of_resource(leak.resource, true));
+  finding.message = fmt::format(
+      "{}: it had {} before {} failures of {} and {} after them, but the series ended early",
+      finding.shape, leak.before, leak.failures, leak.route, leak.after);
+  return finding;
 }
 
 Violation describe_leak(const Run& run, const Leak& leak) {

@@ -17,5 +17,6 @@ namespace seedbed::detail {
 bool advance_repeated_faults(Run& run, ServerJournal& journal);
 
 Violation describe_leak(const Run& run, const Leak& leak);
+Violation describe_suspicion(const Leak& leak);
 
 }  // namespace seedbed::detail

@@ -10,6 +10,7 @@
 #include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
@@ -54,7 +55,9 @@ class Blame {
       const bool lasts = fault.info->harm != Harm::kNone || (fault.info->end && !fault.until);
       Time end = lasts ? now : fault.until.value_or(fault.at);
       if (last_strikes.contains(i)) end = last_strikes[i];
-      if (!fault.on.empty() && end >= fault.at) periods_.push_back({fault.at, end});
+      // A repeated request is no excuse, because its route is meant to handle that.
+      if (fault.info != &kRepeatRequest && !fault.on.empty() && end >= fault.at)
+        periods_.push_back({fault.at, end});
     }
     // A graceful stop can outlast its fault.
     if (journal.stops_ended_at > Time{})
@@ -68,11 +71,14 @@ class Blame {
     std::ranges::sort(stale_since_);
   }
 
+  bool is_near_fault(const traffic::Exchange& e) const {
+    return std::ranges::any_of(periods_, [&](const Range<Time>& fault) {
+      return fault.min <= e.answered_at && e.sent_at <= fault.max + recovery_;
+    });
+  }
+
   bool excuses(const traffic::Exchange& error) {
-    const auto is_near = [&](const Range<Time>& fault) {
-      return fault.min <= error.answered_at && error.sent_at <= fault.max + recovery_;
-    };
-    if (std::ranges::any_of(periods_, is_near)) return true;
+    if (is_near_fault(error)) return true;
     std::size_t& used = stale_used_[error.callee];
     if (used == stale_since_.size() || stale_since_[used] > error.answered_at) return false;
     return ++used, true;
@@ -166,6 +172,20 @@ std::vector<Violation> unexplained_errors(const Run& run) {
     if (found.size() == kMostKinds) break;
   }
   return found;
+}
+
+std::string_view why_no_error_could_show(const Run& run) {
+  const ServerJournal journal = server_journal(run.world());
+  const Blame blame(run, journal);
+  std::string_view why = "no response of HTTP, gRPC or PostgreSQL was decoded";
+  for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
+    if (!e.answered_at || e.protocol == traffic::RedisDecoder::kName ||
+        e.sent_at < journal.phases.faults_began_at)
+      continue;
+    if (!blame.is_near_fault(e)) return "";
+    why = "faults or an unreliable network would explain any error of this run";
+  }
+  return why;
 }
 
 std::string malformed_expectation(const Scenario& scenario) {

@@ -5,9 +5,9 @@
 
 namespace seedbed::detail {
 
-extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile;
+extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkipTo;
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
-    kDelayReply;
+    kDelayReply, kRepeatRequest;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -22,9 +22,12 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kLoseReply,
                                                      &kDelayReply,
                                                      &kHangRequest,
-                                                     &kTruncateReply};
+                                                     &kTruncateReply,
+                                                     &kRepeatRequest,
+                                                     &kSkipTime,
+                                                     &kSkipTo};
 
-/// Where faults keep the name of an action, the pattern of a file, or the route of a request.
+/// Where faults keep the name of an action, the pattern of a file, a route or a date.
 inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
 /// Where a fault on requests keeps its keys `status`, `times` and `confirm`.
 inline constexpr std::string Fault::*kStatusOfFault = &Fault::field;

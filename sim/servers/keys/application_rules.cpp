@@ -12,6 +12,8 @@
 #include "sim/servers/checks/server_errors.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/keys/commands_in_image.h"
+#include "sim/servers/node/calendar.h"
+#include "sim/servers/node/parameters.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
 #include "sim/servers/traffic/forgery.h"
@@ -69,10 +71,51 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
       if (at.node().find("confirm") != nullptr &&
           (s.chaos[i].episode == 0 || fault.*kTimesOfFault < 10))
         at.nearest("confirm").key_error("requires `episode`, and at least `times: 10`");
+      if (fault.info == &kSkipTo && !parse_date(name).value)
+        at.nearest("skip_to").error(parse_date(name).error);
+      if (fault.info == &kRepeatRequest && !sends_rounds(s))
+        at.nearest("repeat_request").key_error("requires the workload `http`");
       if ((fault.info == &kCorruptFile || fault.info == &kTruncateFile) && !name.starts_with('/')) {
         at.nearest("file").error("expected an absolute path, such as /data/wal/*.log");
       }
     }
+  }
+}
+
+void check_repeated_requests(const Cursor& root, const Scenario& s) {
+  const std::vector<TestSuite::Request>& round = s.workload->suite->round;
+  for (std::size_t i = 0; i < s.chaos.size() && !round.empty(); ++i) {
+    for (const Fault& fault : s.chaos[i].one_of) {
+      const auto is_meant = [&](const auto& r) { return has_route(r, fault.*kSubjectOfFault); };
+      if (fault.info != &kRepeatRequest || std::ranges::any_of(round, is_meant)) continue;
+      root.nearest("chaos")
+          .item(i)
+          .nearest("repeat_request")
+          .error("expected a route of `workload.requests`, such as " + round.front().route);
+    }
+  }
+}
+
+void settle_everyday_keys(const Cursor& with, Scenario& s) {
+  if (!with.errors().none()) return;
+  if (const std::string wrong = malformed_expectation(s); !wrong.empty()) {
+    with.nearest("expected_errors")
+        .error(fmt::format("expected a status from 500 to 599, one of gRPC or 40P01, which may "
+                           "follow a route; got {}",
+                           in_quotes(wrong)));
+  }
+  const auto parameters = bind_parameters<servers::Parameters>(s.parameters);
+  if (parameters.latest_date) {
+    const auto date = parse_date(fmt::to_string(fmt::join(parameters.latest_date.words(), ", ")));
+    const std::int64_t start = s.world.clocks.start;
+    if (!date.value) with.nearest("latest_date").error(date.error);
+    else if (*date.value < start - start % Calendar::kDay)
+      with.nearest("latest_date").error("is before `clocks.start`, which is " + date_text(start));
+  }
+  for (const std::string& name : parameters.slow_start.words()) {
+    if (!s.application || s.application->find(name) == nullptr)
+      with.nearest("slow_start").error(in_quotes(name) + " is not the name of a service");
+    s.watches_points = true;
   }
 }
 
@@ -145,14 +188,7 @@ void settle_application(const Cursor& root, Draft& draft) {
   Scenario& s = draft.scenario;
   choose_for_servers(root, s);
   check_server_faults(root, s);
-  if (const std::string wrong = root.errors().none() ? malformed_expectation(s) : "";
-      !wrong.empty()) {
-    root.nearest("with")
-        .nearest("expected_errors")
-        .error(fmt::format("expected a status from 500 to 599, one of gRPC or 40P01, which may "
-                           "follow a route; got {}",
-                           in_quotes(wrong)));
-  }
+  settle_everyday_keys(root.nearest("with"), s);
   if (s.application && s.spares > 0)
     root.nearest("spares").key_error("cannot be combined with services");
   if (!s.application && root.nearest("with").node().find("setup_timeout") != nullptr)
@@ -195,6 +231,7 @@ void settle_application(const Cursor& root, Draft& draft) {
   else s.promise.recovers = false;
   if (!suite.ignored.empty()) s.warnings.push_back(ignored_files_text(root, suite.ignored));
   s.workload->suite = std::make_shared<const TestSuite>(std::move(suite));
+  check_repeated_requests(root, s);
   if (root.node().find("settle") == nullptr) s.settle = 5_s;  // Final commands extend it.
 }
 

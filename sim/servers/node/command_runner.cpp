@@ -221,7 +221,8 @@ Duration CommandRunner::pause(Context& ctx, std::size_t loop) const {
 void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   const Command& command = *invocation.command;
   const Time now = ctx.true_now();
-  external::JobOptions job = job_of(launch_, command.words);
+  external::JobOptions job =
+      job_of(launch_, command.is_round() ? words_of_round(ctx, command) : command.words);
   job.number = ++last_job_;
   // An invocation keeps its random bytes when a scenario lists it, and when others are removed.
   Time identity = command.runs_under_faults() ? now : Time{};

@@ -84,6 +84,8 @@ class CommandRunner final
   int template_for(Context& ctx, const Command& command, const external::JobOptions& job);
   void on_template(const external::JobReport& report);
   // rounds.cpp
+  /// Returns the words of a round, which `repeat_request` may tell to send a request twice.
+  std::vector<std::string> words_of_round(Context& ctx, const Command& round) const;
   void on_attempt(Context& ctx, Invocation& round, const std::string& line) const;
   /// Records its server and its refusal, if any, and returns its outcome.
   Completion end_round(Context& ctx, const Invocation& round) const;

@@ -59,6 +59,7 @@ void Server::count_failed_check(Context& ctx) {
   PendingHealthCheck& check = *health_check_;
   if (!check.follows_schedule || check.attempted_at - check.began_at < schedule.start_period)
     return;
+  if (server_journal(ctx).boot.is_slow(ctx.true_now())) return;
   const detail::ServiceSpec* const waiting =
       cluster_.application->awaiting(service_.name, detail::Dependency::Condition::kHealthy);
   if (++check.failures != schedule.retries || waiting == nullptr) return;

@@ -49,14 +49,18 @@ void Host::remark(Context& ctx, std::string_view text) {
 }
 
 void Host::skip_warmup(Context& ctx) const {
-  std::optional<Time>& ready_at = server_journal(ctx).ready_at;
-  if (!ready_at && ctx.true_now() < Time{} + parameters_.warmup) ready_at = ctx.true_now();
+  ServerJournal& journal = server_journal(ctx);
+  const Duration rest = Time{} + parameters_.warmup - ctx.true_now();
+  if (journal.ready_at || rest <= Duration{} || parameters_.slow_start) return;
+  journal.ready_at = ctx.true_now();
+  journal.calendar.skipped_warmup = rest;
 }
 
 SkippedTime Host::skipped_time(Context& ctx) const {
   const ServerJournal& journal = server_journal(ctx);
-  if (!journal.ready_at) return {{}, {}, journal.boot.gained};
-  return {*journal.ready_at, Time{} + parameters_.warmup - *journal.ready_at, journal.boot.gained};
+  const bool is_server = ctx.self().value <= cluster_.servers;
+  return {journal.ready_at.value_or(Time{}), journal.calendar.skipped_warmup,
+          journal.boot.gained + (is_server ? journal.calendar.skipped : Duration{})};
 }
 
 bool Host::is_booting(Context& ctx) const {

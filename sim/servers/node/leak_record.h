@@ -46,11 +46,13 @@ struct LeakRecord {
     std::uint64_t starts = 0;      // Of all servers.
     std::optional<Time> rests_since = {};
     Time counts_at = {};
+    bool has_suspicion = false;  // It is then the last of `suspicions`.
   };
   std::optional<Series> series;
   std::size_t next_fault = 0;  // The earlier ones of Traffic::faults have been dealt with.
   bool has_examined = false;
   std::vector<Leak> leaks;
+  std::vector<Leak> suspicions;  // Their series has not come to its end.
 };
 
 /// Tells a server to write what it holds to its record.

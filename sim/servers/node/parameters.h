@@ -64,7 +64,7 @@ struct Parameters {
   bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
-  CommandLine routes, waive, expected_errors;
+  CommandLine routes, waive, expected_errors, latest_date, slow_start;
 
   /// A duty's name is its description, with or without the verb.
   bool waives(std::string_view duty) const {
@@ -196,6 +196,12 @@ struct Parameters {
     declare_words(p, "expected_errors", expected_errors, WordList::kTexts,
                   "statuses that `server_errors` accepts without a fault, each with an optional "
                   "route, such as `40P01` or `GET /ready 503`");
+    declare_words(p, "latest_date", latest_date, WordList::kTexts,
+                  "date that `skip_time`, `skip_to` and the experiments with clocks do not pass, "
+                  "such as the expiry of a certificate");
+    declare_words(p, "slow_start", slow_start, WordList::kTexts,
+                  "services whose first start takes up to 5 s longer, while their health checks "
+                  "run at every step; experiments set it");
   }
 };
 

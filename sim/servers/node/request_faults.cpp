@@ -1,5 +1,5 @@
 // Faults that strike single requests. They only arm a rule in the journal, which requests.cpp
-// carries out.
+// or rounds.cpp carries out.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -54,14 +54,21 @@ constexpr FaultField kDelayReplyFields[] = {
     {"by", &Fault::by, true, "time for which the reply is held"},
     {"for", &Fault::lasts, false,
      "time after which no reply is held any more (default: until `duration` ends)"}};
+constexpr FaultField kRepeatRequestFields[] = {
+    {"repeat_request", kSubjectOfFault, true, "route of one of `workload.requests`"},
+    kTimes,
+    {"later", &Fault::by, false,
+     "time from the first response to the second request (default: both are sent at once)", "", 0,
+     (60_s).count()}};
 
 template <RequestFault::Kind kKind>
 void arm(World& world, Firing& firing) {
   firing.record.on = resolve(firing.fault.who, world, firing.rng);
   firing.record.detail = firing.fault.*kSubjectOfFault;
-  const Duration delay = kKind == RequestFault::Kind::kDelayReply
-                             ? pick(firing.rng.next(), firing.fault.by)
-                             : Duration{};
+  const Duration delay =
+      kKind == RequestFault::Kind::kDelayReply || kKind == RequestFault::Kind::kRepeatRequest
+          ? pick(firing.rng.next(), firing.fault.by)
+          : Duration{};
   firing.exact.by = {delay, delay};
   const std::string status = traffic::in_upper_case(firing.fault.*kStatusOfFault);
   const std::uint64_t times = std::max<std::uint64_t>(firing.fault.*kTimesOfFault, 1);
@@ -136,6 +143,16 @@ constinit const FaultInfo kTruncateReply = {
     .source = kFilibuster,
     .fields = kTruncateReplyFields,
     .begin = arm<RequestFault::Kind::kTruncateReply>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kRepeatRequest = {
+    .name = "repeat_request",
+    .about =
+        "The workload `http` sends the next request of a route twice, with the same identifier, "
+        "as after a double click or in a retry.",
+    .source = "RFC 9110, idempotent methods",
+    .fields = kRepeatRequestFields,
+    .begin = arm<RequestFault::Kind::kRepeatRequest>,
     .needs_servers = true,
 };
 constinit const FaultInfo kDelayReply = {

@@ -22,7 +22,8 @@ std::string service_name(const Cluster& cluster, NodeId node) {
 bool applies_to(const RequestFault& fault, const traffic::Exchange& exchange) {
   const std::string_view protocol =
       exchange.stream != 0 ? traffic::HttpDecoder::kName : exchange.protocol;
-  return std::ranges::count(fault.callees, exchange.callee) > 0 &&
+  return fault.kind != RequestFault::Kind::kRepeatRequest &&
+         std::ranges::count(fault.callees, exchange.callee) > 0 &&
          (fault.status.empty() || traffic::protocol_of_error(fault.status) == protocol) &&
          traffic::matches_route(fault.pattern, exchange.route);
 }

@@ -1,11 +1,33 @@
 // Makes each round of the workload `http` an operation, with its true outcome and server.
+#include <algorithm>
 #include <sstream>
 #include <utility>
 
 #include "sim/servers/node/command_runner.h"
+#include "sim/servers/spec/http_workload.h"
 #include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
+
+std::vector<std::string> CommandRunner::words_of_round(Context& ctx, const Command& round) const {
+  ServerJournal& journal = server_journal(ctx);
+  std::vector<std::string> words = round.words;
+  if (journal.phases.phase > Phase::kFaults) return words;
+  for (traffic::RequestFault& fault : journal.own_traffic().faults) {
+    if (fault.kind != traffic::RequestFault::Kind::kRepeatRequest || fault.left == 0) continue;
+    std::string copies;
+    for (const detail::TestSuite::Request& request : config_->suite->round)
+      copies += detail::has_route(request, fault.pattern) ? '2' : '1';
+    --fault.left, ++fault.strikes;
+    fault.struck_at = ctx.true_now();
+    const Duration repeats = fault.delay * std::ranges::count(copies, '2');
+    journal.request_struck_at = std::max(journal.request_struck_at, fault.struck_at + repeats);
+    words.at(1) = "repeat";
+    words.insert(words.begin() + 2, {copies, detail::in_milliseconds(fault.delay)});
+    break;
+  }
+  return words;
+}
 
 void CommandRunner::on_attempt(Context& ctx, Invocation& round, const std::string& line) const {
   traffic::Attempt& attempt = round.attempt;

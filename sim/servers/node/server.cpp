@@ -92,6 +92,7 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   record.longest_timeout = std::max(record.longest_timeout, Duration(incidents.longest_timeout));
   for (const std::uint16_t port : incidents.listening_ports)
     record.first_listen.try_emplace(port, ctx.true_now());
+  slow_boot(ctx, incidents);
   if (cluster_.runs_commands &&
       incidents.datagram_senders.contains(cluster_.ip_of({cluster_.servers + 1}))) {
     ServerJournal& journal = server_journal(ctx);

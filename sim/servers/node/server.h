@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,13 +33,17 @@ struct WarmupEnded {};
 struct HealthCheckDue {};
 /// A server that is stopping must have exited by now.
 struct GracePeriodEnded {};
+/// A stall of a slow start is over, unless it may go on and other services may call the server.
+struct SlowPointEnded {
+  bool may_go_on = false;
+};
 
 class Server final
     : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
                          detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
                          detail::EndOfStall, detail::RunAction, detail::DamageFile,
-                         detail::CountUsage>,
+                         detail::CountUsage, SlowPointEnded>,
       public Host,
       public ObservedProgram {
  public:
@@ -63,6 +68,7 @@ class Server final
   void on(Context& ctx, const detail::RunAction& m);
   void on(Context& ctx, const detail::DamageFile& m);
   void on(Context& ctx, const detail::CountUsage&);
+  void on(Context& ctx, const SlowPointEnded& m);
 
   std::vector<std::string> find_files(const World& world, NodeId self,
                                       const std::string& pattern) const override;
@@ -76,6 +82,8 @@ class Server final
  private:
   void on_new_machine(Context& ctx) override;
   bool awaits_dependencies(Context& ctx) const;
+  bool delays_start(Context& ctx);
+  void slow_boot(Context& ctx, const external::Incidents& incidents);
   void recreate_container(Context& ctx);
   void finish_stop(Context& ctx);
   void on_ready(Context& ctx);
@@ -136,6 +144,14 @@ class Server final
     bool is_followed_by_start = false;
   };
   std::optional<PendingStop> stop_;
+
+  /// See slow_start.cpp.
+  struct SlowStart {
+    Duration left;  // For long stalls.
+    std::set<std::string> seen = {};
+    std::string point = {};  // The one at which a thread is stalled, or "".
+  };
+  std::optional<SlowStart> slow_start_;
 };
 
 }  // namespace seedbed::servers

@@ -11,6 +11,7 @@
 
 #include "sim/protocol/observations.h"
 #include "sim/servers/faults/supervisor.h"
+#include "sim/servers/node/calendar.h"
 #include "sim/servers/node/leak_record.h"
 #include "sim/servers/node/test_record.h"
 #include "sim/servers/traffic/traffic.h"
@@ -31,10 +32,11 @@ struct ServerExit {
 struct ServerRecord {
   std::uint64_t starts = 0;
   Time started_at;
-  Time boot_deadline;     // On the boot's clock. It is set at the first start.
-  Duration start_period;  // That of its health check.
-  bool is_ready = false;  // Its health check has passed since the latest start.
-  Time unready_at;        // When the latest check began that failed before that.
+  bool is_start_delayed = false;  // By `with.slow_start`. For the others, it has then started.
+  Time boot_deadline;             // On the boot's clock. It is set at the first start.
+  Duration start_period;          // That of its health check.
+  bool is_ready = false;          // Its health check has passed since the latest start.
+  Time unready_at;                // When the latest check began that failed before that.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
   Duration longest_timeout;               // See external::Incidents.
@@ -79,7 +81,12 @@ struct BootState {
   Duration setup_timeout;          // It is zero unless the boot waits for `setup_complete`.
   bool has_long_waits = false;     // A health check has a schedule, or there is a `setup_timeout`.
   Duration gained;                 // How far the programs' clocks have been moved ahead.
+  /// After a slow start, the other services get this long to retry. Until then, on the boot's
+  /// clock, the boot does not end, and no deadline or limit of a health check applies.
+  static constexpr Duration kTimeAfterSlowStart = 20_s;
+  Time slow_until;
 
+  bool is_slow(Time now) const { return clock(now) < slow_until; }
   /// Converts a true time to the boot's clock, which includes the time that was gained.
   Time clock(Time now) const { return now + gained; }
 };
@@ -126,6 +133,7 @@ struct ServerJournal {
   BootState boot;
   EpisodeState episodes;
   detail::LeakRecord leaks;
+  detail::Calendar calendar;
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
   Time stops_ended_at;                     // When the latest graceful stop was over.

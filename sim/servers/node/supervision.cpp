@@ -19,7 +19,8 @@ bool is_met(detail::Dependency::Condition condition, const ServerRecord& record,
   using enum detail::Dependency::Condition;
   if (condition == kCompleted) return record.has_completed;
   if (condition == kHealthy) return record.has_been_ready;
-  return record.starts > 1 || (record.starts == 1 && now - record.started_at >= kHeadStart);
+  return record.is_start_delayed || record.starts > 1 ||
+         (record.starts == 1 && now - record.started_at >= kHeadStart);
 }
 
 }  // namespace
@@ -54,6 +55,7 @@ void Server::start(Context& ctx, const Recovered&) {
   }
   const bool is_awaited = cluster_.application->is_awaited ||
                           (service_.health_check.test && ctx.self().value <= cluster_.nodes);
+  server_journal(ctx).calendar.limit_to(parameters_.latest_date);
   BootState& boot = server_journal(ctx).boot;
   boot.setup_timeout = parameters_.setup_timeout;
   boot.has_long_waits |= boot.setup_timeout > Duration{} ||
@@ -80,7 +82,9 @@ bool Server::awaits_dependencies(Context& ctx) const {
 void Server::on(Context& ctx, const Relaunch&) {
   if (stop_) stop_->is_followed_by_start = true;
   if (is_running() || has_completed_) return;
-  if (awaits_dependencies(ctx)) return void(ctx.after(kHeadStart / 2, Relaunch{}));
+  if (awaits_dependencies(ctx))
+    return void(ctx.after(kHeadStart / (parameters_.slow_start ? 20 : 2), Relaunch{}));
+  if (delays_start(ctx)) return;
   role_ = {};
   actions_.clear();
   ServerJournal& journal = server_journal(ctx);

@@ -1,7 +1,8 @@
-// What the two halves of the table of experiments share.
+// What the parts of the table of experiments share.
 #pragma once
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -45,6 +46,13 @@ struct ExperimentTable {
     text.node.quoted = true;
     return Step("action", std::move(text)).with("on", std::move(who));
   }
+  static std::string one_of(const std::string& group, std::uint32_t count) {
+    return count > 1 ? "random(1 " + group + ")" : group;
+  }
+  /// The load goes on until the last step of an experiment, and this one does no harm.
+  static Step end_of_load(Duration length) {
+    return step("pause", "random").with("for", 1_ms).at(length);
+  }
   /// The steps of a failure of all servers.
   std::vector<Step> total_failure(std::string_view fault, std::string_view all = "all") const {
     std::vector<Step> steps = {step(fault, all, kBlink)};
@@ -57,9 +65,13 @@ struct ExperimentTable {
   const Pilot& pilot;
   Duration boot, failover;
   std::vector<Experiment> rows;
+  std::set<std::string> omissions;  // Each names rows that were left out, and the reason.
 };
 
 /// Adds the faults at the points of the pilot run.
 void add_point_experiments(ExperimentTable& table);
+void add_time_experiments(ExperimentTable& table);
+void add_slow_starts(ExperimentTable& table);
+void add_repeated_requests(ExperimentTable& table);
 
 }  // namespace seedbed::detail

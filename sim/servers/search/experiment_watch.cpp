@@ -132,7 +132,9 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
   }
 
   ExperimentRecord outcome_of(const Watched& watched, const Result& result) const {
-    const std::uint32_t reached = journal().episodes.number;
+    // A slow start belongs to the first experiment, although it precedes the episodes.
+    const std::uint32_t reached =
+        std::max(journal().episodes.number, journal().boot.slow_until > Time{} ? 1U : 0U);
     if (watched.entries.empty() || reached < watched.episodes.min) return {};
     const Verdict verdict =
         result.verdict == Verdict::kFail ? result.verdict : verdict_of_audit(result);

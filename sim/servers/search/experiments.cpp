@@ -64,7 +64,7 @@ void add_deployment(Table& t, const std::string& target, const std::string& who,
 }
 
 void add_service_faults(Table& t, const NodeGroup& group) {
-  const std::string one = group.count > 1 ? fmt::format("random(1 {})", group.name) : group.name;
+  const std::string one = Table::one_of(group.name, group.count);
   if (group.count > 1) add_deployment(t, group.name, group.name, group.count);
   if (t.scenario.promise.faults == PromisedFaults::kDeployments) {
     if (group.count > 1) add_outage(t, kPromising, group.name, "stop", one, 1_s);
@@ -180,14 +180,14 @@ void add_control_of_pilot(Table& t, const std::vector<std::string>& actions) {
                   t.pilot.load + 6_s);
 }
 
-/// A recent fault excuses any error, so this comes first in its boot. Its last step only ends it.
+/// A recent fault excuses any error, so this comes first in its boot.
 void add_plain_load(Table& t) {
   if (!runs_commands(t.scenario.workload)) return;
   t.rows.push_back({Experiment::Family::kFirstUse,
                     kBasic,
                     "after load without faults",
                     "pause",
-                    {Table::step("pause", "random").with("for", 1_ms).at(15_s)},
+                    {Table::end_of_load(15_s)},
                     4_s});
 }
 
@@ -234,12 +234,14 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_untriggered(t, kPromising, "after a long load", "terminate",
                   widest_failure(t, "terminate", Table::around(load)), load / 2);
   add_point_experiments(t);
+  add_time_experiments(t);
+  add_slow_starts(t);
+  add_repeated_requests(t);
   return std::move(t.rows);
 }
 
-std::string omitted_experiments(const Scenario& scenario) {
-  const Pilot pilot;
-  const Table t(scenario, pilot);
+std::string omitted_experiments(const Scenario& scenario, const Pilot& pilot) {
+  Table t(scenario, pilot);
   if (scenario.promise.faults == PromisedFaults::kDeployments)
     return "all but graceful restarts (they need `promise.faults: minority` or `all`)\n";
   std::string lines;
@@ -249,6 +251,9 @@ std::string omitted_experiments(const Scenario& scenario) {
     lines += "faults during a recovery (`promise.repair` rules them out)\n";
   if (t.is_cluster() && !t.may_damage_files() && t.may_fail_together())
     lines += "damaged files (they need `nodes: 3` and `promise.survives: 1`)\n";
+  add_time_experiments(t);
+  add_repeated_requests(t);
+  for (const std::string& omission : t.omissions) lines += omission + '\n';
   return lines;
 }
 
@@ -263,6 +268,7 @@ bool has_any_fault(const Scenario& scenario, std::span<const ExperimentStep> ste
   };
   return std::ranges::any_of(faults, [&](const std::string& fault) {
     return std::ranges::any_of(steps, [&](const ExperimentStep& step) {
+      if (step.has(kSlowStartKey)) return list_contains("stall, with.slow_start", fault);
       return step.has(fault) || (fault == "stop" && stops_a_service(step));
     });
   });

@@ -24,6 +24,7 @@ struct Experiment {
     kAction,
     kRecovery,
     kDiscovered,
+    kTime,
     kDamage,  // The server may never return, so it is the last experiment of its run.
   };
   enum class Rank : std::uint8_t { kSuspect, kBasic, kPromising, kOther, kLeast };
@@ -39,6 +40,10 @@ struct Experiment {
   std::vector<ExperimentStep> second_restart = {};
   Duration patience = {};  // If set, it replaces `wait` once the trigger has been missed.
   int depth = 0;           // The number of experiments that have led to it.
+  /// If it moves the clocks ahead, the date that it must reach. A run takes such rows in this
+  /// order.
+  std::optional<std::int64_t> date = {};
+  static constexpr std::int64_t kAfterAllDates = INT64_MAX;
 };
 
 /// A point that an experiment has led to.
@@ -62,8 +67,8 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
 std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pilot,
                                        const Experiment& context, const Discovery& discovery,
                                        const KnownPoints::Novelty& novelty);
-/// Names the kinds of rows that the scenario's promise rules out, on a line each.
-std::string omitted_experiments(const Scenario& scenario);
+/// Names the kinds of rows that the scenario rules out, on a line each.
+std::string omitted_experiments(const Scenario& scenario, const Pilot& pilot);
 
 /// Whether a step has one of these faults, which `without` has named.
 bool has_any_fault(const Scenario& scenario, std::span<const ExperimentStep> steps,

@@ -31,6 +31,16 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
          seed % kSeedsPerRandomSchedule == 0;
 }
 
+/// Time cannot run backwards, so the rows with dates exchange their places. The others keep theirs.
+void sort_dates(auto& rows) {
+  for (auto a = rows.begin(); a != rows.end(); ++a) {
+    for (auto b = a + 1; b != rows.end(); ++b) {
+      if ((*b)->experiment.date && (*b)->experiment.date < (*a)->experiment.date)
+        std::iter_swap(a, b);
+    }
+  }
+}
+
 class Journal final : public ExperimentJournal {
  public:
   Journal(Scenario scenario, Pilot pilot, Shard shard)
@@ -68,7 +78,7 @@ class Journal final : public ExperimentJournal {
     if (has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true)) return hand;
     was_random_ = false;
     std::vector<Row*> taken;
-    std::vector<std::vector<ExperimentStep>> experiments;
+    std::map<std::uint64_t, std::vector<ExperimentStep>> experiments;
     // At least every second hand has the settings of its own seed, so that they keep varying.
     std::optional<std::uint64_t> like = has_borrowed_ ? std::optional(seed) : std::nullopt;
     while (taken.size() < size_of_hand(like.value_or(seed))) {
@@ -76,14 +86,16 @@ class Journal final : public ExperimentJournal {
       if (row == nullptr) break;
       if (row->like()) like = row->like();
       taken.push_back(row);
-      experiments.push_back(steps_of(*row));
-      hand.records.push_back({row->record.trigger, row->record.fault});
+      experiments[row->key] = steps_of(*row);
       charge(*row);
       if (row->experiment.family == Family::kDamage) break;
     }
     hand.like = like.value_or(seed);
     has_borrowed_ = hand.like != seed;
-    for (std::vector<ExperimentStep>& steps : experiments) {
+    sort_dates(taken);
+    for (const Row* row : taken) {
+      std::vector<ExperimentStep>& steps = experiments[row->key];
+      hand.records.push_back({row->record.trigger, row->record.fault});
       if (has_borrowed_) steps[0] = steps[0].led_by(kLikeKey, std::to_string(hand.like));
       hand.experiments.push_back(ExperimentStep::text_of(steps));
     }
@@ -93,22 +105,25 @@ class Journal final : public ExperimentJournal {
   /// Cuts the table into hands, and returns the one whose turn it is.
   std::vector<std::string> slice(std::uint64_t turn) const {
     constexpr std::size_t kBasicRows = 2;
-    std::vector<const Row*> first, basic, others, last;
+    std::vector<const Row*> first, basic, others, last, taken;
     for (const auto& [key, row] : by_key_) {
       const Experiment& e = row->experiment;
       if (!pilot_.is_audit_repeatable || e.family == Family::kFirstUse) first.push_back(row);
       else if (e.family == Family::kDamage) last.push_back(row);
       else (e.rank == Experiment::Rank::kBasic ? basic : others).push_back(row);
     }
-    std::vector<std::string> hand;
     const auto take = [&](const std::vector<const Row*>& ring, std::size_t count) {
       for (std::size_t i = 0; i < std::min(count, ring.size()); ++i)
-        hand.push_back(ExperimentStep::text_of(steps_of(*ring[(turn * count + i) % ring.size()])));
+        taken.push_back(ring[(turn * count + i) % ring.size()]);
     };
     take(first, 1);
     take(basic, kBasicRows);
     take(others, kExperimentsPerBoot - kBasicRows - 2);
     take(last, 1);
+    sort_dates(taken);
+    std::vector<std::string> hand;
+    hand.reserve(taken.size());
+    for (const Row* row : taken) hand.push_back(ExperimentStep::text_of(steps_of(*row)));
     return hand;
   }
 
@@ -151,7 +166,7 @@ class Journal final : public ExperimentJournal {
   }
 
   std::string omissions() const override {
-    std::string lines = omitted_experiments(scenario_);
+    std::string lines = omitted_experiments(scenario_, pilot_);
     if (!dropped_.empty())
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
@@ -383,7 +398,11 @@ class Journal final : public ExperimentJournal {
     std::map<Family, Row*> cheapest;
     Row* urgent = nullptr;
     for (Row& row : rows_) {
-      if (!row.is_ours || std::ranges::count(taken, &row) > 0) continue;
+      const auto excludes_it = [&row, date = row.experiment.date](const Row* other) {
+        return other == &row ||
+               (date && date != Experiment::kAfterAllDates && date == other->experiment.date);
+      };
+      if (!row.is_ours || std::ranges::any_of(taken, excludes_it)) continue;
       if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
       if (like && row.like() && row.like() != like) continue;
       // It will probably fail again, which ends its boot.

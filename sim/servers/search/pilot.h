@@ -44,6 +44,8 @@ struct Pilot {
   std::vector<Point> points;        // By context and name.
   bool is_audit_repeatable = true;  // The workload can go on after an audit.
   std::string audit_failure = {};   // What went wrong when the pilot run tried that, on one line.
+  bool has_expiring_credentials = false;  // It has seen TLS, or a test that authenticates itself.
+  bool catches_up = false;                // See catch_up.h.
 };
 
 /// Whether the scenario has services or test commands.

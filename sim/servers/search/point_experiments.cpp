@@ -367,6 +367,8 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
   ExperimentTable t(scenario, pilot);
   if (scenario.promise.faults == PromisedFaults::kDeployments) return {};
   if (context.family == Experiment::Family::kDamage || context.depth == kMostDepth) return {};
+  // A run reaches a date only once, and a skip by a length leads to most of the same points.
+  if (context.date && context.date != Experiment::kAfterAllDates) return {};
   if (!found.node || found.node.value > scenario.servers() + 1) return {};
   const PointName point(novelty.name);
   const bool is_log = point.call == PointName::Call::kLog;
@@ -396,6 +398,7 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
   demote_further_stacks(t.rows, novelty);
   for (Experiment& row : t.rows) {
     row.depth = context.depth + 1;
+    if (!approach.steps.empty()) row.date = context.date;
     if (!found.is_recovering || point.is_on_disk()) row.patience = patience * 2;
   }
   return std::move(t.rows);

@@ -15,6 +15,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/search/causes.h"
 #include "sim/servers/search/identifier_story.h"
 #include "sim/servers/search/log_excerpts.h"
 #include "sim/servers/spec/commands.h"
@@ -61,6 +62,7 @@ class ServerTeller {
     for (std::size_t i = 0; i < std::min(ids.size(), kMostOperations); ++i) {
       if (ids[i] < history_.size()) add_operation(history_[ids[i]]);
     }
+    found_.summary = describe_causes(run_, faults);
     add_requests(faults);
     for (const std::size_t fault : faults)
       add_fault(run_.chaos().records()[fault], std::ranges::count(needed, fault) > 0);

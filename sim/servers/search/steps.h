@@ -4,6 +4,7 @@
 //
 // Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode. The
 // first one may also have the key `like`, which names the seed whose settings the run is to have.
+// The step `{ slow_start: SERVICE }` stands for `with.slow_start` and some load after that boot.
 #pragma once
 
 #include <cstdint>
@@ -57,7 +58,7 @@ class ExperimentStep {
   YamlNode node_;
 };
 
-inline constexpr std::string_view kLikeKey = "like";
+inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.
 std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments);
 

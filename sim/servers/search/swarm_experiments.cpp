@@ -9,7 +9,8 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/search/experiments.h"
+#include "sim/servers/node/server_journal.h"
+#include "sim/servers/search/experiment_table.h"
 #include "sim/servers/search/journal.h"
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/spec/application.h"
@@ -35,10 +36,9 @@ bool has_other_faults(const Scenario& s) {
 }
 
 /// An entry's id names its random stream, so an experiment draws the same when it runs alone.
-std::vector<std::string> entries_of(const Scenario& scenario,
-                                    std::span<const std::string> experiments,
-                                    std::span<const std::string> without) {
-  std::vector<std::string> entries;
+void add_entries(const Scenario& scenario, std::span<const std::string> experiments,
+                 std::span<const std::string> without, SwarmExperiments& drawn) {
+  std::vector<std::string>& entries = drawn.entries;
   std::map<std::uint64_t, int> uses;
   std::uint32_t episode = 0;
   for (const std::string& text : experiments) {
@@ -52,6 +52,18 @@ std::vector<std::string> entries_of(const Scenario& scenario,
       const bool is_first = std::exchange(begins_episode, step.is_audit());
       if (step.is_audit()) ++episode;
       if (step.is_audit() || is_excluded) continue;
+      if (const YamlNode* const service = step.node().find(kSlowStartKey)) {
+        if (!entries.empty() || step.node().children.size() > 1 || !scenario.application ||
+            scenario.application->find(service->text) == nullptr) {
+          throw CannotRun(
+              fmt::format("--experiment {}: `slow_start` must name a service, have no "
+                          "other key, and be the first step of the run",
+                          text));
+        }
+        drawn.settings.emplace_back("with.slow_start", to_line(*service));
+        drawn.duration += BootState::kTimeAfterSlowStart * 6;  // It limits the boot.
+        step = ExperimentTable::end_of_load(2_s);
+      }
       // A fault needs some data to lose, and must not always meet the same moment of a client.
       const Duration lead = entries.empty() ? 1_s : 100_ms;
       if (is_first && !step.has("at")) step = step.at(Range<Duration>{lead, lead + 300_ms});
@@ -60,7 +72,6 @@ std::vector<std::string> entries_of(const Scenario& scenario,
       entries.push_back(to_line(step.node()));
     }
   }
-  return entries;
 }
 
 }  // namespace
@@ -81,9 +92,10 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
     if (!own) return std::nullopt;
     experiments = std::move(*own);
   }
-  SwarmExperiments drawn = {entries_of(scenario, experiments, without),
+  SwarmExperiments drawn = {{},
                             std::max(scenario.duration, clients_start(scenario) - Time{} + 10_s),
                             {{"with.audits_episodes", "true"}}};
+  add_entries(scenario, experiments, without, drawn);
   // Actions age the servers' state, also in the background of other experiments. They come first,
   // so that a run's digest does not depend on the experiments that it never reaches.
   const SwarmDraws draws(seed);

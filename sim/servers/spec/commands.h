@@ -61,6 +61,7 @@ struct TestSuite {
   struct Request {
     std::string route;
     std::vector<NodeId> servers;
+    bool is_idempotent = false;
   };
   std::vector<Request> round = {};
   /// With `http`, it is `within` unless the scenario states a recovery time.

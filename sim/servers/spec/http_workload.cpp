@@ -10,6 +10,7 @@
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/spec/application.h"
+#include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::detail {
 
@@ -24,7 +25,7 @@ constexpr std::string_view name_of(Batches batches) {
 }
 
 struct HttpSettings {
-  CommandLine requests, exactly_once, at_least_once;
+  CommandLine requests, exactly_once, at_least_once, idempotent;
   TextMap headers;
   Duration within = 60_s, linger = 10_s;
   Batches batches = Batches::kDetect;
@@ -47,10 +48,11 @@ struct HttpSettings {
       "whether a request to a stub that repeats an identifier delivers it several times; with "
       "`detect`, a body that leaves this open makes `exactly-once` unknown",
       Batches::kDetect, Batches::kNever, kNotDrawn);
+    declare_words(p, "idempotent", idempotent, WordList::kTexts,
+                  "routes of `requests` that take effect once even if they are sent twice, which a "
+                  "swarm then does: POST /orders/{id}");
   }
 };
-
-std::string in_milliseconds(Duration d) { return std::to_string((d.count() - 1) / 1'000'000 + 1); }
 
 std::string with_case(std::string text, char from, char to) {
   for (char& c : text) c = c >= from && c < from + 26 ? static_cast<char>(c - from + to) : c;
@@ -192,13 +194,37 @@ Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenar
   return words;
 }
 
+void mark_idempotent_requests(const Cursor& list, const Texts& routes, TestSuite& suite) {
+  for (std::size_t i = 0; i < routes.size(); ++i) {
+    bool is_known = false;
+    for (TestSuite::Request& request : suite.round) {
+      if (has_route(request, routes[i])) is_known = request.is_idempotent = true;
+    }
+    if (is_known || suite.round.empty()) continue;
+    entry_of(list, i).error(fmt::format("expected a route of `requests`, such as {}; got {}",
+                                        suite.round.front().route, in_quotes(routes[i])));
+  }
+}
+
 constexpr std::string_view kHttpFunctions[] = {kRunFunction}, kHttpExamples[] = {"request"};
 constexpr std::string_view kLastingHttpKeys[] = {"folder",       "requests",      "headers",
                                                  "exactly_once", "at_least_once", "within",
-                                                 "linger",       "batches"};
+                                                 "linger",       "batches",       "idempotent"};
 constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
 
 }  // namespace
+
+bool has_route(const TestSuite::Request& request, std::string_view pattern) {
+  std::string route = request.route;
+  for (const std::string_view name : {"{id}", "{uuid}"}) {
+    while (route.find(name) != route.npos) route.replace(route.find(name), name.size(), "*");
+  }
+  return traffic::matches_route(pattern, request.route) || traffic::matches_route(pattern, route);
+}
+
+std::string in_milliseconds(Duration length) {
+  return std::to_string((length.count() + 999'999) / 1'000'000);
+}
 
 void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& suite) {
   using enum TestCommand::Kind;
@@ -206,6 +232,7 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   const auto settings = bind_parameters<HttpSettings>(settings_of(config));
   const Texts requests = request_words(keys, settings, scenario, suite);
   if (requests.empty()) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
+  mark_idempotent_requests(keys.nearest("idempotent"), settings.idempotent.words(), suite);
   const Duration timeout = keys.node().find("timeout") != nullptr ? config.timeout : 5_s;
   TestTemplate added;
   const auto add = [&](const char* name, TestCommand::Kind kind, Texts words, const Texts& more) {
@@ -226,7 +253,7 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
     if (std::ranges::none_of(requests, has_identifier))
       keys.nearest(key).key_error("requires {id} or {uuid} in a request");
     add(name, kEventually,
-        {"check", within, in_milliseconds(settings.linger), most,
+        {"check", within, in_milliseconds(std::max(settings.linger, 1_ms)), most,
          std::string(name_of(settings.batches))},
         stub_words(keys.nearest(key), stubs, scenario));
   };

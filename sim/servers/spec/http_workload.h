@@ -11,6 +11,11 @@ extern const Workload kHttpWorkload;
 /// Adds its commands to the workload's suite, once the services are known.
 void settle_http_workload(const Cursor& workload, Scenario& scenario, TestSuite& suite);
 
+/// The pattern is written as for a fault on a request.
+bool has_route(const TestSuite::Request& request, std::string_view pattern);
+/// Returns a duration as an argument of that program, rounded up.
+std::string in_milliseconds(Duration length);
+
 inline bool sends_rounds(const Scenario& scenario) {
   return scenario.workload && scenario.workload->kind == &kHttpWorkload;
 }

@@ -68,7 +68,9 @@ std::uint64_t HttpDecoder::read_head(Side& side, bool is_request, std::string_vi
     for (const char* name : {"Idempotency-Key", "X-Request-Id"})
       append_word(text, text_of(parser.get()[name]));
     parts.push_back({Part::Kind::kRequest, http_route(method, target), text + " "});
-    parts.back().has_credentials = parser.get().count(http::field::authorization) > 0;
+    parts.back().has_credentials =
+        parser.get().count(http::field::authorization) + parser.get().count(http::field::cookie) >
+        0;
     methods_.push_back(method);
     expect_body(parser);
     return head.size();

@@ -49,7 +49,7 @@ struct Exchange {
   std::uint16_t port = 0;                 // The callee's.
   bool is_point = true;                   // Only a server's first routes are.
   std::uint64_t connection = 0;           // Its key in Traffic::connects.
-  bool has_credentials = false;           // It has the header Authorization.
+  bool has_credentials = false;           // It has the header Authorization or Cookie.
   bool is_queued = false;                 // It follows a MULTI of Redis.
 };
 
@@ -74,6 +74,7 @@ struct Attempt {
 /// A fault that waits for the next requests of a route.
 struct RequestFault {
   enum class Kind : std::uint8_t {
+    kRepeatRequest,  // The client of the workload `http` carries it out.
     kLoseRequest,
     kFailRequest,
     kHangRequest,
@@ -87,7 +88,7 @@ struct RequestFault {
   std::string pattern;
   std::vector<NodeId> callees;
   std::size_t record = 0;
-  Duration delay;          // That of a reply, or the value of Retry-After.
+  Duration delay;          // That of a reply or a repetition, or the value of Retry-After.
   std::string status;      // It is empty for the protocol's usual error.
   std::uint64_t left = 1;  // How many more requests it strikes.
   std::uint64_t strikes = 0;

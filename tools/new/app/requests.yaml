@@ -14,4 +14,5 @@ duration: 10s
 workload:
   kind: http
   requests: POST http://api:8080/orders/{id}
+  idempotent: POST /orders/{id}    # A swarm also sends it twice.
   exactly_once: payments

@@ -1,0 +1,71 @@
+// The experiments with a slow start, and with requests that are sent twice.
+#include <fmt/format.h>
+
+#include "sim/base/list_text.h"
+#include "sim/servers/search/experiment_table.h"
+#include "sim/servers/spec/http_workload.h"
+
+namespace seedbed::detail {
+
+void add_slow_starts(ExperimentTable& table) {
+  using enum Dependency::Condition;
+  using enum Experiment::Rank;
+  const auto& application = table.scenario.application;
+  if (!application || !application->is_awaited || application->services.size() < 2) return;
+  for (const ServiceSpec& service : application->services) {
+    if (service.like == "stub") continue;  // It stands for a service that is always there.
+    // The health checks of the catalogue pass only when their servers are ready.
+    const bool is_likely =
+        application->awaiting(service.name, kStarted) != nullptr ||
+        (application->awaiting(service.name, kHealthy) != nullptr && service.like.empty());
+    table.rows.push_back({Experiment::Family::kFirstUse,
+                          is_likely ? kBasic : kPromising,
+                          "the boot of " + service.name,
+                          "slow start",
+                          {ExperimentStep(kSlowStartKey, service.name)},
+                          is_likely ? 2_s : 8_s});
+  }
+}
+
+void add_repeated_requests(ExperimentTable& table) {
+  using enum Experiment::Family;
+  using enum Experiment::Rank;
+  if (!sends_rounds(table.scenario)) return;
+  for (const TestSuite::Request& request : table.scenario.workload->suite->round) {
+    const std::string& route = request.route;
+    if (!request.is_idempotent) {
+      if (!list_contains("GET, HEAD", route.substr(0, route.find(' '))))
+        table.omissions.insert(
+            fmt::format("sending {} twice (it needs `workload.idempotent`)", route));
+      continue;
+    }
+    const auto add = [&](Experiment::Family family, Experiment::Rank rank, const char* name,
+                         std::vector<ExperimentStep> steps) {
+      table.rows.push_back({family,
+                            rank,
+                            (family == kFirstUse ? "without faults: " : "") + route,
+                            name,
+                            std::move(steps),
+                            {},
+                            route});
+    };
+    const ExperimentStep repeat("repeat_request", route);
+    const ExperimentStep at_once = repeat.with("times", "20");
+    const ExperimentStep later = repeat.with("times", "3").with("later", Range<Duration>{1_s, 3_s});
+    add(kRequest, kBasic, "twice at once", {at_once});
+    add(kRequest, kBasic, "again later", {later});
+    // An earlier experiment of the boot would excuse a server error.
+    add(kFirstUse, kBasic, "twice at once and again later", {at_once, later});
+    if (request.servers.empty()) continue;
+    std::vector<std::string> servers;
+    servers.reserve(request.servers.size());
+    for (const NodeId n : request.servers) servers.push_back(table.scenario.node_names()(n));
+    if (!table.may_fail_together()) servers.resize(1);
+    const Duration first = table.scenario.workload->think * 2 + 1_s;
+    add(kRequest, kPromising, "again after a restart",
+        {later.with("later", first + table.boot + 2_s),
+         ExperimentTable::step("terminate", servers, ExperimentTable::kBlink).at(first)});
+  }
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,194 @@
+// The experiments with the clocks and the calendar of an application. A row spells out its date, so
+// its replay does not depend on this machine's rules for time zones.
+#include <fmt/format.h>
+
+#include <chrono>
+#include <set>
+
+#include "sim/external/base/time_zones.h"
+#include "sim/servers/node/calendar.h"
+#include "sim/servers/node/parameters.h"
+#include "sim/servers/search/experiment_table.h"
+#include "sim/servers/spec/commands.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+class TimeRows {
+ public:
+  explicit TimeRows(ExperimentTable& table)
+      : t_(table),
+        with_(bind_parameters<servers::Parameters>(table.scenario.parameters)),
+        start_(table.scenario.world.clocks.start) {
+    calendar_.limit_to(with_.latest_date);
+  }
+
+  void add() {
+    if (t_.pilot.has_expiring_credentials && !with_.latest_date) {
+      t_.omissions.insert(
+          "changes of the time (certificates or the credentials of the tests may expire, so they "
+          "need `with.latest_date`)");
+      return;
+    }
+    add_skip(Rank::kPromising, 2 * kHour);
+    add_skip(Rank::kBasic, 2 * kDay);
+    add_skip(Rank::kPromising, 400 * kDay);
+    std::set<std::string> zones;
+    if (const auto& application = t_.scenario.application) {
+      for (const ServiceSpec& service : application->services) {
+        if (t_.is_dependency(service)) continue;
+        zones.insert(zone_in(service.env));
+        add_steps_back(service.name, ExperimentTable::one_of(service.name, service.count));
+      }
+    } else {
+      add_steps_back("any server", "random");
+    }
+    if (zones.empty()) zones.insert(zone_in({}));
+    for (const std::string& zone : zones) {
+      add_changes_of_offset(zone);
+      add_days(zone);
+    }
+  }
+
+ private:
+  using Rank = Experiment::Rank;
+  using Step = ExperimentStep;
+  using Day = std::chrono::year_month_day;
+  static constexpr std::int64_t kHour = Calendar::kHour, kDay = Calendar::kDay;
+  /// The boot and the earlier experiments of a run may take this long.
+  static constexpr std::int64_t kLeastDistance = kHour;
+
+  std::string zone_in(TextMap own) const {
+    std::string zone = "UTC";
+    for (const TextMap variables : {with_.env, own}) {
+      for (const auto& [name, value] : variables.entries()) zone = name == "TZ" ? value : zone;
+    }
+    return zone;
+  }
+
+  bool is_allowed(std::int64_t date) {
+    if (!calendar_.allows(date)) t_.omissions.insert("the dates after `with.latest_date`");
+    return calendar_.allows(date);
+  }
+
+  Experiment& add_row(Rank rank, std::string trigger, std::string fault, std::vector<Step> steps,
+                      Duration length) {
+    return t_.rows.emplace_back(Experiment{Experiment::Family::kTime, rank, std::move(trigger),
+                                           std::move(fault), std::move(steps), length});
+  }
+
+  /// Services that would catch up on their timers are down during the skip.
+  void add_long_skip(Rank rank, std::string trigger, std::string fault, std::vector<Step> steps,
+                     Duration length, std::int64_t date) {
+    if (t_.pilot.catches_up) {
+      t_.omissions.insert("long skips while the services run (one catches up on its timers)");
+      const auto& application = t_.scenario.application;
+      std::vector<std::string> servers;
+      for (NodeId n{1}; n.value <= t_.scenario.nodes; ++n.value) {
+        if (!application || application->of(n)->like.empty())
+          servers.push_back(t_.scenario.node_names()(n));
+      }
+      if (servers.empty() || (servers.size() > 1 && !t_.may_overlap_faults())) return;
+      steps[0] = steps[0].at(1_ms);
+      steps.insert(steps.begin(), Step("terminate", servers).with("for", ExperimentTable::kBlink));
+    }
+    add_row(rank, std::move(trigger), std::move(fault), std::move(steps), length).date = date;
+  }
+
+  void add_skip(Rank rank, std::int64_t seconds) {
+    if (!is_allowed(start_ + seconds)) return;
+    const Step skip("skip_time", fmt::format("{}h", seconds / kHour));
+    const std::string name = "ahead by " + calendar_text(1_s * seconds);
+    if (seconds < kDay)
+      add_row(rank, "all clocks", name, {skip}, {}).date = Experiment::kAfterAllDates;
+    else add_long_skip(rank, "all clocks", name, {skip}, {}, Experiment::kAfterAllDates);
+  }
+
+  /// A time daemon corrects a clock that is fast. No service could work with one that stays wrong.
+  void add_steps_back(const std::string& target, const std::string& who) {
+    if (!is_allowed(start_)) return;
+    const Step ahead = Step("clock_jump", who).with("by", "1h");
+    const Step back = Step("clock_jump", "it").with("by", "-1h");
+    const Step end = ExperimentTable::end_of_load(3_s);
+    add_row(Rank::kBasic, target, "clock set back", {ahead, back.at(3_s), end}, 3_s);
+    const Step restart = Step("terminate", "it").with("for", ExperimentTable::kBlink);
+    add_row(Rank::kPromising, target, "clock set back to before its start",
+            {ahead, restart, back.at(t_.boot + 3_s), end}, 6_s);
+  }
+
+  static std::string local_text(const std::string& zone, std::int64_t date) {
+    const std::int64_t offset = external::utc_offset(zone, date) / 60 * 60, local = date + offset;
+    const auto clock = [](std::int64_t s) {
+      return fmt::format("{:02}:{:02}", s / kHour, s / 60 % 60);
+    };
+    return fmt::format("{}T{}:{:02}{}", date_text(local), clock(local % kDay), local % 60,
+                       offset == 0 ? "Z" : (offset < 0 ? "-" : "+") + clock(std::abs(offset)));
+  }
+
+  void add_crossing(Rank rank, std::string_view name, const std::string& zone, std::int64_t date) {
+    if (!is_allowed(date) || !dates_.insert(date).second) return;
+    const auto add = [&](Rank its_rank, const char* fault, Duration lead) {
+      if (t_.pilot.catches_up) lead += t_.boot;
+      const Step skip("skip_to", local_text(zone, date - lead.count() / (1_s).count()));
+      add_long_skip(its_rank, fmt::format("{} in {}", name, zone), fault,
+                    {skip, ExperimentTable::end_of_load(lead + 10_s)}, lead, date);
+    };
+    add(rank, "crossing", 3_s);
+    // The skip no longer excuses an error by then.
+    const Duration recovery = t_.scenario.promise.recovery_time.value_or(
+        std::max(with_.recovery, t_.scenario.workload->suite->patience.value_or(Duration{})));
+    add(Rank::kLeast, "undisturbed crossing", std::min(recovery, 600_s) + 3_s);
+  }
+
+  void add_days(const std::string& zone) {
+    using namespace std::chrono;
+    const auto add = [&](Rank rank, std::string_view name, bool (*is_wanted)(Day)) {
+      const std::int64_t earliest = start_ + kLeastDistance;
+      std::int64_t number = (earliest + external::utc_offset(zone, earliest)) / kDay + 1;
+      while (!is_wanted(sys_days(days(number)))) ++number;
+      const std::int64_t guess = number * kDay - external::utc_offset(zone, number * kDay);
+      add_crossing(rank, name, zone, number * kDay - external::utc_offset(zone, guess - 1));
+    };
+    add(Rank::kBasic, "a leap day", [](Day d) { return d.month() / d.day() == February / 29; });
+    add(Rank::kPromising, "a new year", [](Day d) { return d.month() / d.day() == January / 1; });
+    add(Rank::kPromising, "the 366th day of a year",
+        [](Day d) { return d.month() / d.day() == December / 31 && d.year().is_leap(); });
+    add(Rank::kPromising, "a day that the next month lacks",
+        [](Day d) { return d.day() == day(31) && !(d + months(1)).ok(); });
+    add(Rank::kPromising, "the end of a month", [](Day d) { return d.day() == day(1); });
+    add(Rank::kPromising, "midnight", [](Day) { return true; });
+  }
+
+  /// No zone changes its offset twice within a week.
+  void add_changes_of_offset(const std::string& zone) {
+    constexpr std::int64_t kWeek = 7 * kDay;
+    for (std::int64_t from = start_ + kLeastDistance; from < start_ + 53 * kWeek; from += kWeek) {
+      std::int64_t before = from, after = from + kWeek;
+      const std::int64_t offset = external::utc_offset(zone, before);
+      const std::int64_t change = external::utc_offset(zone, after) - offset;
+      if (change == 0) continue;
+      while (after - before > 1) {
+        const std::int64_t middle = (before + after) / 2;
+        (external::utc_offset(zone, middle) == offset ? before : after) = middle;
+      }
+      add_crossing(Rank::kBasic,
+                   change > 0 ? "the start of daylight saving" : "the end of daylight saving", zone,
+                   after);
+    }
+  }
+
+  ExperimentTable& t_;
+  servers::Parameters with_;
+  std::int64_t start_;
+  Calendar calendar_;
+  std::set<std::int64_t> dates_;  // Those that have rows.
+};
+
+}  // namespace
+
+void add_time_experiments(ExperimentTable& table) {
+  if (runs_commands(table.scenario.workload)) TimeRows(table).add();
+}
+
+}  // namespace seedbed::detail
