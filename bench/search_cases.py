@@ -55,4 +55,27 @@ OUR_OWN = [
     Case("dbos-lost-commit", "dbos/scenario.yaml", "eventually_charged_once.mjs", [], None),
     Case("dbos-two-replicas", "dbos/scenario.yaml", "healthy", ["groups[2].count=2"], None),
 ]
-CASES = PUBLISHED + OUR_OWN
+OUTAGE = "last-request recovery server_errors"
+EVERYDAY = [
+    Case(f"everyday-{name}", f"everyday/{name}.yaml", checks, [], ["with.env.FIXED=yes"], 30)
+    for name, checks in {
+        "cache": "parallel_driver_prices.py",
+        "session": "eventually_all_there.py",
+        "job": "eventually_once.py",
+        "coupon": "eventually_once.py",
+        "deadlock": "server_errors",
+        "hang": "at-least-once",
+        "pool": OUTAGE,
+        "leak": "leaks",
+        "storm": "slo",
+        "limiter": OUTAGE,
+        "cron": OUTAGE,
+        "leap": OUTAGE,
+        "token": OUTAGE,
+        "download": "no_crash",
+    }.items()
+] + [
+    Case("everyday-initrace", "everyday/initrace.yaml", "healthy", [],
+         ["groups[0].healthcheck.test=/usr/lib/postgresql/15/bin/pg_isready -h db"], 30),
+]
+CASES = PUBLISHED + OUR_OWN + EVERYDAY

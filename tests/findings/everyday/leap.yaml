@@ -1,0 +1,9 @@
+about: A renewal date does not exist if it is computed on a leap day.
+protocol: servers
+with: { env: { FLAW: leap, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+groups:
+  - { name: payments, like: stub }
+  - { name: api, command: python3 caller.py }
+duration: 15s
+workload: { kind: http, requests: "POST http://api:8080/orders/{id}", at_least_once: payments }
+slo: { amplification: 50 }

@@ -1,0 +1,7 @@
+about: A rate limiter refuses all requests after the clock is set back.
+protocol: servers
+with: { env: { FIXED: "no" }, server_errors: forbid, leaks: forbid }
+groups: [{ name: api, command: node limiter.js }]
+duration: 15s
+workload: { kind: http, requests: "POST http://api:8080/orders/{id}" }
+slo: { amplification: 50 }

@@ -1,0 +1,9 @@
+about: Two requests save the same session, and one overwrites the change of the other.
+protocol: servers
+with: { env: { PYTHONPATH: /project, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+groups:
+  - { name: store, like: redis, command: --appendonly yes --appendfsync always }
+  - { name: api, command: node session.js, depends_on: { store: service_healthy } }
+duration: 15s
+workload: { kind: commands, folder: session }
+slo: { amplification: 50 }
