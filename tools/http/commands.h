@@ -15,8 +15,10 @@ using Arguments = std::span<const std::string>;
 /// whether all were accepted. It reports to Seedbed as sim/servers/traffic/round_report.h
 /// describes.
 int run_round(Arguments arguments);
-/// COPIES LATER, and the same: COPIES has the digit 1 or 2 for each request. The second copy
-/// follows the first response after LATER, or with 0, is sent together with the first.
+/// The command `rounds` calls this before `run_round`. It returns only in a child.
+void fork_for_each_job();
+/// COPIES LATER, and the arguments of a round: COPIES has the digit 1 or 2 for each request. The
+/// second copy follows the first response after LATER, or with 0, is sent together with the first.
 int run_round_with_copies(Arguments arguments);
 /// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats a round, without the reports, until it
 /// succeeds.

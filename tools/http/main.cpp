@@ -9,7 +9,8 @@ int main(int count, char** words) try {
   const std::string command = count > 1 ? words[1] : "";
   const std::vector<std::string> arguments(words + (count > 1 ? 2 : count), words + count);
   if (command == "send") return send_requests(arguments);
-  if (command == "round") return run_round(arguments);
+  if (command == "rounds") fork_for_each_job();
+  if (command == "round" || command == "rounds") return run_round(arguments);
   if (command == "repeat") return run_round_with_copies(arguments);
   if (command == "check") return check_arrivals(arguments);
   if (command == "stub") return run_stub(arguments);

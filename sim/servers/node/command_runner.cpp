@@ -221,8 +221,8 @@ Duration CommandRunner::pause(Context& ctx, std::size_t loop) const {
 void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   const Command& command = *invocation.command;
   const Time now = ctx.true_now();
-  external::JobOptions job =
-      job_of(launch_, command.is_round() ? words_of_round(ctx, command) : command.words);
+  const auto words = command.is_round() ? words_of_round(ctx, command) : command.words;
+  external::JobOptions job = job_of(launch_, words);
   job.number = ++last_job_;
   // An invocation keeps its random bytes when a scenario lists it, and when others are removed.
   Time identity = command.runs_under_faults() ? now : Time{};
@@ -245,7 +245,7 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   tests.later_final_command = is_later && is_own_final ? command.name : "";
   remark(ctx, fmt::format("starting {} #{}", command.name, job.number));
   running_.emplace(job.number, std::move(invocation));
-  job.parent = template_for(ctx, command, job);
+  if (words == command.words) job.parent = template_for(ctx, command, job);
   start_job(ctx, job);
 }
 

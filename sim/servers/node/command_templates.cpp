@@ -1,5 +1,6 @@
 // Implements `with.forks_python`. A command's template is a job that has loaded its interpreter
-// (tools/python/seedbed_template.py). Unless that is ready, the command starts as any other does.
+// (tools/python/seedbed_template.py) or the client of `http`. Unless that is ready, the command
+// starts as any other does.
 #include <fmt/format.h>
 
 #include "sim/external/machine/host_paths.h"
@@ -9,11 +10,15 @@ namespace seedbed::servers {
 
 namespace {
 
-/// Returns no words if the command is certainly not a plain Python script.
+/// Returns no words if the command is certainly neither a round nor a plain Python script.
 std::vector<std::string> words_of_template(const detail::TestCommand& command,
                                            std::vector<std::string> words) {
   const std::string program = fmt::format("{}/seedbed_template.py", external::kPythonModules);
   const std::size_t size = command.words.size();
+  if (command.is_round()) {
+    words.at(words.size() - size + 1) = "rounds";
+    return words;
+  }
   if (size == words.size()) return {};  // Its image has no shell.
   if (size == 1) {
     const std::string line = fmt::format(

@@ -186,7 +186,7 @@ class PointRows {
   void add_errors(bool may_change) {
     const auto add_many = [&](Rank rank, const std::string& name, const Step& step) {
       add_request_row(rank, "repeated " + name, step.with("times", "20").with("confirm", "160"),
-                      6_s);
+                      2_s);
     };
     const auto error = [&](const std::string& status) {
       return on_request("fail_request").with("status", status);
