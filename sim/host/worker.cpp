@@ -198,6 +198,13 @@ std::string request_for(Job job, const std::vector<std::string>& experiments) {
 
 void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, const RunOne& run_one) {
   const auto now = [] { return std::chrono::steady_clock::now(); };
+  const auto send = [rows](const RunRow& row, std::uint32_t flags) {
+    const std::string bytes = encode(row);
+    const auto size = static_cast<std::uint32_t>(bytes.size()) | flags;
+    std::string framed(reinterpret_cast<const char*>(&size), sizeof size);
+    if (!write_all(rows, framed + bytes)) _exit(4);  // The result is lost.
+  };
+  place.send_provisional = [send](const RunRow& row) { send(row, kProvisionalRow); };
   for (Job job; read_job(jobs, job, place.experiments);) {
     Alarm::set(limits, place);
     const auto start = now();
@@ -207,10 +214,7 @@ void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, cons
     if (place.has_costly_runs()) place.end_run();
     Alarm::stop();
     row.wall_us = static_cast<std::uint64_t>(took.count());
-    const std::string bytes = encode(row);
-    const auto size = static_cast<std::uint32_t>(bytes.size());
-    std::string framed(reinterpret_cast<const char*>(&size), sizeof size);
-    if (!write_all(rows, framed + bytes)) _exit(4);  // The result is lost.
+    send(row, 0);
   }
 }
 

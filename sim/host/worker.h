@@ -33,6 +33,8 @@ int start_apart(const WorkerLimits& limits, const std::function<void()>& body);
 
 /// Returns what asks a worker for this job.
 std::string request_for(Job job, const std::vector<std::string>& experiments);
+/// A row follows its size, which has this bit if the row is provisional.
+inline constexpr std::uint32_t kProvisionalRow = 1U << 31;
 /// Until `jobs` is closed.
 void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, const RunOne& run_one);
 

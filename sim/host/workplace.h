@@ -12,6 +12,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <new>
 #include <optional>
@@ -50,6 +51,8 @@ class Workplace {
 
   /// The experiments that the worker's present job has been dealt.
   std::vector<std::string> experiments;
+  /// In a worker, this hands in a row that counts if the job never gets to return a better one.
+  std::function<void(const RunRow&)> send_provisional = [](const RunRow&) {};
 
   /// Starts a run, replacing the previous one.
   Run& begin(std::shared_ptr<const Scenario> scenario);

@@ -131,6 +131,7 @@ class Loaded {
     if (failed == outcomes.end() || hand.size() == 1) return row;
     const auto last = hand.begin() + (failed - outcomes.begin());
     row.details.dealt.assign(hand.begin(), last + 1);  // The others have had no effect on the run.
+    place.send_provisional(row);  // The budget may end during the runs below.
     for (const std::ptrdiff_t predecessors : {0, 1}) {
       if (last - predecessors == hand.begin()) break;
       begin_next_run();

@@ -37,6 +37,7 @@ struct Workers::Worker {
   std::string received;     // rows, the last of them in part
   Clock::time_point since;  // when it began what it is at
   std::uint64_t answered = 0;
+  std::optional<RunRow> provisional;  // It belongs to the first job of `asked`.
   bool overdue = false;
   bool alone = false;              // has one job, for one of these reasons, and ends with it:
   std::optional<RunRow> doubtful;  // another process had this
@@ -199,12 +200,16 @@ bool Workers::receive(Worker& worker, const Found& found) {
   std::string_view rest = worker.received;
   for (std::uint32_t size = 0; rest.size() >= sizeof size;) {
     std::memcpy(&size, rest.data(), sizeof size);
+    const bool is_provisional = (size & kProvisionalRow) != 0;
+    size &= ~kProvisionalRow;
     if (rest.size() < sizeof size + size) break;
     std::optional<RunRow> row = decode(rest.substr(sizeof size, size));
     rest.remove_prefix(sizeof size + size);
     if (!row || worker.asked.empty() || row->job != worker.asked.front()) {
       throw std::runtime_error("unexpected response from a worker process");
     }
+    worker.provisional = is_provisional ? row : std::nullopt;
+    if (is_provisional) continue;
     worker.asked.pop_front();
     worker.since = Clock::now();
     ++answered_;
@@ -225,7 +230,9 @@ void Workers::bury(Worker& dead, const Found& found) {
   const Death death =
       worker.overdue ? overdue(limits_, *worker.place) : death_of(status, limits_, *worker.place);
   const Job job = worker.asked.front();
-  if (worker.repeats) {
+  if (worker.provisional) {
+    found(std::move(*worker.provisional));
+  } else if (worker.repeats) {
     found(compared(row_of(job, *worker.repeats), worker.doubtful));
   } else if (worker.answered == 0 || death.ending == Ending::kTimeout) {
     if (!death.is_worth_repeating()) {
@@ -267,7 +274,9 @@ std::vector<Workers::Unfinished> Workers::give_up(const Found& found) {
     while (receive(*worker, found)) {
     }
     const bool busy = !worker->asked.empty();
-    if (busy && worker->repeats) {
+    if (worker->provisional) {
+      found(std::move(*worker->provisional));
+    } else if (busy && worker->repeats) {
       found(row_of(worker->asked.front(), *worker->repeats));
     } else if (busy && worker->doubtful) {
       found(std::move(*worker->doubtful));
