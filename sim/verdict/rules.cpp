@@ -82,7 +82,7 @@ std::vector<Rule> rules_of_targets() {
       rule_of_measures(kSlo),
       rule_of_stop(kSlo),
       {kSlo, "no fault", kNotChecked, no_objective_applies,
-       "The only objective is `recovery`, and no fault was injected."},
+       "The objectives are `recovery` without a fault, or `amplification` without an outage."},
       {kSlo, "missed objective", kFail, missed_objective, "An objective was measured, and missed."},
       {kSlo, "unmeasured objective", kUnknown, unmeasured_objective,
        "An objective could not be measured, for example because no operation succeeded."},

@@ -32,7 +32,9 @@ Found low_availability(const Case& c) {
 
 Found no_objective_applies(const Case& c) {
   if (std::ranges::any_of(c.evidence.objectives, &ObjectiveEvidence::applies)) return std::nullopt;
-  return Finding{"no fault was injected"};
+  const auto& objectives = c.evidence.objectives;
+  const bool has_reason = !objectives.empty() && !objectives.front().why_unmeasured.empty();
+  return Finding{has_reason ? objectives.front().why_unmeasured : "no fault was injected"};
 }
 
 Found missed_objective(const Case& c) {

@@ -85,6 +85,7 @@ TEST_F(SkipsOfTime, ABoundOrCredentialsLeaveRowsOut) {
   EXPECT_THAT(call("experiments", login + bound).out, HasSubstr("2 hours"));
   EXPECT_THAT(call("experiments", "--set 'swarm=[{ chance: 100%, without: [clock_jump] }]'").out,
               AllOf(Not(HasSubstr("2 hours")), Not(HasSubstr("leap day"))));
+  EXPECT_THAT(call("experiments", "--set with.env.TZ=Europe/Berln"), Ends(0, "does not know"));
   EXPECT_THAT(run("--set with.latest_date=2020-01-01"), Ends(2, "is before `clocks.start`"));
 }
 
@@ -94,6 +95,21 @@ TEST_F(SkipsOfTime, ASchedulerThatCatchesUpIsDownDuringLongOnes) {
   api("pass",
       "while began := began + 10: time.sleep(max(began - time.monotonic(), 0)); print('tick')");
   EXPECT_THAT(call("experiments").out, HasSubstr("catches up"));
+}
+
+TEST_F(SmallApi, ARequestThatRecursOnlyEveryHalfMinuteGetsRows) {
+  api("pass",
+      "while True:\n try: time.sleep(0.1); call('payments', 'GET /rates')\n except OSError: pass\n "
+      "time.sleep(30)");
+  call("sweep", "--swarm --seeds 1..2 -j1 --out " + folder_ / "sweep.db");
+  EXPECT_THAT(seedbed("experiments " + folder_ / "sweep.db").out,
+              AllOf(HasSubstr("GET /rates"), HasSubstr("hang_request")));
+}
+
+TEST_F(SmallApi, TheFirstExperimentLeavesTimeToSeeThatRoundsAreReliable) {
+  api("seen[path] = 1; status = 409 if is_restart and len(seen) % 3 else 200",
+      "is_restart = os.path.exists('booted') or os.mkdir('booted')");
+  EXPECT_THAT(run("--experiment '{ sigkill: api, for: 10ms }'"), Ends(1, "recovery"));
 }
 
 TEST_F(SlowStarts, AHealthCheckThatPassesTooEarlyIsExposed) {

@@ -64,6 +64,7 @@ constexpr FaultField kRepeatRequestFields[] = {
 template <RequestFault::Kind kKind>
 void arm(World& world, Firing& firing) {
   firing.record.on = resolve(firing.fault.who, world, firing.rng);
+  if (kKind == RequestFault::Kind::kRepeatRequest) firing.record.on = {NodeId{world.servers() + 1}};
   firing.record.detail = firing.fault.*kSubjectOfFault;
   const Duration delay =
       kKind == RequestFault::Kind::kDelayReply || kKind == RequestFault::Kind::kRepeatRequest

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/faults/server_faults.h"
@@ -75,6 +76,16 @@ std::vector<std::string> describe_causes(const Run& run, std::span<const std::si
     if (!journal.of(n).is_start_delayed) continue;
     add(fmt::format("{} started slowly, so other services may have called it before it was ready.",
                     service_at(run, n)));
+    std::set<NodeId> callers;
+    for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
+      if (e.sent_at >= journal.available_at.value_or(Time::never())) break;
+      if (e.callee != n || !callers.insert(e.caller).second) continue;
+      add(fmt::format(
+          "During that start, {} sent it {} and got {}.", service_at(run, e.caller), e.route,
+          e.received_at
+              ? "`" + traffic::masked_text(e.status + " " + e.response).substr(0, 60) + "`"
+              : "no reply"));
+    }
   }
   for (const std::size_t fault : faults) add(describe_fault(run, *journal.shared_traffic, fault));
   return sentences;

@@ -62,7 +62,10 @@ void KnownPoints::add(const Pilot::Point& point) {
   using enum Pilot::Context;
   // A recovery may outlast its first response, and a log tells that at length. But its changes of
   // files, such as a checkpoint, deserve other rows if they also occur while the server serves.
-  const bool is_only_recovery = point.context == kRecovery && PointName(point.name).is_on_disk();
+  // So does a request, which may recur only every minute.
+  const PointName name(point.name);
+  const bool is_only_recovery =
+      point.context == kRecovery && (name.is_on_disk() || name.call == PointName::Call::kRequest);
   if (point.context != kBoot && !is_only_recovery) add(point.name, false);
   // A server that recovers may already get requests and actions.
   if (point.context > kFirstUse) add(point.name, true);

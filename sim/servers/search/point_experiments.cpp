@@ -167,10 +167,10 @@ class PointRows {
     if (node_.value > t_.scenario.nodes) return;
     // The clients of databases rely on the server's timeouts, and on the framing of its protocol.
     if (is_http_or_grpc()) {
-      add_fault(promising_if(is_under_load()), "hang_request");
+      add_fault(Rank::kPromising, "hang_request");
       add_fault(promising_if(!may_change), "truncate_reply");
     }
-    if (is_under_load()) add_errors(may_change);
+    add_errors(may_change);
     if (!may_change) return;
     add_fault(Rank::kOther, "lose_request");
     add_fault(promising_if(route.find(" /") != route.npos), "fail_request");
@@ -185,6 +185,7 @@ class PointRows {
   /// Each kind of error takes its own path through the caller, and that path may leak.
   void add_errors(bool may_change) {
     const auto add_many = [&](Rank rank, const std::string& name, const Step& step) {
+      if (!is_under_load()) return;  // The request is too rare.
       add_request_row(rank, "repeated " + name, step.with("times", "20").with("confirm", "160"),
                       2_s);
     };
@@ -194,7 +195,7 @@ class PointRows {
     add_many(promising_if(!point_.is_in_transaction), "lose_request", on_request("lose_request"));
     if (is_http_or_grpc()) {
       add_request_row(Rank::kOther, "429", error("429"));
-      add_many(Rank::kOther, "503", error("503"));
+      add_many(Rank::kPromising, "503", error("503"));
       add_many(Rank::kLeast, "hang_request", on_request("hang_request"));
     }
     const auto seen = std::ranges::find(t_.pilot.points, point_.text, &Pilot::Point::name);
@@ -386,6 +387,7 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
     // A new file is most often due to the load, so its first wait already allows for some.
     if (point.is_on_disk() && !found.is_recovering)
       approach.wait = std::max(approach.wait, std::min(patience, 20_s));
+    if (point.call == PointName::Call::kRequest) approach.wait = std::max(approach.wait, patience);
   } else if (found.is_recovering || is_log) {
     return {};
   } else if (found.load < pilot.load / 2) {  // The pilot run has had more load than that.

@@ -15,6 +15,7 @@
 #include "sim/servers/search/swarm_actions.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 
 namespace seedbed::detail {
 
@@ -33,6 +34,11 @@ bool may_choose_file_system(const Scenario& scenario, std::span<const std::strin
 bool has_other_faults(const Scenario& s) {
   return !action_names(s.protocol->parameters, s.parameters).empty() ||
          std::ranges::any_of(s.swarm, [](const SwarmItem& item) { return !item.chaos.empty(); });
+}
+
+/// A round that fails now and then is a finding only if at least ten have succeeded at first.
+Duration first_load(const Scenario& scenario) {
+  return sends_rounds(scenario) ? std::clamp(scenario.workload->think * 15, 1_s, 15_s) : 1_s;
 }
 
 /// An entry's id names its random stream, so an experiment draws the same when it runs alone.
@@ -65,7 +71,7 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
         step = ExperimentTable::end_of_load(2_s);
       }
       // A fault needs some data to lose, and must not always meet the same moment of a client.
-      const Duration lead = entries.empty() ? 1_s : 100_ms;
+      const Duration lead = entries.empty() ? first_load(scenario) : 100_ms;
       if (is_first && !step.has("at")) step = step.at(Range<Duration>{lead, lead + 300_ms});
       step = step.led_by("episode", std::to_string(episode));
       step = step.led_by("id", fmt::format("swarm-{:08x}-{}", key, ++uses[key]));

@@ -46,6 +46,9 @@ class TimeRows {
     }
     if (zones.empty()) zones.insert(zone_in({}));
     for (const std::string& zone : zones) {
+      if (!external::is_known_zone(zone))
+        t_.omissions.insert(
+            fmt::format("the local dates of TZ={} (this machine does not know that zone)", zone));
       add_changes_of_offset(zone);
       add_days(zone);
     }
@@ -154,6 +157,11 @@ class TimeRows {
     add(Rank::kPromising, "a new year", [](Day d) { return d.month() / d.day() == January / 1; });
     add(Rank::kPromising, "the 366th day of a year",
         [](Day d) { return d.month() / d.day() == December / 31 && d.year().is_leap(); });
+    add(Rank::kPromising, "week 53 of a year", [](Day d) {
+      const Day thursday = sys_days(d) + days(3);  // It decides to which year a week belongs.
+      return weekday(d) == Monday &&
+             sys_days(thursday) - sys_days(thursday.year() / January / 1) >= weeks(52);
+    });
     add(Rank::kPromising, "a day that the next month lacks",
         [](Day d) { return d.day() == day(31) && !(d + months(1)).ok(); });
     add(Rank::kPromising, "the end of a month", [](Day d) { return d.day() == day(1); });
@@ -175,6 +183,9 @@ class TimeRows {
       add_crossing(Rank::kBasic,
                    change > 0 ? "the start of daylight saving" : "the end of daylight saving", zone,
                    after);
+      if (change > 0) continue;
+      const std::int64_t midnight = ((after + offset + change) / kDay + 1) * kDay - offset - change;
+      add_crossing(Rank::kPromising, "the 25th hour of a day", zone, midnight + change);
     }
   }
 

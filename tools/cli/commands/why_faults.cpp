@@ -46,7 +46,7 @@ std::vector<ExplainedFault> explained_faults(const Run& run, const NeededFaults&
 
 std::string conclusion_of(const NeededFaults& found, std::size_t faults, bool is_doubt) {
   const std::string finding = is_doubt ? "unknown verdict" : "violation";
-  if (faults == 0) return "No fault was injected.\n";
+  if (faults == 0) return "No fault of `chaos` was injected.\n";
   if (found.needed.empty()) return "The " + finding + " also occurs without these faults.\n";
   std::string text =
       found.is_cut_short

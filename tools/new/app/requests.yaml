@@ -7,6 +7,8 @@ protocol: servers
 with:
   env: { OUTBOX: "on", IDEMPOTENT: "on" }
   needs: { python3: apt-get install python3 }
+  server_errors: forbid
+  leaks: forbid
 groups:
   - { name: payments, like: stub, command: --status 204 }
   - { name: api, count: 2, command: python3 api.py, depends_on: [payments] }
@@ -16,3 +18,4 @@ workload:
   requests: POST http://api:8080/orders/{id}
   idempotent: POST /orders/{id}    # A swarm also sends it twice.
   exactly_once: payments
+slo: { amplification: 50 }

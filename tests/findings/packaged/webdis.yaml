@@ -1,0 +1,12 @@
+about: Webdis, an HTTP interface of Redis, has none of the everyday bugs.
+protocol: servers
+with: { needs: { webdis: apt-get install webdis }, server_errors: forbid, leaks: forbid }
+groups:
+  - { name: store, like: redis, command: --appendonly yes --appendfsync always }
+  - { name: api, command: webdis webdis.json, depends_on: [store] }
+duration: 10s
+workload:
+  kind: http
+  requests: ["PUT http://api:7379/SET/{id} value", "GET http://api:7379/GET/{id}"]
+  idempotent: PUT
+slo: { amplification: 50 }
