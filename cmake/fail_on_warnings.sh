@@ -3,6 +3,11 @@
 # includes that flag in its key but replays warnings: builds with and without the option share objects.
 #
 #   cmake/fail_on_warnings.sh COMPILER ARGUMENT...
+
+# While an old precompiled header exists, ccache may take it for the headers that have changed since.
+for word in "$@"; do
+  case $word in */cmake_pch.hxx.gch) rm -f -- "$word" ;; esac
+done
 diagnostics=$("$@" 2>&1)
 status=$?
 [ -z "$diagnostics" ] || printf '%s\n' "$diagnostics" >&2
