@@ -56,10 +56,10 @@ TEST_F(SkipsOfTime, BothClocksMoveAndTimersFire) {
   EXPECT_THAT(log("c1"), HasSubstr("2023-11-16"));
 }
 
-TEST_F(SkipsOfTime, ADateIsReachedExactlyEvenAfterASkippedWarmUp) {
+TEST_F(SkipsOfTime, ADateIsReachedExactlyEvenWithSkewAndASkippedWarmUp) {
   api("print(time.strftime('%F'))");
   run("--set with.warmup=30s --set duration=40s --set 'groups[1].healthcheck=/bin/true' "
-      "--set 'chaos=[{ at: 32s, skip_to: 2028-02-28T23:59:57Z }]'");
+      "--set clocks.skew=60s --set 'chaos=[{ at: 32s, skip_to: 2028-02-28T23:59:57Z }]'");
   EXPECT_NEAR(time_of("api", "2028-02-29"), 35.5, 0.5);
   EXPECT_THAT(run("--experiment '{ skip_to: 2020-01-01 }'").out, HasSubstr("UNKNOWN"));
   EXPECT_THAT(run("--experiment '{ skip_to: tomorrow }'"), Ends(2, "is not a date"));

@@ -32,7 +32,10 @@ void skip(World& world, Firing& firing, Duration by) {
   for (NodeId n{1}; n.value <= world.nodes(); ++n.value) {
     // A server reads the calendar when it wakes. The timeouts of a test keep their true length.
     const bool is_server = n.value <= world.servers();
-    step_wall_clock(world, n, is_server ? Duration{} : by);
+    Duration step = is_server ? Duration{} : by;
+    // A skewed clock would miss the moment at which the date is aimed.
+    if (firing.fault.info == &kSkipTo) step += world.now() - world.clock(n).wall(world.now());
+    step_wall_clock(world, n, step);
     if (is_server) firing.record.on.push_back(n);
   }
 }
@@ -65,7 +68,9 @@ constinit const FaultInfo kSkipTime = {
 
 constinit const FaultInfo kSkipTo = {
     .name = "skip_to",
-    .about = "Time passes as with `skip_time`, until a date. A date in the past has no effect.",
+    .about =
+        "Time passes as with `skip_time`, until a date, which all wall clocks then show without "
+        "any skew. A date in the past has no effect.",
     .source = "libfaketime",
     .fields = kSkipToFields,
     .begin = begin_skip_to,

@@ -135,7 +135,7 @@ class TimeRows {
       if (t_.pilot.catches_up) lead += t_.boot;
       const Step skip("skip_to", local_text(zone, date - lead.count() / (1_s).count()));
       add_long_skip(its_rank, fmt::format("{} in {}", name, zone), fault,
-                    {skip, ExperimentTable::end_of_load(lead + 10_s)}, lead, date);
+                    {skip, ExperimentTable::end_of_load(lead + 10_s)}, 3_s, date);
     };
     add(rank, "crossing", 3_s);
     // The skip no longer excuses an error by then.

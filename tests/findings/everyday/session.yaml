@@ -7,3 +7,4 @@ groups:
 duration: 15s
 workload: { kind: commands, folder: session }
 slo: { amplification: 50 }
+swarm: [{ chance: 100%, without: [torn_write] }]    # Redis does not start with a torn log.

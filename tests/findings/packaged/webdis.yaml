@@ -2,7 +2,7 @@ about: Webdis, an HTTP interface of Redis, has none of the everyday bugs.
 protocol: servers
 with: { needs: { webdis: apt-get install webdis }, server_errors: forbid, leaks: forbid }
 groups:
-  - { name: store, like: redis, command: --appendonly yes --appendfsync always }
+  - { name: store, like: redis }
   - { name: api, command: webdis webdis.json, depends_on: [store] }
 duration: 10s
 workload:
