@@ -114,6 +114,25 @@ TEST_F(EverydayBugs, RetriesWithoutAPauseExceedTheObjectiveAlsoInASwarm) {
   EXPECT_THAT(run("--set slo.amplification=50" + outage + outage), Ends(0, "episode 1 passed"));
 }
 
+TEST_F(EverydayBugs, OneConnectionWithoutACallForEachRequestIsNoStorm) {
+  api("global call; call = lambda: socket.create_connection(('payments', 80)).close() or 200");
+  EXPECT_THAT(run("--set slo.amplification=3 --set 'chaos=[{ at: 3s, lose_request: PUT }]'"),
+              Ends(0, "pass slo"));
+}
+
+TEST_F(EverydayBugs, AFailedConnectionIsNotTakenForARequestOfTheSetUp) {
+  SEEDBED_NEEDS("curl");
+  api("pass");
+  command("first_login", "curl -s api/login");
+  command("parallel_driver_get", "curl -s api/cart; true");
+  const Outcome ran = run(
+      "--set 'workload={ kind: commands, folder: tests, think: 100ms }' --set promise.serving=all "
+      "--set 'groups[1].command=sh -c \"sleep 1; exec python3 -SB /project/api.py\"' "
+      "--set 'chaos=[{ at: 4s, sigkill: api, for: 10ms }]'");
+  EXPECT_THAT(ran, Ends(0, "pass recovery"));
+  EXPECT_LT(time_of("c1", "starting", /*is_last=*/true), 14) << "it has waited for another login";
+}
+
 TEST_F(EverydayBugs, TheCallerSeesEachFailureOfHttp) {
   api("pass");
   for (const auto& [fault, seen] :

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
@@ -36,6 +37,7 @@ struct Destination {
   std::set<std::pair<Time, NodeId>> opens;
   std::optional<Duration> fastest_handshake;  // It is empty if no connection was accepted.
   std::size_t failures = 0, failovers = 0;
+  bool has_left_setup = false;  // The routes of the set-up, such as a login, are then dropped.
 };
 
 /// Whether the caller went on to another instance. Most clients do so at once, but curl does so
@@ -91,8 +93,10 @@ std::vector<Operation> observed_requests(const Run& run, View view) {
   }
   std::vector<Operation> requests;
   std::set<std::uint64_t> used;
+  const Time set_up = server_journal(run.world()).phases.faults_began_at;
   for (const traffic::Exchange& e : traffic->exchanges()) {
     Destination& to = destination_of(e);
+    if (e.sent_at >= set_up && !std::exchange(to.has_left_setup, true)) to.routes.clear();
     to.routes.push_back(e.route);
     const auto connect = traffic->connects.find(e.connection);
     const bool is_first = used.insert(e.connection).second && connect != traffic->connects.end() &&

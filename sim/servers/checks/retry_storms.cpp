@@ -50,14 +50,19 @@ std::vector<CalleeOutage> outages_of(const traffic::Traffic& traffic, std::uint3
   for (const auto& [link, contacts] : contacts_of(traffic)) {
     if (link.first.value > servers) continue;
     bool is_failing = false;
-    for (const Contact& contact : contacts) {
-      if (contact.at < since) continue;
+    for (std::size_t i = 0; i < contacts.size(); ++i) {
+      const Contact& contact = contacts[i];
+      // A database that is recovering accepts connections, and ends them before any call.
+      const bool is_in_vain =
+          i + 1 < contacts.size() && contacts[i + 1].result != Contact::Result::kSuccess;
+      if (contact.at < since || (contact.result == Contact::Result::kUndecided && !is_in_vain))
+        continue;
       if (contact.result == Contact::Result::kSuccess) is_failing = false;
       if (contact.result == Contact::Result::kFailure && !std::exchange(is_failing, true))
         outages.push_back({link.first, link.second, contact.at, contact.at});
       if (!is_failing) continue;
       ++(contact.is_call ? outages.back().calls : outages.back().connection_attempts);
-      if (contact.result == Contact::Result::kFailure) outages.back().until = contact.at;
+      outages.back().until = contact.at;
     }
   }
   return outages;
