@@ -1,5 +1,6 @@
 """A background worker calls a service without a timeout."""
 import contextlib
+import os
 import sqlite3
 import threading
 import time
@@ -24,5 +25,6 @@ def relay(session=requests.Session()):
 
 sql("PRAGMA journal_mode = wal")
 sql("CREATE TABLE IF NOT EXISTS outbox (id)")
+threading.excepthook = lambda _: os._exit(1)  # An error of the disk must not end only the relay.
 threading.Thread(target=relay).start()
 serve(lambda method, what, order: (sql("INSERT INTO outbox VALUES (?)", order), (202, "queued"))[1])
