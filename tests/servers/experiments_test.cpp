@@ -24,7 +24,7 @@ server = socket.create_server(("", 80))
 server.settimeout(0.2)
 status, last = b"200", time.monotonic()
 while True:
-    if time.monotonic() - last > 0.7: status = b"500"
+    if 0.7 < time.monotonic() - last < 600: status = b"500"
     last = time.monotonic()
     try:
         with server.accept()[0] as client:
@@ -260,7 +260,7 @@ workload: { kind: http, requests: "GET http://api/" }
   };
   EXPECT_EQ(outcomes("--seeds 4..4 --out " + folder_ / "first.db"), "") << "all are excluded";
   scenario(service);
-  EXPECT_THAT(outcomes("--seeds 1..2 --journal " + folder_ / "first.db"), HasSubstr("passed"));
+  EXPECT_THAT(outcomes("--seeds 1..6 --journal " + folder_ / "first.db"), HasSubstr("passed"));
 }
 
 TEST_F(Experiments, ALateRecoveryFailsEvenIfRequestsAreSparse) {
