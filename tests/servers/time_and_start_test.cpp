@@ -54,6 +54,9 @@ TEST_F(SkipsOfTime, BothClocksMoveAndTimersFire) {
   EXPECT_THAT(log("api"), AllOf(HasSubstr("2023-11-14 22 0.0"), HasSubstr("2023-11-16 22 48.0")));
   EXPECT_NEAR(time_of("api", "woke"), 3, 0.01);
   EXPECT_THAT(log("c1"), HasSubstr("2023-11-16"));
+  run("--set workload.folder=tests "
+      "--set 'chaos=[{ at: 3s, skip_time: 48h }, { at: 4s, skip_to: 2028-02-29 }]'");
+  EXPECT_THAT(log("c1"), HasSubstr("2028-02-29"));
 }
 
 TEST_F(SkipsOfTime, ADateIsReachedExactlyEvenWithSkewAndASkippedWarmUp) {

@@ -34,7 +34,10 @@ void skip(World& world, Firing& firing, Duration by) {
     const bool is_server = n.value <= world.servers();
     Duration step = is_server ? Duration{} : by;
     // A skewed clock would miss the moment at which the date is aimed.
-    if (firing.fault.info == &kSkipTo) step += world.now() - world.clock(n).wall(world.now());
+    if (firing.fault.info == &kSkipTo) {
+      const Time exact = world.now() + (is_server ? Duration{} : calendar.skipped);
+      step = exact - world.clock(n).wall(world.now());
+    }
     step_wall_clock(world, n, step);
     if (is_server) firing.record.on.push_back(n);
   }
