@@ -1,5 +1,5 @@
 // The faults that make a single old message, or the timers of a node, come late.
-#include <fmt/format.h>
+#include <fmt/compile.h>
 
 #include <algorithm>
 
@@ -24,6 +24,10 @@ constexpr FaultField kRedeliverFields[] = {
 constexpr FaultField kDelayTimersFields[] = {
     {"delay_timers", &Fault::who, true, "nodes whose pending timers are late"}, kFor};
 
+bool is_one_node(const Selector& selector) {
+  return selector.kind == Selector::Kind::kNodes && selector.nodes.size() == 1;
+}
+
 void begin_redelivery(World& world, Firing& firing) {
   using Message = detail::MessageArchive::Message;
   const Fault& fault = firing.fault;
@@ -41,8 +45,9 @@ void begin_redelivery(World& world, Firing& firing) {
   if (found == all.rend() || !world.is_up(found->arrival.node)) return;
   world.redeliver(*found);
   firing.record.on = {found->arrival.node};
-  firing.record.detail = fmt::format("{} from {}, sent at {}", found->type->name,
+  firing.record.detail = fmt::format(FMT_COMPILE("{} from {}, sent at {}"), found->type->name,
                                      to_text(found->arrival.from), to_text(found->sent));
+  if (is_one_node(fault.link.from) && is_one_node(fault.link.to)) return;
   firing.exact.link = {Selector::of({found->arrival.from}), Selector::of(firing.record.on)};
 }
 

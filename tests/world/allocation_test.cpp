@@ -5,6 +5,7 @@
 #include <new>
 
 #include "bench/nodes.h"
+#include "sim/run/adversary/chosen_fault.h"
 #include "sim/run/adversary/field_watch.h"
 
 namespace {
@@ -83,6 +84,26 @@ TEST(Allocation, TheAdversaryWatchesAFieldWithoutAllocating) {
   ++member.membership.voters;
   EXPECT_TRUE(watch.has_changed({1}, member));
   EXPECT_EQ(allocations, before);
+}
+
+TEST(Allocation, TheAdversaryChoosesAndQueuesFaultsWithoutAllocating) {
+  const adversary::Nodes sides[] = {{{3}, {1}}, {{2}, {4}, {5}}};
+  Pending<adversary::ChosenFault> queue;
+  Fault loss, partition;
+  const auto decide = [&] {
+    adversary::ChosenFault filter = adversary::on_links(faults::kLoss, {sides[0], sides[1]});
+    filter.only = "AMessageWithAVeryLongName";
+    queue.push(filter);
+    queue.push(adversary::partition_of(sides));
+    queue.pop().write_to(loss);
+    queue.pop().write_to(partition);
+  };
+  decide();
+  const std::uint64_t before = allocations;
+  decide();
+  EXPECT_EQ(allocations, before);
+  EXPECT_EQ(loss.on.link->from.nodes, (std::vector<NodeId>{{1}, {3}}));
+  EXPECT_EQ(partition.partition.groups.at(1).size(), 3U);
 }
 
 TEST(Allocation, TrimmingAQueueKeepsTheRestOfItsBurstInOrder) {

@@ -9,7 +9,7 @@ static void add_once(std::vector<const PayloadType*>& types, const PayloadType* 
   if (std::ranges::count(types, type) == 0) types.push_back(type);
 }
 
-bool matches(const Fault& fault, NodeId from, NodeId to, const PayloadType& type) {
+static bool matches(const Fault& fault, NodeId from, NodeId to, const PayloadType& type) {
   const Link& link = *fault.on.link;
   return std::ranges::count(link.from.nodes, from) > 0 &&
          std::ranges::count(link.to.nodes, to) > 0 &&

@@ -36,9 +36,6 @@ enum class Cue : std::uint8_t {
 
 inline bool follows_move(Cue cue) { return cue >= Cue::kSplits; }
 
-/// Whether a hold or a replay of the adversary applies to this message.
-bool matches(const Fault& fault, NodeId from, NodeId to, const PayloadType& type);
-
 /// What one event, or one move of the adversary, meant.
 struct EventCues {
   NodeId server;  // The server that handled the event, or the subject of the move.

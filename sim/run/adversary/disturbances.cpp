@@ -19,9 +19,9 @@ Faults Moves::disturb(NodeId subject, std::uint64_t pattern_seed) {
   const bool is_link = &kind == &kCut || &kind == &kFlap || &kind == &kSwizzle;
   const NodeId other = random_.among(joined_servers(world_));
   if (other != subject && (is_link || random_.percent(25))) who.push_back(other);
-  Fault fault = against(kind, who);
+  ChosenFault fault = against(kind, who);
   const auto fixed = [](Duration by) { return Range<Duration>{by, by}; };
-  if (kind.weather) fault.on = links_of(subject);
+  if (kind.weather) fault.links = links_of(subject);
   if (&kind == &kSlow) {
     fault.factor = {random_.among<std::uint64_t>({10'000, 100'000})};
   } else if (&kind == &kFlap || &kind == &kSwizzle) {
@@ -38,10 +38,9 @@ Faults Moves::disturb(NodeId subject, std::uint64_t pattern_seed) {
     fault.by = fixed(random_.scaled(60_s, 9));
     if (random_.percent(50)) fault.by = fixed(-fault.by.min);
   } else if (&kind == &kClockDrift) {
-    const std::int64_t ppb = random_.among({-500'000, 200'000, 500'000});
-    fault.drift_ppb = {ppb, ppb};
+    fault.drift_ppb = random_.among({-500'000, 200'000, 500'000});
   }
-  return single(std::move(fault));
+  return {fault};
 }
 
 }  // namespace seedbed::adversary

@@ -40,17 +40,17 @@ void Driver::observe(Run& run, const Step& step) {
   }
 }
 
-void Driver::begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault) {
+void Driver::begin_fault(Run& run, std::optional<Owner> owner, const ChosenFault& fault) {
   if (owner) {
     owned_.resize(std::max(owned_.size(), *owner + 1));
     ++owned_[*owner].open;
   }
-  faults_.push(std::move(fault));
+  faults_.push(fault);
   enqueue(run, BeginFault{owner});
 }
 
-void Driver::begin_faults(Run& run, std::optional<Owner> owner, Faults&& faults) {
-  for (Fault& fault : faults) begin_fault(run, owner, std::move(fault));
+void Driver::begin_faults(Run& run, std::optional<Owner> owner, const Faults& faults) {
+  for (const ChosenFault& fault : faults) begin_fault(run, owner, fault);
 }
 
 void Driver::end_faults(Run& run, Owner owner) {
@@ -61,10 +61,10 @@ void Driver::send(Run& run, const Requests& requests) {
   for (const ExtraOperation& request : requests) enqueue(run, request);
 }
 
-void Driver::close(Run& run, std::optional<Faults> last_move) {
+void Driver::close(Run& run, const std::optional<Faults>& last_move) {
   is_closing_ = true;
   for (Owner owner = 0; owner < owned_.size(); ++owner) end_faults(run, owner);
-  if (last_move) begin_faults(run, std::nullopt, std::move(*last_move));
+  if (last_move) begin_faults(run, std::nullopt, *last_move);
   else enqueue(run, LastMove{});
   const Scenario& scenario = run.scenario();
   if (scenario.adversary->ends_early && may_end_early(scenario)) {
@@ -72,9 +72,9 @@ void Driver::close(Run& run, std::optional<Faults> last_move) {
   }
 }
 
-void Driver::close_early(Run& run, std::optional<Faults> last_move) {
+void Driver::close_early(Run& run, const std::optional<Faults>& last_move) {
   faults_end_ = std::min(faults_end_, run.world().now());
-  close(run, std::move(last_move));
+  close(run, last_move);
   enqueue(run, Shorten{faults_end_ + kTimeForLastSteps});
 }
 
@@ -93,16 +93,19 @@ void Driver::act(Run& run) {
 }
 
 void Driver::carry_out(Run& run, const BeginFault& task) {
-  const Fault fault = faults_.pop();
+  const ChosenFault fault = faults_.pop();
   const Time now = run.world().now();
   if (now >= Time{} + run.scenario().duration) return;
-  const auto record = run.begin_fault(fault, keeps_majority_);
+  auto buffer = std::ranges::find(buffers_, fault.info, &Fault::info);
+  if (buffer == buffers_.end()) buffer = buffers_.emplace(buffer);
+  fault.write_to(*buffer);
+  const auto record = run.begin_fault(*buffer, keeps_majority_);
   if (fault.action != nullptr) detector_.expect_action(now);
   if (record && task.owner) owned_[*task.owner].records.push_back(*record);
 }
 
 void Driver::carry_out(Run& run, const EndFault& task) {
-  std::vector<std::size_t>& records = owned_[task.owner].records;
+  auto& records = owned_[task.owner].records;
   if (records.empty()) return;  // The fault has affected no node.
   const std::size_t record = records.back();
   records.pop_back();

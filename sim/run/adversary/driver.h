@@ -35,15 +35,15 @@ class Driver : public detail::Adversary {
   virtual void on_fault_end(Run& /*run*/, Owner /*owner*/, const FaultRecord& /*fault*/) {}
 
   // Each of these queues steps. A fault without an owner lasts until the end of the fault phase.
-  void begin_fault(Run& run, std::optional<Owner> owner, Fault&& fault);
-  void begin_faults(Run& run, std::optional<Owner> owner, Faults&& faults);
+  void begin_fault(Run& run, std::optional<Owner> owner, const ChosenFault& fault);
+  void begin_faults(Run& run, std::optional<Owner> owner, const Faults& faults);
   void end_faults(Run& run, Owner owner);
   void send(Run& run, const ExtraOperation& request) { enqueue(run, request); }
   void send(Run& run, const Requests& requests);
   /// Ends all faults, and begins those for the recovery phase, which Moves chooses by default.
-  void close(Run& run, std::optional<Faults> last_move = {});
+  void close(Run& run, const std::optional<Faults>& last_move = {});
   /// The same, and the recovery phase follows at once. It requires `can_extend`.
-  void close_early(Run& run, std::optional<Faults> last_move);
+  void close_early(Run& run, const std::optional<Faults>& last_move);
 
   bool is_idle() const { return tasks_.empty(); }
   /// The first counts what is queued, and the second what has happened.
@@ -60,7 +60,7 @@ class Driver : public detail::Adversary {
   Duration round_;  // About how long the servers take to replace a leader.
 
  private:
-  /// A fault is large, so it waits in `faults_`.
+  /// Its fault waits in `faults_`, which keeps the other tasks small.
   struct BeginFault {
     std::optional<Owner> owner;
   };
@@ -74,8 +74,8 @@ class Driver : public detail::Adversary {
   struct EndRun {};
   using Task = std::variant<BeginFault, EndFault, ExtraOperation, LastMove, Shorten, EndRun>;
   struct Owned {
-    std::size_t open = 0;                   // The faults whose end is not queued yet.
-    std::vector<std::size_t> records = {};  // Those that have begun and not ended.
+    std::size_t open = 0;                      // The faults whose end is not queued yet.
+    SmallVector<std::size_t, 4> records = {};  // Those that have begun and not ended.
   };
 
   void enqueue(Run& run, Task task);
@@ -87,7 +87,8 @@ class Driver : public detail::Adversary {
   static void carry_out(Run& run, EndRun /*task*/) { run.end_if_recovered(); }
 
   Pending<Task> tasks_;
-  Pending<Fault> faults_;  // There is one for each BeginFault among the tasks.
+  Pending<ChosenFault> faults_;  // There is one for each BeginFault among the tasks.
+  std::vector<Fault> buffers_;   // The last fault of each kind, whose memory the next one reuses.
   Time next_task_at_;
   Time faults_end_;  // Shortly before the end of the fault phase, which leaves time for last steps.
   std::vector<Owned> owned_;

@@ -1,6 +1,5 @@
 // The moves that hold messages, or keep copies of them.
 #include <algorithm>
-#include <utility>
 
 #include "sim/run/adversary/moves.h"
 
@@ -13,20 +12,18 @@ Faults Moves::keep_messages(const Occasion& occasion) {
   const FaultInfo& kind = random_.percent(50) ? faults::kHold : faults::kReplay;
   const auto count = random_.among<std::uint64_t>({1, 2, 5, 20});
   if (run_.scenario().workload && random_.percent(8)) {
-    return single(on_links(kind, links_of_clients(), count));
+    return {on_links(kind, links_of_clients(), count)};
   }
   constexpr std::uint64_t kMostReplayed = 100;
-  if (random_.percent(30))
-    return single(on_links(faults::kReplay, links_of(subject), kMostReplayed));
-  Fault fault = on_links(kind, links_of(subject), count);
+  if (random_.percent(30)) return {on_links(faults::kReplay, links_of(subject), kMostReplayed)};
+  ChosenFault fault = on_links(kind, links_of(subject), count);
   if (random_.percent(60)) fault.only = message_type();
-  return single(std::move(fault));
+  return {fault};
 }
 
 Faults Moves::hold_effect_of_action() {
   const Nodes all = joined_servers(world_);
-  Fault fault =
-      on_links(faults::kHold, {.link = link(all, all)}, random_.percent(25) ? 1 : kMostHeld);
+  ChosenFault fault = on_links(faults::kHold, {all, all}, random_.percent(25) ? 1 : kMostHeld);
   // The types that a protocol uses all the time are the first that its servers handle.
   const auto first_seen = [&](const PayloadType* type) {
     return std::ranges::find(detector_.types(), type);
@@ -34,7 +31,7 @@ Faults Moves::hold_effect_of_action() {
   const auto& types = detector_.caused_by_actions();
   fault.only =
       (random_.percent(70) ? std::ranges::max(types, {}, first_seen) : random_.among(types))->name;
-  return single(std::move(fault));
+  return {fault};
 }
 
 }  // namespace seedbed::adversary

@@ -10,15 +10,18 @@
 
 namespace seedbed::adversary {
 
-bool keeps_promise(const Run& run, const Fault& fault) {
+bool keeps_promise(const Run& run, const ChosenFault& fault) {
   if (fault.info == &faults::kKill) {
-    Nodes victims(fault.who.nodes.begin(), fault.who.nodes.end());
+    Nodes victims = fault.who.value();
+    std::ranges::sort(victims);
     erase_if(victims, [&](NodeId n) { return !run.world().is_up(n); });
     return !victims.empty() && detail::must_recover_without(run, {victims.data(), victims.size()});
   }
   // The other faults are rare here, and may run the protocol's own code, so only a trial can tell.
+  Fault whole;
+  fault.write_to(whole);
   Run trial = run;
-  return trial.begin_fault(fault) && why_no_recovery(trial).empty();
+  return trial.begin_fault(whole) && why_no_recovery(trial).empty();
 }
 
 Faults Moves::last_move() {
@@ -36,9 +39,9 @@ Faults Moves::last_move() {
   if (which >= 55 || !damaged.empty()) return {};
   Faults choices = which < 47 ? persistent_faults() : persistent_actions();
   if (choices.empty()) return {};
-  Fault fault = random_.among(choices);
+  ChosenFault fault = random_.among(choices);
   fault.persists = true;
-  return keeps_promise(run_, fault) ? single(std::move(fault)) : Faults{};
+  return keeps_promise(run_, fault) ? Faults{fault} : Faults{};
 }
 
 /// Stops servers permanently, so that a quorum depends on each of the others. If the membership can
@@ -62,7 +65,7 @@ Faults Moves::switch_off(const Nodes& spared) {
     victims.push_back(n);
     if (!keeps_promise(run_, against(kind, victims))) victims.pop_back();
   }
-  return victims.empty() ? Faults{} : single(against(kind, victims));
+  return victims.empty() ? Faults{} : Faults{against(kind, victims)};
 }
 
 /// The faults of one server that the protocol promises to serve through.
@@ -74,16 +77,16 @@ Faults Moves::persistent_faults() {
   random_.shuffle(others);
   if (random_.percent(40)) others.resize(1 + random_.below(others.size()));
   std::ranges::sort(others);
-  Fault stall = against(kDiskSlow, {subject});
+  ChosenFault stall = against(kDiskSlow, {subject});
   stall.by = {3600_s, 3600_s};
   Faults choices = {against(kIsolate, {subject}),
                     against(kPause, {subject}),
                     against(kCut, {subject, others.back()}),
                     partition_of(std::array{others, Nodes{subject}}),
-                    {.info = &kOneWay, .link = link(others, {subject})},
-                    {.info = &kOneWay, .link = link({subject}, others)},
+                    on_links(kOneWay, {others, {subject}}),
+                    on_links(kOneWay, {{subject}, others}),
                     stall};
-  erase_if(choices, [&](const Fault& fault) {
+  erase_if(choices, [&](const ChosenFault& fault) {
     return !may_inject(run_.scenario(), *fault.info) ||
            !detail::time_to_notice(run_.scenario(), *fault.info);
   });
@@ -94,7 +97,7 @@ Faults Moves::persistent_actions() {
   Faults choices;
   for (const ProtocolAction& action : run_.scenario().protocol->actions) {
     if (action.is_done == nullptr) continue;
-    for (Fault& fault : call(action, some_subject())) choices.push_back(std::move(fault));
+    for (const ChosenFault& fault : call(action, some_subject())) choices.push_back(fault);
   }
   return choices;
 }

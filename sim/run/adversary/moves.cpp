@@ -1,38 +1,8 @@
 #include "sim/run/adversary/moves.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace seedbed::adversary {
-
-static Selector selector_of(const Nodes& nodes) {
-  Selector selector = Selector::of({nodes.begin(), nodes.end()});
-  std::ranges::sort(selector.nodes);
-  return selector;
-}
-
-Faults single(Fault&& fault) {
-  Faults faults;
-  faults.push_back(std::move(fault));
-  return faults;
-}
-
-Link link(const Nodes& from, const Nodes& to) { return {selector_of(from), selector_of(to)}; }
-
-Fault against(const FaultInfo& kind, const Nodes& who) {
-  return {.info = &kind, .who = selector_of(who)};
-}
-
-Fault partition_of(std::span<const Nodes> groups) {
-  Fault fault = {.info = &faults::kPartition, .partition = {PartitionShape::Kind::kGroups, {}}};
-  fault.partition.groups.reserve(groups.size());
-  for (const Nodes& group : groups) fault.partition.groups.emplace_back(group.begin(), group.end());
-  return fault;
-}
-
-Fault on_links(const FaultInfo& kind, Scope links, std::uint64_t count) {
-  return {.info = &kind, .on = std::move(links), .entries = count};
-}
 
 static bool is_left_out(const Scenario& scenario, std::string_view name) {
   return scenario.adversary && std::ranges::count(scenario.adversary->without, name) > 0;
@@ -65,7 +35,9 @@ bool may_inject(const Scenario& scenario, const FaultInfo& kind) {
 
 Faults Moves::make(Move move, const Occasion& occasion) {
   Faults made = choose(move, occasion);
-  const auto is_allowed = [&](const Fault& f) { return may_inject(run_.scenario(), *f.info); };
+  const auto is_allowed = [&](const ChosenFault& f) {
+    return may_inject(run_.scenario(), *f.info);
+  };
   if (!std::ranges::all_of(made, is_allowed)) made.clear();
   return made;
 }
@@ -84,7 +56,7 @@ Faults Moves::choose(Move move, const Occasion& occasion) {
     case Move::kLate: return keep_messages(occasion);
     case Move::kRestart: return restart(subject);
     case Move::kOutage:
-      return single(against(random_.percent(65) ? faults::kCrash : faults::kPause, {subject}));
+      return {against(random_.percent(65) ? faults::kCrash : faults::kPause, {subject})};
     case Move::kFilter: return filter(subject, pattern_seed);
     case Move::kStallDisk: return stall_disk(subject);
     case Move::kDrift: return drift(subject, pattern_seed);
@@ -106,25 +78,25 @@ NodeId Moves::some_subject() {
 Faults Moves::restart(NodeId subject) {
   const bool tears = random_.percent(world_.is_synced(subject) ? 10 : 80) &&
                      may_inject(run_.scenario(), faults::kTornWrite);
-  return single(against(tears ? faults::kTornWrite : faults::kCrash,
-                        random_.percent(12) ? joined_servers(world_) : Nodes{subject}));
+  return {against(tears ? faults::kTornWrite : faults::kCrash,
+                  random_.percent(12) ? joined_servers(world_) : Nodes{subject})};
 }
 
 Faults Moves::filter(NodeId subject, std::uint64_t pattern_seed) {
   const bool duplicates = Random(pattern_seed).percent(30);
   const bool hits_clients = run_.scenario().workload && random_.percent(8);
-  Fault fault = on_links(duplicates ? faults::kDuplicate : faults::kLoss,
-                         hits_clients ? links_of_clients() : links_of(subject));
+  ChosenFault fault = on_links(duplicates ? faults::kDuplicate : faults::kLoss,
+                               hits_clients ? links_of_clients() : links_of(subject));
   fault.chance = Probability::percent(100);
   if (!hits_clients) fault.only = message_type();
-  return single(std::move(fault));
+  return {fault};
 }
 
 Faults Moves::stall_disk(NodeId subject) {
-  Fault fault = against(faults::kDiskSlow, {subject});
+  ChosenFault fault = against(faults::kDiskSlow, {subject});
   const Duration by = 1_ms * random_.among({5, 20, 100, 500});
   fault.by = {by, by};
-  return single(std::move(fault));
+  return {fault};
 }
 
 /// The leader's clock runs at one bound, and all others at the other.
@@ -134,8 +106,8 @@ Faults Moves::drift(NodeId subject, std::uint64_t pattern_seed) {
       run_.scenario().adversary->drift_ppb * (Random(pattern_seed).percent(50) ? 1 : -1);
   Faults made = {against(faults::kClockDrift, {subject}),
                  against(faults::kClockDrift, all_but(subject))};
-  made[0].drift_ppb = {own, own};
-  made[1].drift_ppb = {-own, -own};
+  made[0].drift_ppb = own;
+  made[1].drift_ppb = -own;
   return made;
 }
 
@@ -143,7 +115,7 @@ Faults Moves::freeze_others() {
   Nodes bystanders = all_but(detector_.former_leader());
   for (const NodeId n : claimants(run_)) erase(bystanders, n);
   if (!detector_.former_leader() || bystanders.empty()) return {};
-  return single(against(faults::kClockFreeze, bystanders));
+  return {against(faults::kClockFreeze, bystanders)};
 }
 
 Faults Moves::act(NodeId subject, std::uint64_t pattern_seed) {
@@ -158,28 +130,28 @@ Faults Moves::call(const ProtocolAction& action, NodeId subject) {
   random_.shuffle(who);
   who.resize(random_.percent(60) ? 1 : 1 + random_.below(who.size()));
   if (who.size() == 1 && random_.percent(20)) who = {subject};
-  Fault fault = against(faults::kAction, who);
+  ChosenFault fault = against(faults::kAction, who);
   fault.action = &action;
-  return single(std::move(fault));
+  return {fault};
 }
 
 Faults Moves::lose_tail(NodeId subject) {
   if (!world_.is_up(subject)) return {};
-  Fault fault = against(faults::kLoseTail, {subject});
+  ChosenFault fault = against(faults::kLoseTail, {subject});
   fault.entries = random_.among<std::uint64_t>({1, 1, 3, 20});
-  return single(std::move(fault));
+  return {fault};
 }
 
 Faults Moves::corrupt_disk(NodeId subject, std::uint64_t pattern_seed) {
   if (!world_.is_up(subject)) return {};
   if (Random(pattern_seed).percent(25)) {
-    Fault fault = against(faults::kMisdirect, {subject});
+    ChosenFault fault = against(faults::kMisdirect, {subject});
     fault.chance = Probability::percent(random_.among({20U, 100U}));
-    return single(std::move(fault));
+    return {fault};
   }
-  Fault fault = against(faults::kBitRot, {subject});
+  ChosenFault fault = against(faults::kBitRot, {subject});
   fault.entries = random_.among<std::uint64_t>({1, 10, 1000});
-  return {std::move(fault), against(faults::kCrash, {subject})};
+  return {fault, against(faults::kCrash, {subject})};
 }
 
 Nodes Moves::all_but(NodeId server) const {
@@ -205,28 +177,28 @@ NodeId Moves::leader() const {
   return best;
 }
 
-Scope Moves::links_of(NodeId subject) {
+Links Moves::links_of(NodeId subject) {
   const Nodes all = joined_servers(world_);
   switch (random_.below(5)) {
-    case 0: return {.link = link(all, all)};
-    case 1: return {.link = link(all, {subject})};
-    case 2: return {.link = link({subject}, {random_.among(all)})};
-    default: return {.link = link({subject}, all)};
+    case 0: return {all, all};
+    case 1: return {all, {subject}};
+    case 2: return {{subject}, {random_.among(all)}};
+    default: return {{subject}, all};
   }
 }
 
-Scope Moves::links_of_clients() {
+Links Moves::links_of_clients() {
   Nodes clients;
   for (std::uint32_t i = 1; i <= run_.scenario().workload->clients; ++i) {
     clients.push_back({world_.servers() + i});
   }
   const Nodes servers = joined_servers(world_);
-  return {.link = random_.percent(50) ? link(clients, servers) : link(servers, clients)};
+  return random_.percent(50) ? Links{clients, servers} : Links{servers, clients};
 }
 
 /// Every type is equally likely, which favours the rare ones.
-std::string Moves::message_type() {
-  return detector_.messages().empty() ? "" : std::string(random_.among(detector_.messages())->name);
+std::string_view Moves::message_type() {
+  return detector_.messages().empty() ? "" : random_.among(detector_.messages())->name;
 }
 
 }  // namespace seedbed::adversary

@@ -3,10 +3,9 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <span>
-#include <string>
+#include <string_view>
 
-#include "sim/base/small_vector.h"
+#include "sim/run/adversary/chosen_fault.h"
 #include "sim/run/adversary/cues.h"
 #include "sim/run/adversary/random.h"
 #include "sim/run/run.h"
@@ -45,10 +44,6 @@ struct Occasion {
 /// A hold of this many messages is practically one of all messages.
 inline constexpr std::uint64_t kMostHeld = 200;
 
-/// A decision allocates nothing but the lists inside its faults, which the run keeps as its record.
-using Nodes = SmallVector<NodeId, 16>;
-using Faults = SmallVector<Fault, 2>;
-
 template <class T, std::size_t N>
 void erase_if(SmallVector<T, N>& items, const auto& is_unwanted) {
   items.erase(std::remove_if(items.begin(), items.end(), is_unwanted), items.end());
@@ -57,13 +52,6 @@ inline void erase(Nodes& nodes, NodeId unwanted) {
   erase_if(nodes, [unwanted](NodeId n) { return n == unwanted; });
 }
 
-/// A list in braces would copy the fault.
-Faults single(Fault&& fault);
-Link link(const Nodes& from, const Nodes& to);
-Fault against(const FaultInfo& kind, const Nodes& who);
-Fault partition_of(std::span<const Nodes> groups);
-Fault on_links(const FaultInfo& kind, Scope links, std::uint64_t count = 0);
-
 /// The servers that are not spares.
 Nodes joined_servers(const World& world);
 /// The servers that claim the protocol's first role, whether they are right or not.
@@ -71,7 +59,7 @@ Nodes claimants(const Run& run);
 /// Whether the protocol tolerates the fault, and the scenario does not exclude it.
 bool may_inject(const Scenario& scenario, const FaultInfo& kind);
 /// Whether the protocol would still promise to recover after this fault.
-bool keeps_promise(const Run& run, const Fault& fault);
+bool keeps_promise(const Run& run, const ChosenFault& fault);
 
 /// A short-lived view of a run, for one decision.
 class Moves {
@@ -117,9 +105,9 @@ class Moves {
   Faults persistent_actions();
 
   Nodes all_but(NodeId server) const;
-  Scope links_of(NodeId subject);
-  Scope links_of_clients();
-  std::string message_type();
+  Links links_of(NodeId subject);
+  Links links_of_clients();
+  std::string_view message_type();
 
   const Run& run_;
   const World& world_;

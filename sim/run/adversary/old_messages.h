@@ -28,7 +28,7 @@ class OldMessages {
     const PayloadType* type = nullptr;
     NodeId from;
     std::uint64_t epoch = 0;
-    std::vector<Time> sent = {};
+    SmallVector<Time, 8> sent = {};
     bool has_lost_one = false;  // Since it last contributed.
   };
 

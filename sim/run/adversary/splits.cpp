@@ -8,7 +8,7 @@
 namespace seedbed::adversary {
 
 static Faults partition_into(const Nodes& side, const Nodes& others) {
-  return others.empty() ? Faults{} : single(partition_of(std::array{side, others}));
+  return others.empty() ? Faults{} : Faults{partition_of(std::array{side, others})};
 }
 
 Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
@@ -33,11 +33,11 @@ Faults Moves::split(NodeId subject, std::uint64_t pattern_seed) {
   const std::uint64_t shape = shapes.below(100);
   if (shape < 10) {
     if (random_.percent(50)) std::swap(side, others);
-    return single({.info = &faults::kOneWay, .link = link(side, others)});
+    return {on_links(faults::kOneWay, {side, others})};
   }
   if (shape < 22 && may_inject(run_.scenario(), faults::kHold)) {
-    return {on_links(faults::kHold, {.link = link(side, others)}, kMostHeld),
-            on_links(faults::kHold, {.link = link(others, side)}, kMostHeld)};
+    return {on_links(faults::kHold, {side, others}, kMostHeld),
+            on_links(faults::kHold, {others, side}, kMostHeld)};
   }
   // A server in neither group is a bridge, which reaches both.
   if (shape < 45 && others.size() > 1) others.pop_back();

@@ -20,9 +20,9 @@ constexpr std::uint32_t kMostRequests = 300;
 
 /// Its index is the owner of its faults.
 struct ActiveTactic : Tactic {
-  Wait wait = {};                        // It waits for nothing while it makes its move.
-  NodeId subject = {};                   // That of its last move.
-  std::optional<Fault> empty_hold = {};  // Its hold or replay, until that catches a message.
+  Wait wait = {};                              // It waits for nothing while it makes its move.
+  NodeId subject = {};                         // That of its last move.
+  std::optional<ChosenFault> empty_hold = {};  // A hold or replay that has caught nothing yet.
 };
 
 class Tactics final : public Driver {
@@ -103,7 +103,8 @@ void Tactics::notice_held_messages(Run& run, NodeId sender) {
     if (!tactic.empty_hold || !has_active_faults(i)) continue;
     const auto& sent = world.exchange().sent;
     const auto held = std::ranges::find_if(sent, [&](const Exchange::Sent& m) {
-      return matches(*tactic.empty_hold, sender, m.to, *world.payloads().header(m.payload).type);
+      return tactic.empty_hold->matches(sender, m.to,
+                                        world.payloads().header(m.payload).type->name);
     });
     if (held == sent.end()) continue;
     const auto some_end = [&](std::uint32_t receiver_percent) {
@@ -160,7 +161,7 @@ void Tactics::start(Run& run, std::size_t index, const Wait& ended) {
                                    : move != Move::kAction && move != Move::kRestart;
   if (move == Move::kAction) announce(run, Cue::kActs, tactic.subject);
   if (move == Move::kLate) tactic.empty_hold = made[0];
-  begin_faults(run, index, std::move(made));
+  begin_faults(run, index, made);
   if (!lasts) end_faults(run, index);
   if (damages(move)) {
     damaged_ = tactic.subject;

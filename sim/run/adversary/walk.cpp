@@ -6,7 +6,6 @@
 //                                         +-- otherwise --> begin_phase
 #include <algorithm>
 #include <map>
-#include <string>
 #include <utility>
 
 #include "sim/run/adversary/driver.h"
@@ -91,7 +90,7 @@ class Walk final : public Driver {
   void delay_timers(Run& run, const Nodes& late);
   void disturb(Run& run);
   void filter(Run& run, const PayloadType& type);
-  void begin_allowed(Run& run, Owner owner, Fault fault);
+  void begin_allowed(Run& run, Owner owner, const ChosenFault& fault);
   void write_to(Run& run, NodeId server, int count);
   void deliver_late(Run& run, NodeId server);
   Nodes outside(const Run& run) const { return except(joined_servers(run.world()), side_); }
@@ -178,7 +177,7 @@ void Walk::lose_rare_message(Run& run, NodeId sender) {
     const PayloadType& type = *world.payloads().header(sent.payload).type;
     if (random_.below(++sent_[type.id] * 100) >= weights_.filters || has_faults(kLostMessage))
       continue;
-    begin_allowed(run, kLostMessage, {.info = &faults::kOneWay, .link = link({sender}, {sent.to})});
+    begin_allowed(run, kLostMessage, on_links(faults::kOneWay, {{sender}, {sent.to}}));
     const WorldConfig& config = world.config();
     lost_message_due_ = world.now() + config.network.latency.quantile(Probability::percent(99)) +
                         (world.is_synced(sender) ? Duration{} : config.disk.sync.max);
@@ -282,7 +281,7 @@ void Walk::retry(Run& run) {
   if (has_served_) return begin_phase(run);
   if (++retries_ > kMostRetries) {
     const Nodes others = outside(run);
-    const Fault kill = against(faults::kKill, others);
+    const ChosenFault kill = against(faults::kKill, others);
     return close_early(run, !others.empty() && keeps_promise(run, kill) ? Faults{kill} : Faults{});
   }
   for (const NodeId n : servers_to_ask(run)) write_to(run, n, 1);
@@ -359,15 +358,15 @@ void Walk::disturb(Run& run) {
 
 void Walk::filter(Run& run, const PayloadType& type) {
   const Nodes all = joined_servers(run.world());
-  Fault fault = on_links(faults::kLoss, {.link = link(all, all)});
+  ChosenFault fault = on_links(faults::kLoss, {all, all});
   fault.chance = Probability::percent(100);
   fault.only = type.name;
   end_faults(run, kFilter);
-  begin_allowed(run, kFilter, std::move(fault));
+  begin_allowed(run, kFilter, fault);
 }
 
-void Walk::begin_allowed(Run& run, Owner owner, Fault fault) {
-  if (may_inject(run.scenario(), *fault.info)) begin_fault(run, owner, std::move(fault));
+void Walk::begin_allowed(Run& run, Owner owner, const ChosenFault& fault) {
+  if (may_inject(run.scenario(), *fault.info)) begin_fault(run, owner, fault);
 }
 
 /// Without a leader, some protocols begin to choose one only when a request waits.
@@ -391,8 +390,8 @@ void Walk::deliver_late(Run& run, NodeId server) {
   for (const auto& old : old_messages_.for_server(run, server, weights_.floods, random_)) {
     begin_fault(run, std::nullopt,
                 {.info = &faults::kRedeliver,
-                 .link = link({old.from}, {server}),
-                 .only = std::string(old.type->name),
+                 .links = Links{{old.from}, {server}},
+                 .only = old.type->name,
                  .sent = std::max(old.sent - Time{}, 1_ns)});
   }
 }

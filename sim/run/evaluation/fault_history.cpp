@@ -94,8 +94,9 @@ bool may_hold_back(const FaultRecord& fault) {
   constexpr std::int64_t kSlightDrift = 10'000'000;   // One percent changes no timeout much.
   if (fault.info == &faults::kDiskFull) return true;  // It also fails a sync of earlier writes.
   if (fault.touched == std::uint64_t{0} || fault.info == &faults::kDuplicate) return false;
+  if (fault.info != &faults::kClockDrift) return true;
   const Range<std::int64_t> drift = fault.exact->drift_ppb;
-  return fault.info != &faults::kClockDrift || std::max(-drift.min, drift.max) > kSlightDrift;
+  return std::max(-drift.min, drift.max) > kSlightDrift;
 }
 
 /// A delayed message, a slow fsync, a restart or a stream's retransmission may follow its fault.
@@ -163,8 +164,7 @@ FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
   for (const FaultRecord& fault : run.chaos().records()) {
     if (fault.on.empty() || fault.info->harm == Harm::kGone || fault.info == &faults::kHeal)
       continue;
-    const ProtocolAction* const action = fault.exact->action;
-    if (action != nullptr && action->members != Members::kUnchanged)
+    if (fault.info == &faults::kAction && fault.exact->action->members != Members::kUnchanged)
       configurations.add(fault, world.servers());
     if (!still_persists(fault) && may_hold_back(fault))
       add_disturbance(history, fault.at, end_of_effects(fault, run.scenario().world));

@@ -12,7 +12,7 @@ namespace seedbed::detail {
 
 /// Whether the fault persists and has not ended. An action ends when it is done.
 inline bool still_persists(const FaultRecord& fault) {
-  return fault.exact->persists && !fault.until && !fault.on.empty();
+  return !fault.until && !fault.on.empty() && fault.exact->persists;
 }
 
 /// Servers without which the remaining ones would notice no persistent fault.
