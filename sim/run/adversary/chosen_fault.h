@@ -14,11 +14,11 @@ namespace seedbed::adversary {
 
 using Nodes = SmallVector<NodeId, 16>;
 
-struct Links {
+struct Links {  // NOLINT(bugprone-exception-escape): a move may allocate
   Nodes from, to;
 };
 
-struct ChosenFault {
+struct ChosenFault {  // NOLINT(bugprone-exception-escape): a move may allocate
   const FaultInfo* info = nullptr;
   const ProtocolAction* action = nullptr;
   std::optional<Nodes> who = {};  // Those of a partition are its groups, each ended by kNobody.

@@ -74,8 +74,8 @@ class Driver : public detail::Adversary {
   struct EndRun {};
   using Task = std::variant<BeginFault, EndFault, ExtraOperation, LastMove, Shorten, EndRun>;
   struct Owned {
-    std::size_t open = 0;                      // The faults whose end is not queued yet.
-    SmallVector<std::size_t, 4> records = {};  // Those that have begun and not ended.
+    std::size_t open = 0;                   // The faults whose end is not queued yet.
+    std::vector<std::size_t> records = {};  // Those that have begun and not ended.
   };
 
   void enqueue(Run& run, Task task);

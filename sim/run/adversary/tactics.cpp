@@ -19,9 +19,9 @@ constexpr std::uint32_t kMostMoves = 400;
 constexpr std::uint32_t kMostRequests = 300;
 
 /// Its index is the owner of its faults.
-struct ActiveTactic : Tactic {
-  Wait wait = {};                              // It waits for nothing while it makes its move.
-  NodeId subject = {};                         // That of its last move.
+struct ActiveTactic : Tactic {  // NOLINT(bugprone-exception-escape): a move may allocate
+  Wait wait = {};               // It waits for nothing while it makes its move.
+  NodeId subject = {};          // That of its last move.
   std::optional<ChosenFault> empty_hold = {};  // A hold or replay that has caught nothing yet.
 };
 
