@@ -70,6 +70,8 @@ class Journal final : public ExperimentJournal {
       if (Row* const row = find(record)) row->is_new = false;
     }
     for (Row& row : rows_) row.failed_earlier = row.record.outcome == Outcome::kFailed;
+    // Each sweep begins with new shares, so short ones would never get to the costly rows.
+    for (Row& row : rows_) row.is_overdue = !records.empty();
   }
 
   Hand deal(std::uint64_t seed) override {
@@ -209,7 +211,7 @@ class Journal final : public ExperimentJournal {
     std::uint64_t key = 0;
     std::int64_t cost = 0;
     Tries own, *of_trigger, *of_subject;  // The latter two are sums over several rows.
-    bool is_ours = true, is_new = false, failed_earlier = false;
+    bool is_ours = true, is_new = false, is_overdue = false, failed_earlier = false;
     Origin* origin = nullptr;
 
     /// The seed whose settings it needs.
@@ -383,7 +385,7 @@ class Journal final : public ExperimentJournal {
       return 3;
     if (row.own.hits() > 0 || row.own.misses > 1) return 0;
     if (row.is_new || row.experiment.rank == Experiment::Rank::kSuspect) return 2;
-    return row.experiment.rank == Experiment::Rank::kBasic ? 1 : 0;
+    return row.experiment.rank == Experiment::Rank::kBasic || row.is_overdue ? 1 : 0;
   }
 
   /// Returns null if no row can follow those that are taken. `like` is set once the settings of
