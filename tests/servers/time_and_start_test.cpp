@@ -134,6 +134,7 @@ workload: { kind: http, requests: "GET http://api/", clients: 1 }
   }
   EXPECT_THAT(call("why", slow).out, HasSubstr("db started slowly"));
   EXPECT_THAT(run("--set 'groups[0].restart=always' " + slow), Ends(0, "PASS"));
+  EXPECT_THAT(run("--set with.slow_start=api " + slow), Ends(3, "overrides it"));
   EXPECT_THAT(run("--set with.slow_start=bd"), Ends(2, "not the name of a service"));
 }
 
@@ -159,6 +160,13 @@ TEST_F(RepeatedRequests, ACopyMayBeRefusedButExcusesNoServerError) {
   EXPECT_THAT(run(twice), Ends(0, "409"));
   api("if seen.setdefault(path, client.getpeername()) != client.getpeername(): status = 500");
   EXPECT_THAT(run(twice), Ends(1, "no fault explains"));
+}
+
+TEST_F(RepeatedRequests, ARoundThatEndsBeforeTheRequestIsNoStrike) {
+  api("pass");
+  EXPECT_THAT(run("--set 'workload.requests=[GET http://api/a, POST http://api/b]' --experiment "
+                  "'[{ fail_request: GET /a, times: 4 }, { at: 0s, repeat_request: POST /b }]'"),
+              Ends(3, "repeat_request had no effect"));
 }
 
 TEST_F(RepeatedRequests, OnlyARouteThatIsDeclaredIdempotentHasRows) {

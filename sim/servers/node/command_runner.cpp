@@ -221,7 +221,7 @@ Duration CommandRunner::pause(Context& ctx, std::size_t loop) const {
 void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   const Command& command = *invocation.command;
   const Time now = ctx.true_now();
-  const auto words = command.is_round() ? words_of_round(ctx, command) : command.words;
+  const auto words = command.is_round() ? words_of_round(ctx, invocation) : command.words;
   external::JobOptions job = job_of(launch_, words);
   job.number = ++last_job_;
   // An invocation keeps its random bytes when a scenario lists it, and when others are removed.

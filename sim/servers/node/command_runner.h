@@ -54,7 +54,8 @@ class CommandRunner final
     Time deadline = {};
     bool is_killed = false;
     JobOutput output = {};
-    traffic::Attempt attempt = {};  // The latest one of a round.
+    traffic::Attempt attempt = {};          // The latest one of a round.
+    std::optional<std::size_t> fault = {};  // The record of the fault that has changed the round.
   };
 
   struct CommandTemplate {
@@ -85,7 +86,7 @@ class CommandRunner final
   void on_template(const external::JobReport& report);
   // rounds.cpp
   /// Returns the words of a round, which `repeat_request` may tell to send a request twice.
-  std::vector<std::string> words_of_round(Context& ctx, const Command& round) const;
+  std::vector<std::string> words_of_round(Context& ctx, Invocation& round) const;
   void on_attempt(Context& ctx, Invocation& round, const std::string& line) const;
   /// Records its server and its refusal, if any, and returns its outcome.
   Completion end_round(Context& ctx, const Invocation& round) const;

@@ -9,16 +9,17 @@
 
 namespace seedbed::servers {
 
-std::vector<std::string> CommandRunner::words_of_round(Context& ctx, const Command& round) const {
+std::vector<std::string> CommandRunner::words_of_round(Context& ctx, Invocation& round) const {
   ServerJournal& journal = server_journal(ctx);
-  std::vector<std::string> words = round.words;
+  std::vector<std::string> words = round.command->words;
   if (journal.phases.phase > Phase::kFaults) return words;
   for (traffic::RequestFault& fault : journal.own_traffic().faults) {
     if (fault.kind != traffic::RequestFault::Kind::kRepeatRequest || fault.left == 0) continue;
     std::string copies;
     for (const detail::TestSuite::Request& request : config_->suite->round)
       copies += detail::has_route(request, fault.pattern) ? '2' : '1';
-    --fault.left, ++fault.strikes;
+    --fault.left;
+    round.fault = fault.record;
     fault.struck_at = ctx.true_now();
     const Duration repeats = fault.delay * std::ranges::count(copies, '2');
     journal.request_struck_at = std::max(journal.request_struck_at, fault.struck_at + repeats);
@@ -39,7 +40,13 @@ void CommandRunner::on_attempt(Context& ctx, Invocation& round, const std::strin
   attempt.server = peer && peer->node.value <= cluster_.servers ? peer->node : kNobody;
   attempt.round = round.operation;
   attempt.began_at = std::exchange(attempt.ended_at, ctx.true_now());
-  server_journal(ctx).own_traffic().attempts.push_back(attempt);
+  traffic::Traffic& traffic = server_journal(ctx).own_traffic();
+  traffic.attempts.push_back(attempt);
+  // A round may end before the request that it is to repeat.
+  for (traffic::RequestFault& fault : traffic.faults) {
+    fault.strikes += fault.record == round.fault && attempt.status > detail::kNotConnected &&
+                     detail::has_route(config_->suite->round[attempt.request], fault.pattern);
+  }
 }
 
 /// A round ends at its first request that is not accepted.

@@ -10,6 +10,7 @@
 #include "sim/programs/log.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
+#include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/point.h"
@@ -28,8 +29,10 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     for (const std::string& text : experiments) {
       Watched& watched = all_.emplace_back();
       watched.episodes.min = ++episode;
-      for (const ExperimentStep& step : ExperimentStep::parse(text))
+      for (const ExperimentStep& step : ExperimentStep::parse(text)) {
         ++(step.is_audit() ? episode : watched.faults);
+        if (step.has(kSlowStartKey)) watched.slow_service = step.node().find(kSlowStartKey)->text;
+      }
       watched.episodes.max = episode;
       for (std::size_t i = 0; i < plan_.size(); ++i) {
         if (watched.has(plan_[i].episode)) watched.entries.push_back(i);
@@ -80,6 +83,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     Range<std::uint32_t> episodes;
     std::uint32_t faults = 0;
     std::vector<std::size_t> entries;  // There is one for each fault that the scenario accepts.
+    std::string slow_service;
     Points points, stacks;
 
     bool has(std::uint32_t episode) const {
@@ -152,6 +156,10 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
 
   std::string why_not_struck(const Watched& watched, std::uint32_t reached) const {
     if (watched.entries.size() < watched.faults) return "the scenario rejects one of its faults";
+    for (NodeId n{1}; n.value <= run_.scenario().nodes; ++n.value) {
+      if (service_at(run_, n) == watched.slow_service && !journal().of(n).is_start_delayed)
+        return "another setting of `with.slow_start` overrides it";
+    }
     for (const std::size_t i : watched.entries) {
       if (has_struck(run_, i) && has_had_effect(i)) continue;
       const ChaosEntry& entry = plan_[i];
