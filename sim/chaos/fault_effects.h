@@ -29,6 +29,7 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"repeat_request", ""},
     {"skip_time", "clock_jump, pause"},
     {"skip_to", "skip_time"},
+    {"interleave", "delay_reply"},
 };
 
 inline void add_inherited_exclusions(std::vector<std::string>& without) {

@@ -22,6 +22,7 @@
 #include "sim/servers/keys/server_keys.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/programs/program_runtime.h"
+#include "sim/servers/races/race_checks.h"
 #include "sim/servers/search/server_search.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
@@ -118,6 +119,7 @@ class ServerRuntime final : public ProgramRuntime {
     add_own_test_outcomes(run, application, outcomes);
     add_server_outcomes(run, application, operations, outcomes);
     add_everyday_outcomes(run, outcomes);
+    races::add_outcomes(run, outcomes);
     doubt_lost_history(run, operations, outcomes);
     yield_names_to_assertions(run, outcomes);
   }
@@ -126,6 +128,7 @@ class ServerRuntime final : public ProgramRuntime {
     result.goals = goals_of(run);
     add_request_tallies(run, result);
     add_everyday_warnings(run, result);
+    races::add_warnings(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
     if (std::string note = note_on_postponed_deadline(run); !note.empty())
       result.notes.push_back(std::move(note));

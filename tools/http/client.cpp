@@ -1,6 +1,4 @@
-// The requests of the workload `http`. Their records are in $SHARED.
-#include <sys/random.h>
-
+// The requests of the workload `http`.
 #include <algorithm>
 #include <cstdio>
 #include <optional>
@@ -11,36 +9,11 @@
 #include "sim/servers/traffic/round_report.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
-#include "tools/http/records.h"
+#include "tools/http/identifiers.h"
 
 namespace seedbed::http {
 
 namespace {
-
-std::string sent_file(const std::string& identifier) {
-  return std::string(kRecords).append("/").append(kSentPrefix) + identifier;
-}
-
-std::string fresh_identifier() {
-  while (true) {
-    std::uint64_t bits = 0;
-    if (getrandom(&bits, sizeof bits, 0) < 0) throw std::runtime_error("no random bytes");
-    std::string identifier = std::to_string(100'000'000 + bits % 900'000'000);
-    const int file = open(sent_file(identifier).c_str(), O_CREAT | O_EXCL | O_WRONLY, 0644);
-    if (file >= 0) return close(file), identifier;
-    if (errno != EEXIST) throw std::runtime_error("cannot record an identifier");
-  }
-}
-
-std::string filled(std::string text, const std::string& identifier) {
-  const std::pair<std::string_view, std::string> kPlaceholders[] = {
-      {"{id}", identifier}, {"{uuid}", "00000000-0000-4000-8000-aaa" + identifier}};
-  for (const auto& [name, value] : kPlaceholders) {
-    for (std::size_t at = text.find(name); at != text.npos; at = text.find(name, at))
-      text.replace(at, name.size(), value);
-  }
-  return text;
-}
 
 /// Returns the beginning of an error page as one line.
 std::string gist_of(const std::string& body) {
@@ -63,8 +36,7 @@ class Round {
       if (std::string error = send_one(requests.subspan(index_ * kWords)); !error.empty())
         return error;
     }
-    if (std::ofstream(kAccepted, std::ios::app) << identifier_ << '\n' << std::flush) return "";
-    throw std::runtime_error("cannot record an accepted identifier");
+    return record_acceptance(identifier_), "";
   }
 
  private:

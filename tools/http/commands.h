@@ -20,6 +20,9 @@ void fork_for_each_job();
 /// COPIES LATER, and the arguments of a round: COPIES has the digit 1 or 2 for each request. The
 /// second copy follows the first response after LATER, or with 0, is sent together with the first.
 int run_round_with_copies(Arguments arguments);
+/// FIRST SECOND IDENTIFIERS HOLD, and the arguments of a round: compares the orders of the requests
+/// with these indexes. It exits with 1 if an interleaving matches none; its last line says how.
+int judge_pair(Arguments arguments);
 /// TIMEOUT PATIENCE (HOST PORT HEAD BODY)...: repeats a round, without the reports, until it
 /// succeeds.
 int send_requests(Arguments arguments);

@@ -12,6 +12,7 @@ int main(int count, char** words) try {
   if (command == "rounds") fork_for_each_job();
   if (command == "round" || command == "rounds") return run_round(arguments);
   if (command == "repeat") return run_round_with_copies(arguments);
+  if (command == "pair") return judge_pair(arguments);
   if (command == "check") return check_arrivals(arguments);
   if (command == "stub") return run_stub(arguments);
   if (command == "probe") return calls_of("localhost"), 0;

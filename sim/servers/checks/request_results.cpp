@@ -166,17 +166,25 @@ void trace_requests(const Run& run, const SpanTrace::Sink& sink) {
 
 std::vector<verdict::DeclaredDuty> request_duties(const Run& run) {
   std::map<std::string, std::string> duties;
-  const auto traffic = server_journal(run.world()).shared_traffic;
-  for (const traffic::RequestFault& fault : traffic->faults) {
-    const FaultRecord& record = run.chaos().records().at(fault.record);
-    if (record.entry >= run.scenario().chaos.size()) continue;
+  const ServerJournal journal = server_journal(run.world());
+  const auto add = [&](const FaultRecord& record, const std::string& subject, bool has_struck,
+                       const std::string& miss) {
+    if (record.entry >= run.scenario().chaos.size()) return;
     const ChaosEntry& entry = run.scenario().chaos[record.entry];
-    if (entry.is_generated || entry.id.starts_with("swarm-")) continue;
-    const auto duty =
-        duties.try_emplace(fmt::format("applied {} to {}", record.name, fault.pattern),
-                           fmt::format("{} met no request `{}`; --verbose lists the routes",
-                                       record.name, fault.pattern));
-    if (fault.strikes > 0) duty.first->second.clear();
+    if (entry.is_generated || entry.id.starts_with("swarm-")) return;
+    const auto duty = duties.try_emplace(fmt::format("applied {} to {}", record.name, subject),
+                                         fmt::format("{} {}", record.name, miss));
+    if (has_struck) duty.first->second.clear();
+  };
+  for (const traffic::RequestFault& fault : journal.shared_traffic->faults) {
+    add(run.chaos().records().at(fault.record), fault.pattern, fault.strikes > 0,
+        fmt::format("met no request `{}`; --verbose lists the routes", fault.pattern));
+  }
+  for (const auto& [index, strikes] : journal.races.strikes) {
+    const FaultRecord& record = run.chaos().records().at(index);
+    add(record, record.detail, strikes > 0,
+        fmt::format("({}) had no effect; `seedbed experiments` lists what can race",
+                    record.detail));
   }
   if (runs_commands(run.scenario().workload) && must_be_served(run.scenario()))
     add_route_duties(run, duties);

@@ -70,14 +70,20 @@ inline constexpr ServerCheck kLeaksCheck = {
     "No service keeps sockets, other descriptors, threads or open transactions in proportion to "
     "the failures of a fault with `times` and `confirm`, which a swarm injects. Without `with: { "
     "leaks: forbid }`, its findings are only notes."};
+inline constexpr ServerCheck kInterleavingsCheck = {
+    "interleavings",
+    "If two routes of `workload.serializable` are interleaved, their statuses and the answers to "
+    "the GET requests of the round are those of a serial order. For other routes, its findings are "
+    "only notes."};
 }  // namespace detail
-inline constexpr ServerCheck kServerChecks[] = {kNoCrashCheck,          kRunningCheck,
-                                                kServingCheck,          kDurabilityCheck,
-                                                kContainmentCheck,      detail::kHealthyCheck,
-                                                detail::kCommandsCheck, detail::kAssertionsCheck,
-                                                detail::kActionsCheck,  detail::kUpgradesCheck,
-                                                detail::kRequestsCheck, detail::kServerErrorsCheck,
-                                                detail::kLeaksCheck};
+inline constexpr ServerCheck kServerChecks[] = {
+    kNoCrashCheck,          kRunningCheck,
+    kServingCheck,          kDurabilityCheck,
+    kContainmentCheck,      detail::kHealthyCheck,
+    detail::kCommandsCheck, detail::kAssertionsCheck,
+    detail::kActionsCheck,  detail::kUpgradesCheck,
+    detail::kRequestsCheck, detail::kServerErrorsCheck,
+    detail::kLeaksCheck,    detail::kInterleavingsCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

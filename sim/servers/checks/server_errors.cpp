@@ -13,6 +13,7 @@
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/races/race_checks.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/traffic/forgery.h"
 
@@ -55,6 +56,7 @@ class Blame {
       const bool lasts = fault.info->harm != Harm::kNone || (fault.info->end && !fault.until);
       Time end = lasts ? now : fault.until.value_or(fault.at);
       if (last_strikes.contains(i)) end = last_strikes[i];
+      if (journal.races.strikes.contains(i)) continue;  // See races::explains_error.
       // A repeated request is no excuse, because its route is meant to handle that.
       if (fault.info != &kRepeatRequest && !fault.on.empty() && end >= fault.at)
         periods_.push_back({fault.at, end});
@@ -165,7 +167,9 @@ std::vector<Violation> unexplained_errors(const Run& run) {
   std::vector<Violation> found;
   for (const traffic::Exchange* error : errors) {
     // A fault can only change the timing of transactions, and not the order of their locks.
-    if (error->status != kDeadlockState && blame.excuses(*error)) continue;
+    if (error->status != kDeadlockState &&
+        (races::explains_error(journal.races, *error) || blame.excuses(*error)))
+      continue;
     Violation violation = violation_of_error(run, *error);
     if (std::ranges::count(found, violation.shape, &Violation::shape) == 0)
       found.push_back(std::move(violation));

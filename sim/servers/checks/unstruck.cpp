@@ -15,10 +15,12 @@ namespace seedbed::detail {
 bool has_struck(const Run& run, std::size_t entry) {
   if (!run.chaos().took_effect(entry)) return false;
   const std::vector<FaultRecord>& records = run.chaos().records();
-  const auto traffic = server_journal(run.world()).shared_traffic;
-  const auto missed = std::ranges::count_if(traffic->faults, [&](const auto& fault) {
+  const ServerJournal journal = server_journal(run.world());
+  auto missed = std::ranges::count_if(journal.shared_traffic->faults, [&](const auto& fault) {
     return fault.strikes == 0 && records.at(fault.record).entry == entry;
   });
+  for (const auto& [record, strikes] : journal.races.strikes)
+    missed += strikes == 0 && records.at(record).entry == entry;
   return missed < std::ranges::count(records, entry, &FaultRecord::entry);
 }
 

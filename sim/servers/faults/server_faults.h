@@ -8,6 +8,7 @@ namespace seedbed::detail {
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkipTo;
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
     kDelayReply, kRepeatRequest;
+extern const FaultInfo kInterleave;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -25,7 +26,8 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kTruncateReply,
                                                      &kRepeatRequest,
                                                      &kSkipTime,
-                                                     &kSkipTo};
+                                                     &kSkipTo,
+                                                     &kInterleave};
 
 /// Where faults keep the name of an action, the pattern of a file, a route or a date.
 inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
@@ -33,5 +35,9 @@ inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;
 inline constexpr std::string Fault::*kStatusOfFault = &Fault::field;
 inline constexpr std::uint64_t Fault::*kTimesOfFault = &Fault::entries;
 inline constexpr std::uint64_t Fault::*kConfirmOfFault = &Fault::off_by;
+/// Where `interleave` keeps `with`, `before` and `nth`. `link` has the nodes of background work.
+inline constexpr std::string Fault::*kPartnerOfFault = &Fault::field;
+inline constexpr std::string Fault::*kCallOfFault = &Fault::only;
+inline constexpr std::uint64_t Fault::*kNthOfFault = &Fault::off_by;
 
 }  // namespace seedbed::detail

@@ -96,6 +96,37 @@ void check_repeated_requests(const Cursor& root, const Scenario& s) {
   }
 }
 
+/// A route has a slash, and any other activity is the background work of these nodes.
+std::vector<NodeId> nodes_of_activity(const Cursor& at, const Scenario& s,
+                                      const std::string& name) {
+  std::vector<NodeId> nodes;
+  if (name.find('/') != name.npos) return nodes;
+  for (NodeId n{1}; n.value <= s.servers() + 1; ++n.value) {
+    const bool has_service = s.application && n.value <= s.servers() && s.application->of(n);
+    if (s.node_names()(n) == name || (has_service && s.application->of(n)->name == name))
+      nodes.push_back(n);
+  }
+  if (nodes.empty())
+    at.error("expected a route such as POST /orders/{id}, or a service; got " + in_quotes(name));
+  return nodes;
+}
+
+void settle_interleavings(const Cursor& root, Scenario& s) {
+  for (std::size_t i = 0; i < s.chaos.size() && root.errors().none(); ++i) {
+    for (Fault& fault : s.chaos[i].one_of) {
+      if (fault.info != &kInterleave) continue;
+      const Cursor at = root.nearest("chaos").item(i);
+      if (!runs_commands(s.workload))
+        return at.nearest("interleave").key_error("requires the workload `http` or `commands`");
+      fault.link.from.nodes =
+          nodes_of_activity(at.nearest("interleave"), s, fault.*kSubjectOfFault);
+      fault.link.to = fault.link.from;
+      if (const std::string& partner = fault.*kPartnerOfFault; !partner.empty())
+        fault.link.to.nodes = nodes_of_activity(at.nearest("with"), s, partner);
+    }
+  }
+}
+
 void settle_everyday_keys(const Cursor& with, Scenario& s) {
   if (!with.errors().none()) return;
   if (const std::string wrong = malformed_expectation(s); !wrong.empty()) {
@@ -214,6 +245,7 @@ void settle_application(const Cursor& root, Draft& draft) {
     const YamlNode* const value = root.nearest("with").node().find(key);
     s.watches_points |= value != nullptr && value->text != "false";
   }
+  settle_interleavings(root, s);
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;
   check_faults_of_commands(root, s);

@@ -106,6 +106,7 @@ void CommandRunner::advance(Context& ctx) {
     stop_own_commands(ctx);
   }
   if (phase_ == Phase::kFaults) enqueue_due_commands(ctx);
+  advance_pairs(ctx);
   // A command can end in the turn in which it starts, and the run must learn of a failure first.
   if (!queued_.empty() && may_start(*queued_.front().command) &&
       server_journal(ctx).tests.failures.empty()) {
@@ -161,6 +162,7 @@ void CommandRunner::enqueue_due_commands(Context& ctx) {
 }
 
 bool CommandRunner::may_start(const Command& command) const {
+  if (command.is_driver() && (pair_job_ || !pairs_.empty())) return false;
   return std::ranges::all_of(running_, [&](const auto& entry) {
     const Kind other = entry.second.command->kind;
     return other == Kind::kAnytime ||
@@ -258,6 +260,7 @@ void CommandRunner::cancel(Context& ctx, int job) {
 
 void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
   if (report.number <= kFirstTemplate) return on_template(report);
+  if (pair_job_ && report.number == pair_job_->number) return on_pair_job(ctx, report);
   Invocation& invocation = running_.at(report.number);
   const std::string label = fmt::format("{} #{}", invocation.command->name, report.number);
   for (const std::string& line : invocation.output.add(report)) {

@@ -13,7 +13,7 @@
 
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/job_output.h"
-#include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 #include "sim/servers/traffic/traffic.h"
 #include "sim/workload/client_timers.h"
 
@@ -23,7 +23,8 @@ namespace seedbed::servers {
 struct NextCommand {};
 
 class CommandRunner final
-    : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase, detail::Extend>,
+    : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase, detail::Extend,
+                         races::StartDriver, races::SendPairs>,
       public Host {
  public:
   void deploy(const Deployment& deployment);
@@ -34,6 +35,8 @@ class CommandRunner final
   void on(Context& ctx, const detail::BeginPhase& m);
   /// The drivers go on. With the workload `http`, only its rounds do.
   void on(Context& ctx, const detail::Extend& m);
+  void on(Context& ctx, const races::StartDriver&);
+  void on(Context& ctx, const races::SendPairs&);
 
  private:
   using Command = detail::TestCommand;
@@ -56,6 +59,15 @@ class CommandRunner final
     JobOutput output = {};
     traffic::Attempt attempt = {};          // The latest one of a round.
     std::optional<std::size_t> fault = {};  // The record of the fault that has changed the round.
+  };
+
+  struct PairJob {
+    int number = 0;
+    detail::RequestPair pair;
+    std::size_t earlier_interleavings = 0;
+    bool is_cut_short = false;
+    JobOutput output = {};
+    std::string last_line = {};
   };
 
   struct CommandTemplate {
@@ -90,6 +102,9 @@ class CommandRunner final
   void on_attempt(Context& ctx, Invocation& round, const std::string& line) const;
   /// Records its server and its refusal, if any, and returns its outcome.
   Completion end_round(Context& ctx, const Invocation& round) const;
+  // request_pairs.cpp
+  void advance_pairs(Context& ctx);
+  void on_pair_job(Context& ctx, const external::JobReport& report);
 
   void on_end(Context& ctx, const Invocation& invocation, int status);
   bool has_exited(Context&) const override { return false; }
@@ -107,6 +122,8 @@ class CommandRunner final
   std::map<int, Invocation> running_;        // By the number of their job.
   std::map<Time, std::uint64_t> starts_at_;  // How many commands have started at each time.
   std::map<std::string, CommandTemplate> templates_;  // By the name of the command.
+  std::deque<detail::RequestPair> pairs_;             // They have yet to be sent.
+  std::optional<PairJob> pair_job_;
   int last_job_ = 0;
   std::uint64_t drawn_ = 0;  // The starts so far, for `workload.operations`.
   bool has_killed_ = false;

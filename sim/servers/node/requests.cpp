@@ -47,6 +47,9 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
                                      service_name(cluster_, peer.node), exchange->circumstance)}});
     }
   }
+  if (auto& interleaver = journal.races.interleaver; interleaver && !is_outgoing) {
+    if (interleaver->holds(traffic, {ctx.self(), segment}, exchanges, ctx.true_now())) return false;
+  }
   const bool is_callee = is_outgoing != segment.from_opener;
   if (exchanges.empty() || !is_callee || journal.phases.phase > detail::Phase::kFaults) return true;
   for (RequestFault& fault : traffic.faults) {

@@ -14,6 +14,7 @@
 #include "sim/servers/node/calendar.h"
 #include "sim/servers/node/leak_record.h"
 #include "sim/servers/node/test_record.h"
+#include "sim/servers/races/race_record.h"
 #include "sim/servers/traffic/traffic.h"
 #include "sim/world/context.h"
 
@@ -133,6 +134,7 @@ struct ServerJournal {
   BootState boot;
   EpisodeState episodes;
   detail::LeakRecord leaks;
+  races::RaceRecord races;
   detail::Calendar calendar;
   std::optional<Time> available_at;        // When the boot was over.
   std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.

@@ -71,6 +71,7 @@ struct ExperimentTable {
 /// Adds the faults at the points of the pilot run.
 void add_point_experiments(ExperimentTable& table);
 void add_time_experiments(ExperimentTable& table);
+void add_interleavings(ExperimentTable& table);
 void add_slow_starts(ExperimentTable& table);
 void add_repeated_requests(ExperimentTable& table);
 

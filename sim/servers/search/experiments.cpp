@@ -237,6 +237,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_time_experiments(t);
   add_slow_starts(t);
   add_repeated_requests(t);
+  add_interleavings(t);
   return std::move(t.rows);
 }
 
@@ -253,6 +254,7 @@ std::string omitted_experiments(const Scenario& scenario, const Pilot& pilot) {
     lines += "damaged files (they need `nodes: 3` and `promise.survives: 1`)\n";
   add_time_experiments(t);
   add_repeated_requests(t);
+  add_interleavings(t);
   for (const std::string& omission : t.omissions) lines += omission + '\n';
   return lines;
 }

@@ -25,6 +25,7 @@ struct Experiment {
     kRecovery,
     kDiscovered,
     kTime,
+    kInterleaving,
     kDamage,  // The server may never return, so it is the last experiment of its run.
   };
   enum class Rank : std::uint8_t { kSuspect, kBasic, kPromising, kOther, kLeast };
@@ -44,6 +45,8 @@ struct Experiment {
   /// order.
   std::optional<std::int64_t> date = {};
   static constexpr std::int64_t kAfterAllDates = INT64_MAX;
+
+  bool looks_for_race() const { return family == Family::kInterleaving; }
 };
 
 /// A point that an experiment has led to.

@@ -31,8 +31,13 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
          seed % kSeedsPerRandomSchedule == 0;
 }
 
-/// Time cannot run backwards, so the rows with dates exchange their places. The others keep theirs.
-void sort_dates(auto& rows) {
+void sort_hand(auto& rows) {
+  // An earlier fault would excuse the server errors that a race causes.
+  std::ranges::stable_partition(rows, [](const auto* row) {
+    return row->experiment.family == Experiment::Family::kFirstUse ||
+           row->experiment.looks_for_race();
+  });
+  // Time cannot run backwards, so the rows with dates exchange their places.
   for (auto a = rows.begin(); a != rows.end(); ++a) {
     for (auto b = a + 1; b != rows.end(); ++b) {
       if ((*b)->experiment.date && (*b)->experiment.date < (*a)->experiment.date)
@@ -94,7 +99,7 @@ class Journal final : public ExperimentJournal {
     }
     hand.like = like.value_or(seed);
     has_borrowed_ = hand.like != seed;
-    sort_dates(taken);
+    sort_hand(taken);
     for (const Row* row : taken) {
       std::vector<ExperimentStep>& steps = experiments[row->key];
       hand.records.push_back({row->record.trigger, row->record.fault});
@@ -122,7 +127,7 @@ class Journal final : public ExperimentJournal {
     take(basic, kBasicRows);
     take(others, kExperimentsPerBoot - kBasicRows - 2);
     take(last, 1);
-    sort_dates(taken);
+    sort_hand(taken);
     std::vector<std::string> hand;
     hand.reserve(taken.size());
     for (const Row* row : taken) hand.push_back(ExperimentStep::text_of(steps_of(*row)));

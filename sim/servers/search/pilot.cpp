@@ -17,6 +17,7 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/races/conflicts.h"
 #include "sim/servers/search/catch_up.h"
 #include "sim/servers/search/point.h"
 #include "sim/servers/spec/application.h"
@@ -27,6 +28,8 @@ namespace seedbed::detail {
 namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
+/// In a recording, this stands where the line of a point has its context.
+constexpr int kLineOfOrder = 100;
 
 class PointCounter final : public Observer {
  public:
@@ -278,6 +281,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   await_service(run);
   bool goes_on = run.to(run.world().now() + kLoadTime);
   pilot.load = run.world().now() - began;
+  pilot.orders = races::orders_to_try(run);
   // A database's longest waits are those of its housekeeping.
   const ServerJournal journal = server_journal(run.world());
   for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
@@ -313,6 +317,10 @@ std::string encode_pilot(const Pilot& pilot) {
                          p.error.empty() ? "" : '=' + p.error + '=', p.overtakes_write ? '!' : ' ',
                          p.action, p.name);
   }
+  for (const Pilot::Order& o : pilot.orders) {
+    bytes += fmt::format("{} {} {} {} {}\t{}\t{}\t{}\n", kLineOfOrder, static_cast<int>(o.chance),
+                         o.nth, o.within.count(), o.first, o.second, o.call, o.callee);
+  }
   return bytes;
 }
 
@@ -330,6 +338,16 @@ Pilot decode_pilot(const std::string& bytes) {
   pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
   std::getline(in, pilot.audit_failure);
   for (std::int64_t context = number(); in; context = number()) {
+    if (context == kLineOfOrder) {
+      Pilot::Order& o = pilot.orders.emplace_back();
+      o.chance = static_cast<Pilot::Order::Chance>(number());
+      in >> o.nth;
+      o.within = Duration(number());
+      in.ignore();
+      for (std::string* text : {&o.first, &o.second, &o.call}) std::getline(in, *text, '\t');
+      std::getline(in, o.callee);
+      continue;
+    }
     Pilot::Point& p = pilot.points.emplace_back();
     p.context = static_cast<Pilot::Context>(context);
     in >> p.node.value >> p.count;

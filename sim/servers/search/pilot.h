@@ -36,6 +36,16 @@ struct Pilot {
     /// For a request, an error that its callee could well give besides its usual one, or "".
     std::string error = {};
   };
+  /// Two activities that may race, and the call before which the first one is held.
+  struct Order {
+    enum class Chance : std::uint8_t { kHigh, kFair, kLow };
+    std::string first, second, call, callee;
+    std::uint64_t nth = 1;
+    Duration within = {};
+    Chance chance = Chance::kLow;
+  };
+  static constexpr std::size_t kMostOrders = 1'000;
+
   Duration load;      // How long the load was watched.
   Duration failover;  // From the crash until the others accepted a write. Zero if they did not.
   Duration boot;      // From the restart until that server served. Zero if it did not.
@@ -46,6 +56,7 @@ struct Pilot {
   std::string audit_failure = {};   // What went wrong when the pilot run tried that, on one line.
   bool has_expiring_credentials = false;  // It has seen TLS, or a test that authenticates itself.
   bool catches_up = false;                // See catch_up.h.
+  std::vector<Order> orders = {};
 };
 
 /// Whether the scenario has services or test commands.

@@ -368,6 +368,7 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
   ExperimentTable t(scenario, pilot);
   if (scenario.promise.faults == PromisedFaults::kDeployments) return {};
   if (context.family == Experiment::Family::kDamage || context.depth == kMostDepth) return {};
+  if (context.looks_for_race()) return {};  // A step that followed it would meet another order.
   // A run reaches a date only once, and a skip by a length leads to most of the same points.
   if (context.date && context.date != Experiment::kAfterAllDates) return {};
   if (!found.node || found.node.value > scenario.servers() + 1) return {};

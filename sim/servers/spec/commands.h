@@ -61,9 +61,10 @@ struct TestSuite {
   struct Request {
     std::string route;
     std::vector<NodeId> servers;
-    bool is_idempotent = false;
+    bool is_idempotent = false, is_serializable = false, has_identifier = false;
   };
   std::vector<Request> round = {};
+  bool audits_rounds = false;  // It has the user's commands, or checks of arrivals.
   /// With `http`, it is `within` unless the scenario states a recovery time.
   std::optional<Duration> patience = {};
 

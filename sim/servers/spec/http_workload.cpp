@@ -10,6 +10,7 @@
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/spec/application.h"
+#include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::detail {
@@ -25,7 +26,7 @@ constexpr std::string_view name_of(Batches batches) {
 }
 
 struct HttpSettings {
-  CommandLine requests, exactly_once, at_least_once, idempotent;
+  CommandLine requests, exactly_once, at_least_once, idempotent, serializable;
   TextMap headers;
   Duration within = 60_s, linger = 10_s;
   Batches batches = Batches::kDetect;
@@ -51,6 +52,9 @@ struct HttpSettings {
     declare_words(p, "idempotent", idempotent, WordList::kTexts,
                   "routes of `requests` that take effect once even if they are sent twice, which a "
                   "swarm then does: POST /orders/{id}");
+    declare_words(p, "serializable", serializable, WordList::kTexts,
+                  "routes of `requests`, or `all`, of which any two that overlap must have the "
+                  "outcome of a serial order");
   }
 };
 
@@ -168,6 +172,8 @@ Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scen
         fmt::format("{} {}{} HTTP/1.1\r\n{}", with_case(method, 'a', 'A'),
                     url[slash] == '/' ? "" : "/", url.substr(slash),
                     header_lines(keys.nearest("headers"), settings.headers, authority, body));
+    for (const char* name : {"{id}", "{uuid}"})
+      suite.round.back().has_identifier |= (head + body).find(name) != head.npos;
     words.insert(words.end(), {host, port, head, body});
   }
   return words;
@@ -194,11 +200,13 @@ Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenar
   return words;
 }
 
-void mark_idempotent_requests(const Cursor& list, const Texts& routes, TestSuite& suite) {
+void mark_requests(const Cursor& list, const Texts& routes, bool TestSuite::Request::*mark,
+                   TestSuite& suite) {
   for (std::size_t i = 0; i < routes.size(); ++i) {
     bool is_known = false;
     for (TestSuite::Request& request : suite.round) {
-      if (has_route(request, routes[i])) is_known = request.is_idempotent = true;
+      if (with_case(routes[i], 'A', 'a') == "all" || has_route(request, routes[i]))
+        is_known = request.*mark = true;
     }
     if (is_known || suite.round.empty()) continue;
     entry_of(list, i).error(fmt::format("expected a route of `requests`, such as {}; got {}",
@@ -207,9 +215,9 @@ void mark_idempotent_requests(const Cursor& list, const Texts& routes, TestSuite
 }
 
 constexpr std::string_view kHttpFunctions[] = {kRunFunction}, kHttpExamples[] = {"request"};
-constexpr std::string_view kLastingHttpKeys[] = {"folder",       "requests",      "headers",
-                                                 "exactly_once", "at_least_once", "within",
-                                                 "linger",       "batches",       "idempotent"};
+constexpr std::string_view kLastingHttpKeys[] = {
+    "folder", "requests", "headers", "exactly_once", "at_least_once",
+    "within", "linger",   "batches", "idempotent",   "serializable"};
 constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
 
 }  // namespace
@@ -222,6 +230,31 @@ bool has_route(const TestSuite::Request& request, std::string_view pattern) {
   return traffic::matches_route(pattern, request.route) || traffic::matches_route(pattern, route);
 }
 
+/// An audit may rely on the order of a round, so that changes only if the scenario allows it.
+std::vector<RequestPair> pairs_of_requests(const TestSuite& suite, std::string_view first,
+                                           std::string_view second) {
+  using enum PairIdentifiers;
+  constexpr std::size_t kMostPairs = 18;
+  const auto is_meant = [](const TestSuite::Request& request, std::string_view pattern) {
+    const std::string route = traffic::with_wildcards(pattern, traffic::is_placeholder);
+    return has_route(request, pattern) || traffic::fits_pattern(route, request.route);
+  };
+  std::vector<RequestPair> pairs;
+  for (std::size_t i = 0; i < suite.round.size(); ++i) {
+    for (std::size_t j = 0; j < suite.round.size() && pairs.size() < kMostPairs; ++j) {
+      const TestSuite::Request &a = suite.round[i], &b = suite.round[j];
+      if (!is_meant(a, first) || !is_meant(b, second)) continue;
+      const bool can_share = a.has_identifier && b.has_identifier;
+      const bool may_repeat = i == j && a.is_idempotent;
+      const bool may_share = !suite.audits_rounds || (a.is_serializable && b.is_serializable);
+      if (can_share && (may_repeat || may_share))
+        pairs.push_back({i, j, may_repeat ? kRepeated : kShared});
+      pairs.push_back({i, j, kSeparate, can_share && !may_repeat && !may_share});
+    }
+  }
+  return pairs;
+}
+
 std::string in_milliseconds(Duration length) {
   return std::to_string((length.count() + 999'999) / 1'000'000);
 }
@@ -232,7 +265,11 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   const auto settings = bind_parameters<HttpSettings>(settings_of(config));
   const Texts requests = request_words(keys, settings, scenario, suite);
   if (requests.empty()) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
-  mark_idempotent_requests(keys.nearest("idempotent"), settings.idempotent.words(), suite);
+  mark_requests(keys.nearest("idempotent"), settings.idempotent.words(),
+                &TestSuite::Request::is_idempotent, suite);
+  mark_requests(keys.nearest("serializable"), settings.serializable.words(),
+                &TestSuite::Request::is_serializable, suite);
+  suite.audits_rounds = config.suite_folder || settings.exactly_once || settings.at_least_once;
   const Duration timeout = keys.node().find("timeout") != nullptr ? config.timeout : 5_s;
   TestTemplate added;
   const auto add = [&](const char* name, TestCommand::Kind kind, Texts words, const Texts& more) {
@@ -247,10 +284,7 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   const auto add_check = [&](const char* key, const char* name, CommandLine stubs,
                              const char* most) {
     if (!stubs) return;
-    const auto has_identifier = [](const std::string& word) {
-      return word.find("{id}") != word.npos || word.find("{uuid}") != word.npos;
-    };
-    if (std::ranges::none_of(requests, has_identifier))
+    if (std::ranges::none_of(suite.round, &TestSuite::Request::has_identifier))
       keys.nearest(key).key_error("requires {id} or {uuid} in a request");
     add(name, kEventually,
         {"check", within, in_milliseconds(std::max(settings.linger, 1_ms)), most,

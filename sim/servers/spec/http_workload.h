@@ -4,6 +4,7 @@
 
 #include "sim/run/scenario.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::detail {
 
@@ -13,6 +14,17 @@ void settle_http_workload(const Cursor& workload, Scenario& scenario, TestSuite&
 
 /// The pattern is written as for a fault on a request.
 bool has_route(const TestSuite::Request& request, std::string_view pattern);
+
+/// Two requests of a round, by their indexes.
+struct RequestPair {
+  std::size_t first = 0, second = 0;
+  PairIdentifiers identifiers = PairIdentifiers::kSeparate;
+  bool lacks_promise = false;  // With one, they would also be sent with one identifier.
+};
+/// Returns the ways in which the requests of these routes may overlap.
+std::vector<RequestPair> pairs_of_requests(const TestSuite& suite, std::string_view first,
+                                           std::string_view second);
+
 /// Returns a duration as an argument of that program, rounded up.
 std::string in_milliseconds(Duration length);
 

@@ -11,6 +11,13 @@ inline constexpr std::string_view kAttemptMark = "\x1e";
 /// These stand in for a status. After the first, the request goes to another address.
 inline constexpr unsigned kFailedOver = 0, kNotConnected = 1, kNoResponse = 2;
 
+/// How the two requests of a pair relate. A line with only the mark announces that they follow.
+enum class PairIdentifiers : char {
+  kSeparate = 's',  // They belong to two rounds.
+  kRepeated = 'r',  // One round sends an idempotent request twice.
+  kShared = 'o',    // They have one identifier, although no round would send them together.
+};
+
 /// A check of the workload exits with this if it cannot decide. Its last line says why.
 inline constexpr int kUndecidedExitCode = 75;
 

@@ -227,6 +227,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   if (part.kind == Part::Kind::kFailedRequest) {
     connection.unanswered.push_front(exchanges_.size());
     Exchange& exchange = exchanges_.emplace_back(blank);
+    exchange.index = exchanges_.size() - 1;
     std::swap(exchange.caller, exchange.callee);
     exchange.route = std::move(name), exchange.arrived_at = blank.sent_at;
     return extend(exchange.request);
@@ -237,6 +238,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
     connection.unarrived.push_back(exchanges_.size());
     connection.unanswered.push_back(exchanges_.size());
     carried.push_back(&exchanges_.emplace_back(blank));
+    carried.back()->index = exchanges_.size() - 1;
     carried.back()->circumstance = follow_transaction(name, connection.last_change);
     carried.back()->has_credentials = part.has_credentials;
     carried.back()->is_queued = connection.is_queueing;

@@ -51,6 +51,7 @@ struct Exchange {
   std::uint64_t connection = 0;           // Its key in Traffic::connects.
   bool has_credentials = false;           // It has the header Authorization or Cookie.
   bool is_queued = false;                 // It follows a MULTI of Redis.
+  std::size_t index = 0;                  // Its place in Traffic::exchanges.
 };
 
 /// An attempt to open a connection.

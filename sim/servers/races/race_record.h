@@ -1,0 +1,43 @@
+// What the faults `interleave` and `switch_threads` have done and found during a run.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/servers/races/interleaver.h"
+
+namespace seedbed::races {
+
+/// Tells the machine of the tests to start one more driver, so that requests overlap.
+struct StartDriver {};
+/// Tells it that an interleaver has begun or ended. The workload `http` sends the pairs itself.
+struct SendPairs {};
+
+/// An interleaving whose outcome matches neither serial order.
+struct Anomaly {
+  std::string first, second;  // The routes.
+  std::string difference;
+  bool is_forbidden = false;
+  std::size_t interleaving = 0;
+  Time at;
+};
+
+struct RaceRecord {
+  std::optional<Interleaver> interleaver;
+  std::uint64_t orders_left = 0;  // With announced pairs, the number of times that each is sent.
+  bool sends_pairs = false;
+  Time next_driver_at;
+
+  std::map<std::size_t, std::uint64_t> strikes;  // By the record of each of these faults.
+  std::vector<Interleaving> interleavings;
+  std::vector<Range<Time>> delays;   // A call or a thread was held during each.
+  std::vector<Range<Time>> misuses;  // Requests had an order that no round has.
+  std::vector<Anomaly> anomalies;
+  bool has_judged_promise = false;  // Two serializable routes were compared with their orders.
+  bool is_cut_short = false;        // The faults ended during such a comparison.
+  std::string why_unjudged;
+};
+
+}  // namespace seedbed::races

@@ -1,0 +1,58 @@
+// The experiments that look for races. They need no fault and no restart.
+#include <fmt/format.h>
+
+#include "sim/servers/search/experiment_table.h"
+#include "sim/servers/spec/http_workload.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Returns how many pairs a row orders. The workload `http` chooses its identifiers itself, whereas
+/// the requests of test commands concern the same data only now and then.
+const char* pairs_for(ExperimentTable& table, const Pilot::Order& order) {
+  if (order.first.find('/') == std::string::npos || order.second.find('/') == std::string::npos)
+    return "3";
+  const TestSuite& suite = *table.scenario.workload->suite;
+  const std::vector<RequestPair> pairs = pairs_of_requests(suite, order.first, order.second);
+  for (const RequestPair& pair : pairs) {
+    if (!pair.lacks_promise) continue;
+    table.omissions.insert(
+        "interleaving two requests with one identifier (it needs `workload.serializable`)");
+  }
+  return pairs.empty() ? "8" : "1";
+}
+
+}  // namespace
+
+void add_interleavings(ExperimentTable& table) {
+  using enum Experiment::Rank;
+  constexpr std::size_t kMostUrgent = 6;
+  if (!runs_commands(table.scenario.workload)) return;
+  if (table.pilot.orders.size() >= Pilot::kMostOrders)
+    table.omissions.insert(fmt::format("interleavings beyond {}", Pilot::kMostOrders));
+  std::size_t count = 0;
+  for (const Pilot::Order& order : table.pilot.orders) {
+    ExperimentStep step("interleave", order.first);
+    if (order.second != order.first) step = step.with("with", order.second);
+    step = step.with("before", order.call).with("on", order.callee);
+    if (order.nth > 1) step = step.with("nth", std::to_string(order.nth));
+    if (order.within > 1_s) step = step.with("within", order.within);
+    if (const std::string times = pairs_for(table, order); times != "1")
+      step = step.with("times", times);
+    Experiment::Rank rank = order.chance == Pilot::Order::Chance::kLow ? kLeast : kOther;
+    if (order.chance == Pilot::Order::Chance::kHigh)
+      rank = ++count <= kMostUrgent ? kBasic : kPromising;
+    table.rows.push_back(
+        {Experiment::Family::kInterleaving,
+         rank,
+         fmt::format("{} before {}{} to {}", order.first, order.call,
+                     order.nth > 1 ? fmt::format(" #{}", order.nth) : "", order.callee),
+         "interleave with " + order.second,
+         {step},
+         {},
+         order.first + order.second});
+  }
+}
+
+}  // namespace seedbed::detail

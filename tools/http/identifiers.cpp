@@ -1,0 +1,41 @@
+#include "tools/http/identifiers.h"
+
+#include <sys/random.h>
+
+#include <stdexcept>
+
+#include "tools/http/records.h"
+
+namespace seedbed::http {
+
+std::string fresh_identifier(bool is_audited) {
+  const std::string prefix = std::string(kRecords).append("/").append(kSentPrefix);
+  while (true) {
+    std::uint64_t bits = 0;
+    if (getrandom(&bits, sizeof bits, 0) < 0) throw std::runtime_error("no random bytes");
+    std::string identifier = std::to_string(100'000'000 + bits % 900'000'000);
+    const std::string name = prefix + identifier;
+    const int file = open(name.c_str(), O_CREAT | O_EXCL | O_WRONLY, 0644);
+    if (file >= 0 && !is_audited) unlink(name.c_str());
+    if (file >= 0) return close(file), identifier;
+    if (errno != EEXIST) throw std::runtime_error("cannot record an identifier");
+  }
+}
+
+void record_acceptance(const std::string& identifier) {
+  if (std::ofstream(kAccepted, std::ios::app) << identifier << '\n' << std::flush) return;
+  throw std::runtime_error("cannot record an accepted identifier");
+}
+
+std::string replaced(std::string text, const std::string& from, const std::string& to) {
+  for (std::size_t at = text.find(from); at != text.npos; at = text.find(from, at + to.size()))
+    text.replace(at, from.size(), to);
+  return text;
+}
+
+std::string filled(std::string text, const std::string& identifier) {
+  return replaced(replaced(std::move(text), "{id}", identifier), "{uuid}",
+                  "00000000-0000-4000-8000-aaa" + identifier);
+}
+
+}  // namespace seedbed::http

@@ -1,0 +1,15 @@
+// The identifiers of rounds. Their records are in $SHARED.
+#pragma once
+
+#include <string>
+
+namespace seedbed::http {
+
+/// The checks of arrivals ignore an identifier that is not audited.
+std::string fresh_identifier(bool is_audited = true);
+void record_acceptance(const std::string& identifier);
+/// Replaces {id} and {uuid}.
+std::string filled(std::string text, const std::string& identifier);
+std::string replaced(std::string text, const std::string& from, const std::string& to);
+
+}  // namespace seedbed::http
