@@ -73,6 +73,8 @@ EVERYDAY = [
         "leap": OUTAGE,
         "token": OUTAGE,
         "download": "no_crash",
+        "locks": "no_deadlock",
+        "balance": "interleavings",
     }.items()
 ] + [
     Case("everyday-initrace", "everyday/initrace.yaml", "healthy", [],

@@ -30,6 +30,7 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"skip_time", "clock_jump, pause"},
     {"skip_to", "skip_time"},
     {"interleave", "delay_reply"},
+    {"switch_threads", "stall, pause"},
 };
 
 inline void add_inherited_exclusions(std::vector<std::string>& without) {

@@ -80,6 +80,17 @@ class RuntimeSearch {
 
   // --- Explanation
 
+  /// What an entry of `chaos` has chosen while it ran, and one of its keys can restrict.
+  struct Choices {
+    std::size_t entry = 0;
+    std::string key;
+    Words guesses;     // Small values of the key, which a shrinker tries first.
+    Words items = {};  // With commas between them, they are the value that repeats the run.
+  };
+  virtual std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>&) const {
+    return {};
+  }
+
   /// Explains a violation, or returns false to leave that to the engine. `needed` are indexes of
   /// the fault records without which it does not occur.
   virtual bool explain(const std::shared_ptr<const Scenario>&, const Violation&,

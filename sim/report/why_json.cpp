@@ -106,6 +106,16 @@ std::string why_json(const WhyStory& story) {
   }
   if (!story.shrunk.empty()) json["shrunk"] = story.shrunk;
   json["summary"] = story.found.summary;
+  if (const auto& table = story.found.interleaving) {
+    json["interleaving"]["titles"] = table->titles;
+    for (const auto& [side, at, what, reply, waits] : table->steps) {
+      json["interleaving"]["steps"].push_back({{"side", side},
+                                               {"at_s", at_seconds(at)},
+                                               {"what", what},
+                                               {"reply", reply},
+                                               {"waits", waits}});
+    }
+  }
   json["first_event"] = story.found.first_event;
   json["story"] = WhyJson::array();
   for (const StoryLine& line : story.found.story) {

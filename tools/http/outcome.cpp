@@ -50,7 +50,8 @@ std::vector<std::string> differing_values(const SerialOutcomes& orders, const Ou
     if (value != value_of(outcome, name) && !varies(orders, name)) names.push_back(name);
   }
   // A status says more than the body that it comes with.
-  std::ranges::stable_partition(names, [](const auto& n) { return n.starts_with("the status"); });
+  std::stable_partition(names.begin(), names.end(),
+                        [](const auto& n) { return n.starts_with("the status"); });
   return names;
 }
 

@@ -2,6 +2,7 @@
 
 import { chart } from "./charts.js";
 import { element, section, withCode } from "./dom.js";
+import { interleaving } from "./interleaving.js";
 import { hasCalls, sequence } from "./sequence.js";
 import { at, roundDurations } from "./text.js";
 
@@ -44,6 +45,7 @@ export function story({ why }, show) {
   return section(
     "Causal trace",
     summary.map((sentence) => element("p", { class: "cause" }, withCode(roundDurations(sentence)))),
+    why.interleaving && interleaving(why.interleaving),
     hasCalls(why) ? sequence(why.story, show) : element("ol", { class: "story" }, why.story.map(row)),
     element(
       "p",

@@ -47,6 +47,7 @@ class ProgramShrinker {
 
   Reproduction run(std::size_t runs_with_other_seeds, bool can_list) {
     one_episode();
+    fewer_choices();
     no_final_phase();
     shorter_run();
     lower_rate();
@@ -130,6 +131,25 @@ class ProgramShrinker {
       candidates.push_back(with_faults(now_.root, std::move(faults)));
     }
     adopt(candidates);
+  }
+
+  void fewer_choices() {
+    for (const auto& choices : detail::runtime_search(*scenario_).choices_of(scenario_)) {
+      using Words = std::vector<std::string>;
+      const FirstFailing<Words> first = [&](std::size_t count, const auto& items) {
+        std::vector<YamlNode> candidates(count, now_.root);
+        for (std::size_t i = 0; i < count; ++i) {
+          YamlNode& entry = candidates[i].find("chaos")->children.at(choices.entry);
+          const std::string value = fmt::to_string(fmt::join(items(i), ", "));
+          if (value.empty()) return std::optional<std::size_t>();
+          entry = with(entry, choices.key, choices.items.empty() ? value : text_to_line(value));
+        }
+        return adopt(candidates);
+      };
+      if (first(choices.guesses.size(), [&](std::size_t i) { return Words{choices.guesses[i]}; }))
+        continue;
+      if (first(1, [&](std::size_t) { return choices.items; })) fewest(choices.items, first);
+    }
   }
 
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.

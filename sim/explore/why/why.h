@@ -6,6 +6,7 @@
 //   for (const Futures& f : found.no_return.curve) ...
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -28,6 +29,18 @@ struct WhyBudget {
   bool is_brief = false;  // See `tell`.
 };
 
+/// Two concurrent activities, with their steps in the order in which those took effect.
+struct SideBySide {
+  struct Step {
+    std::size_t side = 0;
+    Time at;
+    std::string what, reply = {};
+    bool waits = false;
+  };
+  std::array<std::string, 2> titles;
+  std::vector<Step> steps;
+};
+
 struct Why {
   std::vector<std::string> summary;  // Sentences, with the cause first where it is known.
   std::vector<Subject> subjects;     // The values that the story follows.
@@ -37,6 +50,7 @@ struct Why {
   std::optional<StoryLine> turn;  // The critical event.
   std::uint64_t first_event = 1;  // The start of the examined part of the run.
   std::string missing;            // What could not be determined and why, or "".
+  std::optional<SideBySide> interleaving = {};
 };
 
 /// `scenario` is the one with which the failed run began: see `initial_scenario`.

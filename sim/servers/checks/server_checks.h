@@ -75,15 +75,20 @@ inline constexpr ServerCheck kInterleavingsCheck = {
     "If two routes of `workload.serializable` are interleaved, their statuses and the answers to "
     "the GET requests of the round are those of a serial order. For other routes, its findings are "
     "only notes."};
+inline constexpr ServerCheck kNoDeadlockCheck = {
+    "no_deadlock",
+    "No threads of a real server wait for each other's locks in a cycle, without a timeout. The "
+    "mutexes of glibc are always watched, and other locks during `switch_threads`."};
 }  // namespace detail
 inline constexpr ServerCheck kServerChecks[] = {
-    kNoCrashCheck,          kRunningCheck,
-    kServingCheck,          kDurabilityCheck,
-    kContainmentCheck,      detail::kHealthyCheck,
-    detail::kCommandsCheck, detail::kAssertionsCheck,
-    detail::kActionsCheck,  detail::kUpgradesCheck,
-    detail::kRequestsCheck, detail::kServerErrorsCheck,
-    detail::kLeaksCheck,    detail::kInterleavingsCheck};
+    kNoCrashCheck,           kRunningCheck,
+    kServingCheck,           kDurabilityCheck,
+    kContainmentCheck,       detail::kHealthyCheck,
+    detail::kCommandsCheck,  detail::kAssertionsCheck,
+    detail::kActionsCheck,   detail::kUpgradesCheck,
+    detail::kRequestsCheck,  detail::kServerErrorsCheck,
+    detail::kLeaksCheck,     detail::kInterleavingsCheck,
+    detail::kNoDeadlockCheck};
 
 /// Returns one entry per server, or none if the nodes are not real servers.
 std::vector<ServerStatus> server_statuses(const Run& run);

@@ -8,12 +8,12 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/recovery.h"
+#include "sim/servers/checks/race_checks.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/races/race_checks.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/traffic/forgery.h"
 

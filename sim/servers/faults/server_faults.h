@@ -8,7 +8,7 @@ namespace seedbed::detail {
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkipTo;
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
     kDelayReply, kRepeatRequest;
-extern const FaultInfo kInterleave;
+extern const FaultInfo kInterleave, kSwitchThreads;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -27,7 +27,8 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kRepeatRequest,
                                                      &kSkipTime,
                                                      &kSkipTo,
-                                                     &kInterleave};
+                                                     &kInterleave,
+                                                     &kSwitchThreads};
 
 /// Where faults keep the name of an action, the pattern of a file, a route or a date.
 inline constexpr std::string Fault::*kSubjectOfFault = &Fault::how;

@@ -93,6 +93,7 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
   for (const std::uint16_t port : incidents.listening_ports)
     record.first_listen.try_emplace(port, ctx.true_now());
   slow_boot(ctx, incidents);
+  record_threads(ctx, incidents);
   if (cluster_.runs_commands &&
       incidents.datagram_senders.contains(cluster_.ip_of({cluster_.servers + 1}))) {
     ServerJournal& journal = server_journal(ctx);

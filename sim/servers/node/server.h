@@ -43,7 +43,7 @@ class Server final
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
                          detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
                          detail::EndOfStall, detail::RunAction, detail::DamageFile,
-                         detail::CountUsage, SlowPointEnded>,
+                         detail::CountUsage, SlowPointEnded, races::SwitchThreads>,
       public Host,
       public ObservedProgram {
  public:
@@ -69,6 +69,7 @@ class Server final
   void on(Context& ctx, const detail::DamageFile& m);
   void on(Context& ctx, const detail::CountUsage&);
   void on(Context& ctx, const SlowPointEnded& m);
+  void on(Context& ctx, const races::SwitchThreads&);
 
   std::vector<std::string> find_files(const World& world, NodeId self,
                                       const std::string& pattern) const override;
@@ -84,6 +85,7 @@ class Server final
   bool awaits_dependencies(Context& ctx) const;
   bool delays_start(Context& ctx);
   void slow_boot(Context& ctx, const external::Incidents& incidents);
+  void record_threads(Context& ctx, const external::Incidents& incidents) const;
   void recreate_container(Context& ctx);
   void finish_stop(Context& ctx);
   void on_ready(Context& ctx);

@@ -65,6 +65,7 @@ struct ServerRecord {
   /// What it held at the latest CountUsage. Descriptors are listed by the other end, or by nobody.
   std::map<NodeId, std::int64_t> descriptors;
   std::int64_t threads = 0;
+  bool has_threads = false;  // See external::Incidents.
 
   /// Whether the latest start has ended in an exit.
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }

@@ -4,7 +4,6 @@
 
 #include "sim/base/assert.h"
 #include "sim/servers/traffic/access.h"
-#include "sim/servers/traffic/paths.h"
 
 namespace seedbed::races {
 
@@ -15,16 +14,6 @@ using traffic::Exchange;
 /// An activity that has been silent for this long waits for a lock, or has finished its pass.
 constexpr Duration kSilence = 100_ms;
 constexpr Duration kLongestGathering = 1_s, kLongestDrain = 300_ms, kLongestRequest = 10_s;
-
-std::set<std::string_view> identifiers_of(const Exchange& e) {
-  std::set<std::string_view> found;
-  for (std::string_view rest = e.request; !rest.empty();) {
-    const std::string_view word = rest.substr(0, rest.find_first_of(" /?&=:,'\"(){}[]\r\n"));
-    if (traffic::is_identifier(word)) found.insert(word);
-    rest.remove_prefix(std::min(word.size() + 1, rest.size()));
-  }
-  return found;
-}
 
 bool includes(const std::vector<NodeId>& nodes, NodeId n) {
   return std::ranges::find(nodes, n) != nodes.end();
@@ -67,11 +56,13 @@ void Interleaver::attribute_calls(const Exchanges& all) {
     const bool may_be_first = may_have_made(all, 0, call);
     const bool may_be_second = may_have_made(all, 1, call);
     std::size_t side = may_be_second && (!may_be_first || stage_ == Stage::kSecond) ? 1 : 0;
+    std::set<std::size_t> users;
     for (const Interleaving::Step& step : order_.steps) {
       if (may_be_first && may_be_second && stage_ == Stage::kFinish &&
           all[step.exchange].connection == call.connection)
-        side = order_.holds_reply ? 1 - step.side : step.side;
+        users.insert(side = step.side);
     }
+    if (users.size() == 2 && !call.is_queued) side = 1 - side;  // They get their replies in turn.
     if (may_be_first || may_be_second) order_.steps.push_back({side, seen_});
   }
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/external/thread_switches.h"
 #include "sim/servers/races/interleaver.h"
 
 namespace seedbed::races {
@@ -14,6 +15,16 @@ namespace seedbed::races {
 struct StartDriver {};
 /// Tells it that an interleaver has begun or ended. The workload `http` sends the pairs itself.
 struct SendPairs {};
+/// Tells a server that its entry in RaceRecord::switched has come or gone.
+struct SwitchThreads {};
+
+inline constexpr std::string_view kNoDeadlock = "no_deadlock";
+
+struct Switch : external::ThreadSwitch {
+  std::size_t fault = 0;
+  NodeId node;
+  Time at;
+};
 
 /// An interleaving whose outcome matches neither serial order.
 struct Anomaly {
@@ -29,9 +40,15 @@ struct RaceRecord {
   std::uint64_t orders_left = 0;  // With announced pairs, the number of times that each is sent.
   bool sends_pairs = false;
   Time next_driver_at;
+  struct Switched {
+    std::size_t fault = 0;
+    external::SwitchOptions options;
+  };
+  std::map<NodeId, Switched> switched;
 
   std::map<std::size_t, std::uint64_t> strikes;  // By the record of each of these faults.
   std::vector<Interleaving> interleavings;
+  std::vector<Switch> switches;
   std::vector<Range<Time>> delays;   // A call or a thread was held during each.
   std::vector<Range<Time>> misuses;  // Requests had an order that no round has.
   std::vector<Anomaly> anomalies;

@@ -72,6 +72,7 @@ struct ExperimentTable {
 void add_point_experiments(ExperimentTable& table);
 void add_time_experiments(ExperimentTable& table);
 void add_interleavings(ExperimentTable& table);
+void add_thread_switches(ExperimentTable& table);
 void add_slow_starts(ExperimentTable& table);
 void add_repeated_requests(ExperimentTable& table);
 

@@ -238,6 +238,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_slow_starts(t);
   add_repeated_requests(t);
   add_interleavings(t);
+  add_thread_switches(t);
   return std::move(t.rows);
 }
 

@@ -26,6 +26,7 @@ struct Experiment {
     kDiscovered,
     kTime,
     kInterleaving,
+    kThreads,
     kDamage,  // The server may never return, so it is the last experiment of its run.
   };
   enum class Rank : std::uint8_t { kSuspect, kBasic, kPromising, kOther, kLeast };
@@ -46,7 +47,9 @@ struct Experiment {
   std::optional<std::int64_t> date = {};
   static constexpr std::int64_t kAfterAllDates = INT64_MAX;
 
-  bool looks_for_race() const { return family == Family::kInterleaving; }
+  bool looks_for_race() const {
+    return family == Family::kInterleaving || family == Family::kThreads;
+  }
 };
 
 /// A point that an experiment has led to.

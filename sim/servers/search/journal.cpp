@@ -33,7 +33,7 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
 
 void sort_hand(auto& rows) {
   // An earlier fault would excuse the server errors that a race causes.
-  std::ranges::stable_partition(rows, [](const auto* row) {
+  std::stable_partition(rows.begin(), rows.end(), [](const auto* row) {
     return row->experiment.family == Experiment::Family::kFirstUse ||
            row->experiment.looks_for_race();
   });
@@ -373,7 +373,9 @@ class Journal final : public ExperimentJournal {
     // The search goes on elsewhere, because a failure also costs the rest of its boot.
     if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
     // Each try at a point of the load meets another occurrence, so even a long row deserves many.
-    const std::int64_t repeat = kRepeat * (row.experiment.family == Family::kLoad ? 2 : row.cost);
+    const Family family = row.experiment.family;
+    const bool varies = family == Family::kLoad || family == Family::kThreads;
+    const std::int64_t repeat = kRepeat * (varies ? 2 : row.cost);
     return bounded(bounded(row.cost + repeat * bounded(row.own.hits())) << doublings);
   }
 

@@ -17,8 +17,8 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/races/conflicts.h"
 #include "sim/servers/search/catch_up.h"
+#include "sim/servers/search/conflicts.h"
 #include "sim/servers/search/point.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
@@ -28,8 +28,8 @@ namespace seedbed::detail {
 namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
-/// In a recording, this stands where the line of a point has its context.
-constexpr int kLineOfOrder = 100;
+/// In a recording, these stand where the line of a point has its context.
+constexpr int kLineOfOrder = 100, kLineOfThreads = 101;
 
 class PointCounter final : public Observer {
  public:
@@ -285,6 +285,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   // A database's longest waits are those of its housekeeping.
   const ServerJournal journal = server_journal(run.world());
   for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
+    if (journal.of(n).has_threads) pilot.threaded.push_back(n);
     if (!scenario.application || scenario.application->of(n)->like.empty())
       pilot.timeout = std::max(pilot.timeout, journal.of(n).longest_timeout);
   }
@@ -321,6 +322,7 @@ std::string encode_pilot(const Pilot& pilot) {
     bytes += fmt::format("{} {} {} {} {}\t{}\t{}\t{}\n", kLineOfOrder, static_cast<int>(o.chance),
                          o.nth, o.within.count(), o.first, o.second, o.call, o.callee);
   }
+  for (const NodeId n : pilot.threaded) bytes += fmt::format("{} {}\n", kLineOfThreads, n.value);
   return bytes;
 }
 
@@ -338,6 +340,10 @@ Pilot decode_pilot(const std::string& bytes) {
   pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
   std::getline(in, pilot.audit_failure);
   for (std::int64_t context = number(); in; context = number()) {
+    if (context == kLineOfThreads) {
+      in >> pilot.threaded.emplace_back().value;
+      continue;
+    }
     if (context == kLineOfOrder) {
       Pilot::Order& o = pilot.orders.emplace_back();
       o.chance = static_cast<Pilot::Order::Chance>(number());

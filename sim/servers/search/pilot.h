@@ -57,6 +57,7 @@ struct Pilot {
   bool has_expiring_credentials = false;  // It has seen TLS, or a test that authenticates itself.
   bool catches_up = false;                // See catch_up.h.
   std::vector<Order> orders = {};
+  std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
 };
 
 /// Whether the scenario has services or test commands.

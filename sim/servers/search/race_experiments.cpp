@@ -55,4 +55,25 @@ void add_interleavings(ExperimentTable& table) {
   }
 }
 
+void add_thread_switches(ExperimentTable& table) {
+  using enum Experiment::Rank;
+  const auto& application = table.scenario.application;
+  std::set<std::string> services;
+  for (const NodeId n : table.pilot.threaded) {
+    if (!n || n.value > table.scenario.nodes) continue;
+    if (!application) services.insert("all");
+    else if (!table.is_dependency(*application->of(n))) services.insert(application->of(n)->name);
+  }
+  for (const std::string& service : services) {
+    const auto add = [&](Experiment::Rank rank, const char* name, const ExperimentStep& step) {
+      const std::string trigger = "the locks of " + (application ? service : "all servers");
+      table.rows.push_back({Experiment::Family::kThreads, rank, trigger, name, {step}});
+    };
+    const ExperimentStep step("switch_threads", service);
+    add(application ? kBasic : kOther, "switch threads", step.with("for", 3_s));
+    // The other thread may wait for a timer, or for a slow network.
+    add(kOther, "switch threads for long", step.with("for", 8_s).with("by", 300_ms));
+  }
+}
+
 }  // namespace seedbed::detail

@@ -6,6 +6,7 @@
 #include "sim/servers/search/experiment_watch.h"
 #include "sim/servers/search/journal.h"
 #include "sim/servers/search/pilot.h"
+#include "sim/servers/search/race_story.h"
 #include "sim/servers/search/server_story.h"
 #include "sim/servers/search/steps.h"
 #include "sim/servers/search/swarm_actions.h"
@@ -78,6 +79,9 @@ class SearchOfServers final : public ProgramSearch {
   }
   std::shared_ptr<const Pilot> read_pilot(const std::string& bytes) const override {
     return std::make_shared<const Pilot>(decode_pilot(bytes));
+  }
+  std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>& s) const override {
+    return choices_of_races(s);
   }
   bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,
                const std::optional<std::vector<std::size_t>>& needed, Why& why) const override {

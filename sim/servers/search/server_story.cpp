@@ -14,10 +14,12 @@
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/search/causes.h"
 #include "sim/servers/search/identifier_story.h"
 #include "sim/servers/search/log_excerpts.h"
+#include "sim/servers/search/race_story.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
@@ -63,6 +65,7 @@ class ServerTeller {
       if (ids[i] < history_.size()) add_operation(history_[ids[i]]);
     }
     found_.summary = describe_causes(run_, faults);
+    add_races_to_story(run_, violation_, faults, found_);
     add_requests(faults);
     for (const std::size_t fault : faults)
       add_fault(run_.chaos().records()[fault], std::ranges::count(needed, fault) > 0);
@@ -159,7 +162,8 @@ class ServerTeller {
 
   void add_fault(const FaultRecord& fault, bool is_needed) {
     std::string what(standard_fault_name(fault.name));
-    for (const NodeId n : fault.on) what += fault.on.size() > 1 ? " " + name(n) : "";
+    const bool lists_nodes = fault.on.size() > 1 && fault.info != &kInterleave;
+    for (const NodeId n : fault.on) what += lists_nodes ? " " + name(n) : "";
     if (!fault.detail.empty()) what += " " + fault.detail;
     if (fault.until) what += " for " + millisecond_text(*fault.until - fault.at);
     StoryLine& line = add(fault.at, fault.on.size() == 1 ? fault.on[0] : kNobody, what, kOfFault);

@@ -69,6 +69,16 @@ bool Access::overlaps(const Access& other) const {
          std::ranges::any_of(names, [&](const auto& name) { return other.names.contains(name); });
 }
 
+std::set<std::string_view> identifiers_of(const Exchange& e) {
+  std::set<std::string_view> found;
+  for (std::string_view rest = e.request; !rest.empty();) {
+    const std::string_view word = rest.substr(0, rest.find_first_of(" /?&=:,'\"(){}[]\r\n"));
+    if (is_identifier(word)) found.insert(word);
+    rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+  }
+  return found;
+}
+
 Access access_of(const Exchange& call) {
   if (call.protocol == PostgresDecoder::kName) return access_of_statement(call);
   if (call.protocol == RedisDecoder::kName) return access_of_command(call);

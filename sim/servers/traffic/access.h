@@ -20,6 +20,8 @@ struct Access {
 };
 
 Access access_of(const Exchange& call);
+/// Returns the words of its request that have a digit.
+std::set<std::string_view> identifiers_of(const Exchange& e);
 
 /// Whether a test has sent it to the application, rather than to a database.
 inline bool is_test_request(const Exchange& e, NodeId tester) {

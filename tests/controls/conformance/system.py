@@ -112,6 +112,13 @@ class Store:
         try:
             text = receive(peer)
             time.sleep({"sluggish": 0.2, "one-hangs": 999 * (self.restarts and not IS_PRIMARY)}.get(FLAW, 0))
+            if FLAW == "races" and self.lock.locked():
+                peer.sendall(b"HTTP/1.1 400 X\r\n\r\n")
+            if FLAW == "deadlocks" and self.requests == 4:
+                import ctypes
+                mutex = ctypes.create_string_buffer(64)
+                for _ in range(2):
+                    ctypes.CDLL(None).pthread_mutex_lock(mutex)
             with self.lock:
                 self.respond(peer, text)
         except OSError:

@@ -96,6 +96,7 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
                      {"cut_short", found.is_cut_short},
                      {"summary", told["summary"]},
                      {"story", told["story"]}});
+    if (told.contains("interleaving")) document["interleaving"] = told["interleaving"];
     return fmt::print("{}\n", document.dump(2, ' ', false, Document::error_handler_t::replace));
   }
   const std::string headline = fmt::format(

@@ -8,6 +8,7 @@
 
 #include "sim/run/result.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/side_by_side.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -238,6 +239,7 @@ std::string why_text(const WhyStory& story) {
 std::string why_of_servers(const Why& found, const NodeNames& names) {
   constexpr std::ptrdiff_t kMostRows = 60;  // A line of a log needs more room than a message.
   return summary_text(found) + (found.summary.empty() ? "" : "\n") +
+         (found.interleaving ? side_by_side_text(*found.interleaving, trace_width()) + '\n' : "") +
          story_text(found.story, names, kMostRows);
 }
 

@@ -1,4 +1,4 @@
-#include "sim/servers/races/conflicts.h"
+#include "sim/servers/search/conflicts.h"
 
 #include <algorithm>
 #include <map>
@@ -112,8 +112,11 @@ class Profiler {
 
   void add_call(Profile& profile, const Exchange& e, std::uint64_t nth) const {
     constexpr std::uint64_t kMostOfOneRoute = 4;
-    if (nth > kMostOfOneRoute || !e.is_point || e.is_queued) return;
-    Profile::Call& call = profile.call(e.route, detail::service_at(run_, e.callee), nth);
+    if (nth > kMostOfOneRoute || !e.is_point) return;
+    // The commands of a transaction of Redis take effect together.
+    const std::string callee = detail::service_at(run_, e.callee);
+    Profile::Call& call =
+        e.is_queued ? profile.call("MULTI", callee, 1) : profile.call(e.route, callee, nth);
     traffic::Access access = access_of(e);
     call.access.names.merge(access.names);
     call.access.writes |= access.writes;
@@ -173,12 +176,14 @@ void add_orders(const NamedProfile& first, const NamedProfile& second, std::vect
   bool follows_conflict = false;
   for (const Profile::Call& call : held.calls) {
     const bool is_plain = call.access.names.empty() && call.route != "COMMIT";
-    // The greetings of a new connection will not recur.
-    if (is_plain && (call.samples * 2 < held.samples || (!held.is_request && call.samples < 3)))
+    // The greetings of a new connection will not recur, nor will the text of a script.
+    const bool loads_script = call.route == "EVAL" &&
+                              std::ranges::count(held.calls, "EVALSHA", &Profile::Call::route) > 0;
+    if ((is_plain || loads_script) &&
+        (call.samples * 2 < held.samples || (!held.is_request && call.samples < 3)))
       continue;
-    const bool writes = call.access.writes || call.route == "MULTI";
     Order::Chance chance = Order::Chance::kLow;
-    if (follows_conflict && writes) chance = Order::Chance::kHigh;
+    if (follows_conflict && call.access.writes) chance = Order::Chance::kHigh;
     else if (!is_plain && (follows_conflict || held.calls.size() == 1))
       chance = Order::Chance::kFair;
     orders.push_back(

@@ -1,0 +1,46 @@
+// Passes `switch_threads` to a server's tracer, and records its switches and deadlocks.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/servers/node/server.h"
+
+namespace seedbed::servers {
+
+void Server::on(Context& ctx, const races::SwitchThreads&) {
+  if (!is_running()) return;
+  run(ctx);  // This brings the clocks up to date.
+  const auto& switched = server_journal(ctx).races.switched;
+  const auto own = switched.find(ctx.self());
+  ProgramNode(ctx)->switch_threads(own != switched.end() ? own->second.options
+                                                         : external::SwitchOptions{});
+}
+
+void Server::record_threads(Context& ctx, const external::Incidents& incidents) const {
+  ServerJournal& journal = server_journal(ctx);
+  races::RaceRecord& record = journal.races;
+  journal.of(ctx.self()).has_threads |= incidents.has_threads;
+  const Time now = ctx.true_now();
+  if (const auto own = record.switched.find(ctx.self()); own != record.switched.end()) {
+    const auto& [fault, options] = own->second;
+    for (const external::ThreadSwitch& made : incidents.switches) {
+      ++record.strikes[fault];
+      record.switches.push_back({made, fault, ctx.self(), now});
+      record.delays.push_back({now, now + Duration(options.hold)});
+    }
+  }
+  if (!incidents.deadlock) return;
+  std::set<std::string> functions;
+  std::string threads, stacks;
+  for (const external::DeadlockedThread& t : *incidents.deadlock) {
+    const bool is_native = t.place.find('+') != std::string::npos;
+    functions.insert(t.place.substr(0, t.place.find(is_native ? '+' : ':')));
+    threads += fmt::format("\nthread {} {}waits for {}", t.thread,
+                           t.holds.empty() ? "" : "holds " + t.holds + " and ", t.wants);
+    stacks += fmt::format("\nstack of thread {}: {}", t.thread, fmt::join(t.stack, " < "));
+  }
+  const std::string shape = fmt::format("threads deadlock in {}", fmt::join(functions, " and "));
+  journal.tests.failures.push_back(
+      {std::string(races::kNoDeadlock), shape + ":" + threads + stacks, shape, ctx.self()});
+}
+
+}  // namespace seedbed::servers

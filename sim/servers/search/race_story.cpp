@@ -1,0 +1,132 @@
+#include "sim/servers/search/race_story.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/servers/checks/request_operations.h"
+#include "sim/servers/faults/server_faults.h"
+#include "sim/servers/node/server_journal.h"
+#include "sim/servers/traffic/access.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Prefers the one that was judged, then one with the identifiers of the failure, then the latest.
+const races::Interleaving* likeliest_interleaving(const ServerJournal& journal,
+                                                  const Violation& violation,
+                                                  std::span<const std::size_t> faults) {
+  const races::RaceRecord& record = journal.races;
+  for (const races::Anomaly& anomaly : record.anomalies) {
+    if (anomaly.at == violation.at) return &record.interleavings.at(anomaly.interleaving);
+  }
+  const races::Interleaving* best = nullptr;
+  bool is_named = false;
+  for (const races::Interleaving& order : record.interleavings) {
+    if (order.held_at > violation.at || std::ranges::count(faults, order.fault) == 0) continue;
+    const auto& held = journal.shared_traffic->exchanges()[order.requests[0].value_or(order.held)];
+    const bool has_identifier = std::ranges::any_of(identifiers_of(held), [&](std::string_view id) {
+      return id.size() > 3 && violation.message.find(id) != std::string::npos;
+    });
+    if (has_identifier || !is_named) best = &order, is_named = has_identifier;
+  }
+  return best;
+}
+
+SideBySide side_by_side(const Run& run, const traffic::Traffic& traffic,
+                        const races::Interleaving& order) {
+  constexpr std::size_t kLongest = 160, kMostSteps = 60;
+  const auto gist = [](const std::string& text) {
+    const std::string line = traffic::masked_text(text);
+    return line.size() > kLongest ? line.substr(0, kLongest) + "..." : line;
+  };
+  const auto reply_to = [&](const traffic::Exchange& e) -> std::string {
+    if (!e.answered_at) return "no reply";
+    if (e.protocol == traffic::RedisDecoder::kName && e.response.empty()) return "nothing";
+    return gist(e.status == "ok" && !e.response.empty() ? e.response : e.status + " " + e.response);
+  };
+  SideBySide table;
+  for (const auto& [side, index] : order.steps) {
+    const traffic::Exchange& e = traffic.exchanges()[index];
+    const Time end = e.answered_at.value_or(run.world().now());
+    if (index == order.requests[side]) {
+      table.titles[side] = gist(e.request);
+      table.steps.push_back({side, end, "answers " + reply_to(e)});
+      continue;
+    }
+    if (table.titles[side].empty()) table.titles[side] = run.world().names()(e.caller);
+    if (table.steps.size() >= kMostSteps && index != order.held) continue;
+    const std::string call = service_at(run, e.callee) + ": " + gist(e.request);
+    table.steps.push_back({side, end, call, reply_to(e)});
+    if (index == order.held) {
+      const char* const what = order.holds_reply ? "held before the reply to " : "held before ";
+      table.steps.push_back({side, order.held_at, what + e.route, "", true});
+    } else if (side == 1 && e.sent_at < order.released_at && end > order.released_at) {
+      table.steps.push_back({side, e.sent_at, "waits in " + e.route, "", true});
+    }
+  }
+  std::ranges::stable_sort(table.steps, {}, &SideBySide::Step::at);
+  return table;
+}
+
+}  // namespace
+
+void add_races_to_story(const Run& run, const Violation& violation,
+                        std::span<const std::size_t> faults, Why& why) {
+  constexpr std::size_t kLastSwitches = 3;
+  const ServerJournal journal = server_journal(run.world());
+  if (const races::Interleaving* const order = likeliest_interleaving(journal, violation, faults))
+    why.interleaving = side_by_side(run, *journal.shared_traffic, *order);
+  std::vector<races::Switch> made = journal.races.switches;
+  std::erase_if(made, [&](const races::Switch& s) {
+    return s.at > violation.at || std::ranges::count(faults, s.fault) == 0;
+  });
+  if (made.size() > kLastSwitches) {
+    why.summary.push_back(fmt::format(
+        "Threads were switched {} times, and `seedbed shrink` finds the switches that matter.",
+        made.size()));
+  }
+  for (const races::Switch& s : std::span(made).last(std::min(made.size(), kLastSwitches))) {
+    why.summary.push_back(fmt::format("At {}, thread {} of {} lost the processor {} `{}`.",
+                                      to_text(s.at), s.thread, run.world().names()(s.node),
+                                      s.name.starts_with("lock") ? "before" : "after", s.name));
+  }
+}
+
+std::vector<RuntimeSearch::Choices> choices_of_races(
+    const std::shared_ptr<const Scenario>& scenario) {
+  constexpr std::size_t kMostGuesses = 16;
+  const auto has_choices = [](const ChaosEntry& entry) {
+    return entry.one_of.front().info == &kInterleave ||
+           entry.one_of.front().info == &kSwitchThreads;
+  };
+  if (std::ranges::none_of(scenario->chaos, has_choices)) return {};
+  Run run(scenario);
+  run.to_end();
+  const ServerJournal journal = server_journal(run.world());
+  std::vector<RuntimeSearch::Choices> all;
+  for (const auto& [index, strikes] : journal.races.strikes) {
+    const FaultRecord& fault = run.chaos().records()[index];
+    if (fault.entry >= run.scenario().chaos.size()) continue;
+    if (fault.info == &kInterleave) {
+      if (*fault.exact.*kTimesOfFault > 2) all.push_back({fault.entry, "times", {"1", "2"}});
+      continue;
+    }
+    RuntimeSearch::Choices& choices = all.emplace_back();
+    choices = {fault.entry, "switches", {"none"}};
+    for (const races::Switch& made : journal.races.switches) {
+      if (made.fault == index) choices.items.push_back(made.name);
+    }
+    // Without the earlier switches, the first occurrence of a late one's site often does the same.
+    for (auto name = choices.items.rbegin(); name != choices.items.rend(); ++name) {
+      const std::string first = name->substr(0, name->rfind('#')) + "#1";
+      if (choices.guesses.size() < kMostGuesses && std::ranges::count(choices.guesses, first) == 0)
+        choices.guesses.push_back(first);
+    }
+  }
+  return all;
+}
+
+}  // namespace seedbed::detail
