@@ -40,6 +40,8 @@ class ExperimentJournal {
   virtual std::vector<ExperimentRecord> records() const = 0;
   /// The kinds of rows that the table lacks, each on a line with the key that decides it.
   virtual std::string omissions() const = 0;
+  /// See StoredJournal.
+  virtual std::string pilot_failure() const = 0;
 };
 
 /// Observes a run from its beginning. The run must outlive it.

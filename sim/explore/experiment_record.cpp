@@ -91,6 +91,7 @@ std::vector<ExperimentRecord> decode_experiments(std::string_view text) {
 void StoredJournal::add(const StoredJournal& other) {
   if (pilot.empty()) pilot = other.pilot;
   if (omissions.empty()) omissions = other.omissions;
+  if (pilot_failure.empty()) pilot_failure = other.pilot_failure;
   unite(inherited, other.inherited);
   unite(table, other.table);
 }

@@ -44,6 +44,8 @@ struct StoredJournal {
   std::vector<ExperimentRecord> inherited = {};  // The results of earlier sweeps.
   std::vector<ExperimentRecord> table = {};      // All known rows, without their results.
   std::string omissions = {};                    // The kinds of rows that it lacks, a line each.
+  std::string pilot_failure =
+      {};  // A check that the pilot run has failed, so the sweep cannot pass.
 
   /// Adds the rows of another shard.
   void add(const StoredJournal& other);

@@ -111,6 +111,18 @@ workload: { kind: commands, folder: tests, clients: 1 }
   }
 }
 
+TEST_F(Experiments, AFailureThatOnlyThePilotRunHasSeenLeavesTheSweepUnknown) {
+  SEEDBED_NEEDS("curl");
+  command("parallel_driver_get", "curl -s api; true");
+  command("eventually_get", "test -n \"$IN_SWARM\"");
+  scenario(R"(groups: [{ name: api, like: stub }]
+workload: { kind: commands, folder: tests, clients: 1 }
+swarm: [{ chance: 100%, set: { with.env.IN_SWARM: x } }]
+)");
+  EXPECT_THAT(call("sweep", "--swarm --seeds 1..1"),
+              Ends(3, "no run has reproduced the failure of `eventually_get`"));
+}
+
 TEST_F(Experiments, ARowThatMissesGetsTheSettingsThatLedToItsPoint) {
   write("api.py", R"(import os, socket, time
 server = socket.create_server(("", 80))
@@ -216,10 +228,12 @@ TEST_F(Experiments, LatentDamageShowsInTheSecondAudit) {
 TEST_F(Experiments, PointsBeyondThePilotBecomeRowsAlsoAfterAnotherFault) {
   EXPECT_THAT(seedbed(std::string("experiments ") + kStore).out,
               AllOf(HasSubstr("sync /data/log"), Not(HasSubstr("snapshot"))));
+  // With other rows before it, a crash happens to meet the snapshot before that has its own row.
   for (const auto& [bug, point] :
        {std::pair{"snapshot", "/data/snapshot"}, {"repair", "/data/log"}}) {
     const auto swept =
         sweep(std::string("--seeds 1..99 -j1 --until-failure --set promise.faults=minority "
+                          "--set 'swarm=[{ chance: 100%, without: [switch_threads] }]' "
                           "--set with.env.BUG=") +
               bug);
     EXPECT_THAT(swept["failures"].at(0)["command"].get<std::string>(), HasSubstr(point));

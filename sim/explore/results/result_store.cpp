@@ -229,13 +229,14 @@ void ResultStore::write_journal(const SweptScenario& s) {
   set_value("inherited " + s.name, encode_experiments(s.journal.inherited));
   set_value("experiments " + s.name, encode_experiments(s.journal.table));
   set_value("omissions " + s.name, s.journal.omissions);
+  if (!s.journal.pilot_failure.empty()) set_value("failure " + s.name, s.journal.pilot_failure);
 }
 
 void ResultStore::read_journal(SweptScenario& s) {
   s.pilot = value_of("pilot " + s.name);
   s.journal = {value_of("recording " + s.name), decode_experiments(value_of("inherited " + s.name)),
                decode_experiments(value_of("experiments " + s.name)),
-               value_of("omissions " + s.name)};
+               value_of("omissions " + s.name), value_of("failure " + s.name)};
 }
 
 void ResultStore::set_journal(std::uint32_t scenario, StoredJournal journal) {

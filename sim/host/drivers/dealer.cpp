@@ -109,6 +109,7 @@ void Dealer::finish() {
     stored.add({.table = table_of(i)});
     count(i, stored.table);
     stored.omissions = search.journal->omissions();
+    stored.pilot_failure = search.journal->pilot_failure();
     store_.set_journal(i, std::move(stored));
   }
   store_.commit();

@@ -169,6 +169,11 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
         !summary.scenarios()[i].expect_violates.empty()) {
       continue;
     }
+    if (const std::string& check = summary.scenarios()[i].journal.pilot_failure; !check.empty()) {
+      lines.push_back(fmt::format(
+          "no run{} has reproduced the failure of `{}` in the pilot run (try more seeds)",
+          of_scenario(report, RunRow{.job = {0, i}}), check));
+    }
     for (const auto& [what, why] : summary.duties(i)) {
       if (why.empty()) continue;
       lines.push_back(fmt::format("no run{} has {} ({})",

@@ -191,6 +191,12 @@ class Journal final : public ExperimentJournal {
     return lines;
   }
 
+  /// The pilot run crashes all servers, which not every scenario promises to survive.
+  std::string pilot_failure() const override {
+    const bool is_promised = has_random_schedule(scenario_, 0) && !dropped_.contains("crash");
+    return is_promised && !rows_.empty() ? pilot_.failed_check : "";
+  }
+
  private:
   using Family = Experiment::Family;
   using Outcome = ExperimentRecord::Outcome;
@@ -256,7 +262,8 @@ class Journal final : public ExperimentJournal {
       cost += has_any_fault(scenario_, {&step, 1}, kRestarts) ? restart : 0_s;
     // Code that runs rarely is tested least, so it gets a larger share.
     if (e.family == Family::kDiscovered) return cost.count() / (3_s).count();
-    const bool is_at_work = e.family == Family::kLoad || e.family == Family::kAction;
+    const bool is_at_work = e.family == Family::kLoad || e.family == Family::kAction ||
+                            e.family == Family::kInterleaving;
     return cost.count() / (is_at_work ? 2_s : 1_s).count();
   }
 

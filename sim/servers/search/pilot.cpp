@@ -29,7 +29,7 @@ namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
 /// In a recording, these stand where the line of a point has its context.
-constexpr int kLineOfOrder = 100, kLineOfThreads = 101;
+constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102;
 
 class PointCounter final : public Observer {
  public:
@@ -217,7 +217,8 @@ bool has_expiring_credentials(const Run& run) {
 }
 
 /// A user's final command may destroy what it examines, so this tries it twice, with load between.
-bool is_audit_repeatable(Run& run, std::string& failure) {
+bool is_audit_repeatable(Run& run, Pilot& pilot) {
+  std::string& failure = pilot.audit_failure;
   const ServerJournal& journal = run.world().history().shared<ServerJournal>();
   if (!journal.is_audit_repeatable || !can_repeat_workload(run.scenario())) return false;
   if (journal.is_audit_harmless) return true;
@@ -241,6 +242,8 @@ bool is_audit_repeatable(Run& run, std::string& failure) {
     failure = fmt::format("the {} audit did not pass", which);
     if (result.first_violation)
       failure += fmt::format(" because `{}` failed", result.first_violation->check);
+    if (verdict_of_audit(result) == Verdict::kFail && std::string_view(which) == "first")
+      pilot.failed_check = programs::printable(result.first_violation.value().check, 200);
     std::ranges::replace(failure, '\n', ' ');
     return false;
   }
@@ -300,7 +303,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   run.observe(nullptr);
   counter.begin({}, {});
   add_likely_errors(run, pilot);
-  pilot.is_audit_repeatable = is_audit_repeatable(run, pilot.audit_failure);
+  pilot.is_audit_repeatable = is_audit_repeatable(run, pilot);
   pilot.has_expiring_credentials = has_expiring_credentials(run);
   pilot.catches_up = runs_commands(scenario.workload) && catches_up_on_timers(run.world());
   return pilot;
@@ -323,6 +326,8 @@ std::string encode_pilot(const Pilot& pilot) {
                          o.nth, o.within.count(), o.first, o.second, o.call, o.callee);
   }
   for (const NodeId n : pilot.threaded) bytes += fmt::format("{} {}\n", kLineOfThreads, n.value);
+  if (!pilot.failed_check.empty())
+    bytes += fmt::format("{} {}\n", kLineOfFailure, pilot.failed_check);
   return bytes;
 }
 
@@ -340,6 +345,10 @@ Pilot decode_pilot(const std::string& bytes) {
   pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
   std::getline(in, pilot.audit_failure);
   for (std::int64_t context = number(); in; context = number()) {
+    if (context == kLineOfFailure) {
+      std::getline(in.ignore(), pilot.failed_check);
+      continue;
+    }
     if (context == kLineOfThreads) {
       in >> pilot.threaded.emplace_back().value;
       continue;

@@ -58,6 +58,8 @@ struct Pilot {
   bool catches_up = false;                // See catch_up.h.
   std::vector<Order> orders = {};
   std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
+  std::string failed_check =
+      {};  // It has failed in the first audit, which no other can have upset.
 };
 
 /// Whether the scenario has services or test commands.
