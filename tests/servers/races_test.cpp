@@ -53,6 +53,12 @@ TEST_F(Interleavings, ALockPassesAndSoDoesARefusalWithoutAnEffect) {
   EXPECT_THAT(promised(), Ends(1, "is 409"));
 }
 
+TEST_F(Interleavings, ARouteThatBeginsAnotherMeansOnlyItself) {
+  counter("call('payments', 'POST /fees/1'); " + std::string(kRead) + "seen[key] = old + 1");
+  EXPECT_THAT(run("--experiment '{ interleave: POST /add, before: POST /fees }'"),
+              Ends(0, "races with itself"));
+}
+
 TEST_F(Interleavings, ASweepPairsOnlyWhatMayConflict) {
   counter(std::string(kRead) + "seen[key] = old + 1");
   EXPECT_THAT(call("experiments").out, AllOf(HasSubstr("POST /add/* before POST /fees to payments"),
@@ -144,6 +150,9 @@ TEST_F(ThreadSwitches, PythonsLocksDeadlockButItsQueuesAndEventsDoNot) {
   EXPECT_THAT(call("sweep", "--swarm --seeds 1..8 -j1 --until-failure"), Ends(1, "no_deadlock"));
   api("pool.submit(time.sleep, 0.01).result()",
       "import concurrent.futures; pool = concurrent.futures.ThreadPoolExecutor(3)");
+  EXPECT_THAT(run(kSwitch), Ends(0, "pass no_deadlock"));
+  api("g = threading.Lock(); g.acquire(); t = threading.Thread(target=g.acquire); t.start(); "
+      "threading.Timer(1.5, g.release).start(); t.join()");
   EXPECT_THAT(run(kSwitch), Ends(0, "pass no_deadlock"));
   EXPECT_EQ(call("verify", std::string(kSwitch) + "--seeds 1").code, 0);
 }

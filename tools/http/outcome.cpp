@@ -11,20 +11,7 @@ namespace seedbed::http {
 namespace {
 
 constexpr const char* kMissing = "missing";
-
-void add_values(const nlohmann::json& value, const std::string& path, const std::string& request,
-                Outcome& values) {
-  constexpr std::size_t kLongestPath = 300;  // It bounds the recursion.
-  const std::string name = path.empty() ? "the body of " + request : '`' + path + "` of " + request;
-  if (value.is_primitive()) {
-    values[name] = value.is_string() ? value.get<std::string>() : value.dump();
-    return;
-  }
-  values["the length of " + name] = std::to_string(value.size());
-  if (path.size() > kLongestPath) return;
-  for (const auto& item : value.items())
-    add_values(item.value(), path.empty() ? item.key() : path + '.' + item.key(), request, values);
-}
+constexpr const char* kSeparators = " \t\r\n<>=,;&\"'$()[]";
 
 std::optional<double> quantity_in(const std::string& name, const std::string& text) {
   constexpr double kEarliestTime = 1e9;
@@ -36,6 +23,37 @@ std::optional<double> quantity_in(const std::string& name, const std::string& te
   if (error != std::errc() || end != text.data() + text.size() || number >= kEarliestTime)
     return std::nullopt;
   return number;
+}
+
+void add_words(const std::string& body, const std::string& request, Outcome& values) {
+  std::string label;  // The word before a number usually names it.
+  std::size_t count = 0;
+  for (std::size_t at = 0; (at = body.find_first_not_of(kSeparators, at)) != body.npos;) {
+    const std::string word = body.substr(at, body.find_first_of(kSeparators, at) - at);
+    at += word.size();
+    std::string name = "word " + std::to_string(++count);
+    if (!label.empty() && quantity_in("", word)) name.append(" (`").append(label).append("`)");
+    values[name.append(" of ").append(request)] = word;
+    label = word.find_first_of("0123456789") == word.npos ? word.substr(0, word.find(':')) : "";
+  }
+  values["the number of words of " + request] = std::to_string(count);
+}
+
+void add_values(const nlohmann::json& value, const std::string& path, const std::string& request,
+                Outcome& values) {
+  constexpr std::size_t kLongestPath = 300;  // It bounds the recursion.
+  const std::string name = path.empty() ? "the body of " + request : '`' + path + "` of " + request;
+  if (value.is_primitive()) {
+    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+    values[name] = text;
+    // A text may join a number that matters with a time that varies.
+    if (text.find_first_of(kSeparators) != text.npos) add_words(text, name, values);
+    return;
+  }
+  values["the length of " + name] = std::to_string(value.size());
+  if (path.size() > kLongestPath) return;
+  for (const auto& item : value.items())
+    add_values(item.value(), path.empty() ? item.key() : path + '.' + item.key(), request, values);
 }
 
 std::string value_of(const Outcome& outcome, const std::string& name) {
@@ -61,18 +79,7 @@ Outcome values_in(const std::string& body, const std::string& request) {
   Outcome values;
   if (const auto json = nlohmann::json::parse(body, nullptr, false); !json.is_discarded())
     return add_values(json, "", request, values), values;
-  constexpr const char* kSeparators = " \t\r\n<>=,;&\"'$()[]";
-  std::string label;  // The word before a number usually names it.
-  std::size_t count = 0;
-  for (std::size_t at = 0; (at = body.find_first_not_of(kSeparators, at)) != body.npos;) {
-    const std::string word = body.substr(at, body.find_first_of(kSeparators, at) - at);
-    at += word.size();
-    std::string name = "word " + std::to_string(++count);
-    if (!label.empty() && quantity_in("", word)) name.append(" (`").append(label).append("`)");
-    values[name.append(" of ").append(request)] = word;
-    label = word.find_first_of("0123456789") == word.npos ? word.substr(0, word.find(':')) : "";
-  }
-  values["the number of words of " + request] = std::to_string(count);
+  add_words(body, request, values);
   return values;
 }
 

@@ -38,7 +38,8 @@ export function showRun(root, run, listener = root) {
     evidence || chartsLead
       ? [evidence ?? charts, output?.root, trace, diagram, evidence && charts]
       : [logs, diagram, output?.root, trace, charts];
-  root.replaceChildren(...new Set([hasCalls(run.why) && trace, ...parts].filter(Boolean)));
+  const traceLeads = hasCalls(run.why) || run.why.interleaving;
+  root.replaceChildren(...new Set([traceLeads && trace, ...parts].filter(Boolean)));
   const explorer = new Explorer(diagram, run, listener);
   timeSeries(charts, run, explorer.view, chartsLead);
   return explorer;

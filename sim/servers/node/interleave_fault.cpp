@@ -34,6 +34,7 @@ void begin_interleaving(World& world, Firing& firing) {
                     &second = (fault.*kPartnerOfFault).empty() ? first : fault.*kPartnerOfFault;
   firing.record.on = resolve(fault.who, world, firing.rng);
   firing.record.detail = fmt::format("{} with {}, before {}", first, second, fault.*kCallOfFault);
+  if (fault.*kNthOfFault > 1) firing.record.detail += fmt::format(" #{}", fault.*kNthOfFault);
   if (firing.record.on.empty()) return;
   // The scenario reader has resolved the names of services.
   races::Interleaver::Plan plan = {

@@ -17,7 +17,7 @@ constexpr FaultField kSwitchThreadsFields[] = {
     {"by", &Fault::by, false, "time for which a thread waits at a switch (default: 20ms)", "", 0,
      (10_s).count()},
     {"switches", kSubjectOfFault, false,
-     "the only switches to make, with commas between them, or `none` (default: they are drawn)"}};
+     "the only switches to make, with commas between them, or `none` (default: random ones)"}};
 
 void begin_switches(World& world, Firing& firing) {
   hit_living(world, firing);

@@ -24,6 +24,9 @@ bool includes(const std::vector<NodeId>& nodes, NodeId n) {
 Interleaver::Interleaver(Plan plan, const traffic::Traffic& traffic, Time now)
     : plan_(std::move(plan)), since_(now), order_{plan_.fault}, seen_(traffic.exchanges().size()) {
   const Exchanges& all = traffic.exchanges();
+  is_call_exact_ = std::ranges::any_of(all, [this](const Exchange& e) {
+    return e.route == plan_.call && includes(plan_.callees, e.callee);
+  });
   for (std::size_t i = seen_; i-- > 0 && now - all[i].sent_at < kLongestRequest;) {
     if (is_test_request(all[i], plan_.tester) && all[i].arrived_at <= now)
       other_requests_.insert(i);
@@ -118,8 +121,9 @@ bool Interleaver::gathers(const Exchanges& all, const Exchange& request, Time no
 
 bool Interleaver::is_chosen(const Exchanges& all, const Exchange& call, bool is_reply) {
   if (stage_ != Stage::kFirst || is_reply != reply_.has_value()) return false;
-  const bool matches =
-      reply_ ? call.route == reply_->route : traffic::matches_route(plan_.call, call.route);
+  const bool matches = reply_ || is_call_exact_
+                           ? call.route == (reply_ ? reply_->route : plan_.call)
+                           : traffic::matches_route(plan_.call, call.route);
   if (!matches || !includes(plan_.callees, call.callee)) return false;
   if (plan_.sides[0].is_request()) {
     if (std::ranges::count(order_.steps, call.index, &Interleaving::Step::exchange) == 0)

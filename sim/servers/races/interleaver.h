@@ -103,6 +103,7 @@ class Interleaver {
   std::set<std::size_t> other_requests_;  // Those that the servers may still be working on.
   std::uint64_t attempts_ = 0, matches_ = 0, candidates_ = 0;
   bool awaits_announced_pairs_ = false, expects_pair_ = false, needs_another_try_ = false;
+  bool is_call_exact_ = false;  // `SELECT` may be a whole route, and not only the start of others.
   bool may_share_identifiers_ = true, has_shared_identifier_ = false;
   /// If both activities use one connection, no call can overtake another. The second one can then
   /// only run ahead while this reply is held, which the first one needs for the chosen call.

@@ -111,8 +111,7 @@ class Profiler {
   }
 
   void add_call(Profile& profile, const Exchange& e, std::uint64_t nth) const {
-    constexpr std::uint64_t kMostOfOneRoute = 4;
-    if (nth > kMostOfOneRoute || !e.is_point) return;
+    if (nth > detail::Pilot::kMostOrders || !e.is_point) return;
     // The commands of a transaction of Redis take effect together.
     const std::string callee = detail::service_at(run_, e.callee);
     Profile::Call& call =
@@ -133,11 +132,11 @@ class Profiler {
     ++profile.samples;
     if (request.answered_at)
       profile.length = std::max(profile.length, *request.answered_at - request.sent_at);
-    std::map<std::pair<NodeId, std::string_view>, std::uint64_t> counts;
+    std::map<std::pair<std::string, std::string_view>, std::uint64_t> counts;
     for (const Exchange* e : std::span(sample.exchanges).subspan(1)) {
       // A proxy only passes the request on.
       if (e->route == request.route && sample.exchanges.size() > 2) continue;
-      const std::uint64_t nth = ++counts[{e->callee, e->route}];
+      const std::uint64_t nth = ++counts[{detail::service_at(run_, e->callee), e->route}];
       add_call(profile, *e, sample.is_alone ? nth : 1);
     }
   }
@@ -165,14 +164,19 @@ void add_orders(const NamedProfile& first, const NamedProfile& second, std::vect
   const Profile &held = first.second, &other = second.second;
   if (&held == &other && !held.overlaps_itself) return;
   // A request may also keep what it changes in the memory of its server.
-  const bool may_write_memory =
-      &held == &other && held.is_request &&
-      !list_contains("GET, HEAD", first.first.substr(0, first.first.find(' ')));
+  const bool is_other_unsafe =
+      other.is_request &&
+      !list_contains("GET, HEAD", second.first.substr(0, second.first.find(' ')));
+  const bool may_write_memory = &held == &other && is_other_unsafe;
   const auto is_conflict = [&](const Profile::Call& call) { return conflicts(call, other); };
   if (!may_write_memory && std::ranges::none_of(held.calls, is_conflict)) return;
   const Duration longest = std::max(other.length, held.is_request ? Duration{} : held.length);
   const Duration within =
       std::clamp(1_s * ((longest * 3 / 2).count() / (1_s).count() + 1), 1_s, 8_s);
+  // In a write skew, the second request writes only if it has not seen the first one.
+  const bool do_both_write =
+      is_other_unsafe ||
+      std::ranges::any_of(other.calls, [](const Profile::Call& c) { return c.access.writes; });
   bool follows_conflict = false;
   for (const Profile::Call& call : held.calls) {
     const bool is_plain = call.access.names.empty() && call.route != "COMMIT";
@@ -183,12 +187,12 @@ void add_orders(const NamedProfile& first, const NamedProfile& second, std::vect
         (call.samples * 2 < held.samples || (!held.is_request && call.samples < 3)))
       continue;
     Order::Chance chance = Order::Chance::kLow;
-    if (follows_conflict && call.access.writes) chance = Order::Chance::kHigh;
+    if (follows_conflict && call.access.writes && do_both_write) chance = Order::Chance::kHigh;
     else if (!is_plain && (follows_conflict || held.calls.size() == 1))
       chance = Order::Chance::kFair;
     orders.push_back(
         {first.first, second.first, call.route, call.callee, call.nth, within, chance});
-    follows_conflict |= is_conflict(call);
+    follows_conflict |= is_conflict(call) || (is_other_unsafe && conflicts(call, held));
   }
 }
 
@@ -202,7 +206,7 @@ std::vector<Order> orders_to_try(const Run& run) {
     for (const NamedProfile& second : profiles) add_orders(first, second, orders);
   }
   std::ranges::stable_sort(orders, {}, [](const Order& order) {
-    return std::pair(order.chance, order.first != order.second);
+    return std::tuple(order.chance, order.nth, order.first != order.second);
   });
   orders.resize(std::min(orders.size(), detail::Pilot::kMostOrders));
   return orders;

@@ -27,10 +27,14 @@ const char* pairs_for(ExperimentTable& table, const Pilot::Order& order) {
 
 void add_interleavings(ExperimentTable& table) {
   using enum Experiment::Rank;
-  constexpr std::size_t kMostUrgent = 6;
+  constexpr std::size_t kMostUrgent = 8;
   if (!runs_commands(table.scenario.workload)) return;
   if (table.pilot.orders.size() >= Pilot::kMostOrders)
     table.omissions.insert(fmt::format("interleavings beyond {}", Pilot::kMostOrders));
+  // A scenario that promises serial orders has asked for these rows.
+  const bool is_promised = std::ranges::any_of(table.scenario.workload->suite->round,
+                                               &TestSuite::Request::is_serializable);
+  const Experiment::Rank urgent = is_promised ? kSuspect : kBasic;
   std::size_t count = 0;
   for (const Pilot::Order& order : table.pilot.orders) {
     ExperimentStep step("interleave", order.first);
@@ -42,7 +46,7 @@ void add_interleavings(ExperimentTable& table) {
       step = step.with("times", times);
     Experiment::Rank rank = order.chance == Pilot::Order::Chance::kLow ? kLeast : kOther;
     if (order.chance == Pilot::Order::Chance::kHigh)
-      rank = ++count <= kMostUrgent ? kBasic : kPromising;
+      rank = ++count <= kMostUrgent ? urgent : kPromising;
     table.rows.push_back(
         {Experiment::Family::kInterleaving,
          rank,
@@ -65,14 +69,18 @@ void add_thread_switches(ExperimentTable& table) {
     else if (!table.is_dependency(*application->of(n))) services.insert(application->of(n)->name);
   }
   for (const std::string& service : services) {
-    const auto add = [&](Experiment::Rank rank, const char* name, const ExperimentStep& step) {
+    const auto add = [&](Experiment::Rank rank, const char* name, const ExperimentStep& step,
+                         Duration length) {
       const std::string trigger = "the locks of " + (application ? service : "all servers");
-      table.rows.push_back({Experiment::Family::kThreads, rank, trigger, name, {step}});
+      table.rows.push_back({Experiment::Family::kThreads, rank, trigger, name, {step}, length});
     };
+    // The load of adapters is heavy, so each second of it costs much.
     const ExperimentStep step("switch_threads", service);
-    add(application ? kBasic : kOther, "switch threads", step.with("for", 3_s));
+    add(application ? kBasic : kLeast, "switch threads", step.with("for", 3_s),
+        application ? 0_s : 3_s);
     // The other thread may wait for a timer, or for a slow network.
-    add(kOther, "switch threads for long", step.with("for", 8_s).with("by", 300_ms));
+    add(application ? kOther : kLeast, "switch threads for long",
+        step.with("for", 8_s).with("by", 300_ms), 8_s);
   }
 }
 

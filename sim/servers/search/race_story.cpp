@@ -23,14 +23,17 @@ const races::Interleaving* likeliest_interleaving(const ServerJournal& journal,
     if (anomaly.at == violation.at) return &record.interleavings.at(anomaly.interleaving);
   }
   const races::Interleaving* best = nullptr;
-  bool is_named = false;
+  std::size_t earliest = std::string::npos;  // The first mention in the message.
   for (const races::Interleaving& order : record.interleavings) {
     if (order.held_at > violation.at || std::ranges::count(faults, order.fault) == 0) continue;
-    const auto& held = journal.shared_traffic->exchanges()[order.requests[0].value_or(order.held)];
-    const bool has_identifier = std::ranges::any_of(identifiers_of(held), [&](std::string_view id) {
-      return id.size() > 3 && violation.message.find(id) != std::string::npos;
-    });
-    if (has_identifier || !is_named) best = &order, is_named = has_identifier;
+    std::size_t mention = std::string::npos;
+    for (const auto& request : order.requests) {
+      const auto& exchange = journal.shared_traffic->exchanges()[request.value_or(order.held)];
+      for (const std::string_view id : identifiers_of(exchange)) {
+        if (id.size() > 3) mention = std::min(mention, violation.message.find(id));
+      }
+    }
+    if (mention <= earliest) best = &order, earliest = mention;
   }
   return best;
 }
