@@ -63,7 +63,7 @@ def enforce_key(workload, key):
 def steer_swarm(workload, key):
     settings, holds = tables.SWARM_KEYS[key]
     seen = set()
-    for seed in range(1, 5):
+    for seed in range(1, 9):  # Each seed takes only two of the basic rows.
         command = [*run_of(workload, settings), "--swarm", f"--seed={seed}", "--json"]
         output = expect([PASS, FAIL, UNKNOWN], *command)
         seen |= {fault["kind"] for fault in json.loads(output)["faults"]}
