@@ -138,6 +138,7 @@ TEST_F(ThreadSwitches, ADeadlockNamesItsLocksEvenWithoutASwitch) {
   use("inverted");
   EXPECT_THAT(run(), Ends(0, "PASS"));
   EXPECT_THAT(run(kSwitch), Ends(1, "holds mutex `till` (taken in sell+"));
+  EXPECT_THAT(run("--set check=[no_deadlock]"), Ends(3, "no thread was switched"));
   use("sleepy");
   EXPECT_THAT(run(), Ends(1, "holds mutex `shelf` and waits for mutex `till`"));
 }

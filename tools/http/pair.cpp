@@ -198,7 +198,9 @@ std::string find_anomaly(const Pair& pair) {
   }
   if (survivors.size() < 2) orders.push_back(survivors);
   const Comparison patient(pair, orders, "012x100xx210", kRest);
-  if (patient.interleaved.size() < 3) return "";
+  if (patient.interleaved.empty()) return require_steady_statuses(pair, patient.serial), "";
+  if (patient.interleaved.size() < 3)
+    throw std::runtime_error("only some of their interleavings differ from the serial orders");
   return difference_from(patient.serial, patient.interleaved.back());
 }
 

@@ -60,8 +60,6 @@ void add_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   const Scenario& s = run.scenario();
   if (promises_serial_orders(s) || s.names(detail::kInterleavingsCheck.name))
     outcomes.push_back(outcome_of_interleavings(run, journal));
-  const bool is_due = !journal.races.switches.empty() || s.names(kNoDeadlock) ||
-                      s.expects_violation_of(kNoDeadlock);
   CheckResult result = {std::string(kNoDeadlock), "run", Verdict::kPass, "", {}};
   for (const Violation& violation : run.violations()) {
     if (violation.check == kNoDeadlock) result.violations.push_back(violation);
@@ -69,8 +67,11 @@ void add_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
   if (!result.violations.empty()) result.verdict = Verdict::kFail;
   else result.note = fmt::format("switches between threads: {}", journal.races.switches.size());
   // An assertion of the user may have this name, and it then has the violations.
-  if ((is_due || !result.violations.empty()) && !journal.tests.assertions.contains(result.name))
+  if (journal.tests.assertions.contains(result.name)) return;
+  if (!result.violations.empty() || !journal.races.switches.empty())
     outcomes.emplace_back(std::move(result));
+  else if (s.names(kNoDeadlock) || s.expects_violation_of(kNoDeadlock))
+    outcomes.emplace_back(NotChecked{result.name, result.kind, "no thread was switched at a lock"});
 }
 
 void add_warnings(const Run& run, Result& result) {
