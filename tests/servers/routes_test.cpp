@@ -111,6 +111,7 @@ TEST(RoutePatterns, MayBeSpelledAsRequestsAre) {
   for (const char* route : {"PUT /charges/preview", "PUT /charges/*/capture", "GET /charges"})
     EXPECT_FALSE(traffic::matches_route("PUT /charges", route)) << route;
   EXPECT_EQ(traffic::http_route("POST", "/v1beta2/oauth2/user7"), "POST /v1beta2/oauth2/*");
+  EXPECT_EQ(traffic::http_route("POST", "/facade/caabcadc/feed"), "POST /facade/*/feed");
   EXPECT_TRUE(traffic::matches_route("POST /*/token", "POST /oauth2/token"));
 }
 

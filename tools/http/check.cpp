@@ -29,7 +29,7 @@ bool names_a_resource(std::string_view segment) {
   constexpr std::size_t kLongestWord = 8;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   return traffic::is_identifier(segment) &&
-         (std::ranges::count_if(segment, is_digit) > 1 || is_digit(segment.back()) ||
+         (std::ranges::count_if(segment, is_digit) != 1 || is_digit(segment.back()) ||
           segment.size() > kLongestWord);
 }
 

@@ -39,6 +39,13 @@ inline bool has_digit(std::string_view text) {
   return text.find_first_of("0123456789") != text.npos;
 }
 
+/// One in 2,500 numbers of eight hexadecimal digits has only letters.
+inline bool is_hexadecimal_without_digit(std::string_view segment) {
+  constexpr std::size_t kShortest = 6;
+  return segment.size() >= kShortest && segment != "decade" && segment != "facade" &&
+         segment.find_first_not_of("abcdefABCDEF") == segment.npos;
+}
+
 /// A segment with a digit is one, unless it is a version or a well-known word.
 inline bool is_identifier(std::string_view segment) {
   constexpr std::string_view kWords[] = {"2fa",   "auth0", "b2b",    "b2c",    "base64", "e2e",
@@ -49,7 +56,8 @@ inline bool is_identifier(std::string_view segment) {
       segment.substr(0, std::min(segment.find("alpha"), segment.find("beta")));
   const bool is_version =
       number.starts_with('v') && number.find_first_not_of("0123456789.", 1) == number.npos;
-  return has_digit(segment) && !is_version && std::ranges::count(kWords, segment) == 0;
+  if (!has_digit(segment)) return is_hexadecimal_without_digit(segment);
+  return !is_version && std::ranges::count(kWords, segment) == 0;
 }
 
 /// These are the spellings of web frameworks: `*`, `{name}`, `<name>` and `:name`.
