@@ -53,6 +53,23 @@ TEST_F(Interleavings, ALockPassesAndSoDoesARefusalWithoutAnEffect) {
   EXPECT_THAT(promised(), Ends(1, "is 409"));
 }
 
+TEST_F(Interleavings, APairThatWasComparedDoesNotHideOneThatWasNot) {
+  counter("call('payments', 'POST /fees'); status += ('odd' in path) * (seen[0] % 4)");
+  std::string requests;
+  for (const char* query : {"a", "b", "c", "d", "odd"})
+    requests += std::string("\"POST api/add/7?") + query + "\",";
+  requests.pop_back();
+  EXPECT_THAT(run(std::string(kPromise) + kHold + "--set 'workload.requests=[" + requests + "]'"),
+              Ends(3, "could not be compared: their statuses vary"));
+}
+
+TEST_F(Interleavings, AnUpdateThatIsLostOnlySometimesIsNoPass) {
+  counter(std::string(kRead) +
+          "raced = seen.get(key, 0) != old; seen[1] = seen.get(1, 0) + raced; "
+          "seen[key] = (old if seen[1] % 2 else seen.get(key, 0)) + 1");
+  EXPECT_THAT(promised(), Ends(3, "only some of their interleavings differ"));
+}
+
 TEST_F(Interleavings, ARouteThatBeginsAnotherMeansOnlyItself) {
   counter("call('payments', 'POST /fees/1'); " + std::string(kRead) + "seen[key] = old + 1");
   EXPECT_THAT(run("--experiment '{ interleave: POST /add, before: POST /fees }'"),

@@ -217,7 +217,7 @@ int judge_pair(Arguments arguments) try {
   const std::string anomaly = find_anomaly(pair);
   return anomaly.empty() ? 0 : (std::puts(anomaly.c_str()), 1);
 } catch (const std::runtime_error& error) {
-  std::printf("the orders of two requests could not be compared: %s\n", error.what());
+  std::puts(error.what());
   return detail::kUndecidedExitCode;
 }
 

@@ -44,11 +44,12 @@ CheckOutcome outcome_of_interleavings(const Run& run, const ServerJournal& journ
   } else if (record.is_cut_short) {
     result.verdict = Verdict::kUnknown;
     result.note = "the faults ended before the orders were compared; set a longer `duration`";
+  } else if (!record.why_unjudged.empty()) {
+    result.verdict = Verdict::kUnknown;
+    result.note = record.why_unjudged;
   } else if (!record.has_judged_promise) {
     return NotChecked{result.name, result.kind,
-                      record.why_unjudged.empty()
-                          ? "no two routes of `workload.serializable` were interleaved"
-                          : record.why_unjudged};
+                      "no two routes of `workload.serializable` were interleaved"};
   }
   return result;
 }

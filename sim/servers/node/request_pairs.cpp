@@ -7,6 +7,14 @@
 
 namespace seedbed::servers {
 
+namespace {
+
+bool is_serializable(const detail::TestSuite& suite, const detail::RequestPair& pair) {
+  return suite.round.at(pair.first).is_serializable && suite.round.at(pair.second).is_serializable;
+}
+
+}  // namespace
+
 void CommandRunner::on(Context& ctx, const races::StartDriver&) {
   constexpr std::ptrdiff_t kMostExtraDrivers = 3;
   const std::vector<const Command*> drivers = commands_of(Kind::kParallelDriver);
@@ -22,7 +30,8 @@ void CommandRunner::on(Context& ctx, const races::StartDriver&) {
 
 void CommandRunner::on(Context& ctx, const races::SendPairs&) {
   races::RaceRecord& record = server_journal(ctx).races;
-  pairs_.clear();
+  for (const detail::RequestPair& pair : std::exchange(pairs_, {}))
+    record.is_cut_short |= is_serializable(*config_->suite, pair);
   ctx.after({}, NextCommand{});
   if (!record.interleaver) {
     if (pair_job_) pair_job_->is_cut_short = true;
@@ -76,7 +85,7 @@ void CommandRunner::on_pair_job(Context& ctx, const external::JobReport& report)
     record.misuses.back().max = ctx.true_now();
   const auto& round = config_->suite->round;
   const auto &first = round[job.pair.first], &second = round[job.pair.second];
-  const bool is_promised = first.is_serializable && second.is_serializable;
+  const bool is_promised = is_serializable(*config_->suite, job.pair);
   const bool has_struck = record.interleavings.size() > job.earlier_interleavings;
   const int code = WIFEXITED(*report.status) ? WEXITSTATUS(*report.status) : -1;
   if (has_struck && code == 1) {
@@ -88,7 +97,8 @@ void CommandRunner::on_pair_job(Context& ctx, const external::JobReport& report)
   } else if (is_promised && code == 0) {
     record.has_judged_promise |= has_struck;
   } else if (is_promised) {
-    record.why_unjudged = job.last_line;
+    record.why_unjudged = fmt::format("the orders of {} and {} could not be compared: {}",
+                                      first.route, second.route, job.last_line);
   }
   pair_job_.reset();
   ctx.after({}, NextCommand{});

@@ -54,7 +54,7 @@ struct RaceRecord {
   std::vector<Anomaly> anomalies;
   bool has_judged_promise = false;  // Two serializable routes were compared with their orders.
   bool is_cut_short = false;        // The faults ended during such a comparison.
-  std::string why_unjudged;
+  std::string why_unjudged;         // It names a serializable pair that could not be compared.
 };
 
 }  // namespace seedbed::races

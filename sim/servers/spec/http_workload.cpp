@@ -234,14 +234,13 @@ bool has_route(const TestSuite::Request& request, std::string_view pattern) {
 std::vector<RequestPair> pairs_of_requests(const TestSuite& suite, std::string_view first,
                                            std::string_view second) {
   using enum PairIdentifiers;
-  constexpr std::size_t kMostPairs = 18;
   const auto is_meant = [](const TestSuite::Request& request, std::string_view pattern) {
     const std::string route = traffic::with_wildcards(pattern, traffic::is_placeholder);
     return has_route(request, pattern) || traffic::fits_pattern(route, request.route);
   };
   std::vector<RequestPair> pairs;
   for (std::size_t i = 0; i < suite.round.size(); ++i) {
-    for (std::size_t j = 0; j < suite.round.size() && pairs.size() < kMostPairs; ++j) {
+    for (std::size_t j = 0; j < suite.round.size(); ++j) {
       const TestSuite::Request &a = suite.round[i], &b = suite.round[j];
       if (!is_meant(a, first) || !is_meant(b, second)) continue;
       const bool can_share = a.has_identifier && b.has_identifier;
