@@ -1,6 +1,7 @@
 // Interleaved requests, switches of threads, and deadlocks.
 #include <cstdlib>
 
+#include "sim/external/net/stream_gate.h"
 #include "tests/servers/small_api.h"
 
 namespace seedbed::testing {
@@ -50,7 +51,7 @@ TEST_F(Interleavings, ALockPassesAndSoDoesARefusalWithoutAnEffect) {
   counter(refuses + "seen[key] = old + 1");
   EXPECT_THAT(promised(), Ends(0, "pass interleavings"));
   counter(refuses + "seen[key] = seen.get(key, 0) + 1");
-  EXPECT_THAT(promised(), Ends(1, "is 409"));
+  EXPECT_THAT(promised(), Ends(1, "The refusal has had an effect: `n`"));
 }
 
 TEST_F(Interleavings, APairThatWasComparedDoesNotHideOneThatWasNot) {
@@ -68,6 +69,34 @@ TEST_F(Interleavings, AnUpdateThatIsLostOnlySometimesIsNoPass) {
           "raced = seen.get(key, 0) != old; seen[1] = seen.get(1, 0) + raced; "
           "seen[key] = (old if seen[1] % 2 else seen.get(key, 0)) + 1");
   EXPECT_THAT(promised(), Ends(3, "only some of their interleavings differ"));
+}
+
+TEST_F(Interleavings, ANumberOfPagesIsNoAnomaly) {
+  for (const char* page : {"7", "10", "11"}) {
+    counter(
+        "call('payments', 'POST /fees'); seen[1] = seen.get(1, 0) + 1; seen[key] = seen[1] // " +
+            std::string(page),
+        "7");
+    EXPECT_THAT(promised(), Ends(0, "pass interleavings"));
+  }
+}
+
+TEST(StreamGate, LetsOtherStreamsOvertakeWhereverTheBytesAreCut) {
+  const auto frame = [](char type, char stream) {
+    return std::string{0, 0, 2, type, 4, 0, 0, 0, stream, 'a', 'b'};
+  };
+  const std::string start = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(1, 1),
+                    other = frame(1, 3) + frame(0, 3);
+  const std::string sent = start + frame(0, 1) + other, expected = start + other + frame(0, 1);
+  for (std::size_t cut = 0; cut < sent.size(); ++cut) {
+    external::StreamGate gate;
+    gate.hold(1);
+    std::string passed = gate.pass(sent.substr(0, cut));
+    passed += gate.pass(sent.substr(cut, sent.size() - 1 - cut));
+    gate.hold(0);
+    EXPECT_EQ(gate.pass(""), "");  // The last frame is incomplete.
+    EXPECT_EQ(passed + gate.pass("b"), expected);
+  }
 }
 
 TEST_F(Interleavings, ARouteThatBeginsAnotherMeansOnlyItself) {

@@ -152,6 +152,7 @@ struct Comparison {
   Comparison(const Pair& pair, const std::vector<Sides>& orders, std::string_view schedule,
              Clock::duration rest)
       : serial(orders.size()) {
+    int extra_trials = rest == Clock::duration() ? 50 : 10;
     const auto outcome_of = [&](const Sides* order) {
       Trial trial(pair);
       order != nullptr ? trial.send_in_turn(*order) : trial.send_together();
@@ -163,7 +164,13 @@ struct Comparison {
       if (step == 'x') interleaved.push_back(outcome_of(nullptr));
       else if (which < orders.size()) serial[which].push_back(outcome_of(&orders[which]));
     }
-    std::erase_if(interleaved, [&](const auto& o) { return difference_from(serial, o).empty(); });
+    // A value such as a number of pages changes only now and then, in serial trials too.
+    const std::size_t all = interleaved.size();
+    for (;; --extra_trials) {
+      std::erase_if(interleaved, [&](const auto& o) { return difference_from(serial, o).empty(); });
+      if (interleaved.empty() || interleaved.size() == all || extra_trials == 0) break;
+      serial[0].push_back(outcome_of(orders.data()));
+    }
   }
 
   SerialOutcomes serial;
@@ -199,9 +206,15 @@ std::string find_anomaly(const Pair& pair) {
   if (survivors.size() < 2) orders.push_back(survivors);
   const Comparison patient(pair, orders, "012x100xx210", kRest);
   if (patient.interleaved.empty()) return require_steady_statuses(pair, patient.serial), "";
+  std::string difference = difference_from(patient.serial, patient.interleaved.back());
+  if (survivors.size() < 2) {
+    const std::string effect =
+        difference_from({patient.serial[2], patient.serial[2]}, patient.interleaved.back());
+    if (!effect.empty()) difference += ". The refusal has had an effect: " + effect;
+  }
   if (patient.interleaved.size() < 3)
-    throw std::runtime_error("only some of their interleavings differ from the serial orders");
-  return difference_from(patient.serial, patient.interleaved.back());
+    throw std::runtime_error("only some of their interleavings differ: " + difference);
+  return difference;
 }
 
 }  // namespace

@@ -94,6 +94,10 @@ void CommandRunner::on_pair_job(Context& ctx, const external::JobReport& report)
     if (is_promised) pairs_.clear();
   } else if (is_promised && job.is_cut_short) {
     record.is_cut_short = true;
+  } else if (is_promised && record.interleaver && record.interleaver->misses_orders()) {
+    record.why_unjudged =
+        "no call of gRPC could overtake the held one; give its server a second "
+        "worker, or set a longer `within`";
   } else if (is_promised && code == 0) {
     record.has_judged_promise |= has_struck;
   } else if (is_promised) {

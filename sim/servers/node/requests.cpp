@@ -49,6 +49,7 @@ bool Host::lets_pass(Context& ctx, const ip::Segment& segment, Address peer, boo
   }
   if (auto& interleaver = journal.races.interleaver; interleaver && !is_outgoing) {
     if (interleaver->holds(traffic, {ctx.self(), segment}, exchanges, ctx.true_now())) return false;
+    if (const auto order = interleaver->take_order_for_gate()) ProgramNode(ctx)->deliver(*order);
   }
   const bool is_callee = is_outgoing != segment.from_opener;
   if (exchanges.empty() || !is_callee || journal.phases.phase > detail::Phase::kFaults) return true;

@@ -19,6 +19,15 @@ bool includes(const std::vector<NodeId>& nodes, NodeId n) {
   return std::ranges::find(nodes, n) != nodes.end();
 }
 
+bool is_grpc(const Exchange& call) { return call.protocol == traffic::Http2Decoder::kGrpc; }
+
+/// Returns the segment that tells the receiver's StreamGate which stream to hold.
+ip::Segment order_for_gate(ip::Segment call, std::uint32_t stream) {
+  call.kind = ip::Segment::Kind::kAck;
+  call.bytes = std::to_string(stream);
+  return call;
+}
+
 }  // namespace
 
 Interleaver::Interleaver(Plan plan, const traffic::Traffic& traffic, Time now)
@@ -157,6 +166,11 @@ bool Interleaver::holds(const traffic::Traffic& traffic, HeldSegment arrival,
       if (!plan_.sides[0].is_request()) add_earlier_calls(all, *e);
       order_.held = e->index, order_.held_at = now, order_.holds_reply = !segment.from_opener;
       begin(Stage::kSecond, now);
+      if (is_grpc(*e) && !has_gate_failed_) {
+        order_for_gate_ = order_for_gate(segment, e->stream);
+        held_.push_back({arrival.receiver, order_for_gate(segment, 0), e->index});
+        return false;
+      }
     } else {
       continue;
     }
@@ -208,6 +222,12 @@ bool Interleaver::has_finished(const Exchanges& all, std::size_t side, Time now)
 bool Interleaver::is_second_blocked(const Exchanges& all, Time now) {
   const Exchange &held = all[order_.held], &last = all[order_.steps.back().exchange];
   if (order_.steps.back().side == 0 || now - last.sent_at < kSilence) return false;
+  if (is_grpc(held) && !has_gate_failed_) {
+    // The headers of the held call may occupy the only worker of its server.
+    if (last.answered_at || last.callee != held.callee || now - last.sent_at < plan_.within / 2)
+      return false;
+    has_gate_failed_ = needs_another_try_ = true;
+  }
   if (last.connection != held.connection) {
     return !last.answered_at && last.callee == held.callee && last.route != "COMMIT" &&
            (!held.circumstance.empty() || held.route == "COMMIT");

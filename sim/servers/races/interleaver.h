@@ -13,6 +13,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/servers/traffic/traffic.h"
@@ -62,6 +63,8 @@ class Interleaver {
   /// Sees a segment arrive with these requests or responses, and returns whether it keeps it.
   bool holds(const traffic::Traffic& traffic, HeldSegment arrival,
              std::span<traffic::Exchange* const> carried, Time now);
+  /// The receiver must get this before the segment that `holds` has just let pass.
+  std::optional<ip::Segment> take_order_for_gate() { return std::exchange(order_for_gate_, {}); }
   /// Returns an interleaving once both of its activities have ended.
   std::optional<Interleaving> advance(const traffic::Traffic& traffic, Time now);
   /// Releases everything. Returns the present interleaving, if it has held a call.
@@ -78,6 +81,8 @@ class Interleaver {
   std::uint64_t attempts() const { return attempts_; }
   /// Whether the latest interleaving has shown that a reply must be held in place of the call.
   bool needs_another_try() const { return needs_another_try_; }
+  /// Whether a call of gRPC could have overtaken the chosen one, but no hold achieves that.
+  bool misses_orders() const { return has_gate_failed_ && reply_; }
 
  private:
   enum class Stage : std::uint8_t { kGather, kDrain, kFirst, kSecond, kFinish };
@@ -99,6 +104,8 @@ class Interleaver {
   Time since_;
   Interleaving order_;
   std::vector<HeldSegment> held_, released_;
+  std::optional<ip::Segment> order_for_gate_;
+  bool has_gate_failed_ = false;
   std::size_t seen_ = 0;                  // The exchanges that it has attributed.
   std::set<std::size_t> other_requests_;  // Those that the servers may still be working on.
   std::uint64_t attempts_ = 0, matches_ = 0, candidates_ = 0;
