@@ -25,7 +25,7 @@ void Server::record_threads(Context& ctx, const external::Incidents& incidents) 
     for (const external::ThreadSwitch& made : incidents.switches) {
       ++record.strikes[fault];
       record.switches.push_back({made, fault, ctx.self(), now});
-      record.delays.push_back({now, now + Duration(options.hold)});
+      record.delays.push_back({now, now + Duration(made.hold)});
     }
   }
   if (!incidents.deadlock) return;
