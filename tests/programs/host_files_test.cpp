@@ -1,4 +1,9 @@
-// No run destroys a file of the host. Every file here is in the test's own temporary folder.
+// No run changes a file of the host. Every file here is in the test's own temporary folder.
+#include <fcntl.h>
+
+#include <thread>
+
+#include "sim/external/kernel/write_barrier.h"
 #include "tests/programs/project_fixture.h"
 
 namespace seedbed::testing {
@@ -27,9 +32,7 @@ TEST_P(HostFiles, StayIntactWhileTheNodeSeesItsChange) {
   EXPECT_EQ(state_of_host(), before);
   EXPECT_THAT(result, HasSubstr("seen " + GetParam().seen + "."));
   EXPECT_THAT(result, HasSubstr("unknown containment n1 changed /scenario/d"));
-  // Appending might have changed the host's file.
-  const bool appends = GetParam().script.find("O_APPEND") != std::string::npos;
-  EXPECT_EQ(result.find("the host's files are intact") == std::string::npos, appends) << result;
+  EXPECT_THAT(result, HasSubstr("the host's files are intact"));
 }
 
 std::string in_python(const std::string& code) { return "python3 -S -c 'import os\n" + code + "'"; }
@@ -41,6 +44,14 @@ INSTANTIATE_TEST_SUITE_P(
         {"remove_tree", "rm -rf d; ! [ -e d ] || echo >&2 seen wrongly", ""},
         {"remove_and_create", "rm -r d; mkdir d; echo new >d/g", "d/g:new "},
         {"overwrite", "echo new >d/f", "d/f:new "},
+        {"append", "echo new >>d/f", "d/f:new d/f:old "},
+        {"create", "echo 1 >d/a; echo 2 >d/a; mkdir -p d/c/e; mv d/a d/c/e", "d/c/e/a:2 d/f:old "},
+        {"special_files", "mkfifo d/p; ln -s f d/l; test -p d/p && cat d/l >d/g",
+         "d/f:old d/g:old "},
+        {"hard_link", "ln d/f d/g; echo new >d/g", "d/f:new d/g:new "},
+        {"dangling_link",
+         "ln -s /project/d/g /data/l; echo new >/data/l; test -s /data/l || rm d/g",
+         "d/f:old d/g:new "},
         {"truncate", "truncate -s 1 d/f", "d/f:o "},
         {"write_in_place", "printf n 1<>d/f", "d/f:nld "},
         {"rename", "mv d/f d/g", "d/g:old "},
@@ -67,10 +78,40 @@ TEST_F(OutsideTheNode, OtherNodesKeepTheOriginal) {
               AllOf(HasSubstr("n1 ."), HasSubstr("n2 old.")));
 }
 
-TEST_F(OutsideTheNode, FilesThatTheRunCreatedMayChange) {
-  run_script("cd /project; echo 1 >a; echo 2 >a; echo >b; rm b; mkdir c; mv a c/d");
-  EXPECT_EQ(slurp(path("c/d")), "2\n");
-  EXPECT_FALSE(std::filesystem::exists(path("a")) || std::filesystem::exists(path("b")));
+TEST_F(OutsideTheNode, NoCommandChangesTheProjectOrTheHome) {
+  write("home/log", "old\n");
+  write("log", "old\n");
+  write("work.sh",
+        "for d in /.seedbed/home /project; do echo new >>$d/log && mkdir -p $d/.app/a && "
+        "echo new >$d/.app/a/x || exit; done; sleep 999");
+  write("s.yaml", "protocol: servers\nwith: { command: sh work.sh }\nnodes: 1\nduration: 3s\n");
+  const std::string here = "cd " + path("") + " && ", list = here + "grep -r '' . | sort";
+  const std::string before = shell(list).out;
+  const auto output_of = [&](const std::string& arguments) {
+    return unwrapped(
+        shell(here +
+              "printf 'goto 2s\\non n1 cd /.seedbed/home; echo more >>log; cat log .app/a/x' | "
+              "HOME=$PWD/home XDG_CACHE_HOME=$PWD/../cache " +
+              binary() + arguments));
+  };
+  EXPECT_THAT(output_of(" run s.yaml"), HasSubstr("files are intact"));
+  EXPECT_THAT(output_of(" sweep s.yaml --seeds 1..2"), HasSubstr("files are intact"));
+  EXPECT_THAT(output_of(" debug s.yaml"), HasSubstr("old new more new"));
+  EXPECT_EQ(shell(list).out, before);
+}
+
+TEST_F(OutsideTheNode, TheKernelRefusesWhatTheTracerMisses) {
+  write("own/f", "");
+  write("other/f", "");
+  bool is_offered = false;
+  std::thread([&] {  // Landlock restricts only this thread.
+    is_offered = external::WriteBarrier({path("own")}).enter();
+    EXPECT_EQ(unlink(path("own/f").c_str()), 0);
+    EXPECT_EQ(!external::Descriptor(open(path("other/f").c_str(), O_WRONLY)), is_offered);
+    EXPECT_EQ(unlink(path("other/f").c_str()) != 0, is_offered);
+  })
+      .join();
+  EXPECT_EQ(is_offered, syscall(444, nullptr, 0, 1) >= 2);  // It asks for Landlock's version.
 }
 
 TEST_F(OutsideTheNode, AWritablePathReallyChangesAndIsNamed) {
