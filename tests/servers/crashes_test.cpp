@@ -12,10 +12,12 @@ using ::testing::Not;
 
 class Crashes : public ApplicationTest {
  protected:
+  static constexpr const char* kOnlyPower = "--skip failed-sync,full-disk,recovery,rerun,restart";
+
   Outcome in_folder(const std::string& arguments) const {
     std::filesystem::create_directories(folder_ / "project");
-    Outcome outcome = shell(
-        fmt::format("cd {} && timeout 300 '{}' {}", folder_ / "project", binary(), arguments));
+    Outcome outcome = shell(fmt::format("cd {} && HOME=$PWD/../home timeout 300 '{}' {}",
+                                        folder_ / "project", binary(), arguments));
     std::istringstream words(outcome.out + outcome.err);
     outcome.out.clear();
     for (std::string word; words >> word;) outcome.out += word + " ";
@@ -39,9 +41,9 @@ TEST_F(Crashes, EachMissingSyncIsNamed) {
   EXPECT_THAT(
       replace("echo new >t && mv t f && sync .", "--fs XFS"),
       AllOf(Ends(1, "lost write t, bytes 0..4 kept rename t to f"),
-            Ends(1, "possible on: xfs, btrfs, posix"),
+            Ends(1, "possible on: ext4, xfs, btrfs, posix"),
             Ends(1, "sync t after the write to t at byte 0, and before the rename of t to f")));
-  EXPECT_THAT(replace("echo new >t && mv t f && sync .", ""), Ends(0, "on ext4 passed"));
+  EXPECT_THAT(replace("echo new >t && mv t f && sync .", ""), Ends(1, "loses the write to t"));
   EXPECT_THAT(
       replace("echo new >t && sync t && mv t f", ""),
       Ends(1, "sync the current folder after the rename of t to f, and before the program prints"));
@@ -133,7 +135,7 @@ TEST_F(Crashes, ThereIsNoVerdictWithoutEvidence) {
               Ends(2, "the setup exited with code 127"));
   EXPECT_THAT(crashes("", "true", "true", "--fs ntfs"), Ends(2, "ext4"));
   EXPECT_THAT(crashes("", "dd if=/dev/zero of=f bs=1 count=30000", "true"),
-              Ends(3, "more than 20,000 changes"));
+              Ends(3, "the run made more than 20,000 changes"));
 }
 
 TEST_F(Crashes, TheUsersFilesAreCopiedAndNeverChanged) {
@@ -141,7 +143,8 @@ TEST_F(Crashes, TheUsersFilesAreCopiedAndNeverChanged) {
   write("project/large", std::string(5 << 20, 'x'));
   EXPECT_THAT(crashes("", "echo a=2 >settings", "grep -q a= settings && test -s large"),
               Ends(1, "resize settings to 0 bytes"));
-  EXPECT_THAT(crashes("", "echo y >large; echo y >f", "true"),
+  EXPECT_THAT(crashes("", "echo y >large", "test -s large"), Ends(1, "resize large to 0 bytes"));
+  EXPECT_THAT(crashes("", "echo y >>/project/large; echo y >f", "true"),
               Ends(3, "/project/large, which is not on the simulated disk"));
   EXPECT_EQ(slurp(folder_ / "project/settings"), "a=1\n");
   EXPECT_EQ(std::filesystem::file_size(folder_ / "project/large"), 5U << 20);
@@ -150,16 +153,167 @@ TEST_F(Crashes, TheUsersFilesAreCopiedAndNeverChanged) {
               Ends(1, "resize /var/lib/x/f"));
 }
 
+TEST_F(Crashes, NoCommandAppendsToALargeFolderOrTheHome) {
+  write("project/store/large", std::string(5 << 20, 'x'));
+  write("project/store/log", "old\n");
+  write("home/log", "old\n");
+  const std::string once =
+      "for f in store/log ~/log; do echo x >>$f; [ $(wc -l <$f) = 2 ] || exit; done; ";
+  EXPECT_THAT(
+      crashes("", "echo 1 >n && sync n && echo 1", once + "! read -r _ || grep -q 1 n", kOnlyPower),
+      Ends(0, "The check has changed a private copy of " + folder_ / "home/log"));
+  EXPECT_THAT(
+      crashes(": >store/new", "echo 1 >>store/log; echo 1", "! read -r _ || grep -q 1 store/log"),
+      Ends(1, "loses the write to store/log"));
+  const std::string setup = "mkdir -p ~/.app && echo old >~/.app/f", work = "echo new >~/.app/f";
+  EXPECT_THAT(crashes(setup, work, "test -s ~/.app/f"), Ends(3, "add --disk"));
+  EXPECT_THAT(crashes(setup, work, "test -s ~/.app/f", "--disk " + folder_ / "home/.app"),
+              Ends(1, "resize"));
+  EXPECT_EQ(
+      shell("cd " + folder_ / "home" + "; ls -A; cat log; cd ../project/store; ls; cat log").out,
+      "log\nold\nlarge\nlog\nold\n");
+}
+
+TEST_F(Crashes, EachCommandHasItsOwnBootAndALaterClock) {
+  const std::string note =
+      "date +%s >>times; cat /proc/sys/kernel/random/boot_id >>ids; od -An -N8 /dev/urandom "
+      ">>ids; ";
+  EXPECT_THAT(crashes("sleep 100; " + note, "sleep 50; " + note,
+                      note + "sort -cu times && echo $(sort -u ids | wc -l) distinct; false"),
+              Ends(3, "6 distinct"));
+}
+
+TEST_F(Crashes, ASyncCoversOnlyWhatLinuxCovers) {
+  EXPECT_THAT(
+      crashes(
+          "head -c 4096 /dev/zero >f",
+          "yes b | head -c 8192 >>f; echo c | dd of=f oflag=append,dsync conv=notrunc; echo done",
+          "! read -r _ || [ $(tr -cd b <f | wc -c) = 4096 ]", kOnlyPower),
+      Ends(1, "zeros write f"));
+  EXPECT_THAT(
+      crashes("echo a | tee f g x", "echo b 1<>f; echo c >>g; sync g; mv x y; sync f; echo done",
+              "! read -r _ || [ -s y ]", kOnlyPower),
+      Ends(1, "loses the rename of x to y"));
+}
+
+TEST_F(Crashes, ModesAndTimesPersistLikeOtherChanges) {
+  EXPECT_THAT(crashes("echo old >f", "echo new >f; sync f; chmod 444 f; sync f",
+                      "[ $(stat -c %a f) != 444 ] || grep -q new f", kOnlyPower),
+              Ends(0, "PASS"));
+  EXPECT_THAT(
+      crashes(": >f", "chmod +x f; sync -d f; echo done", "! read -r _ || [ -x f ]", kOnlyPower),
+      Ends(1, "loses the new mode of f"));
+  EXPECT_THAT(
+      crashes("touch -d 2020-01-01 a", "echo 2 >b; sync", "[ ! -e b ] || [ b -nt a ]", kOnlyPower),
+      Ends(0, "PASS"));
+  EXPECT_THAT(crashes("echo 1 >b; sleep 1; : >a", "echo 2 1<>b; sync -d b; echo done",
+                      "! read -r _ || [ b -nt a ]", kOnlyPower),
+              Ends(1, "loses the time of the write to b"));
+}
+
+/// Two bytes of a file of 64 pages must stay equal.
+TEST_F(Crashes, TheBytesThatChangeAreTornApart) {
+  const auto change = [&](int a, int b, const std::string& code) {
+    write("project/change.py",
+          fmt::format("import mmap, os, time\nf = os.open('f', 2); a, b = {}, {}\n{}", a, b, code));
+    return crashes("head -c 256k /dev/zero >f", "python3 -S change.py",
+                   fmt::format("cmp -n 1 f f {} {}", a, b), kOnlyPower);
+  };
+  const std::string rewrite = "d = bytearray(1 << 18); d[a] = d[b] = 1; os.write(f, d)";
+  EXPECT_THAT(change(0, 512, rewrite), Ends(1, "the write is in <module> (change.py:3)"));
+  EXPECT_THAT(change(20 * 4'096, 21 * 4'096, rewrite), Ends(1, "torn write f"));
+  EXPECT_THAT(change(0, 1, rewrite), Ends(0, "PASS"));
+  EXPECT_THAT(change(0, 1, "m = mmap.mmap(f, 0); m[a] = 1; time.sleep(60); m[b] = 1; m.flush()"),
+              Ends(1, "store f"));
+}
+
+TEST_F(Crashes, UnusualWaysToWriteAreSeenOrNamed) {
+  SEEDBED_NEEDS("cc");
+  write("project/w.c", R"c(#define _GNU_SOURCE
+#include <fcntl.h>
+#include <linux/aio_abi.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+_Alignas(4096) char data[4096] = "x";
+int main(int count, char** words) {
+  int f = open("f", O_RDWR | O_DIRECT);
+  char* page = mmap(0, 4096, PROT_READ, MAP_SHARED, f, 0);
+  if (*words[1] == 'm') return mprotect(page, 4096, PROT_WRITE), *page = 'x', 0;
+  struct iocb w = {.aio_lio_opcode = 1, .aio_fildes = f, .aio_buf = (long)data, .aio_nbytes = 512};
+  struct iocb sync = {.aio_lio_opcode = 2, .aio_fildes = f}, *both[] = {&w, &sync};
+  struct io_event events[2];
+  long context = 0, batch = *words[1] - '0';
+  syscall(SYS_io_uring_setup, 1, data), syscall(SYS_io_setup, 2, &context);
+  for (int i = 0; i < 2; i += batch) {
+    syscall(SYS_io_submit, context, batch, both + i);
+    syscall(SYS_io_getevents, context, batch, batch, events, 0);
+  }
+})c");
+  ASSERT_EQ(shell("cd " + folder_ / "project" + " && cc -g -o w w.c").code, 0);
+  const auto with = [&](const std::string& way) {
+    return crashes("head -c 4096 /dev/zero >f", "./w " + way + "; echo done",
+                   "! read -r _ || grep -q x f", kOnlyPower);
+  };
+  EXPECT_THAT(with("mprotect"), Ends(1, "loses the store to f"));
+  EXPECT_THAT(with("2"), Ends(1, "the write is in main (w.c:18)"));
+  EXPECT_THAT(with("1"), Ends(0, "refused call io_uring_setup"));
+}
+
+TEST_F(Crashes, ARestartMustNotTrustTheCache) {
+  const std::string store = "[ -e f ] || { echo data >t && sync t && mv t f && sync . || exit; }; ",
+                    check = "! read -r _ || grep -q data f";
+  EXPECT_THAT(crashes("", store + "echo stored", check),
+              AllOf(Ends(1, "After a kill and a restart, a power failure loses the rename of t"),
+                    Ends(1, "After a failed sync of . and a restart"), Ends(1, "at each start")));
+  EXPECT_THAT(crashes("", store + "sync . && echo stored", check), Ends(0, "PASS"));
+}
+
+TEST_F(Crashes, AnErrorThatDoesNotMatterIsNotReported) {
+  EXPECT_THAT(crashes("echo a >f", "echo b >>f; sync f", "[ $(tr -d 'ab\\n' <f | wc -c) = 0 ]",
+                      "--skip power"),
+              AllOf(Ends(1, "1. A power failure loses the write to f"), Not(Ends(1, "EIO"))));
+}
+
+/// The whole search would take many minutes.
+TEST_F(Crashes, AnUnfinishedSearchPassesOnlyIfItsShareIsAccepted) {
+  const auto with = [&](const std::string& options) {
+    return crashes("echo x >f", "for i in $(seq 1000); do echo $i >>f; done", "grep -q ^x$ f",
+                   options);
+  };
+  EXPECT_THAT(with("--budget 2s"), Ends(3, "UNKNOWN"));
+  EXPECT_THAT(with("--budget 8s --accept 0%"), Ends(0, "% of the search"));
+  EXPECT_THAT(crashes("while :; do :; done", "true", "true", "--budget 1s"),
+              Ends(3, "the setup did not end within the budget"));
+}
+
+TEST_F(Crashes, AFileSystemAlsoAppliesToAnImage) {
+  write("files/f", "old\n");
+  write("files/kept", "kept\n");
+  write("work.sh",
+        "cd /project/files; echo found $(cat f kept).; echo old >f; sync; echo new >t; mv t f; "
+        "sleep 99");
+  scenario(
+      "groups: [{ name: app, image: host, command: sh /project/work.sh }]\nduration: 9s\n"
+      "chaos: [{ every: 200ms, crash: app, for: 10ms }]\ndisk: { file_system: ext4 }");
+  EXPECT_THAT(run("--verify").out, Not(HasSubstr("FAIL")));
+  EXPECT_THAT(log("app"), AllOf(HasSubstr("found old kept."), HasSubstr("found kept."),
+                                HasSubstr("found new kept.")));
+}
+
 TEST_F(Crashes, TheResultDoesNotDependOnTheJobs) {
   const std::string work = "echo new >t; mv t f; echo more >g; rm g";
   EXPECT_EQ(replace(work, "--fs posix --json -j1").out, replace(work, "--fs posix --json -j3").out);
 }
 
 TEST_F(Crashes, TheEvidenceRepeatsTheFailure) {
+  write("project/private.txt", "");
   EXPECT_THAT(replace("echo new >t && mv t f && sync .",
                       "--fs xfs -o ../out --junit ../junit.xml --report ../report.html"),
               Ends(1, "FAIL"));
   EXPECT_TRUE(std::filesystem::is_empty(folder_ / "out/1/disk/data/f"));
+  EXPECT_FALSE(std::filesystem::exists(folder_ / "out/1/disk/data/private.txt"));
+  EXPECT_THAT(slurp(folder_ / "out/1/README.txt"), HasSubstr("seedbed crashes --setup"));
   EXPECT_THAT(slurp(folder_ / "junit.xml"), HasSubstr(R"(<failure type="seedbed.power")"));
   EXPECT_THAT(slurp(folder_ / "report.html"), HasSubstr(R"("fate":"lost")"));
   EXPECT_THAT(in_folder("bundle ../out/1/replay.yaml -o ../bundle"), Ends(0, "check fails"));
@@ -186,6 +340,7 @@ else:
     return crashes(work, work, "python3 -S db.py check", "--until-failure --skip recovery,rerun");
   };
   EXPECT_THAT(with("TRUNCATE FULL"), Ends(0, "PASS"));
+  EXPECT_THAT(with("WAL FULL"), Ends(0, "PASS"));
   EXPECT_THAT(with("DELETE FULL"), Ends(1, "loses the removal of db-journal"));
   EXPECT_THAT(with("WAL OFF"), Ends(1, "FAIL"));
 }
@@ -205,8 +360,7 @@ TEST_F(Crashes, AScenarioChoosesItsFileSystem) {
   };
   EXPECT_THAT(log_on("xfs"),
               AllOf(HasSubstr("size 4\n"), HasSubstr("size 0\n"), HasSubstr("size 10000\n")));
-  EXPECT_THAT(log_on("ext4"),
-              AllOf(HasSubstr("size 4\n"), Not(HasSubstr("size 0\n")), HasSubstr("size 10000\n")));
+  EXPECT_THAT(log_on("ext4"), HasSubstr("size 0\n"));
 }
 
 }  // namespace

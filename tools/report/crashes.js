@@ -9,13 +9,13 @@ const fateClasses = { "": "neutral", kept: "kept" };
 
 /** Draws the calls from top to bottom, with a mark for what reached the disk. */
 function callList(steps) {
-  const item = ({ call, what, fate }) =>
+  const item = ({ call, what, fate, source }) =>
     element(
       "li",
       { class: call === "crash" ? "crash" : (fateClasses[fate] ?? "lost") },
       element("span", { class: "fate" }, fate),
       element("b", {}, call),
-      element("span", {}, what),
+      element("span", {}, what, source && element("div", { class: "dim" }, `in ${source}`)),
     );
   return element("ol", { class: "calls" }, steps.map(item));
 }
@@ -40,7 +40,10 @@ document.querySelector("#page").replaceChildren(
     commands.map((name) => [name, element("code", {}, crashes[name])]),
   ),
   ...crashes.notes.map((note) => element("p", { class: "dim" }, note)),
+  ...crashes.gaps.map((gap) => element("p", { class: "dim" }, `Not simulated: ${gap}.`)),
   ...crashes.failures.map(failureSection),
+  section("Legend", element("p", {}, crashes.legend)),
+  section(`Repeat the search with Seedbed ${crashes.version}`, element("pre", { class: "ending" }, crashes.command)),
   section(
     "Coverage",
     table(

@@ -24,57 +24,102 @@ std::string failure_text(std::string_view who, const crash::CommandResult& resul
   return message;
 }
 
-std::pair<crash::CommandResult, std::shared_ptr<const crash::Model>> CrashChecker::record(
-    crash::Command command, const external::DiskImage& disk) const {
-  command.is_recorded = true;
-  crash::CommandResult result = crash::run_command(command, disk);
-  auto model = std::make_shared<const crash::Model>(
-      std::make_shared<const crash::Recording>(std::move(result.recording)),
+crash::Workbench& CrashChecker::workbench() {
+  return workbench_ ? *workbench_
+                    : workbench_.emplace(options_.folder, options_.disk, options_.seed);
+}
+
+crash::Command CrashChecker::command(CrashRole role, external::Nanoseconds after) const {
+  using external::kSecond;
+  constexpr const char* kNames[] = {"the setup", "the run", "the second run", "the check",
+                                    "the check"};
+  constexpr external::Nanoseconds kReboot = 30 * kSecond;
+  const auto index = static_cast<std::uint32_t>(role);
+  // With whole seconds, runs of nearly the same length lead to the same times, and so to fewer
+  // states.
+  const external::Nanoseconds start = after / kSecond * kSecond + kReboot;
+  return {.name = kNames[index],
+          .text = role == CrashRole::kSetup     ? options_.setup
+                  : role < CrashRole::kRecovery ? options_.run
+                                                : options_.check,
+          .seed = hash_of(options_.seed, index),
+          .boot = index + 1,
+          .booted_at = start,
+          .starts_at = start,
+          .seconds_left = seconds_left};
+}
+
+crash::CommandResult CrashChecker::run(const crash::Command& command,
+                                       const crash::DiskState& disk) {
+  crash::CommandResult result = workbench().run(command, disk);
+  used_paths.merge(result.used_paths), outside_paths.merge(result.outside_paths),
+      gaps.merge(result.gaps);
+  return result;
+}
+
+SharedModel CrashChecker::model_of(crash::Recording recording) const {
+  return std::make_shared<const crash::Model>(
+      std::make_shared<const crash::Recording>(std::move(recording)),
       crash::rules_of(options_.file_system));
+}
+
+std::pair<crash::CommandResult, SharedModel> CrashChecker::record(crash::Command command,
+                                                                  const crash::DiskState& disk) {
+  command.is_recorded = true;
+  crash::CommandResult result = run(command, disk);
+  SharedModel model = model_of(std::move(result.recording));
   return {std::move(result), std::move(model)};
 }
 
-std::string CrashChecker::check(const external::DiskImage& disk, std::string_view input) const {
-  crash::Command checking = command(options_.check);
-  checking.input = input;
-  const crash::CommandResult result = crash::run_command(checking, disk);
-  return result.failure.empty() ? "" : failure_text("the check", result);
+SharedModel CrashChecker::record_recovery(const State& state) {
+  crash::Command recovery = command(CrashRole::kRecovery, state.time);
+  recovery.input = state.input;
+  return record(recovery, state.disk).second;
 }
 
-bool CrashChecker::passes(const external::DiskImage& disk, std::string_view input) {
-  const std::uint64_t key = hash_of(crash::hash_of_image(disk), hash_text(input)) >> 1;
+std::string CrashChecker::check(const State& state) {
+  crash::Command checking = command(CrashRole::kCheck, state.time);
+  checking.input = state.input;
+  const crash::CommandResult result = run(checking, state.disk);
+  return result.failure.empty() ? "" : failure_text(checking.name, result);
+}
+
+bool CrashChecker::accepts(const State& state) {
+  const std::uint64_t key = hash_of(crash::hash_of_disk(state.disk), hash_text(state.input)) >> 1;
   std::optional<bool> passed;
   for (std::size_t slot = key % kSlots; states() < kSlots / 2; slot = (slot + 1) % kSlots) {
     std::uint64_t entry = known_[slot];
     if (entry == 0) {
-      if (!passed) passed = check(disk, input).empty();
+      if (!passed) passed = check(state).empty();
       if (known_[slot].compare_exchange_strong(entry, key << 1 | (*passed ? 1 : 0)))
         return ++states_[0], *passed;
     }
     if (entry >> 1 == key) return (entry & 1) != 0;
   }
-  return check(disk, input).empty();
+  return check(state).empty();
 }
 
 bool CrashChecker::passes(const CrashCase& crashed) {
   const State state = state_of(crashed);
-  return state.failure.empty() && passes(state.disk, state.input);
+  return state.failure.empty() && accepts(state);
 }
 
-CrashChecker::State CrashChecker::state_of(const CrashCase& crashed) const {
-  State state = {crashed.model->image(crashed.crash), std::string(crashed.printed())};
+CrashChecker::State CrashChecker::state_of(const CrashCase& crashed) {
+  State state = {crashed.model->state(crashed.crash), std::string(crashed.printed()),
+                 crashed.model->recording().ended_at};
   if (crashed.stage != CrashStage::kRerun) return state;
-  crash::Command again = command(options_.run);
-  ++again.seed;
-  const auto [result, model] = record(again, state.disk);
+  const auto [result, model] = record(command(CrashRole::kSecondRun, state.time), state.disk);
+  const bool loses = crashed.has_second_crash && result.failure.empty();
+  const crash::Crash second = model->losing(model->end(), [&](crash::EffectId) { return loses; });
+  state.second_run = {CrashStage::kPower, model, second};
   if (!result.failure.empty()) {
     state.failure = failure_text("the second run", result);
     return state;
   }
   state.input.resize(state.input.rfind('\n') + 1);  // The crash may have cut a line.
   state.input += result.output;
-  state.disk = model->image(
-      model->losing(model->end(), [&](crash::EffectId) { return crashed.has_second_crash; }));
+  state.disk = model->state(second);
+  state.time = model->recording().ended_at;
   return state;
 }
 

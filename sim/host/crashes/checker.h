@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -15,9 +16,14 @@ namespace seedbed::host {
 
 namespace crash = external::crash;
 
+using SharedModel = std::shared_ptr<const crash::Model>;
+
+/// Each role has its own boot and its own random bytes.
+enum class CrashRole : std::uint8_t { kSetup, kRun, kSecondRun, kRecovery, kCheck };
+
 struct CrashCase {
   CrashStage stage = CrashStage::kPower;
-  std::shared_ptr<const crash::Model> model;
+  SharedModel model;
   crash::Crash crash;
   /// With kRecovery, the model is that of the check which has recovered from this crash.
   std::shared_ptr<const CrashCase> earlier = {};
@@ -32,32 +38,46 @@ struct CrashCase {
 class CrashChecker {
  public:
   struct State {
-    external::DiskImage disk;
-    std::string input;         // That of the check.
-    std::string failure = {};  // How a second run has failed, if it has.
+    crash::DiskState disk;
+    std::string input = {};          // That of the check.
+    external::Nanoseconds time = 0;  // At which the last command has ended.
+    std::string failure = {};        // How a second run has failed, if it has.
+    std::optional<CrashCase> second_run = {};
   };
 
   explicit CrashChecker(const CrashOptions& options) : options_(options) {}
 
-  crash::Command command(const std::string& text) const {
-    return {text, options_.folder, options_.disk, options_.seed};
-  }
+  crash::Workbench& workbench();
+  /// Call this before a fork, and before a forked process ends.
+  void clear_workbench() { workbench_.reset(); }
+
+  /// The machine boots shortly after that time.
+  crash::Command command(CrashRole role, external::Nanoseconds after) const;
+  crash::CommandResult run(const crash::Command& command, const crash::DiskState& disk);
+  SharedModel model_of(crash::Recording recording) const;
   /// Runs a command, and returns its result with the model of its recording.
-  std::pair<crash::CommandResult, std::shared_ptr<const crash::Model>> record(
-      crash::Command command, const external::DiskImage& disk) const;
+  std::pair<crash::CommandResult, SharedModel> record(crash::Command command,
+                                                      const crash::DiskState& disk);
+  SharedModel record_recovery(const State& state);
 
   /// Returns how the check fails, or "".
-  std::string check(const external::DiskImage& disk, std::string_view input) const;
+  std::string check(const State& state);
   /// Runs the check only if this disk and input are new.
-  bool passes(const external::DiskImage& disk, std::string_view input);
+  bool accepts(const State& state);
   bool passes(const CrashCase& crashed);
-  State state_of(const CrashCase& crashed) const;
+  State state_of(const CrashCase& crashed);
   std::uint64_t states() const { return states_[0]; }
+
+  std::function<double()> seconds_left;  // See crash::Command.
+  /// These gather the results of all commands that this process has run.
+  std::set<std::string> used_paths, outside_paths;
+  std::set<external::Gap> gaps;
 
  private:
   static constexpr std::size_t kSlots = 1 << 22;
 
   const CrashOptions& options_;
+  std::optional<crash::Workbench> workbench_;
   /// A hash table of the checked states. The lowest bit of an entry is set if the check has passed.
   SharedArray<std::atomic<std::uint64_t>> known_{kSlots}, states_{1};
 };

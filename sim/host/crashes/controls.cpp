@@ -13,26 +13,25 @@ namespace seedbed::host {
 
 namespace {
 
-using external::DiskImage;
-
-std::string change_outside(std::string_view who, const crash::CommandResult& result) {
-  if (result.outside_paths.empty()) return "";
-  const std::string& path = result.outside_paths.front();
-  return fmt::format("{} has changed {}, which is not on the simulated disk; {}", who, path,
-                     path.starts_with("/project/")
-                         ? "the current folder is too large to copy, so let the setup create the "
-                           "files in a new folder"
-                         : "write below the current folder, or add --disk FOLDER");
+std::string change_outside(std::string_view who, const CrashChecker& checker) {
+  if (checker.outside_paths.empty()) return "";
+  const std::string& path = *checker.outside_paths.begin();
+  return fmt::format(
+      "{} has changed a private copy of {}, which is not on the simulated disk; {}", who, path,
+      path.starts_with("/project/") ? "use a relative path, in a folder of less than 256 MiB"
+                                    : "write below the current folder, or add --disk FOLDER");
 }
 
-/// Fills the files that the run has changed with random bytes, or empties them.
-DiskImage destroyed(DiskImage disk, const DiskImage& start, bool empties) {
-  for (DiskImage::Entry& entry : disk.entries) {
-    if (!S_ISREG(entry.mode) || std::ranges::count(start.entries, entry) > 0) continue;
-    if (empties) entry.size = 0, entry.data.clear();
-    for (auto& [offset, bytes] : entry.data) {
-      for (std::size_t i = 0; i < bytes.size(); ++i)
-        bytes[i] = static_cast<char>(hash_of(offset, i));
+/// Fills the files that the run has changed with random bytes, or empties them and resets their
+/// times.
+crash::DiskState destroyed(crash::DiskState disk, const crash::DiskState& start, bool empties) {
+  for (crash::FileId id = 0; id < disk.size(); ++id) {
+    if (!S_ISREG(disk[id]->mode) || disk[id].is(start[id])) continue;
+    crash::DiskFile& file = disk[id].edit();
+    if (empties) file.resize(0), file.inode.modified = {};
+    for (auto& [offset, page] : file.pages) {
+      for (std::size_t i = 0; i < page->size(); ++i)
+        page.edit()[i] = static_cast<char>(hash_of(offset, i));
     }
   }
   return disk;
@@ -41,21 +40,24 @@ DiskImage destroyed(DiskImage disk, const DiskImage& start, bool empties) {
 void examine_check(CrashControls& controls, CrashChecker& checker) {
   const crash::Model& model = *controls.model;
   const std::string& output = model.recording().output;
-  const DiskImage start = model.image({0}), end = model.image({model.end()});
-  if (const std::string failure = checker.check(end, output); !failure.empty()) {
+  const crash::DiskState start = model.state({0}), end = model.state({model.end()});
+  const auto check = [&](const crash::DiskState& disk, std::string_view input) {
+    return checker.check({disk, std::string(input), model.recording().ended_at});
+  };
+  if (const std::string failure = check(end, output); !failure.empty()) {
     controls.no_verdict = "without any crash, " + failure;
-  } else if (const std::string early = checker.check(start, model.recording().printed_at(0));
+  } else if (const std::string early = check(start, model.recording().printed_at(0));
              !early.empty()) {
     controls.notes.emplace_back(
         "The check fails before the run has changed anything. It must accept that state, unless "
         "--setup creates the files.");
-  } else if (checker.check(start, output).empty()) {
+  } else if (check(start, output).empty()) {
     controls.notes.emplace_back(
         "The check also passes if all of the run's changes are lost. To test durability, let the "
         "run print "
         "what it has completed; the check gets that as its input.");
-    if (checker.check(destroyed(end, start, false), output).empty() &&
-        checker.check(destroyed(end, start, true), output).empty())
+    if (check(destroyed(end, start, false), output).empty() &&
+        check(destroyed(end, start, true), output).empty())
       controls.no_pass = "the check passes even if the run's files are empty or hold random bytes";
   } else if (std::ranges::count(output, '\n') > 1 && model.recording().calls.back().printed == 0) {
     controls.notes.emplace_back(
@@ -65,8 +67,7 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
 }
 
 /// A check that writes, and a run that starts from scratch, may not be meant to be repeated.
-void examine_repetition(const CrashOptions& options, CrashControls& controls,
-                        CrashChecker& checker) {
+void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   const crash::Model& model = *controls.model;
   const auto skip = [&](CrashStage stage, std::string_view why) {
     controls.skipped.insert(stage);
@@ -75,10 +76,12 @@ void examine_repetition(const CrashOptions& options, CrashControls& controls,
                                          why));
   };
   if (!controls.skipped.contains(CrashStage::kRecovery)) {
-    crash::Command check = checker.command(options.check);
-    check.input = model.recording().output;
-    const auto recovery = checker.record(check, model.image({model.end()})).second;
-    if (!checker.check(recovery->image({recovery->end()}), check.input).empty())
+    const CrashChecker::State end =
+        checker.state_of({CrashStage::kPower, controls.model, {model.end()}});
+    const SharedModel recovery = checker.record_recovery(end);
+    if (!checker
+             .check({recovery->state({recovery->end()}), end.input, recovery->recording().ended_at})
+             .empty())
       skip(CrashStage::kRecovery, "the check fails on the files that it has left itself");
   }
   if (controls.skipped.contains(CrashStage::kRerun)) return;
@@ -93,28 +96,71 @@ void examine_repetition(const CrashOptions& options, CrashControls& controls,
   }
 }
 
-}  // namespace
+void note_mappings(const crash::CommandResult& run, CrashControls& controls) {
+  const auto& calls = controls.model->recording().calls;
+  if (std::ranges::count(calls, crash::DiskCall::Kind::kStore, &crash::DiskCall::kind) == 0) return;
+  controls.notes.push_back(fmt::format(
+      "Stores into a mapped file were seen only where the program {}, and no restart has followed "
+      "a failed sync of them.",
+      run.may_lack_stores ? "syncs, because its mappings are large" : "writes, syncs or waits"));
+}
 
-CrashControls run_controls(const CrashOptions& options, CrashChecker& checker) {
-  CrashControls controls = {.start = disk_of_folder(options.folder), .skipped = options.skipped};
+CrashControls controls_on(const external::DiskImage& image, const CrashOptions& options,
+                          CrashChecker& checker) {
+  CrashControls controls = {.start = {checker.workbench().state_of(image)},
+                            .skipped = options.skipped};
+  checker.outside_paths.clear();
+  const auto succeeds = [&](std::string_view who, const crash::CommandResult& result) {
+    if (!result.failure.empty())
+      controls.failure = "without any fault, " + failure_text(who, result);
+    controls.no_verdict = change_outside(who, checker);
+    return controls.failure.empty() && controls.no_verdict.empty();
+  };
   if (!options.setup.empty()) {
-    const auto [result, model] = checker.record(checker.command(options.setup), controls.start);
-    if (!result.failure.empty()) throw BadInput(failure_text("the setup", result));
-    controls.start = model->image({model->end()});
-    controls.no_verdict = change_outside("the setup", result);
-    if (!controls.no_verdict.empty()) return controls;
+    const crash::CommandResult setup =
+        checker.run(checker.command(CrashRole::kSetup, 0), controls.start.disk);
+    if (!succeeds("the setup", setup)) return controls;
+    controls.start = {setup.disk, "", setup.recording.ended_at};
   }
-  const auto [result, model] = checker.record(checker.command(options.run), controls.start);
-  if (!result.failure.empty()) throw BadInput(failure_text("without any fault, the run", result));
-  controls.model = model, controls.syncs = result.syncs, controls.allocations = result.allocations;
-  controls.no_verdict = change_outside("the run", result);
-  if (controls.no_verdict.empty() && model->effects().empty())
+  const auto [run, model] =
+      checker.record(checker.command(CrashRole::kRun, controls.start.time), controls.start.disk);
+  controls.model = model, controls.syncs = run.syncs, controls.allocations = run.allocations;
+  if (!succeeds("the run", run)) return controls;
+  note_mappings(run, controls);
+  if (model->effects().empty())
     controls.no_verdict =
         "the run changes no file below the current folder; /tmp is not on the disk, and --disk "
         "adds other folders";
   if (controls.no_verdict.empty()) examine_check(controls, checker);
-  if (controls.no_verdict.empty()) examine_repetition(options, controls, checker);
+  if (const std::string change = change_outside("The check", checker); !change.empty())
+    controls.notes.push_back(change + ".");
   return controls;
+}
+
+std::ptrdiff_t links_in(const external::DiskImage& image) {
+  return std::ranges::count_if(
+      image.entries, [](const auto& entry) { return entry.target.starts_with("/project/"); });
+}
+
+}  // namespace
+
+/// A linked entry is copied after all if a command changes it, or uses it and then goes wrong.
+CrashControls run_controls(const CrashOptions& options, CrashChecker& checker) {
+  std::set<std::string> needed;
+  for (external::DiskImage image = disk_of_folder(options.folder, needed);;) {
+    CrashControls controls = controls_on(image, options, checker);
+    needed.merge(entries_with(checker.outside_paths, "/project/"));
+    if (checker.outside_paths.empty() && !(controls.failure + controls.no_verdict).empty())
+      needed.merge(entries_with(checker.used_paths, "/data/"));
+    if (external::DiskImage next = disk_of_folder(options.folder, needed);
+        links_in(next) < links_in(image)) {
+      image = std::move(next);
+      continue;
+    }
+    if (!controls.failure.empty()) throw BadInput(controls.failure);
+    if (controls.no_verdict.empty()) examine_repetition(controls, checker);
+    return controls;
+  }
 }
 
 }  // namespace seedbed::host

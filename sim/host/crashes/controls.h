@@ -11,9 +11,10 @@
 namespace seedbed::host {
 
 struct CrashControls {
-  external::DiskImage start;  // The disk after the setup.
-  std::shared_ptr<const crash::Model> model;
+  CrashChecker::State start;  // After the setup.
+  SharedModel model;
   std::size_t syncs = 0, allocations = 0;
+  std::string failure;     // That of the setup or the run, or "".
   std::string no_verdict;  // Why the search is pointless, or "".
   std::string no_pass;     // Why it can only fail, or "".
   std::set<CrashStage> skipped;

@@ -11,23 +11,32 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/rng.h"
 #include "sim/check/verdict/verdict.h"
-#include "sim/external/machine/disk_image.h"
+#include "sim/external/crash/disk_state.h"
 #include "sim/host/listener.h"
 #include "sim/interfaces/file_system.h"
 
 namespace seedbed::host {
 
-enum class CrashStage : std::uint8_t { kPower, kFailedSync, kFullDisk, kRecovery, kRerun };
+enum class CrashStage : std::uint8_t {
+  kPower,
+  kFailedSync,
+  kFullDisk,
+  kRecovery,
+  kRerun,
+  kRestart
+};
 struct CrashStageInfo {
   std::string_view name, about;
 };
-inline constexpr std::array<CrashStageInfo, 5> kCrashStages = {{
+inline constexpr std::array<CrashStageInfo, 6> kCrashStages = {{
     {"power", "power failures"},
     {"failed-sync", "runs with a failed sync"},
     {"full-disk", "runs with a full disk"},
     {"recovery", "recoveries with power failures"},
     {"rerun", "second runs after a power failure"},
+    {"restart", "restarts before a power failure"},
 }};
 
 struct CrashOptions {
@@ -40,13 +49,15 @@ struct CrashOptions {
   bool until_failure = false;
   unsigned jobs = 1;
   std::uint64_t seed = 1;
+  Probability accepted_share = Probability::percent(100);  // Of the search, for a pass.
 };
 
 /// A row of the calls that precede a crash. It may stand for several calls of one kind.
 struct CrashStep {
-  std::string call;  // Such as "write", "sync" or "print".
-  std::string what;  // Its path and bytes, or the text.
-  std::string fate;  // Such as "kept" or "lost". Syncs and output have none.
+  std::string call;         // Such as "write", "sync" or "print".
+  std::string what;         // Its path and bytes, or the text.
+  std::string fate;         // Such as "kept" or "lost". Syncs and output have none.
+  std::string source = {};  // The stack of a call that was not kept.
 };
 
 /// The failures that lose the same kinds of calls, with the simplest as an example.
@@ -58,8 +69,8 @@ struct CrashFailure {
   std::vector<CrashStep> steps;
   std::vector<std::string> file_systems;  // Those that permit the state.
   std::string missing_sync;               // It is empty unless one sync would prevent the failure.
-  external::DiskImage disk;
-  std::string input;  // That of the check.
+  external::crash::DiskState disk;        // Without the files that no command has used.
+  std::string input;                      // That of the check.
 };
 
 struct CrashResult {
@@ -74,6 +85,8 @@ struct CrashResult {
   std::array<Tally, kCrashStages.size()> stages = {};
   std::vector<CrashFailure> failures;
   std::vector<std::string> notes;
+  std::vector<std::string> gaps;  // What the commands have used, and Seedbed does not simulate.
+  bool is_sample = false;         // See crash::Plans.
 
   Tally total() const {
     Tally sum;

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/external/base/point_template.h"
+#include "sim/host/crashes/disk_folders.h"
 #include "sim/host/crashes/steps.h"
 
 namespace seedbed::host {
@@ -17,24 +18,29 @@ namespace {
 using crash::EffectId;
 using Labels = std::set<std::string>;
 
-/// Numbers in names do not tell one kind of call from another.
 Labels labels_of(const CrashCase& crashed, const auto& effects) {
   std::set<std::size_t> calls;
   for (const EffectId id : effects) calls.insert(crashed.model->effects()[id].call);
   Labels labels;
   for (const std::size_t call : calls)
-    labels.insert(external::point_template(call_text(crashed.model->recording().calls[call])));
+    labels.insert(kind_of_call(crashed.model->recording().calls[call]));
   return labels;
+}
+
+bool has_fault(const CrashCase& crashed) {
+  return first_fault(crashed.model->recording()) < crashed.model->end();
 }
 
 /// What has happened besides the loss.
 std::string circumstance_of(const CrashCase& crashed) {
   if (crashed.stage == CrashStage::kRecovery) return "During the recovery, ";
   if (crashed.stage == CrashStage::kRerun) return "Before a second run, ";
-  const crash::DiskCall* const failed = failed_call(crashed.model->recording());
-  return failed == nullptr
-             ? ""
-             : fmt::format("After a {}, ", external::point_template(call_text(*failed)));
+  if (!has_fault(crashed)) return "";
+  const crash::DiskCall& fault =
+      crashed.model->recording().calls[first_fault(crashed.model->recording())];
+  return fmt::format("After a {}{}, ",
+                     fault.kind == crash::DiskCall::Kind::kRestart ? "kill" : call_text(fault),
+                     crashed.stage == CrashStage::kRestart ? " and a restart" : "");
 }
 
 class Reducer {
@@ -45,7 +51,7 @@ class Reducer {
   CrashCase reduce() {
     keep_what_does_not_matter();
     lose_whole_calls();
-    if (case_.stage != CrashStage::kRerun) crash_earlier();
+    if (case_.stage < CrashStage::kRerun) crash_earlier();
     return case_;
   }
 
@@ -57,7 +63,9 @@ class Reducer {
     for (const EffectId id : causes) {
       const crash::DiskCall& call = model_.call_of(id);
       if (model_.effects()[id].is_dropped) return "";
-      const std::string folder = short_path(std::filesystem::path(call.path).parent_path());
+      const bool departs = model_.effects()[id].kind == crash::Effect::Kind::kDeparture;
+      const std::string folder =
+          short_path(std::filesystem::path(departs ? call.source : call.path).parent_path());
       targets.insert(!call.changes_names() ? short_path(call.path)
                      : folder == "."       ? "the current folder"
                                            : "the folder " + folder);
@@ -66,9 +74,15 @@ class Reducer {
     const CrashCase early = at(model_.effects()[causes.back()].call + 1);
     const std::string_view input =
         early.earlier ? early.printed() : early.printed().substr(0, last.printed);
-    if (targets.size() > 1 || !checker_.passes(model_.image(early.crash), input)) return "";
-    const bool has_printed =
-        case_.printed().size() > input.size() && checker_.passes(model_.image(case_.crash), input);
+    const auto passes = [&](const crash::Crash& crash) {
+      return checker_.accepts(
+          {model_.state(crash), std::string(input), model_.recording().ended_at});
+    };
+    if (targets.size() > 1 || !passes(early.crash)) return "";
+    if (case_.stage == CrashStage::kRestart && early.crash.point <= first_fault(model_.recording()))
+      return fmt::format("sync {} at each start, before the program relies on it",
+                         *targets.begin());
+    const bool has_printed = case_.printed().size() > input.size() && passes(case_.crash);
     const auto text_of = [](const crash::DiskCall& call) {
       return "the " + call_text(call) +
              (call.data.empty() ? "" : fmt::format(" at byte {}", call.bytes.from));
@@ -130,8 +144,7 @@ class Reducer {
     const std::vector<EffectId> causes = model_.causes_of(case_.crash);
     if (causes.empty()) return;
     std::size_t low = model_.effects()[causes.back()].call + 1;
-    if (const crash::DiskCall* const failed = failed_call(model_.recording()))
-      low = std::max(low, static_cast<std::size_t>(failed - model_.recording().calls.data()) + 1);
+    if (has_fault(case_)) low = std::max(low, first_fault(model_.recording()) + 1);
     while (low < case_.crash.point) {
       const std::size_t middle = (low + case_.crash.point) / 2;
       if (!adopt_if_failing(at(middle))) low = middle + 1;
@@ -150,7 +163,7 @@ struct Group {
 
   /// An error that comes on top of a known loss is no new failure.
   bool explains(const std::string& other, const Labels& lost) const {
-    return (circumstance == other ||
+    return (external::point_template(circumstance) == external::point_template(other) ||
             (circumstance.empty() && !causes.empty() && other.starts_with("After"))) &&
            (causes.empty() ? lost.empty() : std::ranges::includes(lost, causes));
   }
@@ -159,11 +172,17 @@ struct Group {
 std::string title_of(const CrashCase& crashed, const Group& group) {
   const auto& calls = crashed.model->recording().calls;
   std::string title = group.circumstance.empty() ? "A" : group.circumstance + "a";
-  if (!group.causes.empty())
-    return fmt::format("{} power failure loses the {}", title,
-                       fmt::join(group.causes, " and the "));
-  if (failed_call(crashed.model->recording()) != nullptr)
-    return group.circumstance + "the check fails although nothing is lost";
+  std::vector<std::string> losses;
+  Labels named;
+  for (const EffectId id : crashed.model->causes_of(crashed.crash)) {
+    const bool is_time = crashed.model->effects()[id].kind == crash::Effect::Kind::kTime;
+    const std::string text =
+        (is_time ? "time of the " : "") + call_text(crashed.model->call_of(id));
+    if (named.insert(external::point_template(text)).second) losses.push_back(text);
+  }
+  if (!losses.empty())
+    return fmt::format("{} power failure loses the {}", title, fmt::join(losses, " and the "));
+  if (has_fault(crashed)) return group.circumstance + "the check fails although nothing is lost";
   const std::size_t point = crashed.crash.point;
   return fmt::format(
       "{} crash {} loses nothing, but the check fails", title,
@@ -172,9 +191,10 @@ std::string title_of(const CrashCase& crashed, const Group& group) {
 
 void describe(const CrashCase& reduced, Reducer& reducer, CrashChecker& checker, Group& group) {
   CrashChecker::State state = checker.state_of(reduced);
-  if (state.failure.empty()) state.failure = checker.check(state.disk, state.input);
+  std::vector<CrashStep> steps = steps_of(reduced, state);
+  if (state.failure.empty()) state.failure = checker.check(state);
   group.failure = {reduced.stage,         1,  title_of(reduced, group), std::move(state.failure),
-                   steps_of(reduced),     {}, reducer.missing_sync(),   std::move(state.disk),
+                   std::move(steps),      {}, reducer.missing_sync(),   std::move(state.disk),
                    std::move(state.input)};
   for (const crash::Rules& rules : crash::kRules) {
     const auto is_permitted = [&](const CrashCase& c) {
@@ -185,9 +205,30 @@ void describe(const CrashCase& reduced, Reducer& reducer, CrashChecker& checker,
   }
 }
 
+/// Up to its error or kill, a run is the same as the one without faults. So a plain power failure
+/// at that moment may show the same bug, and is a better report.
+CrashCase without_needless_fault(const CrashCase& crashed, const SharedModel& plain,
+                                 CrashChecker& checker) {
+  const std::size_t point = std::min(first_fault(crashed.model->recording()), plain->end());
+  const CrashCase simpler = {CrashStage::kPower, plain, plain->losing(point, [&](EffectId id) {
+                               return crashed.crash.lost.contains(id);
+                             })};
+  return checker.passes(simpler) ? crashed : simpler;
+}
+
+/// The evidence is meant for others, who should not get the rest of the user's folder.
+void remove_unused_files(crash::DiskState& disk, const std::set<std::string>& used) {
+  const auto data = disk[crash::kWholeDisk]->entries.find("data");
+  if (data == disk[crash::kWholeDisk]->entries.end()) return;
+  const std::set<std::string> names = entries_with(used, "/data/");
+  std::erase_if(disk[data->second].edit().entries,
+                [&](const auto& entry) { return !names.contains(entry.first); });
+}
+
 }  // namespace
 
-std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing, CrashChecker& checker,
+std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
+                                   const CrashControls& controls, CrashChecker& checker,
                                    const std::function<bool()>& should_stop) {
   constexpr std::size_t kMostGroups = 10;
   std::vector<Group> groups;
@@ -205,6 +246,8 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing, CrashC
       crashed.has_second_crash = false;
       if (should_stop() || checker.passes(crashed)) continue;
     }
+    if (has_fault(crashed) && (groups.empty() || !should_stop()))
+      crashed = without_needless_fault(crashed, controls.model, checker);
     const std::string circumstance = circumstance_of(crashed);
     if (joins(circumstance, labels_of(crashed, crashed.crash.lost))) continue;
     if (groups.size() == kMostGroups || (!groups.empty() && should_stop())) {
@@ -219,7 +262,10 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing, CrashC
   }
   std::vector<CrashFailure> failures;
   failures.reserve(groups.size() + 1);
-  for (Group& group : groups) failures.push_back(std::move(group.failure));
+  for (Group& group : groups) {
+    remove_unused_files(group.failure.disk, checker.used_paths);
+    failures.push_back(std::move(group.failure));
+  }
   if (rest.count > 0) failures.push_back(std::move(rest));
   return failures;
 }

@@ -4,12 +4,13 @@
 #include <functional>
 #include <vector>
 
-#include "sim/host/crashes/checker.h"
+#include "sim/host/crashes/controls.h"
 
 namespace seedbed::host {
 
 /// The states that are left when `should_stop` holds are not reduced any more.
-std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing, CrashChecker& checker,
+std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
+                                   const CrashControls& controls, CrashChecker& checker,
                                    const std::function<bool()>& should_stop);
 
 }  // namespace seedbed::host

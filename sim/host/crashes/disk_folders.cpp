@@ -16,10 +16,10 @@ namespace {
 namespace fs = std::filesystem;
 using external::DiskImage;
 
-constexpr std::uint64_t kCostOfFile = 32 << 10, kMostCopied = 4 << 20;
+constexpr std::uint64_t kCostOfFile = 4 << 10, kMostCopied = 4 << 20, kMostNeeded = 256 << 20;
 
 /// It stops counting above the limit.
-std::uint64_t cost_of_copy(const fs::directory_entry& top) {
+std::uint64_t cost_of_copy(const fs::directory_entry& top, std::uint64_t limit) {
   std::error_code ignored;
   const auto cost_of = [&](const fs::directory_entry& entry) {
     return kCostOfFile +
@@ -30,7 +30,7 @@ std::uint64_t cost_of_copy(const fs::directory_entry& top) {
   for (const auto& entry : fs::recursive_directory_iterator(
            top, fs::directory_options::skip_permission_denied, ignored)) {
     cost += cost_of(entry);
-    if (cost > kMostCopied) break;
+    if (cost > limit) break;
   }
   return cost;
 }
@@ -62,16 +62,20 @@ void copy_to_image(const fs::path& real, const std::string& path, DiskImage& ima
 
 }  // namespace
 
-DiskImage disk_of_folder(const std::string& folder) {
+DiskImage disk_of_folder(const std::string& folder, const std::set<std::string>& needed) {
   std::map<std::pair<std::uint64_t, std::string>, fs::path> by_cost;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder))
-    by_cost[{cost_of_copy(entry), entry.path().filename()}] = entry;
+    by_cost[{cost_of_copy(entry, kMostCopied), entry.path().filename()}] = entry;
   DiskImage image = {{{"/data", S_IFDIR | 0755}}};
-  std::uint64_t total = 0;
+  std::uint64_t total = 0, total_needed = 0;
   for (const auto& [key, real] : by_cost) {
     const auto& [cost, name] = key;
     total += cost;
-    if (total <= kMostCopied) copy_to_image(real, "/data/" + name, image);
+    const std::uint64_t extra =
+        needed.contains(name) ? cost_of_copy(fs::directory_entry(real), kMostNeeded) : 0;
+    const bool is_needed = extra > 0 && total_needed + extra <= kMostNeeded;
+    total_needed += is_needed ? extra : 0;
+    if (total <= kMostCopied || is_needed) copy_to_image(real, "/data/" + name, image);
     else
       image.entries.push_back(
           {.path = "/data/" + name, .mode = S_IFLNK | 0777, .target = "/project/" + name});
@@ -80,28 +84,42 @@ DiskImage disk_of_folder(const std::string& folder) {
   return image;
 }
 
-void write_disk(const DiskImage& disk, const std::string& root, const std::string& project) {
+std::set<std::string> entries_with(const std::set<std::string>& paths, std::string_view folder) {
+  std::set<std::string> names;
+  for (const std::string& path : paths) {
+    if (path.starts_with(folder))
+      names.insert(path.substr(folder.size(), path.find('/', folder.size()) - folder.size()));
+  }
+  return names;
+}
+
+void write_disk(const external::crash::DiskState& disk, const std::string& root,
+                const std::string& project) {
   constexpr std::string_view kProject = "/project/";
-  for (const DiskImage::Entry& entry : disk.entries) {
-    const std::string path = root + entry.path;
-    if (S_ISDIR(entry.mode)) {
-      fs::create_directories(path);
-    } else if (!entry.same_as.empty()) {
+  std::map<external::crash::FileId, std::string> first_names;
+  for (const external::crash::DiskName& name : names_in(disk)) {
+    const external::crash::DiskFile& entry = *disk[name.file];
+    const std::string path = root + name.seen(), &target = entry.inode.link;
+    if (const auto [first, is_new] = first_names.try_emplace(name.file, path); !is_new) {
       std::error_code is_special;
-      fs::create_hard_link(root + entry.same_as, path, is_special);
+      fs::create_hard_link(first->second, path, is_special);
+    } else if (S_ISDIR(entry.mode)) {
+      fs::create_directories(path);
     } else if (S_ISLNK(entry.mode)) {
-      fs::create_symlink(entry.target.starts_with(kProject)
-                             ? project + entry.target.substr(kProject.size() - 1)
-                             : entry.target,
-                         path);
+      fs::create_symlink(
+          target.starts_with(kProject) ? project + target.substr(kProject.size() - 1) : target,
+          path);
     } else if (S_ISREG(entry.mode)) {
       const external::Descriptor file(
           open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, entry.mode & ACCESSPERMS));
       if (!file || ftruncate(*file, static_cast<off_t>(entry.size)) != 0)
         external::fail("cannot create " + path);
-      for (const auto& [offset, bytes] : entry.data) external::write_at(*file, offset, bytes);
+      for (const auto& [offset, page] : entry.pages) external::write_at(*file, offset, *page);
+      const timespec times[] = {entry.inode.accessed, entry.inode.modified};
+      futimens(*file, times);
     }
   }
+  for (const char* if_empty : {"/var/tmp", "/var"}) rmdir((root + if_empty).c_str());
 }
 
 }  // namespace seedbed::host

@@ -1,9 +1,11 @@
 #include "sim/host/crashes/steps.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
+#include "sim/external/base/point_template.h"
 #include "sim/host/format.h"
 
 namespace seedbed::host {
@@ -14,13 +16,14 @@ using crash::DiskCall;
 using CallKind = DiskCall::Kind;
 
 std::string_view verb_of(const DiskCall& call) {
-  constexpr std::string_view kVerbs[] = {"write",    "store", "resize", "punch",
-                                         "create",   "link",  "remove", "rename",
-                                         "exchange", "sync",  "sync",   "write"};
+  constexpr std::string_view kVerbs[] = {
+      "write",    "store", "resize", "punch", "create",  "link", "remove", "rename",
+      "exchange", "chmod", "utime",  "xattr", "restart", "sync", "sync",   "write"};
   return kVerbs[static_cast<std::size_t>(call.kind)];
 }
 
 std::string paths_of(const DiskCall& call) {
+  if (call.kind == CallKind::kRestart) return "the program, without a reboot";
   if (call.file == crash::kWholeDisk) return "all files";
   return (call.source.empty() ? "" : short_path(call.source) + " to ") + short_path(call.path);
 }
@@ -37,13 +40,14 @@ std::string fate_of(const CrashCase& crashed, std::size_t index) {
        has_kept = crash.tear && crash.tear->effect >= first && crash.tear->effect < end,
        has_gap = false;
   for (crash::EffectId id = first; id < end; ++id) {
+    if (model.effects()[id].kind == crash::Effect::Kind::kTime) continue;
     const bool appends = model.effects()[id].appends;
     const bool is_lost = crash.lost.contains(id), is_cut = appends && crash.lost.contains(id + 1);
     (is_lost || is_cut ? has_lost : has_kept) = true;
     has_gap |= appends && is_lost && !is_cut;
     if (appends) ++id;
   }
-  if (!has_lost) return "kept";
+  if (!has_lost) return crash.lost.contains(first) ? "undated" : "kept";
   if (has_kept) return "torn";
   return !has_gap ? "lost" : crash.has_garbage ? "garbage" : "zeros";
 }
@@ -52,8 +56,9 @@ std::string fate_of(const CrashCase& crashed, std::size_t index) {
 std::string lost_bytes(const CrashCase& crashed, std::size_t index) {
   const crash::Model& model = *crashed.model;
   const auto& lost = crashed.crash.lost;
-  const auto first = lost.lower_bound(model.effects_before(index)),
-             end = lost.lower_bound(model.effects_before(index + 1));
+  const auto first = lost.lower_bound(model.effects_before(index) + 1),  // After its time.
+
+      end = lost.lower_bound(model.effects_before(index + 1));
   external::Extent bytes = {model.effects()[*first].bytes.from,
                             model.effects()[*std::prev(end)].bytes.to};
   if (const auto& tear = crashed.crash.tear; tear && tear->effect == *first) {
@@ -76,12 +81,11 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
   std::size_t first = crashed.crash.lost.empty()
                           ? point - std::min<std::size_t>(point, 4)
                           : crashed.model->effects()[*crashed.crash.lost.begin()].call;
-  if (const DiskCall* const failed = failed_call(recording))
-    first = std::min(first, static_cast<std::size_t>(failed - recording.calls.data()));
+  first = std::min(first, first_fault(recording));
   for (std::size_t i = first - std::min<std::size_t>(first, 1); i < point; ++i) {
     const DiskCall& call = recording.calls[i];
     CrashStep step = {std::string(verb_of(call)), paths_of(call), fate_of(crashed, i)};
-    const bool is_write = call.kind == CallKind::kWrite || call.kind == CallKind::kStore;
+    const bool is_write = call.writes();
     const std::size_t begin = i;
     external::Extent bytes = call.bytes;
     for (; is_write && step.fate != "torn" && i + 1 < point; ++i) {
@@ -95,7 +99,9 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
     else if (is_write || call.kind == CallKind::kPunch) step.what += ", bytes";
     if (is_write || call.kind == CallKind::kPunch)
       step.what += fmt::format(" {}..{}", bytes.from, bytes.to);
-    if (step.fate == "torn") step.what += lost_bytes(crashed, i);
+    if (step.fate != "kept" && !step.fate.empty())
+      step.source = fmt::to_string(fmt::join(call.stack, ", from "));
+    if (is_write && step.fate == "torn") step.what += lost_bytes(crashed, i);
     if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");
     steps.push_back(std::move(step));
     if (!crashed.earlier)
@@ -112,30 +118,36 @@ std::string short_path(const std::string& path) {
 
 std::string call_text(const DiskCall& call) {
   constexpr std::string_view kNouns[] = {
-      "write to",   "store to",  "resize of",   "hole in", "creation of",    "link",
-      "removal of", "rename of", "exchange of", "sync of", "failed sync of", "failed write to"};
+      "write to",    "store to",    "resize of",      "hole in",
+      "creation of", "link from",   "removal of",     "rename of",
+      "exchange of", "new mode of", "new time of",    "new attributes of",
+      "restart of",  "sync of",     "failed sync of", "failed write to"};
   return fmt::format("{} {}", kNouns[static_cast<std::size_t>(call.kind)], paths_of(call));
 }
 
-const DiskCall* failed_call(const crash::Recording& recording) {
-  const auto failed = std::ranges::find_if(
-      recording.calls, [](const DiskCall& call) { return call.kind >= CallKind::kFailedSync; });
-  return failed == recording.calls.end() ? nullptr : &*failed;
+std::string kind_of_call(const DiskCall& call) {
+  return external::point_template(call_text(call)) +
+         (call.stack.empty() ? "" : " " + call.stack[0]);
 }
 
-std::vector<CrashStep> steps_of(const CrashCase& crashed) {
+std::size_t first_fault(const crash::Recording& recording) {
+  const auto fault = std::ranges::find_if(recording.calls, [](const DiskCall& call) {
+    return call.kind == CallKind::kRestart || call.kind >= CallKind::kFailedSync;
+  });
+  return static_cast<std::size_t>(fault - recording.calls.begin());
+}
+
+std::vector<CrashStep> steps_of(const CrashCase& crashed, const CrashChecker::State& state) {
   std::vector<CrashStep> steps;
   if (crashed.earlier) {
     add_calls(*crashed.earlier, steps);
     steps.push_back({"start", "the check recovers", ""});
   }
   add_calls(crashed, steps);
-  if (crashed.stage == CrashStage::kRerun)
-    steps.push_back({"start",
-                     crashed.has_second_crash
-                         ? "the program runs again, and the power fails after its end"
-                         : "the program runs again",
-                     ""});
+  if (!state.second_run) return steps;
+  steps.push_back({"start", "the program runs again", ""});
+  add_calls(*state.second_run, steps);
+  if (!crashed.has_second_crash || !state.failure.empty()) steps.pop_back();  // The power stays on.
   return steps;
 }
 

@@ -12,10 +12,12 @@ namespace seedbed::host {
 std::string short_path(const std::string& path);
 /// Returns a text such as "write to db" or "rename of tmp to db".
 std::string call_text(const crash::DiskCall& call);
-/// The call that has failed with an injected error, or null.
-const crash::DiskCall* failed_call(const crash::Recording& recording);
+/// Calls are of one kind if the same code makes them, and only numbers in their names differ.
+std::string kind_of_call(const crash::DiskCall& call);
+/// The index of the first injected error or restart, or else the number of calls.
+std::size_t first_fault(const crash::Recording& recording);
 
 /// They begin shortly before the first call that was lost.
-std::vector<CrashStep> steps_of(const CrashCase& crashed);
+std::vector<CrashStep> steps_of(const CrashCase& crashed, const CrashChecker::State& state);
 
 }  // namespace seedbed::host

@@ -8,6 +8,7 @@
 
 #include "sim/external/crash/rules.h"
 #include "sim/host/format.h"
+#include "sim/host/version.h"
 #include "sim/report/masking.h"
 #include "sim/report/page.h"
 #include "sim/report/sweep/sweep_report.h"
@@ -32,6 +33,18 @@ std::string_view stage_name(CrashStage stage) {
 
 }  // namespace
 
+std::string crashes_command_line(const CrashOptions& options) {
+  std::string line = "seedbed crashes";
+  if (!options.setup.empty()) line += " --setup " + shell_quoted(options.setup);
+  line += fmt::format(" --run {} --check {} --fs {} --seed {}", shell_quoted(options.run),
+                      shell_quoted(options.check),
+                      external::crash::rules_of(options.file_system).name, options.seed);
+  for (const std::string& folder : options.disk) line += " --disk " + shell_quoted(folder);
+  for (const CrashStage stage : options.skipped)
+    line += fmt::format(" --skip {}", stage_name(stage));
+  return options.until_failure ? line + " --until-failure" : line;
+}
+
 std::string crashes_headline(const CrashOptions& options, const CrashResult& result) {
   if (!result.reason.empty()) return result.reason;
   const CrashResult::Tally total = result.total();
@@ -41,7 +54,8 @@ std::string crashes_headline(const CrashOptions& options, const CrashResult& res
       total.done == total.planned
           ? ""
           : fmt::format(", after {}% of the search", total.done * 100 / total.planned);
-  if (result.failures.empty()) return fmt::format("{} passed{}", states, share);
+  if (result.failures.empty())
+    return fmt::format("{}{} passed{}", result.is_sample ? "a sample of " : "", states, share);
   return fmt::format("{} in {}{}", count_of(result.failures.size(), "failure"), states, share);
 }
 
@@ -54,6 +68,12 @@ std::string crash_failure_text(const CrashFailure& failure, std::size_t most_row
   for (const CrashStep& step : failure.steps)
     lines.push_back(fmt::format("{:<8}{:<7} {}", step.fate, step.call, step.what));
   text += indented(lines, most_rows);
+  std::set<std::string> sources;
+  for (const CrashStep& step : failure.steps) {
+    if (!step.source.empty() && sources.size() < most_rows / 4 &&
+        sources.insert(step.call + step.source).second)
+      text += fmt::format("  the {} is in {}\n", step.call, shown(step.source));
+  }
   std::istringstream message(failure.message);
   std::string ending;
   std::getline(message, ending);
@@ -76,7 +96,8 @@ std::string crashes_json(const CrashOptions& options, const CrashResult& result)
   for (const CrashFailure& failure : result.failures) {
     Json steps = Json::array();
     for (const CrashStep& step : failure.steps)
-      steps.push_back({{"call", step.call}, {"what", step.what}, {"fate", step.fate}});
+      steps.push_back(
+          {{"call", step.call}, {"what", step.what}, {"fate", step.fate}, {"source", step.source}});
     failures.push_back({{"title", failure.title},
                         {"stage", stage_name(failure.stage)},
                         {"count", failure.count},
@@ -97,7 +118,12 @@ std::string crashes_json(const CrashOptions& options, const CrashResult& result)
                      {"states", result.states},
                      {"stages", std::move(stages)},
                      {"failures", std::move(failures)},
-                     {"notes", result.notes}};
+                     {"notes", result.notes},
+                     {"gaps", result.gaps},
+                     {"is_sample", result.is_sample},
+                     {"legend", kCrashLegend},
+                     {"version", kVersion},
+                     {"command", crashes_command_line(options)}};
   return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

@@ -7,6 +7,14 @@
 
 namespace seedbed::host {
 
+inline constexpr const char* kCrashLegend =
+    "A call that is kept has reached the disk, one that is lost has not, and one that is torn\n"
+    "has in part. With zeros or garbage, the file has grown without its data. An undated write\n"
+    "has left the file's old time. EIO and ENOSPC are errors that Seedbed has injected.";
+
+/// The command that repeats the search.
+std::string crashes_command_line(const CrashOptions& options);
+
 /// Such as "all 120 distinct states on ext4 passed". It does not include the verdict.
 std::string crashes_headline(const CrashOptions& options, const CrashResult& result);
 /// It omits the middle of the calls and of the check's output if they exceed `most_rows` each.

@@ -23,12 +23,8 @@ namespace {
 
 bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
   const DiskConfig& disk = scenario.world.disk;
-  const auto has_image = [](const ServiceSpec& service) {
-    return static_cast<bool>(service.container);
-  };
   return disk.file_system == FileSystem::kGeneric && !disk.strict_names &&
-         std::ranges::count(without, "torn_write") == 0 &&
-         !(scenario.application && std::ranges::any_of(scenario.application->services, has_image));
+         std::ranges::count(without, "torn_write") == 0;
 }
 
 bool has_other_faults(const Scenario& s) {

@@ -2,6 +2,7 @@
 #include "sim/host/crashes/crashes.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 #include <nlohmann/json.hpp>
@@ -11,6 +12,7 @@
 #include "sim/host/crashes/disk_folders.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/option_values.h"
+#include "sim/host/version.h"
 #include "sim/report/crashes/crash_report.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
@@ -23,7 +25,7 @@ struct CrashesOptions {
   CrashOptions search;
   std::string file_system = "ext4";
   std::vector<std::string> skipped;
-  std::string budget, out;
+  std::string budget, accepted_share = "100%", out;
   unsigned jobs = 0;
   ResultOptions results;
 };
@@ -40,6 +42,7 @@ CrashOptions search_of(const CrashesOptions& options) {
   CrashOptions search = options.search;
   search.folder = std::filesystem::current_path();
   search.budget = duration_of(options.budget, "--budget");
+  search.accepted_share = share_of(options.accepted_share, "--accept");
   search.jobs = jobs_of(options.jobs);
   for (const external::crash::Rules& rules : external::crash::kRules) {
     if (rules.name == options.file_system) search.file_system = rules.file_system;
@@ -90,12 +93,13 @@ void write_crash_failure(const CrashOptions& search, const CrashFailure& failure
   write("replay.sh", fmt::format(fmt::runtime(kReplayScript), folders, shell_quoted(command)));
   write("replay.yaml", scenario);
   write("README.txt",
-        fmt::format("{}\nsetup: {}\nrun:   {}\n\ndisk/ holds the files after the crash, and "
+        fmt::format("{}\n{}\n\nSeedbed {} has found this with:\n\n  {}\n\ndisk/ holds the files "
+                    "after the crash, and "
                     "output.txt what the run had printed.\n"
                     "The command may repair the files, so repeat the failure in a copy:\n\n"
                     "  cp -a disk/data copy && cd copy && sh -c {} < ../output.txt\n",
-                    crash_failure_text(failure, 200), search.setup, search.run,
-                    shell_quoted(command)));
+                    crash_failure_text(failure, 200), kCrashLegend, kVersion,
+                    crashes_command_line(search), shell_quoted(command)));
 }
 
 void print_crashes(const CrashesOptions& options, const CrashOptions& search,
@@ -121,6 +125,9 @@ void print_crashes(const CrashesOptions& options, const CrashOptions& search,
   }
   if (!text.empty()) text += "\n";
   for (const std::string& note : result.notes) text += fmt::format("note: {}\n", note);
+  if (!result.gaps.empty())
+    text += fmt::format("note: The code behind these gaps was not tested: {}.\n",
+                        shown(fmt::to_string(fmt::join(result.gaps, ", "))));
   text += fmt::format("{}  {}\n", styled(result.verdict, kWords[static_cast<int>(result.verdict)]),
                       shown(crashes_headline(search, result)));
   if (!result.failures.empty())
@@ -185,6 +192,11 @@ void add_crashes_command(CLI::App& app, int& exit_code) {
       ->delimiter(',')
       ->transform(CLI::IsMember(names_in_table(kCrashStages), CLI::ignore_case));
   command->add_option("--budget", options.budget, "time limit, such as 60s (default: none)");
+  command
+      ->add_option("--accept", options.accepted_share,
+                   "share of the search that suffices for a pass, if the budget ends it")
+      ->type_name("SHARE")
+      ->capture_default_str();
   command->add_flag("--until-failure", search.until_failure, "stop at the first failure");
   command->add_option("--jobs,-j", options.jobs, "number of checks at once (default: one per CPU)");
   command->add_option("--seed", search.seed, "seed of the random bytes that the commands get")

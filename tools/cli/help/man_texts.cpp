@@ -73,8 +73,8 @@ constexpr ManText kManTexts[] = {
      "Runs a program once on a simulated disk, which begins as a copy of the current folder, and "
      "runs the check on each state that a power failure could have left. It also repeats the run "
      "with each sync failing and with a full disk, crashes the recovery, and runs the program "
-     "again "
-     "after a crash. A failure shows the calls that were lost, and the sync that would prevent it.",
+     "again after a crash or a kill. A failure shows the calls that were lost, and the sync that "
+     "would prevent it.",
      {{{"Check that a file is replaced atomically",
         "crashes --setup 'echo old >f' --run 'echo new >t; mv t f' --check 'test -s f' --fs "
         "xfs"}}}},

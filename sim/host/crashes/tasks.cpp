@@ -1,0 +1,172 @@
+#include "sim/host/crashes/tasks.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "sim/base/hash.h"
+#include "sim/host/crashes/steps.h"
+
+namespace seedbed::host {
+
+namespace {
+
+using crash::Plan;
+using Loss = Plan::Loss;
+
+std::uint64_t place_of(const Plan& plan, std::uint64_t salt) {
+  return hash_of(hash_of(plan.point, plan.effect, plan.detail), salt,
+                 static_cast<std::uint64_t>(plan.loss));
+}
+
+/// The damage of a plan, apart from offsets and the numbers in names.
+std::pair<Loss, std::string> kind_of(const crash::Model& model, const Plan& plan) {
+  if (plan.point == 0 || plan.loss >= Loss::kTimes) return {plan.loss, ""};
+  if (plan.loss <= Loss::kEverything)
+    return {plan.loss, kind_of_call(model.recording().calls[plan.point - 1])};
+  const crash::Effect& effect = model.effects()[plan.effect];
+  const crash::DiskCall& call = model.call_of(plan.effect);
+  std::string kind = kind_of_call(call);
+  if (plan.loss == Loss::kEffect && effect.bytes.from > call.bytes.from) kind += " later";
+  if (effect.kind == crash::Effect::Kind::kGrowth) kind += " growth";
+  return {plan.loss, kind};
+}
+
+/// The simplest losses come first.
+void keep_sample(std::vector<Plan>& plans, std::size_t most, std::uint64_t salt) {
+  std::ranges::stable_sort(plans, {}, [&](const Plan& plan) {
+    return std::pair(plan.loss > Loss::kFile, place_of(plan, salt));
+  });
+  plans.resize(std::min(plans.size(), most));
+}
+
+/// Returns the end, and the first few points after this one at which the program has printed.
+std::vector<std::size_t> acknowledgements_after(const crash::Model& model, std::size_t point) {
+  constexpr std::size_t kMostPoints = 4;
+  const std::vector<crash::DiskCall>& calls = model.recording().calls;
+  std::vector<std::size_t> points = {model.end()};
+  while (++point < model.end() && points.size() < kMostPoints) {
+    if (calls[point - 1].printed < calls[point].printed) points.push_back(point);
+  }
+  return points;
+}
+
+SharedModel run_with_error(const CrashTask& task, const CrashControls& controls,
+                           CrashChecker& checker) {
+  crash::Command run = checker.command(CrashRole::kRun, controls.start.time);
+  (task.stage == CrashStage::kFullDisk ? run.refused_allocation : run.failed_sync) = task.error;
+  return checker.record(run, controls.start.disk).second;
+}
+
+void add_plain_losses(CrashStage stage, const SharedModel& model, std::size_t point,
+                      std::vector<CrashCase>& cases) {
+  const auto is_dropped = [&](crash::EffectId id) { return model->effects()[id].is_dropped; };
+  cases.push_back({stage, model, model->losing(point, is_dropped)});
+  cases.push_back({stage, model, crash_of(*model, {point, Loss::kEverything})});
+}
+
+/// The program may stop at the error. Whatever it acknowledges afterwards must still be durable.
+std::vector<CrashCase> cases_after_error(CrashStage stage, const SharedModel& model) {
+  std::vector<CrashCase> cases = {{stage, model, {model->end()}}};
+  for (const std::size_t point : acknowledgements_after(*model, first_fault(model->recording())))
+    add_plain_losses(stage, model, point, cases);
+  return cases;
+}
+
+/// The second process may refuse to start. Whatever it acknowledges must be durable, even if it
+/// rests on changes that the first one has left in the cache.
+std::vector<CrashCase> cases_after_restart(const crash::Model& first, std::size_t killed_at,
+                                           const CrashControls& controls, CrashChecker& checker) {
+  constexpr std::size_t kMostPlans = 20;
+  // The second process may store the same bytes again, which no comparison of contents can see.
+  for (crash::EffectId id = 0; id < first.effects().size(); ++id) {
+    if (first.effects()[id].is_dropped && first.call_of(id).kind == crash::DiskCall::Kind::kStore)
+      return {};
+  }
+  crash::Command again = checker.command(CrashRole::kRun, controls.start.time);
+  again.starts_at = first.recording().ended_at + external::kSecond;
+  ++again.seed;
+  const SharedModel second = checker.record(again, first.state({killed_at})).second;
+  const SharedModel model =
+      checker.model_of(joined(first.recording(), killed_at, second->recording()));
+  std::vector<CrashCase> cases;
+  for (const std::size_t point : acknowledgements_after(*model, killed_at)) {
+    // The stage `rerun` decides whether a second run must pass even if nothing is lost.
+    if (checker.passes({CrashStage::kRestart, model, {point}}))
+      add_plain_losses(CrashStage::kRestart, model, point, cases);
+  }
+  std::vector<Plan> plans = plans_of(*model).all;
+  std::erase_if(plans, [&](const Plan& plan) {
+    return plan.point <= killed_at || plan.loss <= Loss::kEverything || plan.loss > Loss::kCall ||
+           model->effects()[plan.effect].call >= killed_at;
+  });
+  keep_sample(plans, kMostPlans, killed_at);
+  for (const Plan& plan : plans) {
+    if (checker.passes({CrashStage::kRestart, model, {plan.point}}))
+      cases.push_back({CrashStage::kRestart, model, crash_of(*model, plan)});
+  }
+  return cases;
+}
+
+std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::State& state,
+                                         CrashChecker& checker) {
+  constexpr std::size_t kMostPlans = 100;
+  const SharedModel recovery = checker.record_recovery(state);
+  const auto earlier = std::make_shared<const CrashCase>(std::move(first));
+  std::vector<Plan> plans = plans_of(*recovery).all;
+  keep_sample(plans, kMostPlans, earlier->crash.point);
+  std::vector<CrashCase> cases;
+  cases.reserve(plans.size());
+  for (const Plan& plan : plans)
+    cases.push_back({CrashStage::kRecovery, recovery, crash_of(*recovery, plan), earlier});
+  return cases;
+}
+
+}  // namespace
+
+std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Plan> plans) {
+  using enum CrashStage;
+  constexpr std::size_t kRestartsOfKind = 3, kRestartsAfterErrors = 32;
+  std::multimap<std::pair<int, std::uint64_t>, CrashTask> ranked;
+  const auto add = [&](int rank, const CrashTask& task) {
+    if (!controls.skipped.contains(task.stage))
+      ranked.insert({{rank, place_of(task.plan, task.error.value_or(0))}, task});
+  };
+  keep_sample(plans, plans.size(), 0);
+  std::map<std::pair<Loss, std::string>, std::size_t> kinds;
+  for (const Plan& plan : plans) {
+    const std::size_t earlier = kinds[kind_of(*controls.model, plan)]++;
+    add(earlier == 0 ? 0 : plan.loss <= Loss::kFile ? 1 : 2, {kPower, plan});
+    if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
+    // These stages cost many checks, so each kind of damage gets only one.
+    if (earlier == 0) add(4, {kRecovery, plan}), add(4, {kRerun, plan});
+    if (earlier < kRestartsOfKind && plan.loss == Loss::kEverything) add(3, {kRestart, plan});
+  }
+  for (std::size_t i = 0; i < controls.syncs; ++i) {
+    add(1, {kFailedSync, {}, i});
+    if (i < kRestartsAfterErrors && !controls.skipped.contains(kFailedSync))
+      add(3, {kRestart, {}, i});
+  }
+  for (std::size_t i = 0; i < controls.allocations; ++i) add(2, {kFullDisk, {}, i});
+  std::vector<CrashTask> tasks;
+  tasks.reserve(ranked.size());
+  for (const auto& [rank, task] : ranked) tasks.push_back(task);
+  return tasks;
+}
+
+std::vector<CrashCase> cases_of(const CrashTask& task, const CrashControls& controls,
+                                CrashChecker& checker) {
+  const SharedModel model = task.error ? run_with_error(task, controls, checker) : controls.model;
+  if (task.stage == CrashStage::kRestart)
+    return cases_after_restart(*model, task.error ? model->end() : task.plan.point, controls,
+                               checker);
+  if (task.error) return cases_after_error(task.stage, model);
+  CrashCase first = {CrashStage::kPower, model, crash_of(*model, task.plan)};
+  if (task.stage == CrashStage::kPower) return {first};
+  const CrashChecker::State state = checker.state_of(first);
+  if (!checker.accepts(state)) return {};  // Another task reports that.
+  if (task.stage == CrashStage::kRerun) return {{task.stage, model, first.crash}};
+  return cases_of_recovery(std::move(first), state, checker);
+}
+
+}  // namespace seedbed::host
