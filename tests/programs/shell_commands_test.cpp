@@ -151,7 +151,7 @@ TEST_F(Commands, AnInstallationIsLoggedAndRunsOncePerSweep) {
         "echo $NODE >>/project/runs; echo built; mkdir d; echo data >d/f; ln -s d/f l; ln d/f h");
   const std::string with =
       "install: sh install.sh, command: 'cmp l h && grep -q data h || kill -SEGV $$; sleep 99'";
-  write_scenario(with, "nodes: 2\nduration: 3s\n");
+  write_scenario(with + ", writable: runs", "nodes: 2\nduration: 3s\n");
   const Outcome swept = seedbed("sweep " + path("s.yaml") + " --seeds 1..8 --jobs 4");
   EXPECT_THAT(swept.out, HasSubstr("8 undecided")) << "none may fail";
   EXPECT_EQ(slurp(path("runs")).size(), 6U) << slurp(path("runs"));

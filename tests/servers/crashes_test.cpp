@@ -202,7 +202,7 @@ TEST_F(Crashes, ModesAndTimesPersistLikeOtherChanges) {
               Ends(0, "PASS"));
   EXPECT_THAT(
       crashes(": >f", "chmod +x f; sync -d f; echo done", "! read -r _ || [ -x f ]", kOnlyPower),
-      Ends(1, "loses the new mode of f"));
+      Ends(1, "with fsync, and not fdatasync, after the new mode of f"));
   EXPECT_THAT(
       crashes("touch -d 2020-01-01 a", "echo 2 >b; sync", "[ ! -e b ] || [ b -nt a ]", kOnlyPower),
       Ends(0, "PASS"));
@@ -267,6 +267,24 @@ TEST_F(Crashes, ARestartMustNotTrustTheCache) {
               AllOf(Ends(1, "After a kill and a restart, a power failure loses the rename of t"),
                     Ends(1, "After a failed sync of . and a restart"), Ends(1, "at each start")));
   EXPECT_THAT(crashes("", store + "sync . && echo stored", check), Ends(0, "PASS"));
+}
+
+TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {
+  const std::string store =
+      "for i in 1 2 3 4 5 6; do [ -e f$((i + 1)) -o $i = $bad -a -e f$i ] || { : >f$i; sync .; }; "
+      "echo $i; done";
+  for (const char* bad : {"bad=1; ", "bad=3; ", "bad=6; "})
+    EXPECT_THAT(crashes("", bad + store, "while read -r i; do [ -e f$i ] || exit; done",
+                        "--skip failed-sync,recovery,rerun"),
+                Ends(1, "After a kill"));
+}
+
+TEST_F(Crashes, CopiesKeepTheirLinksAndTheOrderOfTheirTimes) {
+  write("project/a", "");
+  shell("cd " + folder_ / "project" + " && ln a b && touch -d 2021-01-01 c");
+  EXPECT_THAT(crashes("[ a -ef b -a a -nt c ]", "echo x >a; sync a; echo done",
+                      "! read -r _ || [ -s b ]", kOnlyPower),
+              Ends(0, "PASS"));
 }
 
 TEST_F(Crashes, AnErrorThatDoesNotMatterIsNotReported) {
@@ -343,6 +361,16 @@ else:
   EXPECT_THAT(with("WAL FULL"), Ends(0, "PASS"));
   EXPECT_THAT(with("DELETE FULL"), Ends(1, "loses the removal of db-journal"));
   EXPECT_THAT(with("WAL OFF"), Ends(1, "FAIL"));
+}
+
+/// Linux 6.1 loses the same commit if its disk fails during the first process.
+TEST_F(Crashes, SqliteTrustsAWalWhoseSyncHasFailed) {
+  SEEDBED_NEEDS("sqlite3");
+  EXPECT_THAT(crashes("sqlite3 db 'PRAGMA journal_mode=WAL; CREATE TABLE t (v)'",
+                      "sqlite3 db 'INSERT INTO t VALUES (1); SELECT 1'",
+                      "[ $(sqlite3 db 'SELECT count(*) FROM t') -ge $(wc -l) ]",
+                      "--skip power,full-disk,recovery,rerun"),
+              Ends(1, "1. After a failed sync of db-wal and a restart"));
 }
 
 TEST_F(Crashes, AScenarioChoosesItsFileSystem) {

@@ -109,6 +109,7 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
                           CrashChecker& checker) {
   CrashControls controls = {.start = {checker.workbench().state_of(image)},
                             .skipped = options.skipped};
+  relate_copies(controls.start.disk, options.folder);
   checker.outside_paths.clear();
   const auto succeeds = [&](std::string_view who, const crash::CommandResult& result) {
     if (!result.failure.empty())

@@ -187,6 +187,8 @@ CrashResult check_crashes(const CrashOptions& options, Listener& listener) try {
   result.calls = controls.model->end();
   crash::Plans plans = plans_of(*controls.model);
   result.is_sample = plans.is_sample;
+  for (const CrashStage stage : {CrashStage::kRecovery, CrashStage::kRerun, CrashStage::kRestart})
+    result.is_sample |= !controls.skipped.contains(stage);
   CrashSearch search(options, checker, controls, plan_tasks(controls, std::move(plans.all)), began);
   search.run(listener);
   search.report(result);

@@ -86,7 +86,7 @@ struct CrashResult {
   std::vector<CrashFailure> failures;
   std::vector<std::string> notes;
   std::vector<std::string> gaps;  // What the commands have used, and Seedbed does not simulate.
-  bool is_sample = false;         // See crash::Plans.
+  bool is_sample = false;         // Its stages permit states that it has not tried.
 
   Tally total() const {
     Tally sum;

@@ -83,11 +83,13 @@ class Reducer {
       return fmt::format("sync {} at each start, before the program relies on it",
                          *targets.begin());
     const bool has_printed = case_.printed().size() > input.size() && passes(case_.crash);
+    const bool is_status = model_.effects()[causes.back()].kind >= crash::Effect::Kind::kStatus;
     const auto text_of = [](const crash::DiskCall& call) {
       return "the " + call_text(call) +
              (call.data.empty() ? "" : fmt::format(" at byte {}", call.bytes.from));
     };
-    return fmt::format("sync {} after {}, and before {}", *targets.begin(), text_of(last),
+    return fmt::format("sync {}{} after {}, and before {}", *targets.begin(),
+                       is_status ? " with fsync, and not fdatasync," : "", text_of(last),
                        has_printed ? "the program prints that it is done"
                                    : text_of(model_.recording().calls[case_.crash.point - 1]));
   }

@@ -84,6 +84,29 @@ DiskImage disk_of_folder(const std::string& folder, const std::set<std::string>&
   return image;
 }
 
+void relate_copies(external::crash::DiskState& disk, const std::string& folder) {
+  using external::crash::FileId;
+  constexpr std::string_view kData = "/data/";
+  std::map<fs::path, FileId> by_path;
+  std::map<std::pair<dev_t, ino_t>, FileId> by_inode;
+  std::map<external::Nanoseconds, std::vector<FileId>> by_time;
+  for (const auto& [path, id] : names_in(disk)) {
+    by_path[path] = id;
+    struct stat real = {};
+    if (!S_ISREG(disk[id]->mode) ||
+        lstat((fs::path(folder) / path.substr(kData.size())).c_str(), &real) != 0)
+      continue;
+    by_time[external::nanoseconds(real.st_mtim)].push_back(id);
+    disk[by_path.at(fs::path(path).parent_path())].edit().entries[fs::path(path).filename()] =
+        by_inode.try_emplace({real.st_dev, real.st_ino}, id).first->second;
+  }
+  timespec time = external::Inode::kLongAgo;
+  for (const auto& [real, files] : by_time) {
+    for (const FileId id : files) disk[id].edit().inode.modified = time;
+    ++time.tv_sec;
+  }
+}
+
 std::set<std::string> entries_with(const std::set<std::string>& paths, std::string_view folder) {
   std::set<std::string> names;
   for (const std::string& path : paths) {

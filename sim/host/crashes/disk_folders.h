@@ -13,6 +13,9 @@ namespace seedbed::host {
 /// links into /project, unless they are `needed` and not huge.
 external::DiskImage disk_of_folder(const std::string& folder, const std::set<std::string>& needed);
 
+/// Restores the hard links among the copies, and gives them old times in their real order.
+void relate_copies(external::crash::DiskState& disk, const std::string& folder);
+
 /// Returns the entries of a folder, such as "/data/", in which these paths lie.
 std::set<std::string> entries_with(const std::set<std::string>& paths, std::string_view folder);
 

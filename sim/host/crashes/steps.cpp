@@ -102,6 +102,7 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
     if (step.fate != "kept" && !step.fate.empty())
       step.source = fmt::to_string(fmt::join(call.stack, ", from "));
     if (is_write && step.fate == "torn") step.what += lost_bytes(crashed, i);
+    if (call.data_only) step.what += ", only the data";
     if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");
     steps.push_back(std::move(step));
     if (!crashed.earlier)

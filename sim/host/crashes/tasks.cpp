@@ -126,7 +126,7 @@ std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::St
 
 std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Plan> plans) {
   using enum CrashStage;
-  constexpr std::size_t kRestartsOfKind = 3, kRestartsAfterErrors = 32;
+  constexpr std::size_t kRestartsAfterErrors = 32, kKills = 100;
   std::multimap<std::pair<int, std::uint64_t>, CrashTask> ranked;
   const auto add = [&](int rank, const CrashTask& task) {
     if (!controls.skipped.contains(task.stage))
@@ -134,13 +134,15 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
   };
   keep_sample(plans, plans.size(), 0);
   std::map<std::pair<Loss, std::string>, std::size_t> kinds;
+  std::size_t kills = 0;
   for (const Plan& plan : plans) {
     const std::size_t earlier = kinds[kind_of(*controls.model, plan)]++;
     add(earlier == 0 ? 0 : plan.loss <= Loss::kFile ? 1 : 2, {kPower, plan});
     if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
     // These stages cost many checks, so each kind of damage gets only one.
     if (earlier == 0) add(4, {kRecovery, plan}), add(4, {kRerun, plan});
-    if (earlier < kRestartsOfKind && plan.loss == Loss::kEverything) add(3, {kRestart, plan});
+    if (plan.loss == Loss::kEverything && (++kills <= kKills || earlier == 0))
+      add(3, {kRestart, plan});
   }
   for (std::size_t i = 0; i < controls.syncs; ++i) {
     add(1, {kFailedSync, {}, i});
