@@ -237,7 +237,7 @@ TEST_F(NodeSetup, ACachedNodeRunsNoProgramUntilItsInputsDiffer) {
   const external::TurnCache cache;
   const std::string witness = folder_ / "starts";
   const auto answer_to = [&](const std::string& line) {
-    external::RealNode node({});
+    external::RealNode node({.writable = {witness}});
     node.start({.command = {"/bin/sh", "-c", "echo >>" + witness + "; read a; echo got $a"}}, {});
     node.write_stdin(line + "\n");
     node.run({});

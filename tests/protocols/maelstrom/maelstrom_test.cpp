@@ -59,8 +59,8 @@ class Maelstrom : public ::testing::Test {
                                      const std::string& kind = "echo") {
     std::ofstream(folder_ / "program.py") << code;
     std::ofstream(folder_ / "s.yaml")
-        << "protocol: maelstrom\nwith: { command: python3 program.py }\nnodes: 1\nduration: 2s\n"
-           "workload: { kind: "
+        << "protocol: maelstrom\nwith: { command: python3 program.py, writable: shared }\n"
+           "nodes: 1\nduration: 2s\nworkload: { kind: "
         << kind << ", clients: 1, rate: 20/s }\n"
         << more;
     const ReadResult result = read_scenario_file(folder_ / "s.yaml", {});
