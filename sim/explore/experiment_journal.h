@@ -30,6 +30,10 @@ class ExperimentJournal {
 
   /// Takes over the results of earlier sweeps, whose programs may have been different.
   virtual void inherit(std::span<const ExperimentRecord> records) = 0;
+  /// From now on, no seed gets a random schedule or a row that has been tried.
+  virtual void deal_each_row_once() = 0;
+  /// If it is false, only `learn` can make it true again.
+  virtual bool can_deal() const = 0;
   /// The hand is empty if the seed is to have a random schedule instead.
   virtual Hand deal(std::uint64_t seed) = 0;
   /// Gives a watch's records their names, and drops the points that were known at the deal.

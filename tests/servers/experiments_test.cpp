@@ -81,6 +81,16 @@ TEST_F(Experiments, ASweepReportsTheFailingOneAloneAndItsCommandNeedsNoJournal) 
   EXPECT_EQ(shell("XDG_CACHE_HOME=" + folder_ / "none" + " " + replay).code, 1);
 }
 
+TEST_F(Experiments, ASweepUntilAllAreTriedPassesOnlyWithItsWholeTable) {
+  scenario(R"(groups: [{ name: api, count: 2, like: stub }]
+workload: { kind: http, requests: 'GET http://api/' }
+)");
+  EXPECT_THAT(call("sweep", "--swarm --until-tried --seeds 1..1"), Ends(3, "no run has tried"));
+  EXPECT_THAT(call("sweep", "--swarm --until-tried --set promise.faults=deployments"),
+              Ends(0, "PASS"));
+  EXPECT_THAT(call("sweep", "--until-tried"), Ends(2, "requires --swarm"));
+}
+
 TEST_F(Experiments, AnAuditThatDestroysItsSubjectGetsABootOfItsOwn) {
   SEEDBED_NEEDS("curl");
   fragile_service(

@@ -85,6 +85,21 @@ TEST_F(Journals, AnyRangeOfSeedsBeginsWithTheBasicFaultsAndCoversAllRows) {
   }
 }
 
+TEST_F(Journals, CanDealEachRowOnceAndThenEnd) {
+  open("nodes: 3");
+  journal_->deal_each_row_once();
+  while (journal_->can_deal()) ASSERT_NE(play(1), "");
+  EXPECT_EQ(dealt_.size(), journal_->records().size());
+  EXPECT_EQ(distinct(), dealt_.size());
+
+  open("nodes: 3");
+  journal_->deal_each_row_once();
+  for (std::uint64_t seed = 1; journal_->can_deal(); ++seed) {
+    ASSERT_LT(seed, 10'000U) << "it ends even if no run completes an experiment";
+    for (const ExperimentRecord& untried : journal_->deal(seed).records) journal_->learn(untried);
+  }
+}
+
 TEST_F(Journals, StayWithinThePromiseAndSayWhatThatLeavesOut) {
   EXPECT_THAT(entries("nodes: 3\npromise: { faults: minority }", 40),
               AllOf(HasSubstr("crash: it"), Not(HasSubstr("crash: all")),

@@ -54,7 +54,9 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
 bool Dealer::deal(Job job) {
   Search& search = searches_[job.scenario];
   if (!search.journal) return true;
-  while (search.turns.size() >= std::clamp<std::size_t>(search.dealt / 3, 4, 128)) {
+  while (search.turns.size() >= std::clamp<std::size_t>(search.dealt / 3, 4, 128) ||
+         !search.journal->can_deal()) {
+    if (search.turns.empty()) return false;
     const auto& results = search.turns.begin()->second.results;
     if (!results) return false;
     for (const ExperimentRecord& record : *results) search.journal->learn(record);
@@ -62,6 +64,18 @@ bool Dealer::deal(Job job) {
   }
   ++search.dealt;
   search.turns[job.seed] = {search.journal->deal(job.seed)};
+  return true;
+}
+
+bool Dealer::is_exhausted(std::uint32_t scenario) const {
+  const Search& search = searches_[scenario];
+  return search.journal && search.turns.empty() && !search.journal->can_deal();
+}
+
+bool Dealer::is_exhausted() const {
+  for (std::uint32_t i = 0; i < searches_.size(); ++i) {
+    if (!is_exhausted(i)) return false;
+  }
   return true;
 }
 

@@ -25,8 +25,12 @@ class Dealer {
   /// none, they inherit the results of the `earlier` sweeps.
   Dealer(ResultStore& store, Journals journals, std::vector<ResultStore> earlier);
 
-  /// Returns false if the job must wait for the result of an earlier one.
+  /// Returns false if the job must wait for the result of an earlier one, or if its scenario is
+  /// exhausted.
   bool deal(Job job);
+  /// Whether the scenario has no row left to deal, and no run that could add one.
+  bool is_exhausted(std::uint32_t scenario) const;
+  bool is_exhausted() const;
   /// The experiments of a job that has been dealt and has no result yet.
   std::vector<std::string> experiments_of(Job job) const;
   /// Takes a worker's result, and completes it for the store.

@@ -125,7 +125,8 @@ class Durations {
 
 SeedRange seeds_of(const SweepOptions& options) {
   if (options.seeds.empty()) {
-    const bool ends_otherwise = !options.budget.empty() || options.until_failure;
+    const bool ends_otherwise =
+        !options.budget.empty() || options.until_failure || options.until_tried;
     return {1, ends_otherwise ? kMostSeed : 100};
   }
   const SeedRange seeds = parse_seeds(options.seeds);
@@ -188,7 +189,11 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
   std::optional<Job> waiting = plan.next();
   const std::vector<Workers::Unfinished> unfinished = workers.run(
       [&]() -> std::optional<Job> {
-        if (!waiting || (dealer != nullptr && !dealer->deal(*waiting))) return std::nullopt;
+        for (; waiting && dealer != nullptr && !dealer->deal(*waiting); waiting = plan.next()) {
+          if (!dealer->is_exhausted(waiting->scenario) || dealer->is_exhausted())
+            return std::nullopt;
+        }
+        if (!waiting) return std::nullopt;
         return std::exchange(waiting, plan.next());
       },
       [&](RunRow row) {

@@ -31,6 +31,7 @@ struct SweepOptions {
   /// With `swarm`: a scenario whose real servers cannot start is skipped, with a note.
   bool skips_unavailable = false;
   std::vector<std::string> journals = {};  // The databases of earlier sweeps to go on from.
+  bool until_tried = false;                // Tries each experiment once, and then ends.
 };
 
 SeedRange seeds_of(const SweepOptions& options);

@@ -111,10 +111,14 @@ class Loaded {
     return all;
   }
 
-  Dealer::Journals journals(Shard shard) const {
+  Dealer::Journals journals(Shard shard, bool until_tried) const {
     Dealer::Journals all(sources_.size());
-    for (std::size_t i = 0; swarm_ && i < all.size(); ++i)
-      all[i] = sources_[i].journal(*scenarios_[i], shard);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (swarm_) all[i] = sources_[i].journal(*scenarios_[i], shard);
+      if (!until_tried) continue;
+      if (!all[i]) throw BadInput("--until-tried: requires --swarm and real servers, without --experiment or --like");
+      all[i]->deal_each_row_once();
+    }
     return all;
   }
 
@@ -232,7 +236,7 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
       [&](Job job, Workplace& place) { return loaded.run(job, place); }, !loaded_plugins().empty());
   std::vector<ResultStore> earlier = open_journals(options, listener);
   ResultStore store = open_store(options, std::move(header), listener);
-  Dealer dealer(store, loaded.journals(store.header().shard), std::move(earlier));
+  Dealer dealer(store, loaded.journals(store.header().shard, options.until_tried), std::move(earlier));
   SweepSummary summary(store.header().scenarios);
   std::vector<Job> lacking;
   const auto add = [&](const RunRow& row) {

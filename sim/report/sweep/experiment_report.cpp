@@ -17,12 +17,12 @@ static std::vector<std::string> omissions_of(const SweptScenario& scenario) {
   return all;
 }
 
-/// How many of the rows that this sweep has not tried have struck in an earlier one.
+/// How many of the rows that this sweep has not tried an earlier one has.
 static std::ptrdiff_t tried_earlier(const SweepSummary& summary, std::uint32_t scenario) {
   const ExperimentRecords& ours = summary.outcomes(scenario);
   const auto counts = [&](const ExperimentRecord& old) {
     const auto same = ours.find({old.trigger, old.fault});
-    return old.strikes > 0 && same != ours.end() &&
+    return (old.strikes > 0 || old.misses > 1) && same != ours.end() &&
            same->second.outcome == ExperimentRecord::Outcome::kUntried;
   };
   return std::ranges::count_if(summary.scenarios()[scenario].journal.inherited, counts);
@@ -47,6 +47,14 @@ std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint
   for (const std::string& omission : omissions_of(swept))
     lines.push_back("  left out: " + omission);
   return lines;
+}
+
+std::ptrdiff_t untried_experiments(const SweepSummary& summary, std::uint32_t scenario) {
+  const auto is_untried = [](const auto& row) {
+    return row.second.outcome == ExperimentRecord::Outcome::kUntried;
+  };
+  return std::ranges::count_if(summary.outcomes(scenario), is_untried) -
+         tried_earlier(summary, scenario);
 }
 
 nlohmann::ordered_json search_json(const SweepSummary& summary, std::uint32_t scenario) {

@@ -16,5 +16,7 @@ std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint
 nlohmann::ordered_json search_json(const SweepSummary& summary, std::uint32_t scenario);
 /// A document with that of each scenario.
 std::string experiments_json(const SweepSummary& summary);
+/// Counts those that neither this sweep nor an earlier one has tried.
+std::ptrdiff_t untried_experiments(const SweepSummary& summary, std::uint32_t scenario);
 
 }  // namespace seedbed::host

@@ -24,6 +24,7 @@ struct SweepReport {
   bool budgeted = false;     // --budget was given
   std::string missing = {};  // of joined databases: which runs are in none of them
   std::vector<ProtocolGaps> gaps = {};  // What a swarm did not exercise; empty without a record.
+  bool until_tried = false;             // A pass then needs every experiment.
 };
 
 /// Returns " of isolated-leader", or "" if the sweep has only one scenario.

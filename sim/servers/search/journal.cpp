@@ -15,6 +15,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/search/journal_row.h"
 #include "sim/servers/search/point.h"
 #include "sim/servers/search/schedule_rows.h"
 #include "sim/servers/search/swarm_clients.h"
@@ -79,15 +80,22 @@ class Journal final : public ExperimentJournal {
     for (Row& row : rows_) row.is_overdue = !records.empty();
   }
 
+  void deal_each_row_once() override { repeats_ = false; }
+  bool can_deal() const override {
+    return repeats_ || std::ranges::any_of(rows_, [this](const Row& row) { return is_open(row); });
+  }
+
   Hand deal(std::uint64_t seed) override {
     Hand hand = {{}, {}, points_.size(), seed};
     // All seeds of a shard may be of the kind that would have a random schedule.
-    if (has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true)) return hand;
+    if (repeats_ && has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true))
+      return hand;
     was_random_ = false;
     std::vector<Row*> taken;
     std::map<std::uint64_t, std::vector<ExperimentStep>> experiments;
     // At least every second hand has the settings of its own seed, so that they keep varying.
-    std::optional<std::uint64_t> like = has_borrowed_ ? std::optional(seed) : std::nullopt;
+    std::optional<std::uint64_t> like =
+        has_borrowed_ && repeats_ ? std::optional(seed) : std::nullopt;
     while (taken.size() < size_of_hand(like.value_or(seed))) {
       Row* const row = choose(taken, seed, like);
       if (row == nullptr) break;
@@ -200,43 +208,11 @@ class Journal final : public ExperimentJournal {
  private:
   using Family = Experiment::Family;
   using Outcome = ExperimentRecord::Outcome;
+  using Origin = journal::Origin;
+  using Row = journal::Row;
+  using Tries = journal::Tries;
   static constexpr std::size_t kExperimentsPerBoot = 8, kExperimentsOfBusyBoot = 3,
                                kMostRows = 10'000;
-
-  struct Tries {
-    std::int64_t pending = 0, strikes = 0, misses = 0;
-    std::int64_t hits() const { return pending + strikes; }
-  };
-  /// A discovery that has led to rows.
-  struct Origin {
-    std::string point;
-    bool is_recovering = false;
-    std::optional<std::uint64_t> like;      // As in Discovery.
-    std::uint64_t context = 0;              // The key of the row that has led to it.
-    bool needs_settings = false;            // Its rows have missed it with those of other seeds.
-    std::uint64_t strikes = 0, misses = 0;  // Those of its rows.
-  };
-  struct Row {
-    Experiment experiment;
-    ExperimentRecord record;
-    std::uint64_t key = 0;
-    std::int64_t cost = 0;
-    Tries own, *of_trigger, *of_subject;  // The latter two are sums over several rows.
-    bool is_ours = true, is_new = false, is_overdue = false, failed_earlier = false;
-    Origin* origin = nullptr;
-
-    /// The seed whose settings it needs.
-    std::optional<std::uint64_t> like() const {
-      return origin != nullptr && origin->needs_settings ? origin->like : std::nullopt;
-    }
-    void count(const Tries& more) {
-      for (Tries* tries : {&own, of_trigger, of_subject}) {
-        tries->pending += more.pending;
-        tries->strikes += more.strikes;
-        tries->misses += more.misses;
-      }
-    }
-  };
 
   static std::uint64_t key_of(const ExperimentRecord& record) {
     return hash_of(hash_text(record.trigger), hash_text(record.fault));
@@ -244,6 +220,13 @@ class Journal final : public ExperimentJournal {
   Row* find(const ExperimentRecord& record) {
     const auto found = by_key_.find(key_of(record));
     return found == by_key_.end() ? nullptr : found->second;
+  }
+
+  /// A row stays untried if its run ends before its turn, which may happen with every seed.
+  bool is_open(const Row& row) const {
+    constexpr std::uint32_t kMostDeals = kExperimentsPerBoot;
+    const bool is_due = !row.is_tried() || (row.failed_earlier && row.own.pending == 0);
+    return row.is_ours && (repeats_ || (is_due && row.deals < kMostDeals));
   }
 
   std::size_t size_of_hand(std::uint64_t like) const {
@@ -367,49 +350,13 @@ class Journal final : public ExperimentJournal {
     return steps;
   }
 
-  /// The product of two such numbers cannot overflow, whatever counts a stored journal has.
-  static std::int64_t bounded(std::int64_t n) { return std::min<std::int64_t>(n, 1 << 30); }
-
-  /// What the row's family pays for it. One miss is free, so that the row is soon dealt again.
-  static std::int64_t charge_for(const Row& row) {
-    constexpr std::int64_t kRepeat = 5, kMostDoublings = 16;
-    const std::int64_t futile = row.of_trigger->misses - row.of_trigger->strikes - 1;
-    std::int64_t doublings = std::clamp<std::int64_t>(futile * 2, 0, kMostDoublings);
-    if (row.experiment.rank == Experiment::Rank::kOther) doublings += 1;
-    if (row.experiment.rank == Experiment::Rank::kLeast) doublings += 3;
-    // The search goes on elsewhere, because a failure also costs the rest of its boot.
-    if (row.record.outcome >= Outcome::kUndecided && !row.failed_earlier) doublings += 3;
-    // Each try at a point of the load meets another occurrence, so even a long row deserves many.
-    const Family family = row.experiment.family;
-    const bool varies = family == Family::kLoad || family == Family::kThreads;
-    const std::int64_t repeat = kRepeat * (varies ? 2 : row.cost);
-    return bounded(bounded(row.cost + repeat * bounded(row.own.hits())) << doublings);
-  }
-
-  /// Orders the rows of one family.
-  static std::int64_t price_of(const Row& row) {
-    const Tries& subject = *row.of_subject;
-    return charge_for(row) *
-           bounded(4 + 2 * row.of_trigger->hits() + subject.hits() + 4 * subject.misses);
-  }
-
-  /// It is 0 for most rows.
-  static int urgency_of(const Row& row) {
-    if (row.failed_earlier && row.own.pending == 0 && row.own.misses <= row.own.strikes + 2)
-      return 3;
-    if (row.own.hits() > 0 || row.own.misses > 1) return 0;
-    if (row.is_new || row.experiment.rank == Experiment::Rank::kSuspect) return 2;
-    return row.experiment.rank == Experiment::Rank::kBasic || row.is_overdue ? 1 : 0;
-  }
-
   /// Returns null if no row can follow those that are taken. `like` is set once the settings of
   /// the hand are decided.
   Row* choose(const std::vector<Row*>& taken, std::uint64_t seed,
               std::optional<std::uint64_t> like) {
     // Equal rows are ordered by the seed, so sweeps from different seeds try different ones.
     const auto order = [&](const Row* row) {
-      const bool is_done = row->own.hits() > 0 || row->own.misses > 1;
-      return std::tuple(is_done, price_of(*row), hash_of(row->key, seed));
+      return std::tuple(row->is_tried(), price_of(*row), hash_of(row->key, seed));
     };
     std::map<Family, Row*> cheapest;
     Row* urgent = nullptr;
@@ -418,7 +365,7 @@ class Journal final : public ExperimentJournal {
         return other == &row ||
                (date && date != Experiment::kAfterAllDates && date == other->experiment.date);
       };
-      if (!row.is_ours || std::ranges::any_of(taken, excludes_it)) continue;
+      if (!is_open(row) || std::ranges::any_of(taken, excludes_it)) continue;
       if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
       if (like && row.like() && row.like() != like) continue;
       // It will probably fail again, which ends its boot.
@@ -454,7 +401,7 @@ class Journal final : public ExperimentJournal {
       spent_[family] += charge_for(row);
     }
     row.count({.pending = 1});
-    ++dealt_;
+    ++row.deals, ++dealt_;
   }
 
   Scenario scenario_;
@@ -472,6 +419,7 @@ class Journal final : public ExperimentJournal {
   std::map<Family, std::int64_t> spent_;
   std::int64_t latest_spent_ = 0;
   std::uint64_t dealt_ = 0;
+  bool repeats_ = true;
   bool was_random_ = false;    // Whether the previous seed has had a random schedule.
   bool has_borrowed_ = false;  // Whether the previous hand has had another seed's settings.
 };

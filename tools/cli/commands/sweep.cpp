@@ -22,6 +22,8 @@ void add_sweep_command(CLI::App& app, int& exit_code) {
       "seed range A..B (default: 1..100, or unbounded with --budget or --until-failure)");
   add_stored_runs(*command, options, " (default: auto under those schedulers)");
   command->add_flag("--until-failure", options.until_failure, "stop at the first failing seed");
+  command->add_flag("--until-tried", options.until_tried,
+                    "with real servers, try each experiment of the swarm once, and then stop");
   command->add_flag(
       "--swarm", options.swarm,
       "also randomize faults, load, protocol parameters and cluster size for each seed");

@@ -67,6 +67,7 @@ int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
   report.here = completed.here;
   report.interrupted = interrupted();
   report.budgeted = !options.budget.empty();
+  report.until_tried = options.until_tried;
   report.gaps = store.exercised().gaps();
   return write_results(results, files, report, store, screen);
 }
