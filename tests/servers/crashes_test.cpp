@@ -269,6 +269,32 @@ TEST_F(Crashes, ARestartMustNotTrustTheCache) {
   EXPECT_THAT(crashes("", store + "sync . && echo stored", check), Ends(0, "PASS"));
 }
 
+TEST_F(Crashes, ARestartThatFailsWithoutALossNeverCountsAsPassed) {
+  const std::string store = "echo ok >t && sync t && mv t f && sync . || exit; ",
+                    check = "! read -r _ || grep -q ok f";
+  EXPECT_THAT(crashes("", "if [ -e f ]; then echo bad >f; else " + store + "fi; echo done", check),
+              Ends(0, "of the restarts before a power failure, because the check fails"));
+  // Only a failed sync leaves the marker, so no second run after a power failure meets it.
+  EXPECT_THAT(crashes("", "[ -e m ] || (" + store + ") || { : >m; exit 1; }; echo done", check),
+              Ends(1, "and a restart, the check fails although nothing is lost"));
+}
+
+TEST_F(Crashes, AStoreOfEqualBytesMakesItsPageDirtyAfterAFailedSync) {
+  const auto mapped = [&](const std::string& code) {
+    write("project/run.py", "import mmap\nf = open('f', 'r+b')\nm = mmap.mmap(f.fileno(), 0)\n" +
+                                code + "\nprint('done')");
+    return crashes("head -c 8192 /dev/zero >f", "python3 -S run.py",
+                   "! read -r _ || grep -q x f && { ! read -r _ || grep -q y f; }");
+  };
+  const std::string both = "m[0] = 120; m[4096] = 121; m.flush(); print()";
+  EXPECT_THAT(mapped(both), Ends(0, "PASS"));
+  EXPECT_THAT(mapped("if m[4096] != 121: m[4096] = 121\nm[0] = 120; m.flush(); print()"),
+              Ends(1, "After a failed sync of f and a restart"));
+  EXPECT_THAT(mapped("try: " + both + "\nexcept OSError: " + both), Ends(0, "PASS"));
+  EXPECT_THAT(mapped("try: " + both + "\nexcept OSError: m.flush()"),
+              Ends(1, "After a failed sync of f,"));
+}
+
 TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {
   const std::string store =
       "for i in 1 2 3 4 5 6; do [ -e f$((i + 1)) -o $i = $bad -a -e f$i ] || { : >f$i; sync .; }; "

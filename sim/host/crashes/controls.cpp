@@ -100,8 +100,7 @@ void note_mappings(const crash::CommandResult& run, CrashControls& controls) {
   const auto& calls = controls.model->recording().calls;
   if (std::ranges::count(calls, crash::DiskCall::Kind::kStore, &crash::DiskCall::kind) == 0) return;
   controls.notes.push_back(fmt::format(
-      "Stores into a mapped file were seen only where the program {}, and no restart has followed "
-      "a failed sync of them.",
+      "Stores into a mapped file were seen only where the program {}.",
       run.may_lack_stores ? "syncs, because its mappings are large" : "writes, syncs or waits"));
 }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <map>
 #include <thread>
 #include <tuple>
 
@@ -26,7 +27,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 struct TaskResult {
-  enum class Ending : std::uint8_t { kNone, kPassed, kFailed, kNotSimulated };
+  enum class Ending : std::uint8_t { kNone, kPassed, kFailed, kIncomplete, kNotSimulated };
   Ending ending;
   std::size_t failing_case;
 };
@@ -67,15 +68,23 @@ class CrashSearch {
   /// With `until_failure`, the result must not depend on how far the other workers have come.
   void report(CrashResult& result) {
     std::vector<CrashCase> failing;
+    std::map<CrashStage, std::size_t> incomplete;
     for (std::size_t i = 0; i < tasks_.size(); ++i) {
       const auto [ending, failing_case] = results_[i];
       CrashResult::Tally& tally = result.stages.at(static_cast<std::size_t>(tasks_[i].stage));
       ++tally.planned;
       if (options_.until_failure && !failing.empty()) continue;
       tally.done += ending == Ending::kPassed || ending == Ending::kFailed;
-      if (ending == Ending::kFailed) failing.push_back(cases_of(tasks_[i]).at(failing_case));
+      if (ending == Ending::kIncomplete) ++incomplete[tasks_[i].stage], --tally.planned;
+      if (ending == Ending::kFailed) failing.push_back(cases_of(tasks_[i]).all.at(failing_case));
       if (ending == Ending::kNotSimulated && result.reason.empty())
         result.reason = why_not_simulated(tasks_[i]);
+    }
+    for (const auto& [stage, count] : incomplete) {
+      result.notes.push_back(
+          fmt::format("The verdict excludes {} of the {}, because the check fails even without "
+                      "that last power failure.",
+                      count, kCrashStages.at(static_cast<std::size_t>(stage)).about));
     }
     result.states = checker_.states();
     std::ranges::stable_sort(failing, {}, [](const CrashCase& c) {
@@ -126,24 +135,22 @@ class CrashSearch {
   }
 
   TaskResult perform(const CrashTask& task) {
-    const std::vector<CrashCase> cases = cases_of(task);
+    const auto [cases, is_complete] = cases_of(task);
     for (std::size_t i = 0; i < cases.size(); ++i) {
       if (counts().stops) return {Ending::kNone, 0};
       if (!checker_.passes(cases[i])) return {Ending::kFailed, i};
     }
-    return {Ending::kPassed, 0};
+    return {is_complete ? Ending::kPassed : Ending::kIncomplete, 0};
   }
 
   std::string why_not_simulated(const CrashTask& task) try {
-    for (const CrashCase& crashed : cases_of(task)) checker_.passes(crashed);
+    for (const CrashCase& crashed : cases_of(task).all) checker_.passes(crashed);
     return "in some state, a command did something that is not simulated";
   } catch (const external::NotSimulated& gap) {
     return std::string("in some state, ") + gap.what();
   }
 
-  std::vector<CrashCase> cases_of(const CrashTask& task) {
-    return host::cases_of(task, controls_, checker_);
-  }
+  TaskCases cases_of(const CrashTask& task) { return host::cases_of(task, controls_, checker_); }
 
   const CrashOptions& options_;
   CrashChecker& checker_;

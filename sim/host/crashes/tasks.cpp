@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/base/hash.h"
+#include "sim/host/crashes/equal_stores.h"
 #include "sim/host/crashes/steps.h"
 
 namespace seedbed::host {
@@ -52,10 +53,23 @@ std::vector<std::size_t> acknowledgements_after(const crash::Model& model, std::
 }
 
 SharedModel run_with_error(const CrashTask& task, const CrashControls& controls,
-                           CrashChecker& checker) {
+                           CrashChecker& checker, bool probes) {
   crash::Command run = checker.command(CrashRole::kRun, controls.start.time);
   (task.stage == CrashStage::kFullDisk ? run.refused_allocation : run.failed_sync) = task.error;
-  return checker.record(run, controls.start.disk).second;
+  const SharedModel model = checker.record(run, controls.start.disk).second;
+  return probes ? with_equal_stores(model, 0, run, controls.start.disk, checker) : model;
+}
+
+SharedModel restart(const crash::Model& first, std::size_t killed_at, const CrashControls& controls,
+                    CrashChecker& checker, bool probes) {
+  crash::Command again = checker.command(CrashRole::kRun, controls.start.time);
+  again.starts_at = first.recording().ended_at + external::kSecond;
+  ++again.seed;
+  const crash::DiskState disk = first.state({killed_at});
+  const SharedModel second = checker.record(again, disk).second;
+  const SharedModel model =
+      checker.model_of(joined(first.recording(), killed_at, second->recording()));
+  return probes ? with_equal_stores(model, killed_at + 1, again, disk, checker) : model;
 }
 
 void add_plain_losses(CrashStage stage, const SharedModel& model, std::size_t point,
@@ -75,25 +89,20 @@ std::vector<CrashCase> cases_after_error(CrashStage stage, const SharedModel& mo
 
 /// The second process may refuse to start. Whatever it acknowledges must be durable, even if it
 /// rests on changes that the first one has left in the cache.
-std::vector<CrashCase> cases_after_restart(const crash::Model& first, std::size_t killed_at,
-                                           const CrashControls& controls, CrashChecker& checker) {
+TaskCases cases_after_restart(const SharedModel& model, std::size_t killed_at,
+                              const CrashControls& controls, CrashChecker& checker) {
   constexpr std::size_t kMostPlans = 20;
-  // The second process may store the same bytes again, which no comparison of contents can see.
-  for (crash::EffectId id = 0; id < first.effects().size(); ++id) {
-    if (first.effects()[id].is_dropped && first.call_of(id).kind == crash::DiskCall::Kind::kStore)
-      return {};
-  }
-  crash::Command again = checker.command(CrashRole::kRun, controls.start.time);
-  again.starts_at = first.recording().ended_at + external::kSecond;
-  ++again.seed;
-  const SharedModel second = checker.record(again, first.state({killed_at})).second;
-  const SharedModel model =
-      checker.model_of(joined(first.recording(), killed_at, second->recording()));
-  std::vector<CrashCase> cases;
+  TaskCases cases;
+  // A failure without a loss is a bug only if the program is meant to run twice.
+  const auto passes_without_loss = [&](std::size_t point) {
+    const CrashCase intact = {CrashStage::kRestart, model, {point}};
+    if (checker.passes(intact)) return true;
+    if (controls.skipped.contains(CrashStage::kRerun)) cases.is_complete = false;
+    else cases.all.push_back(intact);
+    return false;
+  };
   for (const std::size_t point : acknowledgements_after(*model, killed_at)) {
-    // The stage `rerun` decides whether a second run must pass even if nothing is lost.
-    if (checker.passes({CrashStage::kRestart, model, {point}}))
-      add_plain_losses(CrashStage::kRestart, model, point, cases);
+    if (passes_without_loss(point)) add_plain_losses(CrashStage::kRestart, model, point, cases.all);
   }
   std::vector<Plan> plans = plans_of(*model).all;
   std::erase_if(plans, [&](const Plan& plan) {
@@ -102,10 +111,21 @@ std::vector<CrashCase> cases_after_restart(const crash::Model& first, std::size_
   });
   keep_sample(plans, kMostPlans, killed_at);
   for (const Plan& plan : plans) {
-    if (checker.passes({CrashStage::kRestart, model, {plan.point}}))
-      cases.push_back({CrashStage::kRestart, model, crash_of(*model, plan)});
+    if (passes_without_loss(plan.point))
+      cases.all.push_back({CrashStage::kRestart, model, crash_of(*model, plan)});
   }
   return cases;
+}
+
+/// If it `probes`, it also finds the stores of equal bytes.
+TaskCases cases_after_fault(const CrashTask& task, const CrashControls& controls,
+                            CrashChecker& checker, bool probes) {
+  const SharedModel first =
+      task.error ? run_with_error(task, controls, checker, probes) : controls.model;
+  if (task.stage != CrashStage::kRestart) return {cases_after_error(task.stage, first)};
+  const std::size_t killed_at = task.error ? first->end() : task.plan.point;
+  return cases_after_restart(restart(*first, killed_at, controls, checker, probes), killed_at,
+                             controls, checker);
 }
 
 std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::State& state,
@@ -156,19 +176,23 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
   return tasks;
 }
 
-std::vector<CrashCase> cases_of(const CrashTask& task, const CrashControls& controls,
-                                CrashChecker& checker) {
-  const SharedModel model = task.error ? run_with_error(task, controls, checker) : controls.model;
-  if (task.stage == CrashStage::kRestart)
-    return cases_after_restart(*model, task.error ? model->end() : task.plan.point, controls,
-                               checker);
-  if (task.error) return cases_after_error(task.stage, model);
-  CrashCase first = {CrashStage::kPower, model, crash_of(*model, task.plan)};
-  if (task.stage == CrashStage::kPower) return {first};
+TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashChecker& checker) {
+  if (task.error || task.stage == CrashStage::kRestart) {
+    TaskCases cases = cases_after_fault(task, controls, checker, /*probes=*/false);
+    // Further stores only make more pages durable, so they matter only for a failure.
+    const auto is_settled = [&](const CrashCase& crashed) {
+      return !task.error || crashed.model->recording().mapped.empty() || checker.passes(crashed);
+    };
+    if (std::ranges::all_of(cases.all, is_settled)) return cases;
+    return cases_after_fault(task, controls, checker, /*probes=*/true);
+  }
+  CrashCase first = {CrashStage::kPower, controls.model, crash_of(*controls.model, task.plan)};
+  if (task.stage == CrashStage::kPower) return {{first}};
   const CrashChecker::State state = checker.state_of(first);
-  if (!checker.accepts(state)) return {};  // Another task reports that.
-  if (task.stage == CrashStage::kRerun) return {{task.stage, model, first.crash}};
-  return cases_of_recovery(std::move(first), state, checker);
+  // The stage `power` reports that failure.
+  if (!checker.accepts(state)) return {{}, !controls.skipped.contains(CrashStage::kPower)};
+  if (task.stage == CrashStage::kRerun) return {{CrashCase{task.stage, first.model, first.crash}}};
+  return {cases_of_recovery(std::move(first), state, checker)};
 }
 
 }  // namespace seedbed::host

@@ -14,10 +14,15 @@ struct CrashTask {
   std::optional<std::size_t> error = {};  // The number of the sync or the write that fails.
 };
 
+struct TaskCases {
+  std::vector<CrashCase> all;
+  /// Otherwise the check fails even before the loss, in a way that belongs to a skipped stage.
+  bool is_complete = true;
+};
+
 /// One task of each kind comes first, and the others cover all parts of the run alike.
 std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<crash::Plan> plans);
 /// The same task always has the same cases. Throws NotSimulated.
-std::vector<CrashCase> cases_of(const CrashTask& task, const CrashControls& controls,
-                                CrashChecker& checker);
+TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashChecker& checker);
 
 }  // namespace seedbed::host
