@@ -274,6 +274,9 @@ TEST_F(Crashes, ARestartThatFailsWithoutALossNeverCountsAsPassed) {
                     check = "! read -r _ || grep -q ok f";
   EXPECT_THAT(crashes("", "if [ -e f ]; then echo bad >f; else " + store + "fi; echo done", check),
               Ends(0, "of the restarts before a power failure, because the check fails"));
+  EXPECT_THAT(crashes("echo old >f", "set -e; grep -q old f; echo new >>t; sync t; mv t f; sync .",
+                      "[ $(wc -c <f) = 4 ]"),
+              Ends(1, "After a kill and a restart, the check fails"));
   // Only a failed sync leaves the marker, so no second run after a power failure meets it.
   EXPECT_THAT(crashes("", "[ -e m ] || (" + store + ") || { : >m; exit 1; }; echo done", check),
               Ends(1, "and a restart, the check fails although nothing is lost"));
@@ -293,6 +296,27 @@ TEST_F(Crashes, AStoreOfEqualBytesMakesItsPageDirtyAfterAFailedSync) {
   EXPECT_THAT(mapped("try: " + both + "\nexcept OSError: " + both), Ends(0, "PASS"));
   EXPECT_THAT(mapped("try: " + both + "\nexcept OSError: m.flush()"),
               Ends(1, "After a failed sync of f,"));
+}
+
+TEST_F(Crashes, MappingsMayBeProtectedMovedInheritedOrReadOnly) {
+  SEEDBED_NEEDS("gcc");
+  const auto with = [&](const std::string& code) {
+    write("project/p.c",
+          "int main() { int f = open(\"f\", 2); char* m = mmap(0, 4096, 3, 1, f, 0);" + code +
+              "write(1, \"done\\n\", 5); }");
+    EXPECT_EQ(shell("cd " + folder_ / "project && gcc -D_GNU_SOURCE -include fcntl.h -include "
+                                      "unistd.h -include sys/mman.h -include sys/wait.h p.c")
+                  .code,
+              0);
+    return crashes("head -c 8192 /dev/zero >f", "./a.out", "! read -r _ || grep -q x f");
+  };
+  for (const std::string store : {"mprotect(m, 1, 3); *m = 'x'; mprotect(m, 1, 1);",
+                                  "if (!fork()) *m = 'x', _exit(0); wait(0);",
+                                  "m = mremap(m, 4096, 8192, 1); m[4096] = 'x';"})
+    EXPECT_THAT(with(store + "if (fsync(f)) return 1;"), Ends(0, "PASS")) << store;
+  EXPECT_THAT(
+      with("*m = 'x'; if (msync(mmap(0, 1, 1, 1, open(\"f\", 0), 0), 1, MS_SYNC)) return 1;"),
+      Ends(1, "loses the store"));
 }
 
 TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {

@@ -84,15 +84,25 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
              .empty())
       skip(CrashStage::kRecovery, "the check fails on the files that it has left itself");
   }
-  if (controls.skipped.contains(CrashStage::kRerun)) return;
+  if (controls.skipped.contains(CrashStage::kRerun) &&
+      controls.skipped.contains(CrashStage::kRestart))
+    return;
   // A program may also be killed when it has just completed something, but not yet said so.
   const auto& calls = model.recording().calls;
   std::size_t unreported = model.end();
   while (unreported > 0 && calls[unreported - 1].printed == model.recording().output.size())
     --unreported;
   for (const std::size_t point : {model.end(), unreported - std::min<std::size_t>(unreported, 1)}) {
-    if (checker.passes({CrashStage::kRerun, controls.model, {point}, nullptr, false})) continue;
-    return skip(CrashStage::kRerun, "a second run or its check fails even if nothing is lost");
+    CrashChecker::State state =
+        checker.state_of({CrashStage::kRerun, controls.model, {point}, nullptr, false});
+    const bool refuses = !state.failure.empty();
+    if (refuses) {
+      const CrashCase& second = state.second_run.value();
+      state.disk = second.model->state(second.crash), state.input += second.printed();
+    }
+    controls.accepts_second_run &= checker.check(state).empty();
+    if ((refuses || !controls.accepts_second_run) && !controls.skipped.contains(CrashStage::kRerun))
+      skip(CrashStage::kRerun, "a second run or its check fails even if nothing is lost");
   }
 }
 

@@ -14,9 +14,10 @@ struct CrashControls {
   CrashChecker::State start;  // After the setup.
   SharedModel model;
   std::size_t syncs = 0, allocations = 0;
-  std::string failure;     // That of the setup or the run, or "".
-  std::string no_verdict;  // Why the search is pointless, or "".
-  std::string no_pass;     // Why it can only fail, or "".
+  std::string failure;             // That of the setup or the run, or "".
+  std::string no_verdict;          // Why the search is pointless, or "".
+  std::string no_pass;             // Why it can only fail, or "".
+  bool accepts_second_run = true;  // The check passes after one, even if that refuses to work.
   std::set<CrashStage> skipped;
   std::vector<std::string> notes;
 };

@@ -83,6 +83,11 @@ class Reducer {
       return fmt::format("sync {} at each start, before the program relies on it",
                          *targets.begin());
     const bool has_printed = case_.printed().size() > input.size() && passes(case_.crash);
+    // The order of the stores between two calls is unknown.
+    const auto& all = model_.recording().calls;
+    if (!has_printed && last.kind == crash::DiskCall::Kind::kStore &&
+        all[case_.crash.point - 1].kind == last.kind)
+      return "";
     const bool is_status = model_.effects()[causes.back()].kind >= crash::Effect::Kind::kStatus;
     const auto text_of = [](const crash::DiskCall& call) {
       return "the " + call_text(call) +

@@ -45,9 +45,14 @@ class StoreProbe {
              std::tie(b.kind, b.file, b.printed, b.data);
     };
     const auto& calls = plain_.recording.calls;
-    const auto different = std::ranges::mismatch(calls, guarded.recording.calls, is_same).in1;
-    if (different == calls.end()) return;
-    if (pages.size() == 1) return void(stores.emplace(different - calls.begin(), pages[0]));
+    auto point = static_cast<std::size_t>(
+        std::ranges::mismatch(calls, guarded.recording.calls, is_same).in1 - calls.begin());
+    // The other processes may go on as if the one that stores had not died.
+    const auto& deaths = guarded.recording.fatal_signals;
+    const auto death = std::ranges::mismatch(deaths, plain_.recording.fatal_signals).in1;
+    if (death != deaths.end()) point = std::min(point, *death);
+    if (point == calls.size()) return;
+    if (pages.size() == 1) return void(stores.emplace(point, pages[0]));
     bisect(pages.first(pages.size() / 2));
     bisect(pages.subspan(pages.size() / 2));
   }

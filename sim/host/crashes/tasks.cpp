@@ -93,11 +93,11 @@ TaskCases cases_after_restart(const SharedModel& model, std::size_t killed_at,
                               const CrashControls& controls, CrashChecker& checker) {
   constexpr std::size_t kMostPlans = 20;
   TaskCases cases;
-  // A failure without a loss is a bug only if the program is meant to run twice.
+  // A failure without a loss is a bug only if the check is meant for two runs.
   const auto passes_without_loss = [&](std::size_t point) {
     const CrashCase intact = {CrashStage::kRestart, model, {point}};
     if (checker.passes(intact)) return true;
-    if (controls.skipped.contains(CrashStage::kRerun)) cases.is_complete = false;
+    if (!controls.accepts_second_run) cases.is_complete = false;
     else cases.all.push_back(intact);
     return false;
   };
@@ -146,7 +146,7 @@ std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::St
 
 std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Plan> plans) {
   using enum CrashStage;
-  constexpr std::size_t kRestartsAfterErrors = 32, kKills = 100;
+  constexpr std::size_t kRestartsAfterErrors = 100, kKills = 100;
   std::multimap<std::pair<int, std::uint64_t>, CrashTask> ranked;
   const auto add = [&](int rank, const CrashTask& task) {
     if (!controls.skipped.contains(task.stage))
@@ -164,10 +164,17 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
     if (plan.loss == Loss::kEverything && (++kills <= kKills || earlier == 0))
       add(3, {kRestart, plan});
   }
-  for (std::size_t i = 0; i < controls.syncs; ++i) {
+  std::vector<std::string> syncs;
+  for (const crash::DiskCall& call : controls.model->recording().calls) {
+    if (call.is_sync()) syncs.push_back(kind_of_call(call));
+  }
+  syncs.resize(controls.syncs);
+  std::set<std::string> seen;
+  for (std::size_t i = 0; i < syncs.size(); ++i) {
     add(1, {kFailedSync, {}, i});
-    if (i < kRestartsAfterErrors && !controls.skipped.contains(kFailedSync))
-      add(3, {kRestart, {}, i});
+    const bool is_sampled =
+        seen.insert(syncs[i]).second || i < kRestartsAfterErrors || i + 1 == syncs.size();
+    if (is_sampled && !controls.skipped.contains(kFailedSync)) add(3, {kRestart, {}, i});
   }
   for (std::size_t i = 0; i < controls.allocations; ++i) add(2, {kFullDisk, {}, i});
   std::vector<CrashTask> tasks;

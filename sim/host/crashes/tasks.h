@@ -16,7 +16,7 @@ struct CrashTask {
 
 struct TaskCases {
   std::vector<CrashCase> all;
-  /// Otherwise the check fails even before the loss, in a way that belongs to a skipped stage.
+  /// Otherwise the check fails even before the loss, which this task must not report.
   bool is_complete = true;
 };
 

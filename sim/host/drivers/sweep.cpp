@@ -116,7 +116,10 @@ class Loaded {
     for (std::size_t i = 0; i < all.size(); ++i) {
       if (swarm_) all[i] = sources_[i].journal(*scenarios_[i], shard);
       if (!until_tried) continue;
-      if (!all[i]) throw BadInput("--until-tried: requires --swarm and real servers, without --experiment or --like");
+      if (!all[i]) {
+        throw BadInput(
+            "--until-tried: requires --swarm and real servers, without --experiment or --like");
+      }
       all[i]->deal_each_row_once();
     }
     return all;
@@ -236,7 +239,8 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
       [&](Job job, Workplace& place) { return loaded.run(job, place); }, !loaded_plugins().empty());
   std::vector<ResultStore> earlier = open_journals(options, listener);
   ResultStore store = open_store(options, std::move(header), listener);
-  Dealer dealer(store, loaded.journals(store.header().shard, options.until_tried), std::move(earlier));
+  Dealer dealer(store, loaded.journals(store.header().shard, options.until_tried),
+                std::move(earlier));
   SweepSummary summary(store.header().scenarios);
   std::vector<Job> lacking;
   const auto add = [&](const RunRow& row) {
