@@ -23,6 +23,10 @@ dependencies:
   - zlib
   - libarchive
   - libnghttp2
+  - libcurl
+  - pcre2
+  - libxml2-devel
+  - openssl
   - elfutils
   - libedit
   - mimalloc

@@ -14,6 +14,7 @@
 #include "sim/scenario/files/latency_matrix.h"
 #include "sim/scenario/files/samples.h"
 #include "sim/scenario/yaml/yaml_tree.h"
+#include "sim/servers/conversation/script.h"
 #include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::fuzz {
@@ -168,6 +169,18 @@ bool try_traffic(std::string_view bytes) {
             "a request is shown as one line");
   }
   return !seen.exchanges().empty() && seen.undecoded.empty();
+}
+
+bool try_requests(std::string_view bytes) try {
+  conversation::Script script;
+  script.read_file = [](const std::string& name) { return name; };
+  conversation::read_requests(bytes, conversation::Format::kUnknown, script);
+  const std::vector<std::string> words = conversation::to_words(script.requests);
+  require(conversation::to_words(conversation::from_words(words)) == words,
+          "the client gets the same requests");
+  return true;
+} catch (const conversation::Refusal&) {
+  return false;
 }
 
 }  // namespace seedbed::fuzz

@@ -18,5 +18,7 @@ bool try_schema(std::string_view bytes);
 bool try_maelstrom(std::string_view bytes);
 /// The turns of a client and a server, separated by `~~`, become requests with bounded texts.
 bool try_traffic(std::string_view bytes);
+/// Requests of curl, Hurl or an .http file are refused, or survive the way to the client.
+bool try_requests(std::string_view bytes);
 
 }  // namespace seedbed::fuzz

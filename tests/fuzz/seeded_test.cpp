@@ -85,6 +85,7 @@ INSTANTIATE_TEST_SUITE_P(Parsers, SeededFuzzing,
                                            ParserTarget{"gzip", fuzz::try_gzip},
                                            ParserTarget{"maelstrom", fuzz::try_maelstrom},
                                            ParserTarget{"schema", fuzz::try_schema},
+                                           ParserTarget{"requests", fuzz::try_requests},
                                            ParserTarget{"traffic", fuzz::try_traffic}),
                          ::testing::PrintToStringParamName());
 

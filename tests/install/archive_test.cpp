@@ -90,7 +90,7 @@ TEST(Archive, AGeneratedProjectKeepsAnExistingJobAndInstallsWhatItNeeds) {
   EXPECT_EQ(slurp(folder / ".gitlab-ci.yml"), "mine\n");
   EXPECT_THAT(slurp(folder / "seedbed.gitlab-ci.yml"), HasSubstr("python3 ci.py 10min"));
   EXPECT_THAT(slurp(folder / ".github/workflows/seedbed.yml"),
-              HasSubstr("curl erlang-base erlang-mnesia libdw1 libnghttp2-14 python3\n"));
+              HasSubstr("curl erlang-base erlang-mnesia libdw1 libnghttp2-14 libxml2 python3\n"));
 }
 
 TEST(Version, NamesTheCommitAndChangesWithTheSources) {

@@ -128,7 +128,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
         "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",
         "sim/base/identity.h", "sim/explore/exhaust/model.h", "sim/servers/traffic/http.cpp",
-        "tools/http/connection.cpp", "sim/base/small_vector.h"}},
+        "tools/http/", "tools/cli/drafts/har.cpp", "sim/base/small_vector.h"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
       {"zlib.h", {"sim/host/input/", "tools/http/"}},
       {"sys/prctl.h", {"sim/external/"}},

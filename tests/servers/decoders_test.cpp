@@ -1,10 +1,12 @@
-// The decoders of HTTP, gRPC, PostgreSQL and Redis.
+// The decoders of HTTP, gRPC, PostgreSQL, MySQL, Redis and SMTP.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include "sim/base/hash.h"
 #include "sim/servers/traffic/sql.h"
 #include "sim/servers/traffic/traffic.h"
+#include "tests/cli/command_line.h"
+#include "tests/support/paths.h"
 
 namespace seedbed::traffic {
 namespace {
@@ -260,6 +262,42 @@ TEST(Decoders, PostgresAndRedisAreMaskedByTheirStructure) {
                        "+OK\r\n:1\r\n$1\r\nx\r\n"}),
               ElementsAre("ACL | ok | ACL SETUSER bob *** | OK", "HSET | ok | HSET u pwd *** | 1",
                           "GET | ok | GET token:1 | ***"));
+}
+
+/// These were recorded with MariaDB 10.11, and tshark finds the same statements and errors.
+Dialogue recorded_dialogue(const std::string& name) {
+  const std::string bytes =
+      testing::slurp(testing::source_dir() + "/tests/fuzz/testdata/traffic/" + name);
+  Dialogue turns;
+  for (std::size_t at = 0; at < bytes.size(); at += turns.back().size() + 2)
+    turns.push_back(bytes.substr(at, bytes.find("~~", at) - at));
+  return turns;
+}
+
+TEST(Decoders, MysqlWithPreparedBulkAndPipelinedStatements) {
+  using ::testing::StartsWith;
+  EXPECT_THAT(
+      decoded(recorded_dialogue("mariadb-go.bin")),
+      ElementsAre(StartsWith("BEGIN | ok"), StartsWith("INSERT acc | ok"),
+                  StartsWith("INSERT acc | 1062"), StartsWith("COMMIT | ok"),
+                  "SELECT acc | ok | SELECT * FROM acc WHERE id>? -5 | 1 0 NULL *** NULL NU",
+                  StartsWith("SELECT nope | 1146"), StartsWith("UPDATE acc | ok")));
+  EXPECT_THAT(decoded(recorded_dialogue("mariadb-node.bin")),
+              ElementsAre(StartsWith("SET | ok"), StartsWith("SELECT acc | ok"),
+                          ::testing::EndsWith("id=? 20 | 20 2023-11-14T22:13:"),
+                          StartsWith("SELECT nope | 1146"), StartsWith("UPDATE acc | ok")));
+  const Traffic jdbc = traffic_of(recorded_dialogue("mariadb-jdbc.bin"), 7);
+  EXPECT_THAT(jdbc.exchanges().at(3).request, ::testing::EndsWith("30 j30 31 j31 32 j32"));
+  EXPECT_EQ(jdbc.exchanges().at(3).circumstance, " in a transaction") << "it has no BEGIN";
+  EXPECT_EQ(jdbc.exchanges().at(5).circumstance, " after INSERT acc");
+  EXPECT_EQ(masked_sql(R"(UPDATE `u` SET a = 'it\'s', `password` = "b\"c")", Dialect::kMysql).text,
+            R"(UPDATE `u` SET a = 'it\'s', `password` = '***')");
+}
+
+TEST(Decoders, SmtpHasOneRequestForEachMessage) {
+  EXPECT_THAT(decoded(recorded_dialogue("smtp.txt")),
+              ElementsAre("MAIL | ok | MAIL to <b@c> Subject: Hi order 17 | 250 OK"));
+  EXPECT_THAT(decoded({"", "220 FTP\r\n", "USER ann\r\n", "354\r\n", ".\r\n"}), ElementsAre());
 }
 
 TEST(Decoders, DamagedDialoguesAreHarmless) {

@@ -172,15 +172,15 @@ TEST_F(HttpWorkload, OwnCommandsRunBesideIt) {
 TEST_F(HttpWorkload, MistakesAreNamed) {
   shop("plain");
   for (const auto& [setting, message] :
-       {std::pair{"requests=GET https://api/{id}", "no TLS"},
+       {std::pair{"requests=GET ftp://api/{id}", "expected http://"},
         {"requests=GET http://web/{id}", "'web' is not the name of a service"},
         {"requests=/orders", "expected a request such as"},
         {"requests=GET api/health", "requires {id} or {uuid}"},
-        {"requests=POST api/{{id}}", "single braces"},
+        {"requests=POST api/{{order}}", "no earlier request captures"},
         {"requests=POST api/{id}/{order_id}", "only placeholders"},
-        {"requests=POST api/{id} HTTP/1.1", "no HTTP version"},
+        {"requests=POST api/{id} HTTP/2", "only HTTP/1.1"},
         {"requests=POST api/{id} -d a=1", "options of curl"},
-        {R"(requests="POST api/{id}\nAccept: a\n\nb")", "headers belong under"},
+        {R"(requests="POST api/{id} Accept: a\n\nb")", "headers belong under"},
         {"requests=GET api/{id}?q=a b", "ends at a space"},
         {"exactly_once=api", "'api' is not a service with `like: stub`"},
         {"exactly_once=pay /charges", "expected a stub, a method"},

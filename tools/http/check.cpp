@@ -37,6 +37,7 @@ bool names_a_resource(std::string_view segment) {
 /// and one that ends with a slash stands for all below it.
 bool has_route(const Call& call, std::string_view route) {
   if (route.empty()) return call.method != "GET" && call.method != "HEAD";
+  if (call.method == kMail) return call.target.find(route) != std::string::npos;
   const std::string request = call.method + " " + call.target;
   if (route == call.method || (route.find('?') != route.npos && request.starts_with(route)))
     return true;
@@ -71,10 +72,12 @@ struct Arrivals {
       anonymous += is_wanted && mentions.empty();
       for (auto [identifier, count] : mentions) {
         if (!is_wanted) {
-          elsewhere[identifier] = call.method + " " + std::string(traffic::path_in(call.target));
+          elsewhere[identifier] =
+              call.method + " " +
+              (call.method == kMail ? call.target : std::string(traffic::path_in(call.target)));
           continue;
         }
-        if (batches == "never") count = {1, 1};
+        if (batches == "never" || call.method == kMail) count = {1, 1};
         if (batches == "always") count.least = count.most = std::max(count.most, count.repeats);
         if (count.least > 1) batched.insert(identifier);
         counts[identifier].least += count.least;
@@ -96,7 +99,7 @@ struct Arrivals {
 };
 
 struct Findings {
-  std::string missing, duplicate, doubt;
+  std::string missing, surplus, doubt;
 };
 
 Findings examine(Arguments targets, int most, std::string_view batches) {
@@ -114,6 +117,15 @@ Findings examine(Arguments targets, int most, std::string_view batches) {
       found.missing.append(" was accepted, but has not reached ").append(name);
       found.missing += arrivals.hint_about(identifier);
     }
+    for (const std::string& line : lines_of(kRefused)) {
+      const std::string identifier = line.substr(0, kIdentifierDigits);
+      if (!arrivals.counts.contains(identifier)) continue;
+      found.surplus = "refused: " + identifier;
+      found.surplus.append(" has reached ")
+          .append(name)
+          .append(", although ")
+          .append(line, kIdentifierDigits);
+    }
     for (const auto& [identifier, deliveries] : arrivals.counts) {
       if (most == 0 || deliveries.most <= most || !own.contains(identifier)) continue;
       const int count = deliveries.least;
@@ -125,11 +137,11 @@ Findings examine(Arguments targets, int most, std::string_view batches) {
             "lists the parts of one order";
         continue;
       }
-      found.duplicate = "duplicate: " + identifier;
-      found.duplicate.append(" has reached ").append(name);
-      found.duplicate += count == 2 ? " twice" : " " + std::to_string(count) + " times";
+      found.surplus = "duplicate: " + identifier;
+      found.surplus.append(" has reached ").append(name);
+      found.surplus += count == 2 ? " twice" : " " + std::to_string(count) + " times";
       if (arrivals.batched.contains(identifier))
-        found.duplicate += "; one request repeats it (see `workload.batches`)";
+        found.surplus += "; one request repeats it (see `workload.batches`)";
     }
   }
   return found;
@@ -143,16 +155,16 @@ int check_arrivals(Arguments arguments) {
   };
   const auto end = Clock::now() + milliseconds_in(arguments[0]);
   Findings found = look();
-  for (auto pause = kPause; !found.missing.empty() && found.duplicate.empty() && Clock::now() < end;
+  for (auto pause = kPause; !found.missing.empty() && found.surplus.empty() && Clock::now() < end;
        pause *= 2) {
     std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
     found = look();
   }
-  if (found.missing.empty() && found.duplicate.empty() && arguments[2] != "0") {
+  if (found.missing.empty() && found.surplus.empty() && arguments[2] != "0") {
     std::this_thread::sleep_for(milliseconds_in(arguments[1]));
     found = look();
   }
-  const std::string& message = found.duplicate.empty() ? found.missing : found.duplicate;
+  const std::string& message = found.surplus.empty() ? found.missing : found.surplus;
   if (message.empty() && found.doubt.empty()) return 0;
   std::puts((message.empty() ? found.doubt : message).c_str());
   return message.empty() ? detail::kUndecidedExitCode : 1;

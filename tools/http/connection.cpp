@@ -1,5 +1,6 @@
 #include "tools/http/connection.h"
 
+#include <arpa/inet.h>
 #include <netdb.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -67,6 +68,13 @@ void Connection::await(short events) const {
   if (!is_ready_by(deadline_, events)) fail(ETIMEDOUT);
 }
 
+int Connection::local_port() const {
+  sockaddr_in address = {};
+  socklen_t size = sizeof address;
+  getsockname(descriptor_, reinterpret_cast<sockaddr*>(&address), &size);
+  return ntohs(address.sin_port);
+}
+
 void Connection::write(std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t sent = send(descriptor_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
@@ -116,20 +124,33 @@ std::optional<Request> Connection::read_request() {
                  std::move(message.body()),           message.keep_alive()};
 }
 
-Response Connection::read_response(bool is_to_head) {
-  Response response;
-  while (response.status < 200) {
-    beast::http::response_parser<beast::http::string_body> parser;
-    parser.skip(is_to_head);
-    if (!parse(parser)) throw std::runtime_error("the connection was closed without a response");
-    response = {parser.get().result_int(), std::move(parser.get().body())};
+std::optional<std::string> Connection::read_line() {
+  std::size_t end = 0;
+  while ((end = unread_.find('\n')) == std::string::npos) {
+    if (unread_.size() > kLongestBody || !read_more()) return std::nullopt;
   }
-  return response;
+  std::string line = unread_.substr(0, end);
+  unread_.erase(0, end + 1);
+  if (line.ends_with('\r')) line.pop_back();
+  return line;
 }
 
 std::string Connection::read_all() {
   while (read_more()) continue;
   return std::exchange(unread_, "");
+}
+
+std::string address_text(std::uint32_t address) { return inet_ntoa({htonl(address)}); }
+
+std::set<std::string> addresses_of(const std::string& host) {
+  addrinfo wanted = {}, *found = nullptr;
+  wanted.ai_family = AF_INET, wanted.ai_socktype = SOCK_STREAM;
+  if (getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0) return {host};
+  std::set<std::string> all;
+  for (const addrinfo* at = found; at != nullptr; at = at->ai_next)
+    all.insert(inet_ntoa(reinterpret_cast<const sockaddr_in*>(at->ai_addr)->sin_addr));
+  freeaddrinfo(found);
+  return all;
 }
 
 int listen_on(int port) {

@@ -1,12 +1,15 @@
-// TCP connections with a deadline, and the HTTP/1.1 messages on them. Errors are exceptions.
+// TCP connections with a deadline, and the requests that a stub reads from them. Errors are
+// exceptions.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace seedbed::http {
 
@@ -17,11 +20,6 @@ inline constexpr std::size_t kLongestBody = 64 << 20;
 struct Request {
   std::string method, target, idempotency_key, content_encoding, body;
   bool keeps_alive = false;
-};
-
-struct Response {
-  unsigned status = 0;
-  std::string body;
 };
 
 class Connection {
@@ -37,10 +35,14 @@ class Connection {
   Connection& operator=(const Connection&) = delete;
   ~Connection();
 
+  /// Hands the socket to another owner.
+  int release() { return std::exchange(descriptor_, -1); }
+  int local_port() const;
   void write(std::string_view bytes);
   /// Returns nothing if the peer has closed the connection instead.
   std::optional<Request> read_request();
-  Response read_response(bool is_to_head);
+  /// Returns the next line without its end, or nothing if the peer has closed the connection.
+  std::optional<std::string> read_line();
   std::string read_all();
 
  private:
@@ -55,6 +57,10 @@ class Connection {
   Clock::time_point deadline_;
   std::string unread_;
 };
+
+std::string address_text(std::uint32_t address);
+/// Returns the IPv4 addresses of all instances with this name.
+std::set<std::string> addresses_of(const std::string& host);
 
 /// Returns a socket that listens on all addresses.
 int listen_on(int port);

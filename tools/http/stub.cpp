@@ -1,4 +1,5 @@
-// A stand-in for an outside API.
+// A stand-in for an outside API or a mail server.
+#include <sys/random.h>
 #include <sys/socket.h>
 #include <zlib.h>
 
@@ -10,9 +11,11 @@
 #include <stdexcept>
 #include <thread>
 
+#include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/stub_port.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
+#include "tools/http/mail.h"
 #include "tools/http/records.h"
 
 namespace seedbed::http {
@@ -21,10 +24,16 @@ namespace {
 
 constexpr std::string_view kEndOfRecords = "end";
 
-struct StubOptions {
-  std::vector<int> ports;
+struct Route {
+  std::string pattern;
   int status = 200;
   std::string body = "{}";
+};
+
+struct StubOptions {
+  std::vector<int> ports;
+  std::vector<Route> routes;
+  Route otherwise;
   std::chrono::milliseconds delay = {};
 };
 
@@ -36,19 +45,46 @@ int number_in(const std::string& option, const std::string& text, int least, int
                            std::to_string(most) + ", got '" + text + "'");
 }
 
-StubOptions stub_options(Arguments words) {
+/// A tab follows the pattern, and the status is optional.
+Route route_in(const std::string& text) {
+  Route route = {text.substr(0, text.find('\t')), 200, text.substr(text.find('\t') + 1)};
+  const std::string word = route.body.substr(0, route.body.find_first_of(" \n"));
+  if (word.size() != 3 || word.find_first_not_of("0123456789") != word.npos) return route;
+  route.status = number_in(route.pattern, word, 200, 599);
+  route.body.erase(0, 4);
+  return route;
+}
+
+/// Replaces {unique} with a number that is the same only for the repetitions of an idempotent
+/// request.
+std::string body_for(const Request& request, std::string body) {
+  constexpr std::string_view kUnique = "{unique}";
+  if (body.find(kUnique) == body.npos) return body;
+  std::uint64_t bits = std::hash<std::string>()(request.target + request.idempotency_key);
+  if (request.idempotency_key.empty() && getrandom(&bits, sizeof bits, 0) < 0)
+    throw std::runtime_error("no random bytes");
+  for (std::size_t at = 0; (at = body.find(kUnique, at)) != body.npos;)
+    body.replace(at, kUnique.size(), std::to_string(1'000'000'000 + bits % 1'000'000'000));
+  return body;
+}
+
+StubOptions stub_options(Arguments words, bool is_mail) {
   StubOptions options;
   for (; !words.empty(); words = words.subspan(2)) {
     const std::string& name = words[0];
     if (words.size() == 1) throw std::runtime_error(name + ": expected a value");
     if (name == "--port") options.ports.push_back(number_in(name, words[1], 1, 65'535));
-    else if (name == "--status") options.status = number_in(name, words[1], 200, 599);
-    else if (name == "--body") options.body = words[1];
+    else if (is_mail && name != "--delay-ms")
+      throw std::runtime_error(name + ": expected --port or --delay-ms");
+    else if (name == "--route") options.routes.push_back(route_in(words[1]));
+    else if (name == "--status") options.otherwise.status = number_in(name, words[1], 200, 599);
+    else if (name == "--body") options.otherwise.body = words[1];
     else if (name == "--delay-ms")
       options.delay = std::chrono::milliseconds(number_in(name, words[1], 0, 3'600'000));
     else throw std::runtime_error(name + ": expected --port, --status, --body or --delay-ms");
   }
-  if (options.ports.empty()) options.ports = {80, 8080};
+  if (options.ports.empty())
+    options.ports = is_mail ? std::vector{25, 465, 587, 1025, 2525} : std::vector{80, 443, 8080};
   return options;
 }
 
@@ -86,16 +122,25 @@ class Stub {
 
   void answer(Connection& connection) {
     while (const std::optional<Request> request = connection.read_request()) {
-      const int status = record(*request) ? options_.status : 500;
+      const Route& route = route_of(*request);
+      // A call that the stub refuses has no effect.
+      const int status = route.status >= 300 || record(call_of(*request)) ? route.status : 500;
       std::this_thread::sleep_for(options_.delay);
-      const std::string body = status == 204 || status == 304 ? "" : options_.body;
-      connection.write("HTTP/1.1 " + std::to_string(status) +
-                       " Stub\r\nContent-Type: application/json\r\nContent-Length: " +
-                       std::to_string(body.size()) + "\r\nConnection: " +
-                       (request->keeps_alive ? "keep-alive\r\n\r\n" : "close\r\n\r\n") +
-                       (request->method == "HEAD" ? "" : body));
+      const std::string body = status == 204 || status == 304 ? "" : body_for(*request, route.body);
+      connection.write(
+          "HTTP/1.1 " + std::to_string(status) + " Stub\r\nContent-Type: application/" +
+          (body.starts_with('<') ? "xml" : "json") +
+          "\r\nContent-Length: " + std::to_string(body.size()) +
+          "\r\nConnection: " + (request->keeps_alive ? "keep-alive\r\n\r\n" : "close\r\n\r\n") +
+          (request->method == "HEAD" ? "" : body));
       if (!request->keeps_alive) return;
     }
+  }
+  void take_mail(Connection& connection) {
+    receive_mail(connection, [this](const Call& message) {
+      const bool is_stored = record(message);
+      return std::this_thread::sleep_for(options_.delay), is_stored;
+    });
   }
   void report(Connection& connection) {
     const std::string records = (std::lock_guard(mutex_), journal_.records());
@@ -103,15 +148,30 @@ class Stub {
   }
 
  private:
-  /// A call that the stub refuses has no effect.
-  bool record(const Request& r) {
-    if (options_.status >= 300) return true;
+  const Route& route_of(const Request& request) const {
+    const std::string line = request.method + " " + std::string(traffic::path_in(request.target));
+    for (const Route& route : options_.routes) {
+      const std::string_view pattern = route.pattern;
+      const std::size_t query = pattern.find('?');
+      if (query != pattern.npos && request.target.find(pattern.substr(query + 1)) == pattern.npos)
+        continue;
+      const bool is_below =
+          pattern.ends_with("/*") && line.starts_with(pattern.substr(0, pattern.size() - 1));
+      if (is_below || traffic::fits_pattern(pattern.substr(0, query), line)) return route;
+    }
+    return options_.otherwise;
+  }
+
+  static Call call_of(const Request& r) {
     const bool is_compressed = !r.content_encoding.empty() || r.body.starts_with("\x1f\x8b");
-    std::string body = is_compressed ? decompressed(r.body) : r.body;
-    std::ranges::replace(body, '\n', kRecordedLineEnd);
+    return {r.method, r.target, r.idempotency_key, is_compressed ? decompressed(r.body) : r.body};
+  }
+
+  bool record(Call call) {
+    std::ranges::replace(call.body, '\n', kRecordedLineEnd);
     const std::lock_guard lock(mutex_);
-    return journal_.append(r.method + "\t" + r.target + "\t" + one_line(r.idempotency_key) + "\t" +
-                           body);
+    return journal_.append(call.method + "\t" + one_line(call.target) + "\t" +
+                           one_line(call.idempotency_key) + "\t" + call.body);
   }
 
   StubOptions options_;
@@ -136,15 +196,16 @@ class Stub {
 
 }  // namespace
 
-int run_stub(Arguments arguments) {
-  const StubOptions options = stub_options(arguments);
+int run_stub(Arguments arguments, bool is_mail) {
+  const StubOptions options = stub_options(arguments, is_mail);
   std::vector<int> listeners(options.ports.size());
   std::ranges::transform(options.ports, listeners.begin(), listen_on);
   const int control = listen_on(detail::kStubControlPort);
   std::signal(SIGTERM, [](int) { _exit(0); });
   Stub stub(options);
   for (const int listener : listeners)
-    std::thread(serve, listener, std::ref(stub), &Stub::answer).detach();
+    std::thread(serve, listener, std::ref(stub), is_mail ? &Stub::take_mail : &Stub::answer)
+        .detach();
   serve(control, stub, &Stub::report);
 }
 

@@ -257,7 +257,7 @@ void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& eviden
   const std::set<NodeId> must_listen = servers_that_must_listen(run);
   std::map<std::size_t, std::set<NodeId>> active_at_first;
   for (const traffic::Attempt& a : traffic->attempts) {
-    const bool is_accepted = is_accepted_status(a.status);
+    const bool is_accepted = a.is_accepted;
     std::set<NodeId>& active = active_at_first[a.request];
     if (is_accepted && a.ended_at < evidence.faults.first.value_or(Time::never()))
       active.insert(a.server);

@@ -12,6 +12,7 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/route_tallies.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/unreached.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
@@ -129,6 +130,7 @@ void add_request_tallies(const Run& run, Result& result) {
                std::string(std::get<2>(key))}] += bytes;
   for (const auto& [key, bytes] : undecoded)
     result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
+  std::ranges::move(notes_about_unreached(run), std::back_inserter(result.notes));
   note_new_refusals(run, result.notes);
   // A test may ask for what must be refused, so this is no duty.
   const auto is_refused = [](const RouteTally& tally) {

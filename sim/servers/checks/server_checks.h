@@ -63,7 +63,7 @@ inline constexpr ServerCheck kRequestsCheck = {
 inline constexpr ServerCheck kServerErrorsCheck = {
     "server_errors",
     "No service answers with a server error of HTTP or gRPC, except during a fault or its recovery "
-    "time, and no transaction of PostgreSQL deadlocks. `with.expected_errors` lists exceptions. "
+    "time, and no transaction of a database deadlocks. `with.expected_errors` lists exceptions. "
     "Without `with: { server_errors: forbid }`, its findings are only notes."};
 inline constexpr ServerCheck kLeaksCheck = {
     "leaks",

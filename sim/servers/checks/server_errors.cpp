@@ -21,8 +21,6 @@ namespace seedbed::detail {
 
 namespace {
 
-constexpr std::string_view kDeadlockState = "40P01";
-
 struct ExpectedError {
   explicit ExpectedError(const std::string& text)
       : status(traffic::in_upper_case(text.substr(text.rfind(' ') + 1))),
@@ -118,10 +116,9 @@ std::vector<const traffic::Exchange*> errors_of_services(const Run& run,
   std::vector<const traffic::Exchange*> errors;
   for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
     if (!e.answered_at || e.fault || e.status == traffic::kBrokenOff) continue;
-    if (e.callee.value > s.servers() ||
-        (s.application && s.application->of(e.callee)->like == "stub"))
+    if (e.callee.value > s.servers() || (s.application && s.application->of(e.callee)->is_stub()))
       continue;
-    if (e.status == kDeadlockState) errors.push_back(&e);
+    if (e.is_deadlock()) errors.push_back(&e);
     if (!e.is_server_error()) {
       served.emplace(e.callee, e.route);
     } else if (journal.phases.phase >= Phase::kFaults && e.sent_at >= began &&
@@ -136,7 +133,7 @@ std::vector<const traffic::Exchange*> errors_of_services(const Run& run,
 Violation violation_of_error(const Run& run, const traffic::Exchange& e) {
   constexpr std::size_t kLongestGist = 160;
   const std::string callee = service_at(run, e.callee);
-  const std::string shape = e.status == kDeadlockState
+  const std::string shape = e.is_deadlock()
                                 ? fmt::format("transactions of {} deadlock in {} at {}",
                                               service_at(run, e.caller), callee, e.route)
                                 : fmt::format("{} answers {} with {}, and no fault explains that",
@@ -167,7 +164,7 @@ std::vector<Violation> unexplained_errors(const Run& run) {
   std::vector<Violation> found;
   for (const traffic::Exchange* error : errors) {
     // A fault can only change the timing of transactions, and not the order of their locks.
-    if (error->status != kDeadlockState &&
+    if (!error->is_deadlock() &&
         (races::explains_error(journal.races, *error) || blame.excuses(*error)))
       continue;
     Violation violation = violation_of_error(run, *error);
@@ -181,10 +178,10 @@ std::vector<Violation> unexplained_errors(const Run& run) {
 std::string_view why_no_error_could_show(const Run& run) {
   const ServerJournal journal = server_journal(run.world());
   const Blame blame(run, journal);
-  std::string_view why = "no response of HTTP, gRPC or PostgreSQL was decoded";
+  std::string_view why = "no response of HTTP, gRPC, PostgreSQL or MySQL was decoded";
   for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
     if (!e.answered_at || e.protocol == traffic::RedisDecoder::kName ||
-        e.sent_at < journal.phases.faults_began_at)
+        e.protocol == traffic::SmtpDecoder::kName || e.sent_at < journal.phases.faults_began_at)
       continue;
     if (!blame.is_near_fault(e)) return "";
     why = "faults or an unreliable network would explain any error of this run";
@@ -198,8 +195,7 @@ std::string malformed_expectation(const Scenario& scenario) {
                                  .status = ExpectedError(text).status,
                                  .sent_at = {}};
     const bool is_number = traffic::protocol_of_error(e.status) == traffic::HttpDecoder::kName;
-    if (e.status != kDeadlockState &&
-        (!e.is_server_error() || is_number != e.status.starts_with('5')))
+    if (!e.is_deadlock() && (!e.is_server_error() || is_number != e.status.starts_with('5')))
       return text;
   }
   return "";

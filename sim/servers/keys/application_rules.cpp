@@ -67,7 +67,8 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
       if (fault.info == &kFailRequest && !status.empty() &&
           traffic::protocol_of_error(status).empty())
         at.nearest("status").error(
-            "expected 400 to 599, a SQLSTATE such as 40001, or an error of Redis such as OOM");
+            "expected 400 to 599, a SQLSTATE such as 40001, an error number of MySQL, or an error "
+            "of Redis such as OOM");
       if (at.node().find("confirm") != nullptr &&
           (s.chaos[i].episode == 0 || fault.*kTimesOfFault < 10))
         at.nearest("confirm").key_error("requires `episode`, and at least `times: 10`");
@@ -131,9 +132,10 @@ void settle_everyday_keys(const Cursor& with, Scenario& s) {
   if (!with.errors().none()) return;
   if (const std::string wrong = malformed_expectation(s); !wrong.empty()) {
     with.nearest("expected_errors")
-        .error(fmt::format("expected a status from 500 to 599, one of gRPC or 40P01, which may "
-                           "follow a route; got {}",
-                           in_quotes(wrong)));
+        .error(
+            fmt::format("expected a status from 500 to 599, one of gRPC, 40P01 or 1213, which may "
+                        "follow a route; got {}",
+                        in_quotes(wrong)));
   }
   const auto parameters = bind_parameters<servers::Parameters>(s.parameters);
   if (parameters.latest_date) {

@@ -80,6 +80,9 @@ void service_fields(F& f, ServiceDraft& group) {
   f("like", group.like, "server of the catalogue that the service runs", LikeForm{});
   f("init", group.init, "with `like: postgres` or `mariadb`: SQL files that prepare the database",
     WordsForm{WordList::kHostPaths});
+  f("responses", group.responses,
+    "with `like: stub`: map from routes such as `POST /charges` to an optional status and a body",
+    ResponsesForm{});
   f("env", s.env, "environment variables, in addition to `with.env`", VariablesForm{});
   f("depends_on", s.depends_on, "services that its first start waits for", DependenciesForm{});
   f("healthcheck", s.health_check, "command that succeeds on the node once the service works",

@@ -91,8 +91,11 @@ void CommandRunner::on(Context& ctx, const detail::BeginPhase& m) {
   phase_ = m.phase;
   // At that very time, the run decides whether the drivers go on.
   stops_at_ = m.drivers_stop + 1_ns;
-  if (const std::vector<const Command*> first = commands_of(Kind::kFirst);
+  if (std::vector<const Command*> first = commands_of(Kind::kFirst);
       phase_ == Phase::kSetUp && !first.empty()) {
+    // The user's command may prepare what the workload's own one needs.
+    if (first.size() > 1 && first[0]->is_built_in)
+      queued_.push_back({first[0]}), first.erase(first.begin());
     invoke(ctx, {drawn_from(first, ctx.draw("first", 0))});
   }
   if (phase_ == Phase::kFaults) begin_driving(ctx);

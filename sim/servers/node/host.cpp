@@ -35,6 +35,9 @@ void Host::power_on(Context& ctx, external::MachineOptions machine) {
     if (folder.empty()) folder = external::new_name("volumes");
     machine.root.shared = folder;
   }
+  std::optional<std::uint64_t>& authority = server_journal(ctx).authority;
+  if (!authority && !machine.tls.servers.empty()) authority = ctx.draw("authority", 0);
+  machine.tls.authority = authority.value_or(0);
   if (ProgramNode(ctx).power_on(std::move(machine))) on_new_machine(ctx);
 }
 
@@ -100,11 +103,22 @@ bool Host::has_exited(Context& ctx) const {
 
 // --- The network
 
+void Host::note_unreached(Context& ctx, const external::NetworkFailures& failures) const {
+  constexpr std::size_t kMostNames = 20;
+  for (const std::string& name : failures.names) {
+    auto& names = server_journal(ctx).unresolved_names;
+    if (names.size() < kMostNames) names.emplace(programs::printable(name, 253), ctx.self());
+  }
+  for (const std::uint32_t stub : failures.handshakes)
+    server_journal(ctx).failed_handshakes.emplace(ctx.self(), cluster_.find(stub).value().node);
+}
+
 void Host::send_traffic(Context& ctx) {
   constexpr Duration kRefusal = 20_us;  // For a segment that does not get far.
   using enum Connections::Action;
   for (ip::Packet& packet : ProgramNode(ctx)->take_packets()) {
-    const ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
+    ip::Segment* const segment = std::get_if<ip::Segment>(&packet);
+    if (segment != nullptr) server_journal(ctx).own_traffic().forge_reply(*segment);
     if (segment != nullptr && segment->is_retransmission) ctx.count("retransmissions");
     else on_packet(ctx, packet);
     const std::optional<Address> peer = cluster_.find(ip::destination_of(packet).address);

@@ -72,6 +72,7 @@ class Host : public programs::Host, public detail::Supervisor {
   SkippedTime skipped_time(Context& ctx) const override;
   bool has_instant_syncs(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
+  void note_unreached(Context& ctx, const external::NetworkFailures& failures) const;
   void process_input(Context& ctx);
   void send_traffic(Context& ctx) override;
   /// Passes a segment to the decoders, and returns whether it goes on. See requests.cpp.

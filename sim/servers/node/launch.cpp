@@ -144,6 +144,28 @@ void append_to_path(Variables& variables, std::string_view name, const std::stri
   set_variable(variables, name, before.empty() ? folder : before + ":" + folder);
 }
 
+/// The first two variables are for programs that would not read any trust store.
+void provide_tls(const Cluster& cluster, Launch& launch) {
+  external::TlsOptions& tls = launch.machine.tls;
+  for (NodeId n{1}; n.value <= cluster.servers; ++n.value) {
+    const detail::ServiceSpec& service = cluster.service_of(n);
+    if (!service.is_stub()) continue;
+    std::vector<std::string>& names = tls.servers[cluster.ip_of(n)] = service.aliases;
+    names.insert(names.end(), {service.name, cluster.name_of(n)});
+    if (!service.own_host_name.empty()) names.push_back(service.own_host_name);
+  }
+  if (tls.servers.empty()) return;
+  Variables& variables = launch.program.environment;
+  for (const char* name : {"NODE_EXTRA_CA_CERTS", "SSL_CERT_FILE"}) {
+    if (variable_in(variables, name).empty())
+      set_variable(variables, name, external::kAuthorityFile);
+    tls.trust_stores.push_back(variable_in(variables, name));
+  }
+  for (const char* name : {"AWS_CA_BUNDLE", "CURL_CA_BUNDLE", "REQUESTS_CA_BUNDLE"})
+    tls.trust_stores.push_back(variable_in(variables, name));
+  tls.trust_stores.emplace_back(external::kAuthorityFile);
+}
+
 /// `scripts` is the folder that the node sees as /scenario.
 Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId node,
                    const std::string& scripts, const std::vector<std::string>& command,
@@ -197,6 +219,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.go_monitor_sleep = parameters.go_monitor_sleep.count();
   program.go_direct_io = parameters.go_direct_io;
   if (is_server && parameters.durable_warmup) program.durable_at = parameters.warmup.count();
+  launch.machine.uses_name_server = cluster.application->has_host_names;
+  provide_tls(cluster, launch);
   if (!root.is_foreign()) check_needs(parameters, program.environment);
   return launch;
 }

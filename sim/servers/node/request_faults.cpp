@@ -44,7 +44,8 @@ constexpr FaultField kFailRequestFields[] = {
     kTimes,
     kConfirm,
     {"status", kStatusOfFault, false,
-     "status of HTTP such as 429, SQLSTATE such as 40001, or error of Redis such as OOM"},
+     "status of HTTP such as 429, SQLSTATE such as 40001, error of MySQL such as 1213, or error of "
+     "Redis such as OOM"},
     {"retry_after", &Fault::grace, false,
      "value of the header Retry-After (default: 1s with 429, and otherwise none)"}};
 constexpr FaultField kDelayReplyFields[] = {
@@ -98,7 +99,7 @@ constexpr std::string_view kFilibuster = "Filibuster; Toxiproxy";
 constinit const FaultInfo kLoseRequest = {
     .name = "lose_request",
     .about =
-        "The next HTTP, PostgreSQL or Redis request of a route does not reach its server, and its "
+        "The next request of a route does not reach its server, and its "
         "connection is reset.",
     .source = kFilibuster,
     .fields = kLoseRequestFields,
@@ -109,7 +110,8 @@ constinit const FaultInfo kFailRequest = {
     .name = "fail_request",
     .about =
         "The next request of a route does not reach its server. The caller gets the status 503, "
-        "PostgreSQL's error 57P01 or an error of Redis, and the connection closes. `status` "
+        "or the corresponding error of its database or mail server, and the connection closes. "
+        "`status` "
         "chooses another error, after which a database keeps the connection.",
     .source = kFilibuster,
     .fields = kFailRequestFields,

@@ -20,11 +20,9 @@ std::string service_name(const Cluster& cluster, NodeId node) {
 }
 
 bool applies_to(const RequestFault& fault, const traffic::Exchange& exchange) {
-  const std::string_view protocol =
-      exchange.stream != 0 ? traffic::HttpDecoder::kName : exchange.protocol;
   return fault.kind != RequestFault::Kind::kRepeatRequest &&
          std::ranges::count(fault.callees, exchange.callee) > 0 &&
-         (fault.status.empty() || traffic::protocol_of_error(fault.status) == protocol) &&
+         (fault.status.empty() || traffic::can_have_error(exchange, fault.status)) &&
          traffic::matches_route(fault.pattern, exchange.route);
 }
 
@@ -77,8 +75,11 @@ bool Host::strike(Context& ctx, const RequestFault& fault, const ip::Segment& se
              traffic::protocol_of_error(fault.status) == traffic::HttpDecoder::kName) {
     break_connection(ctx, fault, segment, peer, exchange);
   } else {
-    auto bytes = traffic::with_failing_request(segment.bytes, index, exchanges.size(), exchange,
-                                               fault.status);
+    auto bytes =
+        exchange.protocol == traffic::MysqlDecoder::kName
+            ? server_journal(ctx).own_traffic().failing_statement(segment, exchange, fault.status)
+            : traffic::with_failing_request(segment.bytes, index, exchanges.size(), exchange,
+                                            fault.status);
     if (!bytes) return false;
     ip::Segment forged = segment;
     forged.bytes = std::move(*bytes);

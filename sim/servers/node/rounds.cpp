@@ -34,7 +34,7 @@ void CommandRunner::on_attempt(Context& ctx, Invocation& round, const std::strin
   traffic::Attempt& attempt = round.attempt;
   std::uint32_t address = 0;
   std::istringstream fields(line.substr(detail::kAttemptMark.size()));
-  fields >> attempt.request >> address >> attempt.status;
+  fields >> attempt.request >> address >> attempt.status >> attempt.is_accepted;
   SEEDBED_ASSERT(fields && attempt.request < config_->suite->round.size(), "malformed attempt");
   const std::optional<Address> peer = cluster_.find(address);
   attempt.server = peer && peer->node.value <= cluster_.servers ? peer->node : kNobody;
@@ -53,7 +53,7 @@ void CommandRunner::on_attempt(Context& ctx, Invocation& round, const std::strin
 Completion CommandRunner::end_round(Context& ctx, const Invocation& round) const {
   const traffic::Attempt& last = round.attempt;
   if (last.server) ctx.history().note_request(round.operation, last.server);
-  if (detail::is_accepted_status(last.status)) return Completion::kOk;
+  if (last.is_accepted) return Completion::kOk;
   if (last.status == detail::kNoResponse) return Completion::kInfo;
   ctx.history().note_refusal(round.operation);
   const bool is_definite = last.status == detail::kNotConnected || last.status / 100 == 4;

@@ -137,12 +137,15 @@ struct ServerJournal {
   detail::LeakRecord leaks;
   races::RaceRecord races;
   detail::Calendar calendar;
-  std::optional<Time> available_at;        // When the boot was over.
-  std::optional<Time> setup_completed_at;  // When a server first said so through an SDK.
-  Time stops_ended_at;                     // When the latest graceful stop was over.
-  Time request_struck_at;                  // When a fault last met its request.
-  std::string shared_volumes;              // Their real folder.
-  bool has_spared_shared_volume = false;   // A node with one has lost its power.
+  std::optional<Time> available_at;                // When the boot was over.
+  std::optional<Time> setup_completed_at;          // When a server first said so through an SDK.
+  Time stops_ended_at;                             // When the latest graceful stop was over.
+  Time request_struck_at;                          // When a fault last met its request.
+  std::string shared_volumes;                      // Their real folder.
+  bool has_spared_shared_volume = false;           // A node with one has lost its power.
+  std::optional<std::uint64_t> authority;          // The seed of the run's certificate authority.
+  std::map<std::string, NodeId> unresolved_names;  // The first few, each with a node that asked.
+  std::set<std::pair<NodeId, NodeId>> failed_handshakes;  // The caller and the stub.
 
   /// Copies of a journal share it until one of them changes it.
   std::shared_ptr<traffic::Traffic> shared_traffic = std::make_shared<traffic::Traffic>();

@@ -13,7 +13,7 @@ void add_slow_starts(ExperimentTable& table) {
   const auto& application = table.scenario.application;
   if (!application || !application->is_awaited || application->services.size() < 2) return;
   for (const ServiceSpec& service : application->services) {
-    if (service.like == "stub") continue;  // It stands for a service that is always there.
+    if (service.is_stub()) continue;  // It stands for a service that is always there.
     // The health checks of the catalogue pass only when their servers are ready.
     const bool is_likely =
         application->awaiting(service.name, kStarted) != nullptr ||

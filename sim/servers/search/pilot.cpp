@@ -198,6 +198,8 @@ void add_likely_errors(const Run& run, Pilot& pilot) {
   for (const traffic::Exchange& e : traffic->exchanges()) {
     std::string& error = errors[{e.route, service_at(run, e.callee)}];
     if (e.protocol == traffic::PostgresDecoder::kName) error = "40001";
+    if (e.protocol == traffic::MysqlDecoder::kName) error = traffic::MysqlDecoder::kDeadlock;
+    if (e.protocol == traffic::SmtpDecoder::kName) error = "451";
     if (e.protocol == traffic::RedisDecoder::kName) error = "OOM";
     if (e.has_credentials) error = "401";
   }

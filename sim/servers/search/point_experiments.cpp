@@ -170,6 +170,7 @@ class PointRows {
       add_fault(Rank::kPromising, "hang_request");
       add_fault(promising_if(!may_change), "truncate_reply");
     }
+    if (route == "MAIL") add_fault(Rank::kPromising, "hang_request");
     add_errors(may_change);
     if (!may_change) return;
     add_fault(Rank::kOther, "lose_request");

@@ -132,6 +132,8 @@ struct ServiceSpec {
   /// Its name in the catalogue. It is then not under test, so a swarm leaves its internals alone.
   std::string_view like;
 
+  /// Whether it stands for a service outside the application.
+  bool is_stub() const { return like == "stub" || like == "smtp"; }
   bool contains(NodeId node) const { return node.value - first.value < count; }
   /// "db" for the only instance, and otherwise "api-1", "api-2", ...
   std::string host_name(NodeId node) const {

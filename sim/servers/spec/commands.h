@@ -62,6 +62,8 @@ struct TestSuite {
     std::string route;
     std::vector<NodeId> servers;
     bool is_idempotent = false, is_serializable = false, has_identifier = false;
+    bool is_refusable = false;
+    bool has_captures = false;  // Later requests may need values of its response.
   };
   std::vector<Request> round = {};
   bool audits_rounds = false;  // It has the user's commands, or checks of arrivals.

@@ -7,8 +7,10 @@
 #include "sim/base/text.h"
 #include "sim/external/machine/host_paths.h"
 #include "sim/protocol/word_list.h"
+#include "sim/scenario/files/data_file.h"
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/yaml/units.h"
+#include "sim/servers/conversation/script.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/traffic.h"
@@ -18,6 +20,7 @@ namespace seedbed::detail {
 namespace {
 
 using Texts = std::vector<std::string>;
+using Requests = std::vector<conversation::Request>;
 
 enum class Batches : std::uint8_t { kDetect, kAlways, kNever };
 constexpr std::string_view name_of(Batches batches) {
@@ -27,14 +30,15 @@ constexpr std::string_view name_of(Batches batches) {
 
 struct HttpSettings {
   CommandLine requests, exactly_once, at_least_once, idempotent, serializable;
-  TextMap headers;
+  CommandLine setup, login, verify, refusable;
+  TextMap headers, variables;
   Duration within = 60_s, linger = 10_s;
   Batches batches = Batches::kDetect;
 
   constexpr void parameters(auto& p) {
     declare_words(p, "requests", requests, WordList::kTexts,
-                  "requests of the form METHOD URL BODY, which are sent in turn with a fresh {id} "
-                  "or {uuid}");
+                  "requests that are sent in turn with a fresh {id} or {uuid}: METHOD URL BODY, a "
+                  "command of curl, or the text or name of a .hurl or .http file");
     p("headers", headers, "headers of every request");
     declare_words(p, "exactly_once", exactly_once, WordList::kTexts,
                   "stubs that each accepted identifier must reach once, with an optional route: "
@@ -55,6 +59,17 @@ struct HttpSettings {
     declare_words(p, "serializable", serializable, WordList::kTexts,
                   "routes of `requests`, or `all`, of which any two that overlap must have the "
                   "outcome of a serial order");
+    declare_words(p, "setup", setup, WordList::kTexts,
+                  "requests that are sent once, before all others, such as a sign-up");
+    declare_words(
+        p, "login", login, WordList::kTexts,
+        "requests that are sent after `setup`, and again when the session may have ended");
+    declare_words(p, "verify", verify, WordList::kTexts,
+                  "requests that read back each accepted identifier in every audit");
+    declare_words(p, "refusable", refusable, WordList::kTexts,
+                  "routes of `requests` after whose 4xx the round must have had no effect, or "
+                  "`none` (default: with `verify`, the first that writes the identifier)");
+    p("variables", variables, "values of {{NAME}} in requests");
   }
 };
 
@@ -79,104 +94,84 @@ std::vector<NodeId> servers_named(const Scenario& scenario, const std::string& n
   return servers;
 }
 
-std::string header_lines(const Cursor& at, TextMap given, const std::string& authority,
-                         const std::string& body) {
-  std::map<std::string, std::string> lines = {{"host", "Host: " + authority},
-                                              {"connection", "Connection: close"}};
-  if (!body.empty()) {
-    lines["content-type"] = body.starts_with('{') || body.starts_with('[')
-                                ? "Content-Type: application/json"
-                                : "Content-Type: application/x-www-form-urlencoded";
+/// A URL that is wholly a captured value, such as a Location, stays with the previous servers.
+TestSuite::Request target_of(const conversation::Request& request, const Scenario& scenario,
+                             const TestSuite& suite) {
+  const std::string url = conversation::with_variables(request.url, [](auto&&...) { return "*"; });
+  TestSuite::Request target = {.route = request.method + " /*",
+                               .servers = {},
+                               .has_identifier = request.has_identifier,
+                               .has_captures = !request.captures.empty()};
+  if (url.starts_with('*')) {
+    if (!suite.round.empty()) target.servers = suite.round.back().servers;
+    return target;
   }
-  for (const auto& [name, value] : given.entries()) {
-    const std::string line = fmt::format("{}: {}", name, value), key = with_case(name, 'A', 'a');
-    if (line.find_first_of("\r\n") != line.npos || name.find_first_of(" :") != name.npos ||
-        list_contains("content-length, transfer-encoding", key))
-      at.error(in_quotes(line) + " cannot be sent as a header");
-    lines[key] = line;
-  }
-  std::string text;
-  for (const auto& [key, line] : lines) text += line + "\r\n";
-  return text;
+  const std::size_t begin = url.find("://") + 3,
+                    end = std::min(url.find_first_of("/?*", begin), url.size());
+  std::string authority = url.substr(begin, end - begin);
+  authority.erase(0, authority.rfind('@') + 1);
+  const std::size_t colon = authority.find(':');
+  const std::string host = authority.substr(0, colon), path = url.substr(end, url.find('?') - end);
+  target.route = request.method + (path.starts_with('/') ? " " : " /") + path;
+  target.servers = servers_named(scenario, host);
+  if (host.empty() ||
+      (colon != url.npos && !parse_integer(authority.substr(colon + 1), 1, 65'535).value))
+    throw conversation::Refusal("expected a request such as POST http://api:8080/orders/{id}");
+  if (target.servers.empty() && host.find_first_not_of("0123456789.") != host.npos)
+    throw conversation::Refusal(in_quotes(host) + " is not the name of a service or an instance");
+  return target;
 }
 
-/// Returns why text that was pasted from another tool would not be sent as it is meant, or "".
-std::string complaint_about(const std::string& url, std::string_view body, bool has_content_type) {
-  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz_-";
-  if (body.starts_with("HTTP/")) return "expected no HTTP version after the URL";
-  if (url.find('#') != url.npos) return "a fragment is never sent; write %23 for a '#'";
-  if (body.size() > 1 && body.starts_with('\'') && body.ends_with('\''))
-    return "expected the body without a shell's quotes";
-  const std::string lower = with_case(std::string(body), 'A', 'a');
-  const std::size_t end = std::min(lower.find_first_not_of(kLetters), lower.size());
-  if (body.starts_with('-') && body.substr(end).starts_with(' ') && end > 1 &&
-      lower[end - 1] != '-')
-    return "expected the body, without the options of curl";
-  const bool is_header =
-      !has_content_type || lower.starts_with("content-") || lower.starts_with("authorization");
-  if (end > 0 && body.substr(end).starts_with(": ") && is_header)
-    return "expected the body; headers belong under `workload.headers`";
-  const std::string text = url + " " + std::string(body), small = with_case(text, 'A', 'a');
-  for (std::size_t at = text.find('{'); at != text.npos; at = text.find('{', at + 1)) {
-    const std::size_t close = small.find_first_not_of(kLetters, at + 1);
-    if (close == text.npos || close == at + 1 || text[close] != '}') continue;
-    const std::string name = text.substr(at, close + 1 - at);
-    const bool is_wrapped =
-        at > 0 && (text[at - 1] == '$' || (text[at - 1] == '{' && text[close + 1] == '}'));
-    // In a body or a query, other words in braces may be GraphQL.
-    const bool is_placeholder = at < std::min(url.find('?'), url.size()) || text[at - 1] == '"' ||
-                                text[at - 1] == '=' || small.compare(close - 3, 3, "_id") == 0 ||
-                                list_contains("{ID}, {Id}, {UUID}", name);
-    if (is_wrapped || (is_placeholder && name != "{id}" && name != "{uuid}"))
-      return "the only placeholders are {id} and {uuid}, with single braces";
-  }
-  if (url.find("/:") != url.npos) return "the only placeholders are {id} and {uuid}";
-  return "";
+/// The files that a file of requests names are relative to it.
+void read_entry(const Cursor& at, const std::string& text, conversation::Script& script) {
+  using enum conversation::Format;
+  const std::string ending = conversation::in_lower_case(text.substr(text.rfind('.') + 1));
+  const bool is_file =
+      text.find_first_of(" \n") == text.npos && list_contains("hurl, http, rest", ending);
+  const std::string folder = is_file ? text.substr(0, text.rfind('/') + 1) : "";
+  script.read_file = [at, folder](const std::string& name) {
+    const auto file =
+        read_data_file(at.in_project(), name.starts_with('/') ? name : folder + name, 1 << 20);
+    return file ? file->text : throw conversation::Refusal("");
+  };
+  if (!is_file) return conversation::read_requests(text, kUnknown, script);
+  conversation::read_requests(script.read_file(text.substr(folder.size())),
+                              ending == "hurl" ? kHurl : kHttpFile, script);
 }
 
-/// Returns the host, port, head and body of each request, and adds it to the suite's round.
-Texts request_words(const Cursor& keys, const HttpSettings& settings, const Scenario& scenario,
-                    TestSuite& suite) {
-  const bool has_content_type = std::ranges::any_of(settings.headers.entries(), [](const auto& h) {
-    return with_case(std::string(h.first), 'A', 'a') == "content-type";
-  });
-  Texts words;
-  for (const std::string& text : settings.requests.words()) {
-    const Cursor at = entry_of(keys.nearest("requests"), words.size() / 4);
-    std::istringstream in(text);
-    std::string method, url, body;
-    std::getline(in >> method >> url >> std::ws, body, '\0');
-    if (with_case(url, 'A', 'a').starts_with("http://")) url.erase(0, 7);
-    const std::size_t slash = std::min(url.find_first_of("/?"), url.size());
-    const std::string authority = url.substr(0, slash);
-    const std::size_t colon = authority.find(':');
-    const std::string host = authority.substr(0, colon),
-                      port = colon == url.npos ? "80" : authority.substr(colon + 1);
-    const std::string path = url.substr(slash, url.find('?') - slash);
-    suite.round.push_back({with_case(method, 'a', 'A') + " " + (path.empty() ? "/" : path),
-                           servers_named(scenario, host)});
-    if (url.starts_with("https://")) {
-      at.error("expected http://, because the workload has no TLS");
-    } else if (host.empty() || !parse_integer(port, 1, 65'535).value) {
-      at.error("expected a request such as POST http://api:8080/orders/{id}");
-    } else if (suite.round.back().servers.empty() &&
-               host.find_first_not_of("0123456789.") != host.npos) {
-      at.error(in_quotes(host) + " is not the name of a service or an instance");
-    } else if (const auto wrong = complaint_about(url, body, has_content_type); !wrong.empty()) {
-      at.error(wrong);
-    } else if (suite.round.back().route.starts_with("GET ") && !body.empty() &&
-               body.find_first_of("{[=") == body.npos && !has_content_type) {
-      at.error("a URL ends at a space; write %20 for one");
+/// Returns the requests of all stages, and adds those of a round to the suite.
+Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Scenario& scenario,
+                           TestSuite& suite) {
+  using enum conversation::Stage;
+  conversation::Script script;
+  script.common_headers = settings.headers.entries();
+  for (const auto& [name, value] : settings.variables.entries()) {
+    script.constants[name] = value, script.fixed_constants.insert(name);
+    if (value == conversation::kUnfilled)
+      scenario.warnings.push_back(
+          fmt::format("workload.variables.{}: replace {} with a value", name, value));
+  }
+  for (const auto& [key, stage, texts] : {std::tuple{"setup", kSetup, settings.setup},
+                                          {"login", kLogin, settings.login},
+                                          {"requests", kRound, settings.requests},
+                                          {"verify", kVerify, settings.verify}}) {
+    script.stage = stage;
+    for (std::size_t i = 0; i < texts.words().size(); ++i) {
+      const Cursor at = entry_of(keys.nearest(key), i);
+      try {
+        std::size_t next = script.requests.size();
+        for (read_entry(at, texts.words()[i], script); next < script.requests.size(); ++next) {
+          TestSuite::Request target = target_of(script.requests[next], scenario, suite);
+          if (stage == kRound) suite.round.push_back(std::move(target));
+        }
+      } catch (const conversation::Refusal& refusal) {
+        if (*refusal.what() != '\0') at.error(refusal.what());
+        suite.round.clear();
+        return {};  // Later requests would only miss the captures of this one.
+      }
     }
-    const std::string head =
-        fmt::format("{} {}{} HTTP/1.1\r\n{}", with_case(method, 'a', 'A'),
-                    url[slash] == '/' ? "" : "/", url.substr(slash),
-                    header_lines(keys.nearest("headers"), settings.headers, authority, body));
-    for (const char* name : {"{id}", "{uuid}"})
-      suite.round.back().has_identifier |= (head + body).find(name) != head.npos;
-    words.insert(words.end(), {host, port, head, body});
   }
-  return words;
+  return std::move(script.requests);
 }
 
 /// Returns the name and the route of each stub.
@@ -189,8 +184,13 @@ Texts stub_words(const Cursor& list, CommandLine targets, const Scenario& scenar
     in >> name >> method >> path >> rest;
     const ServiceSpec* const stub =
         scenario.application ? scenario.application->find(name) : nullptr;
-    if (stub == nullptr || stub->like != "stub" || stub->count != 1)
-      at.error(in_quotes(name) + " is not a service with `like: stub` and one instance");
+    if (stub == nullptr || !stub->is_stub() || stub->count != 1)
+      at.error(in_quotes(name) + " is not a service with `like: stub` or `smtp`, and one instance");
+    if (stub != nullptr && stub->like == "smtp") {
+      words.insert(words.end(),
+                   {name, method.empty() ? "" : text.substr(text.find(method, name.size()))});
+      continue;
+    }
     if (path.ends_with("/*")) path.pop_back();
     if (!rest.empty() || method.starts_with('/') || (!path.empty() && !path.starts_with('/')))
       at.error("expected a stub, a method and a path: payments POST /charges");
@@ -214,10 +214,49 @@ void mark_requests(const Cursor& list, const Texts& routes, bool TestSuite::Requ
   }
 }
 
+bool sends_identifier(const conversation::Request& request) {
+  const std::string text = request.text();
+  return request.stage == conversation::Stage::kRound &&
+         (text.find("{id}") != text.npos || text.find("{uuid}") != text.npos);
+}
+
+/// A refusal has no captures, so only a stub or a request without them can show its effect.
+void mark_refusable(const Cursor& keys, const HttpSettings& settings, TestSuite& suite,
+                    Requests& requests) {
+  const Texts& routes = settings.refusable.words();
+  if (routes == Texts{"none"} || suite.round.empty()) return;
+  mark_requests(keys.nearest("refusable"), routes, &TestSuite::Request::is_refusable, suite);
+  bool can_show = settings.exactly_once || settings.at_least_once,
+       needs_default = routes.empty() && settings.verify;
+  std::set<std::string> unknown;
+  auto target = suite.round.begin();
+  for (conversation::Request& request : requests) {
+    if (request.stage == conversation::Stage::kRound) {
+      const bool writes = !request.reads() && sends_identifier(request);
+      request.is_refusable =
+          (target++)->is_refusable || (writes && std::exchange(needs_default, false));
+      if (request.is_refusable) unknown.clear();
+      for (const auto& capture : request.captures) unknown.insert(capture.name);
+    } else if (request.stage == conversation::Stage::kVerify) {
+      bool is_known = true;
+      conversation::with_variables(request.text(), [&](const std::string& name, auto) {
+        return is_known &= !unknown.contains(name), "";
+      });
+      can_show |= is_known;
+    }
+  }
+  if (!routes.empty() && !can_show)
+    keys.nearest("refusable")
+        .key_error(
+            "requires `exactly_once`, `at_least_once`, or a request in `verify` that needs no "
+            "value of the refused response");
+}
+
 constexpr std::string_view kHttpFunctions[] = {kRunFunction}, kHttpExamples[] = {"request"};
 constexpr std::string_view kLastingHttpKeys[] = {
     "folder", "requests", "headers", "exactly_once", "at_least_once",
-    "within", "linger",   "batches", "idempotent",   "serializable"};
+    "within", "linger",   "batches", "idempotent",   "serializable",
+    "setup",  "login",    "verify",  "refusable",    "variables"};
 constexpr WorkloadField kHttpFields[] = {kSuiteFolderField};
 
 }  // namespace
@@ -243,7 +282,8 @@ std::vector<RequestPair> pairs_of_requests(const TestSuite& suite, std::string_v
     for (std::size_t j = 0; j < suite.round.size(); ++j) {
       const TestSuite::Request &a = suite.round[i], &b = suite.round[j];
       if (!is_meant(a, first) || !is_meant(b, second)) continue;
-      const bool can_share = a.has_identifier && b.has_identifier;
+      const bool can_share = a.has_identifier && b.has_identifier &&
+                             (i == j || !suite.round[std::min(i, j)].has_captures);
       const bool may_repeat = i == j && a.is_idempotent;
       const bool may_share = !suite.audits_rounds || (a.is_serializable && b.is_serializable);
       if (can_share && (may_repeat || may_share))
@@ -262,13 +302,16 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   using enum TestCommand::Kind;
   WorkloadConfig& config = *scenario.workload;
   const auto settings = bind_parameters<HttpSettings>(settings_of(config));
-  const Texts requests = request_words(keys, settings, scenario, suite);
-  if (requests.empty()) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
+  Requests all = read_conversation(keys, settings, scenario, suite);
+  mark_refusable(keys, settings, suite, all);
+  const Texts requests = conversation::to_words(all);
+  if (!settings.requests) keys.missing("requests", "such as POST http://api:8080/orders/{id}");
   mark_requests(keys.nearest("idempotent"), settings.idempotent.words(),
                 &TestSuite::Request::is_idempotent, suite);
   mark_requests(keys.nearest("serializable"), settings.serializable.words(),
                 &TestSuite::Request::is_serializable, suite);
-  suite.audits_rounds = config.suite_folder || settings.exactly_once || settings.at_least_once;
+  suite.audits_rounds =
+      config.suite_folder || settings.exactly_once || settings.at_least_once || settings.verify;
   const Duration timeout = keys.node().find("timeout") != nullptr ? config.timeout : 5_s;
   TestTemplate added;
   const auto add = [&](const char* name, TestCommand::Kind kind, Texts words, const Texts& more) {
@@ -277,14 +320,21 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
     added.push_back({name, kind, std::move(words), /*is_built_in=*/true});
   };
   const std::string each = in_milliseconds(timeout), within = in_milliseconds(settings.within);
-  add("first-request", kFirst, {"send", each, within}, requests);
+  add("first-request", kFirst, {"first", each, within}, requests);
   add("request", kParallelDriver, {"round", each}, requests);
   add("last-request", kEventually, {"send", each, within}, requests);
+  const auto require_identifier = [&](const char* key) {
+    if (!all.empty() && std::ranges::none_of(all, sends_identifier))
+      keys.nearest(key).key_error("requires {id} or {uuid} in a request");
+  };
+  if (settings.verify) {
+    require_identifier("verify");
+    add("read-back", kEventually, {"verify", each, within}, requests);
+  }
   const auto add_check = [&](const char* key, const char* name, CommandLine stubs,
                              const char* most) {
     if (!stubs) return;
-    if (std::ranges::none_of(suite.round, &TestSuite::Request::has_identifier))
-      keys.nearest(key).key_error("requires {id} or {uuid} in a request");
+    require_identifier(key);
     add(name, kEventually,
         {"check", within, in_milliseconds(std::max(settings.linger, 1_ms)), most,
          std::string(name_of(settings.batches))},
@@ -294,11 +344,13 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   add_check("at_least_once", "at-least-once", settings.at_least_once, "0");
 
   for (TestTemplate& commands : suite.templates) {
-    // A run has only one `first_` command, and the user's may prepare the requests.
-    const bool has_first = std::ranges::count(commands, kFirst, &TestCommand::kind) > 0;
-    commands.insert(commands.begin(), added.begin() + (has_first ? 1 : 0), added.end());
+    // The user's `first_` command replaces ours, unless that has a session to prepare.
+    const bool is_replaced = std::ranges::count(commands, kFirst, &TestCommand::kind) > 0 &&
+                             !settings.setup && !settings.login;
+    commands.insert(commands.begin(), added.begin() + (is_replaced ? 1 : 0), added.end());
   }
-  suite.timeout = 120_s + settings.within + settings.linger + timeout * std::ssize(requests);
+  suite.timeout = 120_s + settings.within + settings.linger + timeout * 4 * std::ssize(all);
+  if (settings.verify) suite.timeout += 3'600_s;  // It takes time for each identifier.
   if (!scenario.promise.recovery_time) suite.patience = settings.within;
   config.timeout = timeout * std::ssize(suite.round);  // An operation is a whole round.
   if (keys.node().find("think") == nullptr) config.think = 400_ms;
@@ -309,7 +361,7 @@ constinit const Workload kHttpWorkload = {
     .about =
         "HTTP requests with fresh identifiers test an application, without a test program. They "
         "must succeed before and after the faults. Each identifier that was accepted can be "
-        "required to reach a service with `like: stub`.",
+        "read back, or required to reach a service with `like: stub`.",
     .service = "commands",
     .functions = kHttpFunctions,
     .replies = {},

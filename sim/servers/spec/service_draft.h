@@ -22,6 +22,7 @@ struct ServiceDraft {
   Container container;  // It is used only if it has an image.
   const CatalogueService* like = nullptr;
   CommandLine init;
+  std::vector<std::string> responses;    // As options of the stub.
   std::map<std::string, Cursor> places;  // The key "" is the service itself.
 };
 

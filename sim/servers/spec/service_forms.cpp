@@ -90,6 +90,17 @@ Shape DependenciesForm::shape() const {
   return shape;
 }
 
+void ResponsesForm::read(const Cursor& at, std::vector<std::string>& out) const {
+  if (!at.expect_map("a map from routes to responses")) return;
+  for (const YamlNode& child : at.node().children) {
+    const std::size_t space = child.key.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    if (space == 0 || space != child.key.find(" /") || space != child.key.rfind(' '))
+      at.child(child).key_error("expected a route such as POST /charges/{id}");
+    if (const auto text = at.child(child).scalar(R"(a text in quotes, such as '201 {"id": 1}')"))
+      out.insert(out.end(), {"--route", child.key + "\t" + std::string(*text)});
+  }
+}
+
 void HealthCheckForm::read(const Cursor& at, HealthCheck& out) const {
   if (!at.node().is_map()) return HealthTestForm{is_in_image}.read(at, out.test);
   HealthCheckDraft draft;

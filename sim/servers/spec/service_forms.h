@@ -43,4 +43,10 @@ struct HealthCheckForm {
   Shape shape() const;
 };
 
+/// `{ POST /charges: '201 {"paid": true}' }`, which becomes options of the stub.
+struct ResponsesForm {
+  void read(const Cursor& at, std::vector<std::string>& out) const;
+  Shape shape() const { return {.kind = Shape::Kind::kMap, .open = true}; }
+};
+
 }  // namespace seedbed::detail

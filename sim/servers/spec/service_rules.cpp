@@ -34,7 +34,9 @@ void complete_from_catalogue(ServiceDraft& draft) {
     draft.at("install").key_error("cannot be combined with this `like`; use `init`");
   }
   service.like = like.name;
-  service.command = like.command("start", options);
+  std::vector<std::string> words(options.begin(), options.end());
+  words.insert(words.end(), draft.responses.begin(), draft.responses.end());
+  service.command = like.command("start", words);
   if (like.has_data_to_prepare()) service.install = like.command("prepare", files);
   if (!draft.has("healthcheck")) service.health_check.test = like.command("check");
   if (!draft.has("stop_signal") && !signal.empty()) {
@@ -144,6 +146,8 @@ Application application_from(std::vector<ServiceDraft> drafts, bool has_default_
     if (draft.init && (draft.like == nullptr || !draft.like->has_data_to_prepare())) {
       draft.at("init").key_error("requires `like: postgres` or `like: mariadb`");
     }
+    if (draft.has("responses") && (draft.like == nullptr || draft.like->name != "stub"))
+      draft.at("responses").key_error("requires `like: stub`");
     complete_container(draft);
     if (draft.like != nullptr) complete_from_catalogue(draft);
     ServiceSpec& service = application.services.emplace_back(std::move(draft.service));

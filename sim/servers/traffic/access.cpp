@@ -11,16 +11,21 @@ namespace {
 
 bool is_built_in_function(const std::string& name) {
   return name.starts_with("PG_") || name.starts_with("CURRENT_") ||
-         list_contains("CAST, COALESCE, COUNT, EXISTS, NOW, SET_CONFIG, VERSION", name);
+         list_contains(
+             "CAST, COALESCE, COUNT, DATABASE, EXISTS, LAST_INSERT_ID, NOW, SET_CONFIG, VERSION",
+             name);
 }
 
 Access access_of_statement(const Exchange& call) {
   Access access;
   std::string before_last, last;
   bool calls_function = false;
-  for (const std::string_view token : tokens_of_sql(call.request)) {
+  const Dialect dialect =
+      call.protocol == MysqlDecoder::kName ? Dialect::kMysql : Dialect::kPostgres;
+  access.writes = call.route.starts_with("REPLACE");
+  for (const std::string_view token : tokens_of_sql(call.request, dialect)) {
     std::string word = in_upper_case(token.substr(token.rfind('.') + 1));
-    std::erase(word, '"');
+    std::erase(word, '"'), std::erase(word, '`');
     if (word.empty() || word == "ONLY") continue;
     const bool is_source = list_contains("FROM, JOIN, INTO, TRUNCATE", last) ||
                            (last == "UPDATE" && !list_contains("FOR, DO, KEY", before_last));
@@ -80,7 +85,7 @@ std::set<std::string_view> identifiers_of(const Exchange& e) {
 }
 
 Access access_of(const Exchange& call) {
-  if (call.protocol == PostgresDecoder::kName) return access_of_statement(call);
+  if (call.is_sql()) return access_of_statement(call);
   if (call.protocol == RedisDecoder::kName) return access_of_command(call);
   // Any route of a service may show or change what another one has stored.
   const std::string method = call.route.substr(0, call.route.find(' '));

@@ -7,6 +7,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -36,6 +37,8 @@ struct Part {
   bool is_grpc = false;
   bool has_more = false;  // The response has a body whose end can be told from a broken connection.
   bool has_credentials = false;
+  /// It is set if the protocol tells, because a transaction need not have a BEGIN.
+  std::optional<bool> is_in_transaction = {};
 };
 inline constexpr const char* kBrokenOff = "broken off";
 using Parts = std::vector<Part>;
@@ -174,7 +177,21 @@ class RedisDecoder {
   bool is_last_command_ = false, has_ended_ = false;
 };
 
-using Decoder = std::variant<HttpDecoder, Http2Decoder, PostgresDecoder, RedisDecoder>;
+/// A request is one message, from the end of its data on.
+class SmtpDecoder {
+ public:
+  static constexpr std::string_view kName = "SMTP";
+  bool feed(bool is_from_client, std::string_view bytes, Parts& parts);
+
+ private:
+  void on_client(std::string_view line, Parts& parts);
+  void on_server(std::string_view line, Parts& parts);
+
+  Stream client_, server_;
+  std::string message_;
+  bool has_greeted_ = false, is_in_data_ = false, is_in_head_ = false, awaits_reply_ = false;
+  bool has_ended_ = false;
+};
 
 /// Appends as much as fits, after a space if both have something.
 inline void append_word(std::string& text, std::string_view word) {

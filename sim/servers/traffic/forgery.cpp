@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/assert.h"
+#include "sim/servers/traffic/mysql_fields.h"
 
 namespace seedbed::traffic {
 
@@ -88,6 +89,18 @@ std::string failing_command(const Exchange& exchange, std::string_view status) {
   return fmt::format("*3\r\n$4\r\nEVAL\r\n${}\r\n{}\r\n$1\r\n0\r\n", script.size(), script);
 }
 
+std::string mysql_error(int code) {
+  const char* const state = code == 1'213   ? "40001"
+                            : code == 1'062 ? "23000"
+                            : code == 1'053 ? "08S01"
+                                            : "HY000";
+  const std::string payload =
+      std::string{'\xff', static_cast<char>(code), static_cast<char>(code >> 8), '#'}
+          .append(state)
+          .append(kForgedReason);
+  return std::string{static_cast<char>(payload.size()), 0, 0, 1} + payload;
+}
+
 /// Empty settings, and the only headers of the stream. 8 and 53 are indices of RFC 7541's table.
 std::string http2_error(std::uint32_t stream, std::string_view status, std::string_view seconds) {
   std::string headers = fmt::format("\10\3{}", status);
@@ -118,12 +131,21 @@ std::string_view protocol_of_error(std::string_view status) {
   const auto letters = std::ranges::count_if(status, [](char c) { return c >= 'A' && c <= 'Z'; });
   if (digits + letters != std::ssize(status)) return "";
   if (digits == 0) return letters >= 3 && letters <= 20 ? RedisDecoder::kName : "";
+  if (digits == 4 && letters == 0 && status >= "1000") return MysqlDecoder::kName;
   // The first three classes of SQLSTATE are no errors.
   if (status.size() == 5) return status >= "03" ? PostgresDecoder::kName : "";
   return digits == 3 && letters == 0 && status >= "400" && status < "600" ? HttpDecoder::kName : "";
 }
 
+bool can_have_error(const Exchange& exchange, std::string_view status) {
+  if (exchange.protocol == MysqlDecoder::kName && status == "40001") return true;
+  const bool is_like_http = exchange.stream != 0 || exchange.protocol == SmtpDecoder::kName;
+  return protocol_of_error(status) == (is_like_http ? HttpDecoder::kName : exchange.protocol);
+}
+
 std::string usual_error(const Exchange& exchange) {
+  if (exchange.protocol == MysqlDecoder::kName) return "1053";
+  if (exchange.protocol == SmtpDecoder::kName) return "421";
   if (exchange.protocol == PostgresDecoder::kName) return "57P01";
   return exchange.protocol == RedisDecoder::kName ? "ERR" : "503";
 }
@@ -133,6 +155,10 @@ std::string forged_response(const Exchange& exchange, std::string_view status,
   if (exchange.protocol == RedisDecoder::kName) return fmt::format("-ERR {}\r\n", kForgedReason);
   if (exchange.protocol == PostgresDecoder::kName)
     return postgres_message('E', "SFATAL\0VFATAL\0C57P01\0Minjected by Seedbed\0\0"sv);
+  if (exchange.protocol == MysqlDecoder::kName)
+    return mysql_error(std::stoi(usual_error(exchange)));
+  if (exchange.protocol == SmtpDecoder::kName)
+    return fmt::format("{} {}\r\n", status.empty() ? "421" : status, kForgedReason);
   if (status == "429") retry_after = std::max(retry_after, 1_s);
   const std::string seconds =
       retry_after > Duration{} ? std::to_string((retry_after.count() - 1) / (1_s).count() + 1) : "";
@@ -152,6 +178,43 @@ std::optional<std::string> with_failing_request(std::string_view bytes, std::siz
   return std::string(bytes).replace(
       static_cast<std::size_t>(requests[index].data() - bytes.data()), requests[index].size(),
       is_redis ? failing_command(exchange, status) : failing_query(exchange, status));
+}
+
+std::optional<std::string> Traffic::failing_statement(const ip::Segment& request,
+                                                      const Exchange& exchange,
+                                                      std::string_view status) {
+  Connection& connection = connections_.at(request.connection);
+  const auto& decoder = std::get<MysqlDecoder>(connection.decoder.value());
+  // Commands without a reply, such as the end of a prepared statement, may precede it.
+  MysqlFields packets(request.bytes);
+  std::size_t last = 0;
+  for (bool is_request = false; !is_request;) {
+    last = request.bytes.size() - packets.rest().size();
+    const std::uint64_t length = packets.number(4);  // A command has the sequence number 0.
+    if (length == 0 || length > packets.rest().size()) return std::nullopt;
+    is_request =
+        MysqlDecoder::is_request(static_cast<MysqlDecoder::Command>(packets.bytes(length)[0]));
+  }
+  if (!can_be_refused(exchange.route) || !decoder.awaits_one_command()) return std::nullopt;
+  if (status == "40001") status = MysqlDecoder::kDeadlock;
+  connection.forged = {mysql_error(std::stoi(std::string(status)))};
+  const bool rolls_back = status == MysqlDecoder::kDeadlock || exchange.route == "COMMIT";
+  return request.bytes.substr(0, last) +
+         decoder.query_packet(rolls_back ? "ROLLBACK" : "DO 0").append(packets.rest());
+}
+
+/// The real reply is one short packet, which the network may have split.
+void Traffic::forge_reply(ip::Segment& segment) {
+  const auto known = connections_.find(segment.connection);
+  if (known == connections_.end() || segment.from_opener || segment.bytes.empty()) return;
+  auto& [unsent, real_bytes, sent] = known->second.forged;
+  if (!unsent.empty() && !segment.is_retransmission) {
+    if (sent.empty()) real_bytes = 4 + MysqlFields(segment.bytes).number(1);
+    real_bytes -= std::min(real_bytes, segment.bytes.size());
+    sent[segment.number] = unsent.substr(0, real_bytes > 0 ? 1 : unsent.size());
+    unsent.erase(0, sent[segment.number].size());
+  }
+  if (sent.contains(segment.number)) segment.bytes = sent[segment.number];
 }
 
 std::string truncated(std::string_view response, const Exchange& exchange) {

@@ -10,12 +10,15 @@
 
 namespace seedbed::traffic {
 
-/// Returns the protocol of an error such as 429, 40001 or OOM, or "" if the text is none.
+/// Returns the protocol of an error such as 429, 40001, 1213 or OOM, or "" if the text is none.
 std::string_view protocol_of_error(std::string_view status);
+
+/// MySQL also takes 40001, for a deadlock, and SMTP takes any status of three digits.
+bool can_have_error(const Exchange& exchange, std::string_view status);
 
 /// The status of `fail_request` if the scenario names none.
 std::string usual_error(const Exchange& exchange);
-/// Returns an error response, after which the connection closes. Only HTTP can have a `status`.
+/// Returns an error response, after which the connection closes. A database has no `status` here.
 std::string forged_response(const Exchange& exchange, std::string_view status,
                             Duration retry_after);
 

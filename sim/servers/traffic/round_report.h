@@ -1,6 +1,6 @@
 // How a round of the workload `http` tells Seedbed what became of each of its requests. It prints
 // one line for each address that it tries: the mark, the request's index, the IPv4 address as a
-// number, and the status.
+// number, the status, and 1 if the response was as expected or else 0.
 #pragma once
 
 #include <string_view>
@@ -20,7 +20,5 @@ enum class PairIdentifiers : char {
 
 /// A check of the workload exits with this if it cannot decide. Its last line says why.
 inline constexpr int kUndecidedExitCode = 75;
-
-constexpr bool is_accepted_status(unsigned status) { return status / 100 == 2; }
 
 }  // namespace seedbed::detail

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/credentials.h"
+#include "sim/base/list_text.h"
 #include "sim/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
@@ -13,22 +14,23 @@ namespace {
 bool is_in_sql_name(char c) {
   const char lower = static_cast<char>(c | 0x20);
   return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == '.' ||
-         c == '"';
+         c == '"' || c == '`';
 }
 
 /// Returns the length of the token or comment at the beginning. It is at least 1.
-std::size_t length_of_token(std::string_view rest) {
+std::size_t length_of_token(std::string_view rest, Dialect dialect) {
   const auto through = [&](std::string_view closer, std::size_t from) {
     return std::min(rest.find(closer, from), rest.size()) + closer.size();
   };
-  if (rest.starts_with("--")) return through("\n", 2);
+  const bool is_mysql = dialect == Dialect::kMysql;
+  if (rest.starts_with("--") || (is_mysql && rest[0] == '#')) return through("\n", 2);
   if (rest.starts_with("/*")) return through("*/", 2);
   const bool has_escapes = rest.starts_with("E'") || rest.starts_with("e'");
   std::size_t end = has_escapes ? 2 : 1;
-  if (has_escapes || rest[0] == '\'') {
-    for (; end < rest.size(); ++end) {
-      if ((has_escapes && rest[end] == '\\') || rest.substr(end, 2) == "''") ++end;
-      else if (rest[end] == '\'') break;
+  if (has_escapes || rest[0] == '\'' || (is_mysql && rest[0] == '"')) {
+    for (const std::string twice(2, rest[end - 1]); end < rest.size(); ++end) {
+      if (((has_escapes || is_mysql) && rest[end] == '\\') || rest.substr(end, 2) == twice) ++end;
+      else if (rest[end] == twice[0]) break;
     }
     return end + 1;
   }
@@ -38,7 +40,8 @@ std::size_t length_of_token(std::string_view rest) {
   return is_dollar_quote ? through(rest.substr(0, end + 1), end + 1) : end;
 }
 
-bool is_sql_value(std::string_view token) {
+bool is_sql_value(std::string_view token, Dialect dialect = Dialect::kPostgres) {
+  if (dialect == Dialect::kMysql && (token == "?" || token[0] == '"')) return true;
   return token[0] == '$' || (token[0] >= '0' && token[0] <= '9') || token.find('\'') <= 1;
 }
 
@@ -65,59 +68,61 @@ std::vector<std::string_view> columns_of(const std::vector<std::string_view>& to
 
 }  // namespace
 
-std::vector<std::string_view> tokens_of_sql(std::string_view sql) {
+std::vector<std::string_view> tokens_of_sql(std::string_view sql, Dialect dialect) {
   std::vector<std::string_view> tokens;
   while (!sql.empty()) {
-    const std::string_view token = sql.substr(0, length_of_token(sql));
-    if (token[0] > ' ' && !token.starts_with("--") && !token.starts_with("/*"))
+    const std::string_view token = sql.substr(0, length_of_token(sql, dialect));
+    if (token[0] > ' ' && token[0] != '#' && !token.starts_with("--") && !token.starts_with("/*"))
       tokens.push_back(token);
     sql.remove_prefix(token.size());
   }
   return tokens;
 }
 
-std::string route_of_sql(std::string_view sql) {
+std::string route_of_sql(std::string_view sql, Dialect dialect) {
   std::string route, previous;
   // For each open parenthesis, whether it holds a query. A FROM elsewhere is part of a function.
   std::vector<bool> is_query = {true};
   bool expects_table = false;
-  for (const std::string_view token : tokens_of_sql(sql)) {
+  for (const std::string_view token : tokens_of_sql(sql, dialect)) {
     if (token == "(") is_query.push_back(false);
     if (token == ")" && is_query.size() > 1) is_query.pop_back();
     const std::string word = in_upper_case(token);
-    if (!is_in_sql_name(token[0]) || word == "ONLY") continue;
+    if (!is_in_sql_name(token[0]) || list_contains("ONLY, IGNORE, LOW_PRIORITY", word)) continue;
     if (route.empty()) route = word;
     if (word == "SELECT") is_query.back() = true;
     if (expects_table && word != "SELECT") {
       std::string table(token.substr(token.rfind('.') + 1));
-      std::erase(table, '"');
+      std::erase(table, '"'), std::erase(table, '`');
       return append_word(route, table), route;
     }
     const bool is_source = word == "FROM" && is_query.back() && previous != "DISTINCT";
-    expects_table = (route == "INSERT" && word == "INTO") || route == "UPDATE" ||
-                    ((route == "SELECT" || route == "DELETE") && is_source);
+    expects_table = (list_contains("INSERT, REPLACE", route) && word == "INTO") ||
+                    route == "UPDATE" || ((route == "SELECT" || route == "DELETE") && is_source);
     previous = word;
   }
+  if (dialect == Dialect::kMysql && route == "START") return "BEGIN";
   return route == "END" ? "COMMIT" : route.empty() ? "EMPTY" : route;
 }
 
-MaskedSql masked_sql(std::string_view sql) {
-  const std::vector<std::string_view> tokens = tokens_of_sql(sql);
-  const auto is_secret = [](std::string_view token) {
-    return !is_sql_value(token) &&
-           (detail::is_secret_name(token) || in_upper_case(token).ends_with("CRYPT"));
+MaskedSql masked_sql(std::string_view sql, Dialect dialect) {
+  const std::vector<std::string_view> tokens = tokens_of_sql(sql, dialect);
+  const auto is_secret = [dialect](std::string_view token) {
+    return !is_sql_value(token, dialect) &&
+           (in_upper_case(token) == "IDENTIFIED" || detail::is_secret_name(token) ||
+            in_upper_case(token).ends_with("CRYPT"));
   };
   if (std::ranges::none_of(tokens, is_secret)) return {std::string(sql), {}};
-  const std::string route = route_of_sql(sql);
+  const std::string route = route_of_sql(sql, dialect);
   const bool has_secret_table = detail::is_secret_name(route.substr(route.find(' ') + 1));
   const std::vector<std::string_view> columns = columns_of(tokens);
   MaskedSql masked;
   const char* from = sql.data();
-  for (std::size_t i = 0; i < tokens.size(); ++i) {
+  for (std::size_t i = 0, markers = 0; i < tokens.size(); ++i) {
+    std::size_t number = tokens[i] == "?" ? ++markers : 0;
     const bool is_plain = !columns[i].empty() && !is_secret(columns[i]) && !has_secret_table;
-    if (is_plain || !is_sql_value(tokens[i])) continue;
+    if (is_plain || !is_sql_value(tokens[i], dialect)) continue;
     const char* const end = tokens[i].data() + tokens[i].size();
-    std::size_t number = 0;
     if (tokens[i][0] == '$') std::from_chars(tokens[i].data() + 1, end, number);
     if (number > 0) masked.secret_parameters.insert(number - 1);
     else masked.text.append(std::exchange(from, end), tokens[i].data()).append("'***'");

@@ -9,10 +9,13 @@
 
 namespace seedbed::traffic {
 
+enum class Dialect : bool { kPostgres, kMysql };
+
 /// Returns the names, numbers, strings, parameters and single other characters, without comments.
-std::vector<std::string_view> tokens_of_sql(std::string_view sql);
+std::vector<std::string_view> tokens_of_sql(std::string_view sql,
+                                            Dialect dialect = Dialect::kPostgres);
 /// The command, and for one that reads or changes rows its first table: "INSERT orders".
-std::string route_of_sql(std::string_view sql);
+std::string route_of_sql(std::string_view sql, Dialect dialect = Dialect::kPostgres);
 
 struct MaskedSql {
   std::string text;
@@ -20,7 +23,7 @@ struct MaskedSql {
 };
 /// If a statement names a secret, each of its values is masked unless it plainly belongs to another
 /// column: by a comparison or an assignment, or by its place in an INSERT.
-MaskedSql masked_sql(std::string_view sql);
+MaskedSql masked_sql(std::string_view sql, Dialect dialect = Dialect::kPostgres);
 
 /// Returns for each column that a SELECT or a RETURNING lists whether it names a secret.
 std::vector<bool> secrets_in_result(std::string_view sql);

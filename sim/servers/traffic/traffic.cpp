@@ -36,11 +36,19 @@ std::string_view choose_decoder(std::string_view bytes, std::optional<Decoder>& 
   return decoder ? "" : "unknown";
 }
 
-/// Whether these may be the first frames of a server of HTTP/2, which begin with its settings.
-bool is_greeting(std::string_view bytes) {
+/// Returns the decoder for a protocol in which the server speaks first, if these are its bytes.
+std::optional<Decoder> decoder_of_greeting(std::string_view bytes) {
   using namespace std::string_view_literals;
-  return bytes.size() < kLongestText && "\0\0"sv.starts_with(bytes.substr(0, 2)) &&
-         (bytes.size() < 4 || bytes[3] == '\4');
+  if (bytes.starts_with("220")) return SmtpDecoder{};
+  if (bytes.size() >= 5 && bytes.substr(1, 4) == "\0\0\0\12"sv) return MysqlDecoder{};
+  return std::nullopt;
+}
+
+/// The first frame of a server of HTTP/2, which has its settings, is a greeting too.
+bool may_be_greeting(std::string_view bytes) {
+  if (bytes.size() < 5) return true;
+  return bytes.size() < kLongestText &&
+         (decoder_of_greeting(bytes) || (bytes[0] == 0 && bytes[1] == 0 && bytes[3] == '\4'));
 }
 
 /// Returns Exchange::circumstance for the next request of a connection.
@@ -51,7 +59,7 @@ std::string follow_transaction(const std::string& route, std::optional<std::stri
     const std::string change = *std::exchange(last_change, std::nullopt);
     return route == "COMMIT" && !change.empty() ? " after " + change : "";
   }
-  if (route.starts_with("INSERT ") || route.starts_with("UPDATE ") || route.starts_with("DELETE "))
+  if (list_contains("INSERT, UPDATE, DELETE, REPLACE", route.substr(0, route.find(' '))))
     last_change = route;
   return " in a transaction";
 }
@@ -118,8 +126,9 @@ std::vector<Exchange*> Traffic::on_departure(const ip::Segment& segment, NodeId 
   }
   if (segment.bytes.empty()) return {};
   if (!connection.decoder && connection.why_undecoded.empty() && !segment.from_opener &&
-      is_greeting(connection.greeting + segment.bytes))
+      may_be_greeting(connection.greeting + segment.bytes))
     return connection.greeting += segment.bytes, std::vector<Exchange*>();
+  if (!connection.decoder) connection.decoder = decoder_of_greeting(connection.greeting);
   const std::string bytes = std::exchange(connection.first_bytes, "") + segment.bytes;
   if (!connection.decoder && connection.why_undecoded.empty()) {
     constexpr std::size_t kEnoughBytes = 16;
@@ -212,6 +221,8 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   constexpr std::size_t kLongestName = 80;
   if (part.kind == Part::Kind::kEndOfResponse || part.kind == Part::Kind::kLateError)
     return amend(connection, part, blank.sent_at);
+  if (part.is_in_transaction == true && !connection.last_change) connection.last_change = "";
+  if (part.is_in_transaction == false) connection.last_change.reset();
   const auto extend = [&](std::string& text) {
     text += part.text.substr(0, kLongestText - text.size());
   };

@@ -18,12 +18,20 @@
 #include "sim/base/time.h"
 #include "sim/interfaces/packets.h"
 #include "sim/servers/traffic/decoder.h"
+#include "sim/servers/traffic/mysql.h"
 
 namespace seedbed::traffic {
+
+using Decoder = std::variant<HttpDecoder, Http2Decoder, PostgresDecoder, RedisDecoder, MysqlDecoder,
+                             SmtpDecoder>;
 
 /// A request with its response.
 struct Exchange {
   bool is_http() const { return protocol.starts_with(HttpDecoder::kName); }
+  bool is_sql() const {
+    return protocol == PostgresDecoder::kName || protocol == MysqlDecoder::kName;
+  }
+  bool is_deadlock() const { return status == "40P01" || status == MysqlDecoder::kDeadlock; }
   /// For HTTP, that means a status below 500.
   bool is_served() const {
     return received_at && (status == "ok" || (is_http() && status < "500"));
@@ -70,6 +78,7 @@ struct Attempt {
   NodeId server;
   unsigned status = 0;
   Time began_at, ended_at;
+  bool is_accepted = false;
 };
 
 /// A fault that waits for the next requests of a route.
@@ -115,7 +124,14 @@ class Traffic {
   /// Returns the callee's next segment, with an error of the connection's protocol, and records
   /// that as the response to its oldest request.
   ip::Segment error_response(const ip::Segment& request, const RequestFault& fault, Time now);
-  /// Returns the connections to PostgreSQL that are between a BEGIN and its end.
+  /// No statement of MySQL both rolls back and fails. So this returns one with the effect of the
+  /// error, and `forge_reply` then turns its success into that error. It returns nothing unless the
+  /// segment is one whole request, and the only one in progress.
+  std::optional<std::string> failing_statement(const ip::Segment& request, const Exchange& exchange,
+                                               std::string_view status);
+  /// Call this for each segment before its departure.
+  void forge_reply(ip::Segment& segment);
+  /// Returns the connections to databases that are within a transaction.
   std::vector<Connect> open_transactions() const;
 
   const std::deque<Exchange>& exchanges() const { return exchanges_; }
@@ -127,7 +143,13 @@ class Traffic {
   std::span<const std::string> declared_routes;
 
  private:
+  struct ForgedReply {
+    std::string unsent;
+    std::size_t real_bytes = 0;  // Those of the real reply that are yet to come.
+    std::map<std::uint32_t, std::string> sent = {};  // By segment, for retransmissions.
+  };
   struct Connection {
+    ForgedReply forged;
     std::optional<Decoder> decoder;
     std::string first_bytes;  // They are too few to tell the protocol.
     std::string_view why_undecoded;

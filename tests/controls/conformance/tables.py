@@ -126,6 +126,8 @@ RUN_CHECKS = [
     ("http", "exactly-once", LAST_ORDER_IS_LOST),
     ("http", "at-least-once", [*LAST_ORDER_IS_LOST, "workload.exactly_once=[]",
                                "workload.at_least_once=pay"]),
+    ("http", "read-back", [flaw("loses-last-write"), "workload.verify=GET http://api:7000/orders",
+                           "workload.exactly_once=[]"]),
     ("http", "recovery", SYSTEMS["slow-recovery"]),
     ("http", "progress", [OUTAGE, "progress.within=300ms"]),
     ("http", "slo", [OUTAGE, "slo.success_rate=99%"]),

@@ -8,10 +8,10 @@
 #include <thread>
 
 #include "sim/servers/traffic/round_report.h"
-#include "tools/http/commands.h"
-#include "tools/http/connection.h"
-#include "tools/http/identifiers.h"
-#include "tools/http/outcome.h"
+#include "tools/http/client/commands.h"
+#include "tools/http/client/identifiers.h"
+#include "tools/http/client/outcome.h"
+#include "tools/http/client/session.h"
 
 namespace seedbed::http {
 
@@ -20,37 +20,39 @@ namespace {
 using detail::PairIdentifiers;
 using Sides = std::vector<std::size_t>;
 
-struct RequestOfRound {
-  std::string host, port, head, body;
-
-  std::string name() const { return head.substr(0, head.find(" HTTP/1.1")); }
-  bool reads() const { return head.starts_with("GET "); }
-  bool has_identifier() const { return filled(head + body, "") != head + body; }
-};
-
 struct Pair {
-  std::vector<RequestOfRound> round;
+  Plan plan;
   std::array<std::size_t, 2> index = {};
   PairIdentifiers identifiers = {};
-  Clock::duration timeout = {};
 
   std::string name_of(std::size_t side) const {
-    const std::string name = round[index[side]].name();
-    if (name != round[index[1 - side]].name()) return name;
+    const std::string name = request_line(plan.round[index[side]]);
+    if (name != request_line(plan.round[index[1 - side]])) return name;
     return side == 0 ? "the held request" : "the other request";
   }
   std::string status_of(std::size_t side) const { return "the status of " + name_of(side); }
 };
 
+struct Sent {
+  Step step;
+  std::unique_ptr<Transfer> transfer;
+};
+struct Reply : Response {
+  std::string error;  // Why it is not accepted, or "".
+};
+
 /// Sends the pair once, within the one or two rounds that it belongs to.
 class Trial {
  public:
-  explicit Trial(const Pair& pair) : pair_(pair), round_(pair.round) {
+  explicit Trial(const Pair& pair) : pair_(pair), round_(pair.plan.round) {
     ids_[0] = fresh_identifier(!is_shared());
     ids_[1] = rounds() == 2 ? fresh_identifier() : ids_[0];
-    for (std::size_t side = 0; side < rounds(); ++side) prepare(side);
+    for (std::size_t side = 0; side < rounds(); ++side) {
+      sessions_.push_back(Session::open(pair.plan, ids_[side]));
+      prepare(side);
+    }
     for (std::size_t i = 0; i < round_.size(); ++i) {
-      if (round_[i].reads() && !round_[i].has_identifier()) before_[i] = call(i, 0).body;
+      if (round_[i].reads() && !round_[i].has_identifier) before_[i] = call(i, 0).body;
     }
   }
 
@@ -61,15 +63,15 @@ class Trial {
   void send_together() {
     std::printf("%c\n", detail::kAttemptMark[0]);
     std::fflush(stdout);
-    std::array connections = {send(pair_.index[0], 0), send(pair_.index[1], 1)};
-    for (const std::size_t side : {0U, 1U})
-      note_response(side, receive(std::move(connections[side]), pair_.index[side]));
+    std::array calls = {send(pair_.index[0], 0), send(pair_.index[1], 1)};
+    for (const std::size_t side : {0U, 1U}) note_response(side, receive(calls[side], side));
   }
 
   Outcome read_back() {
     for (std::size_t i = 0; i < round_.size(); ++i) {
-      if (round_[i].reads() && (is_shared() || before_.contains(i)))
-        note(i, round_[i].name() + " afterwards", call(i, 0));
+      if (round_[i].reads() && (is_shared() || before_.contains(i)) &&
+          sessions_[0].can_fill(round_[i].text()))
+        note(i, request_line(round_[i]) + " afterwards", call(i, 0));
     }
     for (std::size_t side = 0; side < rounds(); ++side) complete(side);
     return std::move(outcome_);
@@ -85,10 +87,10 @@ class Trial {
   /// Sends what precedes the pair. A read could fill the very cache that the pair races for.
   void prepare(std::size_t side) {
     for (std::size_t i = 0; i < place_in(side); ++i) {
-      if (is_shared() && (round_[i].reads() || std::ranges::count(pair_.index, i) > 0)) continue;
-      const unsigned status = call(i, side).status;
-      if (!is_shared() && !detail::is_accepted_status(status))
-        throw std::runtime_error(round_[i].name() + " got " + std::to_string(status));
+      const bool is_needless = round_[i].reads() && round_[i].captures.empty();
+      if (is_shared() && (is_needless || std::ranges::count(pair_.index, i) > 0)) continue;
+      const std::string error = call(i, side).error;
+      if (!is_shared() && !error.empty()) throw std::runtime_error(error);
     }
   }
 
@@ -96,33 +98,31 @@ class Trial {
   void complete(std::size_t side) {
     if (!is_accepted_[side] && (rounds() == 2 || !is_accepted_[1])) return;
     for (std::size_t i = place_in(side) + 1; i < round_.size(); ++i) {
-      if (round_[i].reads() && is_shared()) continue;
-      const Response response = call(i, side);
-      if (round_[i].reads() && round_[i].has_identifier())
-        note(i, round_[i].name() + " after " + pair_.name_of(side), response);
-      if (!detail::is_accepted_status(response.status)) return;
+      if (round_[i].reads() && round_[i].captures.empty() && is_shared()) continue;
+      const Reply response = call(i, side);
+      if (round_[i].reads() && round_[i].has_identifier)
+        note(i, request_line(round_[i]) + " after " + pair_.name_of(side), response);
+      if (!response.error.empty()) return;
     }
-    if (!is_shared()) record_acceptance(ids_[side]);
+    if (!is_shared()) sessions_[side].record();
   }
 
-  std::unique_ptr<Connection> send(std::size_t index, std::size_t side) const {
-    const RequestOfRound& request = round_[index];
-    const std::string body = filled(request.body, ids_[side]);
-    auto connection =
-        std::make_unique<Connection>(request.host, request.port, Clock::now() + pair_.timeout);
-    connection->write(filled(request.head, ids_[side]) +
-                      "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body);
-    return connection;
+  Sent send(std::size_t index, std::size_t side) const {
+    const Session& session = sessions_[side % rounds()];
+    Sent sent = {session.fill(round_[index]), nullptr};
+    sent.transfer = session.prepare(sent.step);
+    sent.transfer->connect(), sent.transfer->send();
+    return sent;
   }
-  Response receive(std::unique_ptr<Connection> connection, std::size_t index) const {
-    return connection->read_response(round_[index].head.starts_with("HEAD "));
+  Reply receive(const Sent& sent, std::size_t side) {
+    Reply reply = {sent.transfer->receive(), ""};
+    reply.error = sessions_[side % rounds()].accept(sent.step, reply);
+    return reply;
   }
-  Response call(std::size_t index, std::size_t side) const {
-    return receive(send(index, side), index);
-  }
+  Reply call(std::size_t index, std::size_t side) { return receive(send(index, side), side); }
 
-  void note_response(std::size_t side, const Response& response) {
-    is_accepted_[side] = detail::is_accepted_status(response.status);
+  void note_response(std::size_t side, const Reply& response) {
+    is_accepted_[side] = response.error.empty();
     note(pair_.index[side], pair_.name_of(side), response);
   }
 
@@ -139,7 +139,8 @@ class Trial {
   }
 
   const Pair& pair_;
-  const std::vector<RequestOfRound>& round_;
+  const std::vector<Step>& round_;
+  std::vector<Session> sessions_;  // One for each round.
   std::array<std::string, 2> ids_;
   std::array<bool, 2> is_accepted_ = {};
   std::map<std::size_t, std::string> before_;  // The bodies of the reads that all rounds share.
@@ -188,7 +189,8 @@ void require_steady_statuses(const Pair& pair, const SerialOutcomes& serial) {
   for (const std::size_t side : {0U, 1U}) {
     if (varies(serial, pair.status_of(side)))
       throw std::runtime_error("their statuses vary even in a serial order");
-    is_accepted |= serial[side][0].at(pair.status_of(side)).starts_with('2');
+    const std::string& status = serial[side][0].at(pair.status_of(side));
+    is_accepted |= status.starts_with('2') || status == pair.plan.round[pair.index[side]].status;
   }
   if (!is_accepted) throw std::runtime_error("neither is accepted in a serial order");
 }
@@ -221,12 +223,11 @@ std::string find_anomaly(const Pair& pair) {
 
 int judge_pair(Arguments arguments) try {
   // A request may wait for the other one, and for the hold.
-  Pair pair = {.round = {},
-               .index = {std::stoul(arguments[0]), std::stoul(arguments[1])},
-               .identifiers = static_cast<PairIdentifiers>(arguments[2].at(0)),
-               .timeout = milliseconds_in(arguments[3]) + 2 * milliseconds_in(arguments[4])};
-  for (Arguments words = arguments.subspan(5); !words.empty(); words = words.subspan(4))
-    pair.round.push_back({words[0], words[1], words[2], words[3]});
+  const Pair pair = {
+      Plan(milliseconds_in(arguments[3]) + 2 * milliseconds_in(arguments[4]), arguments.subspan(5)),
+      {std::stoul(arguments[0]), std::stoul(arguments[1])},
+      static_cast<PairIdentifiers>(arguments[2].at(0))};
+  Session::expire(pair.plan);
   const std::string anomaly = find_anomaly(pair);
   return anomaly.empty() ? 0 : (std::puts(anomaly.c_str()), 1);
 } catch (const std::runtime_error& error) {

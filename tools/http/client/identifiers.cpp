@@ -1,4 +1,4 @@
-#include "tools/http/identifiers.h"
+#include "tools/http/client/identifiers.h"
 
 #include <sys/random.h>
 
@@ -22,9 +22,11 @@ std::string fresh_identifier(bool is_audited) {
   }
 }
 
-void record_acceptance(const std::string& identifier) {
-  if (std::ofstream(kAccepted, std::ios::app) << identifier << '\n' << std::flush) return;
-  throw std::runtime_error("cannot record an accepted identifier");
+void append_line(const char* file, const std::string& line) {
+  const int descriptor = open(file, O_WRONLY | O_APPEND | O_CREAT, 0644);
+  if (write(descriptor, (line + '\n').data(), line.size() + 1) <= std::ssize(line))
+    throw std::runtime_error(std::string("cannot write to ") + file);
+  close(descriptor);
 }
 
 std::string replaced(std::string text, const std::string& from, const std::string& to) {

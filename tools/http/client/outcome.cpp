@@ -1,4 +1,4 @@
-#include "tools/http/outcome.h"
+#include "tools/http/client/outcome.h"
 
 #include <algorithm>
 #include <charconv>

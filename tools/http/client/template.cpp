@@ -9,7 +9,7 @@
 #include <cstdio>
 #include <stdexcept>
 
-#include "tools/http/commands.h"
+#include "tools/http/client/commands.h"
 
 namespace seedbed::http {
 

@@ -1,0 +1,181 @@
+// A command of curl, as a manual or a browser's "Copy as cURL" has it.
+#include <fmt/format.h>
+
+#include <deque>
+#include <optional>
+
+#include "sim/base/list_text.h"
+#include "sim/scenario/yaml/errors.h"
+#include "sim/servers/conversation/json_path.h"
+#include "sim/servers/conversation/script.h"
+
+namespace seedbed::conversation {
+
+namespace {
+
+/// The quote is 0, a quotation mark, or `$` within bash's $'...'.
+std::string after_backslash(char c, char quote) {
+  if (quote == '$') return c == '\'' ? "'" : without_escapes(std::string{'\\', c});
+  if (c == '\n') return "";
+  const bool stays = quote == '"' && std::string_view("\"\\$`").find(c) == std::string_view::npos;
+  return stays ? std::string{'\\', c} : std::string(1, c);
+}
+
+std::deque<std::string> shell_words(std::string_view text) {
+  std::deque<std::string> words;
+  char quote = 0;
+  bool is_in_word = false;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i], next = i + 1 < text.size() ? text[i + 1] : ' ';
+    const auto is_among = [c](std::string_view all) { return all.find(c) != all.npos; };
+    // YAML may have folded the line break after a backslash into a space.
+    if (quote == 0 &&
+        (is_among(" \t\n") || (c == '\\' && !is_in_word && next >= 0 && next <= ' '))) {
+      is_in_word = false;
+      continue;
+    }
+    if (!std::exchange(is_in_word, true)) words.emplace_back();
+    const bool expands =
+        c == '`' || (c == '$' && (is_name({&next, 1}) || next == '(' || next == '{'));
+    if (quote != 0 && c == (quote == '$' ? '\'' : quote)) quote = 0;
+    else if (c == '\\' && quote != '\'') words.back() += after_backslash(next, quote), ++i;
+    else if (quote == 0 && c == '$' && next == '\'') quote = c, ++i;
+    else if (quote == 0 && is_among("'\"")) quote = c;
+    else if ((expands && (quote == 0 || quote == '"')) || (quote == 0 && is_among("|&;<>^")))
+      throw Refusal(
+          fmt::format("no shell runs the command, so its {} is not supported; write {{{{NAME}}}} "
+                      "for a variable",
+                      in_quotes(text.substr(i, 12))));
+    else words.back() += c;
+  }
+  if (quote != 0) throw Refusal("the command lacks a closing quotation mark");
+  return words;
+}
+
+class CurlCommand {
+ public:
+  CurlCommand(std::string_view text, Script& script) : words_(shell_words(text)), script_(script) {}
+
+  Request read() {
+    for (take(); !words_.empty();) {
+      const std::string word = take();
+      if (!word.starts_with('-')) apply("--url", word);
+      else if (word.starts_with("--")) read_option(word, "");
+      else read_option(word.substr(0, 2), word.substr(std::min<std::size_t>(2, word.size())));
+    }
+    if (data_ && is_get_) {
+      add_query(request_, *data_);
+    } else if (data_) {
+      if (!request_.body.empty()) throw Refusal("a request can have only one body");
+      request_.body = *data_;
+      default_header(request_, "Content-Type", is_json_ ? "application/json" : kFormType);
+    }
+    if (is_json_) default_header(request_, "Accept", "application/json");
+    if (request_.method.empty())
+      request_.method = (data_ && !is_get_) || !request_.body.empty() ? "POST" : "GET";
+    return request_;
+  }
+
+ private:
+  std::string take() {
+    if (words_.empty()) throw Refusal("the last option of curl lacks its value");
+    std::string word = std::move(words_.front());
+    words_.pop_front();
+    return word;
+  }
+
+  /// `rest` is what has followed a short option in its word.
+  void read_option(const std::string& name, const std::string& rest) {
+    constexpr std::string_view kWithValue =
+        "-A, --user-agent, -b, --cookie, -c, --cookie-jar, -d, --data, --data-ascii, "
+        "--data-binary, --data-raw, --data-urlencode, "
+        "-e, --referer, -F, --form, --form-string, -H, --header, --json, --oauth2-bearer, -o, "
+        "--output, -u, --user, --url, -w, --write-out, -X, --request";
+    constexpr std::string_view kWithoutEffect =
+        "--basic, -f, --fail, --fail-with-body, -g, --globoff, --http1.1, -i, --include, -k, "
+        "--insecure, "
+        "--path-as-is, -s, --silent, -S, --show-error, -v, --verbose";
+    if (list_contains(kWithValue, name)) return apply(name, rest.empty() ? take() : rest);
+    if (list_contains("-L, --location", name)) request_.follows_redirects = true;
+    else if (list_contains("-G, --get", name)) is_get_ = true;
+    else if (list_contains("-I, --head", name)) request_.method = "HEAD";
+    else if (name == "--compressed") default_header(request_, "Accept-Encoding", "deflate, gzip");
+    else if (!list_contains(kWithoutEffect, name))
+      throw Refusal(fmt::format("curl's option {} is not supported", in_quotes(name)));
+    if (!rest.empty()) words_.push_front("-" + rest);
+  }
+
+  /// The files for cookies and for the output have no effect, because cookies are always kept.
+  void apply(const std::string& name, const std::string& written) {
+    const auto is = [&](std::string_view names) { return list_contains(names, name); };
+    if (is("-d, --json") || name.starts_with("--data")) return add_data(name, written);
+    if (is("-F, --form, --form-string")) return add_field(written, is("--form-string"));
+    const std::string value = script_.resolve(written);
+    if (is("--url") && !std::exchange(request_.url, value).empty())
+      throw Refusal("expected one command with one URL, but " + in_quotes(written) + " follows");
+    if (is("-X, --request")) request_.method = value;
+    if (is("-u, --user")) request_.user = value;
+    if (is("-A, --user-agent")) add_header(request_, "User-Agent", value);
+    if (is("-e, --referer")) add_header(request_, "Referer", value);
+    if (is("--oauth2-bearer")) add_header(request_, "Authorization", "Bearer " + value);
+    if (is("-b, --cookie") && value.find('=') != value.npos) add_header(request_, "Cookie", value);
+    if (!is("-H, --header")) return;
+    const std::size_t colon = value.find_first_of(":;");
+    if (colon == value.npos) throw Refusal("expected NAME: VALUE, got " + in_quotes(written));
+    if (trimmed(value.substr(colon)) == ":")
+      request_.headers.push_back(value.substr(0, colon + 1));  // It removes the header.
+    else add_header(request_, value.substr(0, colon), trimmed(value.substr(colon + 1)));
+  }
+
+  void add_data(const std::string& option, std::string value) {
+    if (option == "--data-urlencode") {
+      const std::size_t mark = value.find(value.find('=') == value.npos ? '@' : '=');
+      std::string content = value.substr(mark + 1);
+      if (mark != value.npos && value[mark] == '@') content = script_.read_file(content);
+      value =
+          (mark == value.npos || mark == 0 ? "" : script_.resolve(value.substr(0, mark)) + "=") +
+          script_.resolve(content, Escaping::kUrl);
+    } else {
+      if (value.starts_with('@') && option != "--data-raw") {
+        value = script_.read_file(value.substr(1));
+        if (!list_contains("--data-binary, --json", option))
+          std::erase(value, '\n'), std::erase(value, '\r');
+      }
+      value = script_.resolve_body(value);
+    }
+    is_json_ |= option == "--json";
+    data_ = data_ ? *data_ + (option == "--json" ? "" : "&") + value : value;
+  }
+
+  void add_field(const std::string& text, bool is_literal) {
+    const std::size_t equals = text.find('='), type = text.find(";type=");
+    if (equals == text.npos || type < equals)
+      throw Refusal("expected NAME=VALUE, got " + in_quotes(text));
+    const std::string name = script_.resolve(text.substr(0, equals));
+    if (is_literal) return add_part(request_, name, script_.resolve(text.substr(equals + 1)));
+    if (text.find(';') != type || text.rfind(';') != type)
+      throw Refusal("--form supports only ;type=");
+    std::string value = text.substr(0, type).substr(equals + 1);
+    const bool is_upload = value.starts_with('@'), is_file = is_upload || value.starts_with('<');
+    value.erase(0, is_file ? 1 : 0);
+    if (value.size() > 1 && value[0] == '"' && value.back() == '"')
+      value = without_escapes(value.substr(1, value.size() - 2));
+    add_part(request_, name, script_.resolve(is_file ? script_.read_file(value) : value),
+             is_upload ? value : "",
+             type == text.npos ? "" : text.substr(text.find('=', type) + 1));
+  }
+
+  std::deque<std::string> words_;
+  Script& script_;
+  Request request_;
+  std::optional<std::string> data_;
+  bool is_get_ = false, is_json_ = false;
+};
+
+}  // namespace
+
+Request read_curl_command(std::string_view text, Script& script) {
+  return CurlCommand(text, script).read();
+}
+
+}  // namespace seedbed::conversation

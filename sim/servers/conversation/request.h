@@ -1,0 +1,121 @@
+// The requests of the workload `http`, as the scenario reader hands them to tools/http.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace seedbed::conversation {
+
+/// In any text, a variable is kVariableStart, an Escaping, its name, and kVariableEnd.
+inline constexpr char kVariableStart = '\1', kVariableEnd = '\2';
+enum class Escaping : char { kNone = '=', kUrl = '%', kJson = '\\' };
+
+/// A query of Hurl with its filters and, in an assertion, its predicate. A word that was a string
+/// or a regular expression begins with kQuote.
+using Expression = std::vector<std::string>;
+inline constexpr char kQuote = '"';
+inline constexpr std::string_view kFilters = "count, nth, regex, toInt, urlDecode, urlEncode";
+
+enum class Stage : char { kSetup = 's', kLogin = 'l', kRound = 'r', kVerify = 'v' };
+
+struct Request {
+  struct Capture {
+    std::string name;
+    Expression value;
+  };
+
+  bool reads() const { return method == "GET" || method == "HEAD"; }
+  /// All that it sends.
+  std::string text() const {
+    std::string all = url + "\n" + user + "\n" + body;
+    for (const std::string& header : headers) all += "\n" + header;
+    return all;
+  }
+
+  Stage stage = Stage::kRound;
+  std::string method, url, user, body;  // The user is NAME:PASSWORD.
+  std::vector<std::string> headers;
+  std::string status;  // The one that is expected. "" stands for 2xx, and "*" for any below 400.
+  std::vector<Capture> captures;
+  std::vector<Expression> assertions;
+  bool follows_redirects = false;
+  bool has_identifier =
+      false;                  // It sends that of its round, or a value that the round has captured.
+  bool is_refusable = false;  // If it gets a 4xx, its round must have no effect.
+};
+
+/// Replaces each variable with `value_of(name, escaping)`.
+std::string with_variables(std::string_view text, const auto& value_of) {
+  std::string filled;
+  for (std::size_t at = 0; (at = text.find(kVariableStart)) != text.npos;) {
+    const std::size_t end = text.find(kVariableEnd, at);
+    if (end == text.npos) break;
+    filled += text.substr(0, at);
+    filled += value_of(std::string(text.substr(at + 2, end - at - 2)), Escaping{text[at + 1]});
+    text.remove_prefix(end + 1);
+  }
+  return filled.append(text);
+}
+
+inline std::string as_written(std::string_view text) {
+  return with_variables(text, [](const std::string& name, Escaping) { return "{{" + name + "}}"; });
+}
+
+inline std::string percent_encoded(std::string_view text) {
+  std::string encoded;
+  for (const char c : text) {
+    const bool is_letter = (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+    if (is_letter || std::string_view("0123456789-._~").find(c) != text.npos) encoded += c;
+    else encoded += {'%', "0123456789ABCDEF"[c >> 4 & 15], "0123456789ABCDEF"[c & 15]};
+  }
+  return encoded;
+}
+
+/// The first character of each word says what the rest is.
+inline std::vector<std::string> to_words(std::span<const Request> requests) {
+  std::vector<std::string> words;
+  const auto add = [&](const std::string& head, const Expression& expression) {
+    words.push_back(head);
+    for (const std::string& word : expression) words.push_back('w' + word);
+  };
+  for (const Request& r : requests) {
+    const auto bit = [](bool is_set) { return is_set ? '1' : '0'; };
+    words.push_back({'R', static_cast<char>(r.stage), bit(r.follows_redirects),
+                     bit(r.has_identifier), bit(r.is_refusable)});
+    words.insert(words.end(),
+                 {'m' + r.method, 'u' + r.url, 'n' + r.user, 'b' + r.body, 's' + r.status});
+    for (const std::string& header : r.headers) words.push_back('h' + header);
+    for (const auto& [name, value] : r.captures) add('c' + name, value);
+    for (const Expression& assertion : r.assertions) add("a", assertion);
+  }
+  return words;
+}
+
+inline std::vector<Request> from_words(std::span<const std::string> words) {
+  std::vector<Request> requests;
+  for (const std::string& word : words) {
+    Request& r = word[0] == 'R' ? requests.emplace_back() : requests.back();
+    std::string rest = word.substr(1);
+    switch (word[0]) {
+      case 'm': r.method = std::move(rest); break;
+      case 'u': r.url = std::move(rest); break;
+      case 'n': r.user = std::move(rest); break;
+      case 'b': r.body = std::move(rest); break;
+      case 's': r.status = std::move(rest); break;
+      case 'h': r.headers.push_back(std::move(rest)); break;
+      case 'c': r.captures.push_back({std::move(rest), {}}); break;
+      case 'a': r.assertions.emplace_back(); break;
+      case 'w':
+        (r.assertions.empty() ? r.captures.back().value : r.assertions.back()).push_back(rest);
+        break;
+      default:
+        r.stage = Stage{rest.at(0)}, r.follows_redirects = rest.at(1) == '1';
+        r.has_identifier = rest.at(2) == '1', r.is_refusable = rest.at(3) == '1';
+    }
+  }
+  return requests;
+}
+
+}  // namespace seedbed::conversation

@@ -1,0 +1,247 @@
+#include "sim/servers/conversation/script.h"
+
+#include <fmt/format.h>
+
+#include <optional>
+
+#include "sim/base/list_text.h"
+#include "sim/scenario/yaml/errors.h"
+#include "sim/servers/conversation/json_path.h"
+
+namespace seedbed::conversation {
+
+namespace {
+
+constexpr std::size_t kLongestRequest = 127 << 10;  // Linux limits an argument to 128 KiB.
+
+/// REST Client writes NAME.response.body.$.id or NAME.response.headers.Location.
+void capture_reference(const std::string& name, Script& script) {
+  constexpr std::string_view kResponse = ".response.";
+  const std::size_t dot = name.find(kResponse);
+  const auto source = script.named_requests.find(name.substr(0, dot));
+  if (dot == name.npos || source == script.named_requests.end()) return;
+  const std::string part = name.substr(dot + kResponse.size()),
+                    path = part.substr(part.find('.') + 1);
+  std::string query = fmt::format("jsonpath \"{}{}\"", path.starts_with('$') ? "" : "$.", path);
+  if (part.starts_with("headers.")) query = fmt::format("header \"{}\"", path);
+  if (path == "*") query = "body";
+  if (path.starts_with('/')) query = fmt::format("xpath \"string({})\"", path);
+  Expression value = read_expression(query, false, script);
+  script.requests.at(source->second).captures.push_back({name, std::move(value)});
+  script.captured[name] = script.requests[source->second].stage;
+}
+
+std::optional<std::string> variable_text(std::string name, Escaping escaping, Script& script) {
+  if (name.starts_with('%')) name.erase(0, 1), escaping = Escaping::kUrl;
+  if (list_contains("newUuid, $guid, $random.uuid", name)) name = "$uuid";
+  if (!script.captured.contains(name)) capture_reference(name, script);
+  if (script.captured.contains(name) || list_contains("$uuid, $timestamp", name))
+    return std::string{kVariableStart, static_cast<char>(escaping)} + name + kVariableEnd;
+  // A constant is absent while its own value is resolved, so it cannot refer to itself.
+  if (auto constant = script.constants.extract(name)) {
+    std::string value = script.resolve(constant.mapped(), escaping);
+    script.constants.insert(std::move(constant));
+    return value;
+  }
+  if (name == "id" || name == "uuid") return "{" + name + "}";
+  return std::nullopt;
+}
+
+std::string escaped(char c, Escaping escaping) {
+  if (escaping == Escaping::kUrl) return percent_encoded({&c, 1});
+  if (escaping == Escaping::kJson && (c == '"' || c == '\\')) return {'\\', c};
+  return escaping == Escaping::kJson && c == '\n' ? "\\n" : std::string(1, c);
+}
+
+/// Consumes a variable at the beginning of the text, if there is one.
+std::optional<std::string> take_variable(std::string_view& text, Escaping escaping,
+                                         Script& script) {
+  for (const std::string_view own : {"{id}", "{uuid}"}) {
+    if (text.starts_with(own)) return text.remove_prefix(own.size()), std::string(own);
+  }
+  if (text[0] >= 0 && text[0] <= kVariableEnd) throw Refusal("a request cannot hold binary data");
+  if (!text.starts_with("{{") || text.starts_with("{{{")) return std::nullopt;
+  const std::size_t end = text.substr(0, 300).find("}}");
+  if (end == text.npos) return std::nullopt;
+  const std::string_view written = text.substr(2, end - 2);
+  const std::string name(trimmed(written));
+  if (script.keeps_unknown_braces && name != written && !script.captured.contains(name) &&
+      !script.constants.contains(name))
+    return std::nullopt;
+  if (auto value = variable_text(name, escaping, script)) return text.remove_prefix(end + 2), value;
+  if (script.keeps_unknown_braces &&
+      !trimmed(in_lower_case(written), "abcdefghijklmnopqrstuvwxyz_-").empty())
+    return std::nullopt;
+  throw Refusal(fmt::format("no earlier request captures {}, and `workload.variables` lacks it",
+                            in_quotes(name)));
+}
+
+/// Other tools have other placeholders, which would be sent as they are.
+void refuse_foreign_placeholders(const Request& request, bool is_one_line) {
+  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz_-";
+  const std::string &url = request.url, text = is_one_line ? url + " " + request.body : url,
+                    small = in_lower_case(text);
+  bool is_foreign = url.find("/:") != url.npos;
+  for (std::size_t at = text.find('{', 1); at != text.npos; at = text.find('{', at + 1)) {
+    const std::size_t close = small.find_first_not_of(kLetters, at + 1);
+    if (close == text.npos || close == at + 1 || text[close] != '}') continue;
+    const std::string name = text.substr(at, close + 1 - at);
+    // In a body or a query, other words in braces may be GraphQL.
+    const bool is_placeholder = at < std::min(url.find('?'), url.size()) || text[at - 1] == '"' ||
+                                text[at - 1] == '=' || small.compare(close - 3, 3, "_id") == 0 ||
+                                list_contains("{ID}, {Id}, {UUID}", name);
+    is_foreign |= text[at - 1] == '$' || (is_placeholder && name != "{id}" && name != "{uuid}");
+  }
+  if (is_foreign)
+    throw Refusal("the only placeholders are {id}, {uuid}, and {{NAME}} for a variable");
+}
+
+/// The login cannot have a header with the token that it is yet to capture.
+void add_common_headers(Request& request, Script& script) {
+  for (const auto& [name, value] : script.common_headers) {
+    if (list_contains("content-length, transfer-encoding", in_lower_case(name)))
+      throw Refusal(in_quotes(name) + " cannot be sent as a header");
+    try {
+      default_header(request, name, script.resolve(value));
+    } catch (const Refusal&) {
+      if (request.stage == Stage::kVerify ||
+          (request.stage == Stage::kRound && request.captures.empty()))
+        throw;
+    }
+  }
+}
+
+}  // namespace
+
+std::string Script::resolve(std::string_view text, Escaping escaping) {
+  std::string resolved;
+  while (!text.empty() && resolved.size() <= kLongestRequest) {
+    if (const auto value = take_variable(text, escaping, *this)) resolved += *value;
+    else resolved += escaped(text[0], escaping), text.remove_prefix(1);
+  }
+  return resolved;
+}
+
+std::string Script::resolve_body(std::string_view text) {
+  const bool is_json = text.starts_with('{') || text.starts_with('[');
+  const bool is_form = keeps_unknown_braces && text.find('=') != text.npos &&
+                       is_name(text.substr(0, text.find_first_of("=[")));
+  std::string resolved;
+  for (bool is_in_string = false, is_escaped = false;
+       !text.empty() && resolved.size() <= kLongestRequest;) {
+    const Escaping escaping = is_in_string ? Escaping::kJson
+                              : is_form    ? Escaping::kUrl
+                                           : Escaping::kNone;
+    if (const auto value = take_variable(text, escaping, *this)) {
+      resolved += *value;
+      continue;
+    }
+    is_in_string ^= is_json && text[0] == '"' && !is_escaped;
+    is_escaped = text[0] == '\\' && !is_escaped;
+    resolved += text[0], text.remove_prefix(1);
+  }
+  return resolved;
+}
+
+void Script::add(Request request) {
+  request.stage = stage;
+  std::string& url = request.url;
+  if (const std::string* host = find_header(request, "host"); host && url.starts_with('/'))
+    url = host->substr(host->find(' ') + 1) + url;
+  const std::size_t scheme = url.find("://") < url.find_first_of("/?") ? url.find("://") : 0;
+  if (scheme > 0) url.replace(0, scheme, in_lower_case(url.substr(0, scheme)));
+  else if (!url.starts_with(kVariableStart)) url.insert(0, "http://");
+  if (scheme > 0 && !list_contains("http, https", url.substr(0, scheme)))
+    throw Refusal("expected http:// or https://");
+  if (url.find('#') != url.npos) throw Refusal("a fragment is never sent; write %23 for a '#'");
+  if (url.find_first_of(" \n") != url.npos)
+    throw Refusal("a URL ends at a space; write %20 for one");
+  refuse_foreign_placeholders(request, keeps_unknown_braces);
+  add_common_headers(request, *this);
+  if (!request.body.empty()) {
+    const bool is_json = request.body.starts_with('{') || request.body.starts_with('[');
+    default_header(request, "Content-Type", is_json ? "application/json" : kFormType);
+  }
+  default_header(request, "Connection", "close");
+  const std::string text = with_variables(request.text(), [&](const std::string& name, Escaping) {
+    const Stage source = captured.contains(name) ? captured[name] : Stage::kSetup;
+    request.has_identifier |= source == Stage::kRound;
+    return "";
+  });
+  if (request.text().size() > kLongestRequest) throw Refusal("a request may have at most 127 KiB");
+  request.has_identifier |= text.find("{id}") != text.npos || text.find("{uuid}") != text.npos;
+  for (const Request::Capture& capture : request.captures) captured[capture.name] = stage;
+  requests.push_back(std::move(request));
+}
+
+std::string in_lower_case(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return lower;
+}
+
+bool is_name(std::string_view text) {
+  return !text.empty() &&
+         trimmed(in_lower_case(text), "abcdefghijklmnopqrstuvwxyz0123456789_-.").empty();
+}
+
+std::string without_escapes(std::string_view text) {
+  constexpr std::string_view kWritten = "\"\\/#:`bfnrt", kMeant = "\"\\/#:`\b\f\n\r\t";
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '\\') plain += text[i];
+    else if (++i < text.size() && kWritten.find(text[i]) != text.npos)
+      plain += kMeant[kWritten.find(text[i])];
+    else
+      throw Refusal(fmt::format("the escape {} is not supported; write \\\\ for a backslash",
+                                in_quotes(text.substr(i - 1, 2))));
+  }
+  return plain;
+}
+
+const std::string* find_header(const Request& request, std::string_view name) {
+  const auto found = std::ranges::find(request.headers, name, [](const std::string& header) {
+    return in_lower_case(header.substr(0, header.find(':')));
+  });
+  return found == request.headers.end() ? nullptr : &*found;
+}
+
+void add_header(Request& request, std::string_view name, std::string_view value) {
+  const std::string line = fmt::format("{}: {}", name, value);
+  if (line.find_first_of("\r\n") != line.npos || name.find_first_of(" :") != name.npos)
+    throw Refusal(in_quotes(as_written(line)) + " cannot be sent as a header");
+  // The length changes with the values of the placeholders.
+  if (in_lower_case(name) != "content-length") request.headers.push_back(line);
+}
+
+void default_header(Request& request, std::string_view name, std::string_view value) {
+  if (find_header(request, in_lower_case(name)) == nullptr) add_header(request, name, value);
+}
+
+void add_query(Request& request, std::string_view pair) {
+  request.url.append(request.url.find('?') == std::string::npos ? "?" : "&").append(pair);
+}
+
+void add_part(Request& request, const std::string& name, const std::string& content,
+              const std::string& file, std::string type) {
+  constexpr std::string_view kBoundary = "SeedbedFormBoundary", kEnd = "--\r\n";
+  static const std::map<std::string, std::string> kTypes = {{"txt", "text/plain"},
+                                                            {"html", "text/html"},
+                                                            {"svg", "image/svg+xml"},
+                                                            {"xml", "application/xml"}};
+  const auto known = kTypes.find(file.substr(file.rfind('.') + 1));
+  if (type.empty() && !file.empty())
+    type = known == kTypes.end() ? "application/octet-stream" : known->second;
+  std::erase_if(request.headers,
+                [](const auto& h) { return in_lower_case(h).starts_with("content-type:"); });
+  add_header(request, "Content-Type", fmt::format("multipart/form-data; boundary={}", kBoundary));
+  std::string& body = request.body;
+  if (!body.empty() && !body.ends_with(kEnd)) throw Refusal("a request can have only one body");
+  body = body.empty() ? fmt::format("--{}", kBoundary) : body.substr(0, body.size() - kEnd.size());
+  body += fmt::format("\r\nContent-Disposition: form-data; name=\"{}\"", name);
+  if (!file.empty()) body += fmt::format("; filename=\"{}\"", file.substr(file.rfind('/') + 1));
+  if (!type.empty()) body += "\r\nContent-Type: " + type;
+  body += fmt::format("\r\n\r\n{}\r\n--{}{}", content, kBoundary, kEnd);
+}
+
+}  // namespace seedbed::conversation

@@ -1,0 +1,68 @@
+// Reads requests as people have them: on one line, as a command of curl, or in the formats of Hurl
+// and of .http files. Whatever would not be sent as its own tool sends it is refused.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <stdexcept>
+#include <utility>
+
+#include "sim/servers/conversation/request.h"
+
+namespace seedbed::conversation {
+
+struct Refusal : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// A scenario holds this in place of a value that only the user knows.
+inline constexpr std::string_view kUnfilled = "FILL_IN";
+
+enum class Format : char { kUnknown, kHurl, kHttpFile };
+
+/// The requests of a workload so far. All functions of this header throw Refusal.
+struct Script {
+  /// Returns the text with the values of constants, and with the marks of captured variables.
+  /// With kUrl, the text itself is encoded too.
+  std::string resolve(std::string_view text, Escaping escaping = Escaping::kNone);
+  /// Does the same for a body. It escapes the variables within the strings of JSON.
+  std::string resolve_body(std::string_view text);
+  /// Completes a request with the common headers, and appends it.
+  void add(Request request);
+
+  Stage stage = Stage::kRound;
+  std::vector<Request> requests;
+  std::map<std::string, std::string> constants;
+  std::set<std::string> fixed_constants;  // The scenario sets them, so no file can.
+  std::vector<std::pair<std::string, std::string>> common_headers;
+  std::map<std::string, Stage> captured;
+  std::map<std::string, std::size_t> named_requests;
+  std::function<std::string(const std::string& name)> read_file;
+  bool keeps_unknown_braces = false;  // They may belong to a template that the body holds.
+};
+
+/// Adds the requests of a text in any of the formats.
+void read_requests(std::string_view text, Format format, Script& script);
+Request read_curl_command(std::string_view text, Script& script);
+/// Returns the words of a capture, or of an assertion.
+Expression read_expression(std::string_view line, bool is_assertion, Script& script);
+
+// --- For the readers
+
+std::string in_lower_case(std::string_view text);
+bool is_name(std::string_view text);
+/// Applies the escapes of Hurl.
+std::string without_escapes(std::string_view text);
+/// The name is in lower case. It returns null if the request lacks the header.
+const std::string* find_header(const Request& request, std::string_view name);
+void add_header(Request& request, std::string_view name, std::string_view value);
+void default_header(Request& request, std::string_view name, std::string_view value);
+void add_query(Request& request, std::string_view pair);
+/// Adds a field or a file to a body of the type multipart/form-data.
+void add_part(Request& request, const std::string& name, const std::string& content,
+              const std::string& file = "", std::string type = "");
+
+inline constexpr const char* kFormType = "application/x-www-form-urlencoded";
+
+}  // namespace seedbed::conversation

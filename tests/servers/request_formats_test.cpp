@@ -1,0 +1,79 @@
+// The readers of curl commands, Hurl and .http files.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gmock/gmock.h>
+
+#include "sim/servers/conversation/script.h"
+
+namespace seedbed::conversation {
+namespace {
+
+/// Returns each request on a line, or the refusal.
+std::string sent(const std::string& text) try {
+  Script script;
+  script.read_file = [](const std::string& name) { return "in\n" + name; };
+  read_requests(text, Format::kUnknown, script);
+  std::string all;
+  for (Request& r : script.requests) {
+    std::erase(r.headers, "Connection: close");
+    std::erase(r.headers, std::string("Content-Type: ") + kFormType);
+    all += fmt::format("{}{} {}{} {}|{}|{}", all.empty() ? "" : "\n", r.method, r.url,
+                       r.follows_redirects ? " ->" : "", r.user, fmt::join(r.headers, ","), r.body);
+    for (const auto& [name, value] : r.captures) all += fmt::format("|{}", fmt::join(value, " "));
+  }
+  return as_written(all);
+} catch (const Refusal& refusal) {
+  return refusal.what();
+}
+
+TEST(RequestFormats, Curl) {
+  EXPECT_EQ(sent("curl -sSLXPUT a/b -u ann:x \\\n -H 'A: b' -d x=1 --data-urlencode 'y=a b{id}'"),
+            "PUT http://a/b -> ann:x|A: b|x=1&y=a%20b{id}");
+  EXPECT_EQ(sent("curl -G a/?b -d @f"), "GET http://a/?b&inf ||");
+  EXPECT_EQ(sent(R"(curl a --data-raw $'{"a":"it\'s"}')"), R"(POST http://a ||{"a":"it's"})");
+  EXPECT_THAT(sent("curl a -F 'f=@x.txt'"),
+              ::testing::HasSubstr(
+                  "filename=\"x.txt\"\r\nContent-Type: text/plain\r\n\r\nin\nx.txt\r\n--"));
+}
+
+TEST(RequestFormats, Hurl) {
+  EXPECT_EQ(sent("# c\r\nGET http://a # c\r\nA: b\\#c # d\r\n[Query]\r\nq: a&b\r\nHTTP "
+                 "200\r\n[Captures]\r\nt: cookie \"s\"\r\n"
+                 "PUT http://a/{{t}}\n[BasicAuth]\nann: x\n[\n1]\n\nHTTP *"),
+            "GET http://a?q=a%26b |A: b#c||cookie \"s\nPUT http://a/{{t}} ann:x|Content-Type: "
+            "application/json|[\n1]");
+}
+
+TEST(RequestFormats, HttpFiles) {
+  EXPECT_EQ(sent("@host = a\n# @name in\nPOST /b HTTP/1.1\nHost: {{host}}\nAuthorization: Basic "
+                 "ann x\n\n< f\n\n"
+                 "> {% client.global.set(\"n\", response.body.n); %}\n###\n# "
+                 "@no-redirect\nhttp://a/{{n}}\n  ?t={{in.response.body.$.t}}"),
+            "POST http://a/b -> ann:x|Host: a|in\nf|jsonpath \"$.n|jsonpath \"$.t\nGET "
+            "http://a/{{n}}?t={{in.response.body.$.t}} ||");
+}
+
+TEST(RequestFormats, ABodyOnTheLineOfItsUrlStaysAsItIs) {
+  EXPECT_EQ(sent("post a/ Dear {{ name }},\n### Title\n\nA: b\n"),
+            "POST http://a/ ||Dear {{ name }},\n### Title\n\nA: b\n");
+}
+
+TEST(RequestFormats, WhatCannotBeSentAsMeantIsRefused) {
+  for (const auto& [text, message] :
+       {std::pair{"curl a -H \"A: $TOKEN\"", "no shell"},
+        {"curl a | jq", "no shell"},
+        {"curl --retry 3 a", "'--retry'"},
+        {"curl a b", "one URL"},
+        {"GET a/{{x}}", "captures 'x'"},
+        {"@x = {{x}}\nGET a/{{x}}", "captures 'x'"},
+        {"GET a/\n[Options]\nretry: 3", "line 3: the option"},
+        {"GET a/\nHTTP 200\n{\"a\": 1}", "expected a header"},
+        {"GET a/\n[Asserts]\nduration < 5", "one of: body"},
+        {"GET a/\n[Asserts]\njsonpath \"$[1:2]\" exists", "a path with"},
+        {"GET a/\n\n> {% client.test(1) %}", "a script may only"}}) {
+    EXPECT_THAT(sent(text), ::testing::HasSubstr(message)) << text;
+  }
+}
+
+}  // namespace
+}  // namespace seedbed::conversation

@@ -1,0 +1,64 @@
+"""A web application with a sign-up, sessions in memory, CSRF tokens and forms. Its argument is a flaw."""
+import http.server
+import json
+import os
+import sys
+import urllib.parse
+
+FLAW = sys.argv[1]
+sessions = {}
+is_restart = os.path.exists("notes")
+notes = open("notes").read().split() if is_restart and FLAW != "forgets" else []
+log = open("notes", "a")
+if FLAW == "blanks":
+    blank = set(notes)
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    def reply(self, status, body="", **headers):
+        self.send_response(status)
+        for name, value in headers.items():
+            self.send_header(name.replace("_", "-"), value)
+        self.end_headers()
+        self.wfile.write(body.encode())
+
+    def do_GET(self):
+        kind, _, key = self.path[1:].partition("/")
+        session = sessions.get(self.headers["Cookie"], {})
+        if kind == "login":
+            cookie, token = "sid=" + os.urandom(8).hex(), os.urandom(8).hex() + "+/="
+            sessions[cookie] = {"csrf": token}
+            self.reply(200, f'<form><input type="hidden" name="csrf" value="{token}"></form>', Set_Cookie=cookie)
+        elif "user" not in session:
+            self.reply(303, Location="/login")
+        elif kind == "search":
+            self.reply(200, json.dumps({"query": key, "hits": [n for n in notes if n == key]}))
+        elif kind == "texts" and key in notes:
+            self.reply(200, "" if FLAW == "blanks" and key in blank else key)
+        elif kind == "notes" and not key:
+            self.reply(200, json.dumps([{"text": note} for note in notes]))
+        elif kind == "notes" and int(key) <= len(notes):
+            self.reply(200, notes[int(key) - 1])
+        else:
+            self.reply(404)
+
+    def do_POST(self):
+        form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+        session = sessions.get(self.headers["Cookie"], {"csrf": ""})
+        if self.path == "/signup":
+            os.mkdir(form["user"])
+            self.reply(201)
+        elif form.get("csrf") != session["csrf"]:
+            self.reply(303, Location="/login")
+        elif self.path == "/login" and os.path.isdir(form["user"]):
+            session["user"] = form["user"]
+            self.reply(303, Location="/notes")
+        else:
+            is_refused = FLAW.startswith("refuses") and form["text"][-1] in "012"
+            if not is_refused or FLAW == "refuses-late":
+                notes.append(form["text"])
+                print(form["text"], file=log, flush=True)
+            self.reply(402) if is_refused else self.reply(303, Location=f"/notes/{len(notes)}")
+
+
+http.server.HTTPServer(("", 80), Handler).serve_forever()

@@ -1,0 +1,17 @@
+// The commands of the workload's client. In their arguments, REQUESTS stands for the words of
+// sim/servers/conversation/request.h. The others are in rounds.cpp.
+#pragma once
+
+#include "tools/http/commands.h"
+
+namespace seedbed::http {
+
+/// The command `rounds` calls this before its round. It returns only in a child.
+void fork_for_each_job();
+/// FIRST SECOND IDENTIFIERS HOLD TIMEOUT REQUESTS: compares the orders of the requests with these
+/// indexes. It exits with 1 if an interleaving matches none; its last line says how.
+int judge_pair(Arguments arguments);
+/// TIMEOUT PATIENCE REQUESTS: checks that each accepted round can be read back, and no refused one.
+int read_back(Arguments arguments);
+
+}  // namespace seedbed::http

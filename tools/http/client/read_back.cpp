@@ -1,0 +1,198 @@
+// The check `read-back`. A successful status proves little by itself: a list, a search or a reused
+// number has one too. So each request is first tried with an identifier that no round has sent.
+#include <algorithm>
+#include <cstdio>
+#include <thread>
+
+#include "sim/servers/traffic/round_report.h"
+#include "tools/http/client/commands.h"
+#include "tools/http/client/identifiers.h"
+#include "tools/http/client/session.h"
+
+namespace seedbed::http {
+
+namespace {
+
+/// Such a step checks that what a round has deleted stays so.
+bool expects_absence(const Step& step) {
+  return step.status >= "400" || std::ranges::any_of(step.assertions, [](const auto& words) {
+           const auto has_identifier = [](const std::string& word) {
+             return filled(word, "") != word;
+           };
+           return std::ranges::count(words, "not") > 0 &&
+                  std::ranges::any_of(words, has_identifier);
+         });
+}
+
+/// An audit sends many requests at once, so it waits for a rate limit.
+Response fetch_from(const std::string& address, const Session& session, const Step& step) {
+  for (std::chrono::seconds pause(1);; pause *= 2) {
+    const std::unique_ptr<Transfer> transfer = session.prepare(step);
+    transfer->connect({}, false, address), transfer->send();
+    Response response = transfer->receive();
+    if (response.status != 429 || pause > std::chrono::minutes(1)) return response;
+    std::this_thread::sleep_for(pause);
+  }
+}
+
+class ReadBack {
+ public:
+  explicit ReadBack(const Plan& plan)
+      : plan_(plan), needs_identifier_(plan.verify.size()), is_blind_(plan.verify.size()) {}
+
+  /// Returns the first failure among the rounds that are not confirmed yet, or "".
+  std::string look() try {
+    responses_.clear(), instances_.clear();
+    Session::expire(plan_);
+    const std::string stranger = fresh_identifier(/*is_audited=*/false);
+    const std::vector<Session::Record> records = Session::open(plan_, stranger).records();
+    const auto latest = std::find_if(records.rbegin(), records.rend(),
+                                     [](const auto& r) { return r.refusal.empty(); });
+    if (latest == records.rend()) return "no identifier was accepted";
+    calibrate(latest->session, stranger);
+    for (const auto& [session, refusal] : records) {
+      if (!refusal.empty() || confirmed_.contains(session.identifier)) continue;
+      if (const std::string why = why_missing(session); !why.empty())
+        return "lost: " + session.identifier + " was accepted, but " + why;
+    }
+    for (const auto& [session, refusal] : records) {
+      if (refusal.empty() || !is_present(session)) continue;
+      return "refused: " + session.identifier + " can be read back, although " + refusal;
+    }
+    return "";
+  } catch (const std::runtime_error& error) {
+    return std::string("unreadable: ") + error.what();
+  }
+
+  std::string doubt() const {
+    const auto blind = std::find(is_blind_.begin(), is_blind_.end(), true);
+    if (blind == is_blind_.end()) return "";
+    return request_line(*(plan_.verify.begin() + (blind - is_blind_.begin()))) +
+           " also succeeds for an identifier that was never sent; add [Asserts] that tell them "
+           "apart";
+  }
+
+ private:
+  struct Sighting {
+    std::string error;  // That of any instance.
+    bool is_anywhere = false, shows_identifier = false;
+  };
+
+  /// The other steps only fetch a value for a later one.
+  bool is_witness(std::size_t i) const {
+    return !expects_absence(plan_.verify[i]) &&
+           (plan_.verify[i].captures.empty() || i + 1 == plan_.verify.size());
+  }
+
+  /// Asks every instance, except for those that do not serve, which `recovery` examines.
+  std::vector<Response> fetch(const Session& session, const Step& step) {
+    const std::string host = Url(step.url).host;
+    if (!instances_.contains(host)) instances_[host] = addresses_of(host);
+    std::vector<Response> responses;
+    std::string error;
+    std::erase_if(instances_[host], [&](const std::string& address) {
+      try {
+        if (responses.emplace_back(fetch_from(address, session, step)).status != 503) return false;
+        responses.pop_back(), error = " got 503";
+      } catch (const std::runtime_error& failure) {
+        error = std::string(" failed: ") + failure.what();
+      }
+      return true;
+    });
+    if (responses.empty()) throw std::runtime_error(name_of(step) + error);
+    return responses;
+  }
+
+  Sighting sight(Session& session, std::size_t i) {
+    if (!session.can_fill(plan_.verify[i].text()))
+      return {"a value for " + request_line(plan_.verify[i]) + " is missing"};
+    const Step step = session.fill(plan_.verify[i]);
+    // A list that all rounds share is fetched once.
+    auto& [key, responses] = responses_[i];
+    std::string now = step.text();
+    for (const std::string& cookie : session.cookies()) now += cookie;
+    if (key != now) responses = fetch(session, step), key = now;
+    Sighting sighting;
+    for (const Response& response : responses) {
+      std::string error = session.accept(step, response);
+      const bool shows = response.body.find(session.identifier) != std::string::npos;
+      sighting.shows_identifier |= error.empty() && shows;
+      if (error.empty() && needs_identifier_[i] && !shows)
+        error = "the response to " + name_of(step) + " does not contain it";
+      if (error.empty()) sighting.is_anywhere = true;
+      else sighting.error = error;
+    }
+    if (sighting.is_anywhere && !sighting.error.empty())
+      sighting.error += " (only some instances have it)";
+    return sighting;
+  }
+
+  /// A response must contain the identifier if a stranger passes otherwise, or if the latest one
+  /// does.
+  void calibrate(Session latest, const std::string& unknown) {
+    Session stranger = latest;
+    stranger.identifier = unknown;
+    for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
+      const Sighting real = sight(latest, i), control = sight(stranger, i);
+      if (!is_witness(i)) continue;
+      is_blind_[i] = control.shows_identifier;
+      const bool is_needed =
+          control.is_anywhere || (real.shows_identifier && plan_.verify[i].assertions.empty());
+      if (is_needed && !needs_identifier_[i]) needs_identifier_[i] = true, confirmed_.clear();
+    }
+  }
+
+  /// Behind a proxy, a second try may only have reached another instance. So after a miss, a round
+  /// needs many successes in a row.
+  std::string why_missing(const Session& round) {
+    constexpr int kAfterMiss = 16;
+    for (int left = missed_.contains(round.identifier) ? kAfterMiss : 1; left > 0; --left) {
+      Session session = round;
+      if (left > 1) responses_.clear();
+      for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
+        if (std::string error = sight(session, i).error; !error.empty())
+          return missed_.insert(round.identifier), error;
+      }
+    }
+    return confirmed_.insert(round.identifier), "";
+  }
+
+  /// If an earlier request of the round has written, only all steps together show the refused one.
+  bool is_present(Session session) {
+    const auto writer = std::ranges::find_if(
+        plan_.round, [](const Step& s) { return !s.reads() && filled(s.text(), "") != s.text(); });
+    const bool needs_all =
+        writer != plan_.round.end() &&
+        std::any_of(writer + 1, plan_.round.end(), std::mem_fn(&Step::is_refusable));
+    bool has_any = false, has_all = true;
+    for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
+      if (!session.can_fill(plan_.verify[i].text())) continue;
+      const bool is_there = sight(session, i).is_anywhere;
+      if (is_witness(i) && !is_blind_[i]) has_any |= is_there, has_all &= is_there;
+    }
+    return has_any && (has_all || !needs_all);
+  }
+
+  const Plan& plan_;
+  std::vector<bool> needs_identifier_, is_blind_;  // For each step.
+  std::set<std::string> confirmed_, missed_;
+  std::map<std::string, std::set<std::string>> instances_;
+  std::map<std::size_t, std::pair<std::string, std::vector<Response>>> responses_;  // The latest.
+};
+
+}  // namespace
+
+int read_back(Arguments arguments) {
+  const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(2));
+  ReadBack check(plan);
+  std::string failure = check.look();
+  const auto end = Clock::now() + milliseconds_in(arguments[1]);
+  for (std::chrono::seconds pause(1); !failure.empty() && Clock::now() < end; pause *= 2) {
+    std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
+    failure = check.look();
+  }
+  if (!failure.empty()) return std::puts(failure.c_str()), 1;
+  return check.doubt().empty() ? 0 : (std::puts(check.doubt().c_str()), detail::kUndecidedExitCode);
+}
+
+}  // namespace seedbed::http

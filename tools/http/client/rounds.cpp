@@ -1,0 +1,158 @@
+// The rounds of the workload `http`.
+#include <algorithm>
+#include <cstdio>
+#include <stdexcept>
+#include <thread>
+
+#include "sim/servers/traffic/round_report.h"
+#include "tools/http/client/commands.h"
+#include "tools/http/client/identifiers.h"
+#include "tools/http/client/session.h"
+
+namespace seedbed::http {
+
+namespace {
+
+class Round {
+ public:
+  /// `copies` has the digit 1 or 2 for each request. The second copy follows the first response
+  /// after `later`, or with 0, is sent together with the first.
+  Round(const Plan& plan, bool reports, std::string copies = "", Clock::duration later = {})
+      : plan_(plan), reports_(reports), copies_(std::move(copies)), later_(later) {}
+
+  /// Returns why a request was not accepted, or "".
+  std::string send() try {
+    Session session = Session::open(plan_, fresh_identifier());
+    for (; index_ < plan_.round.size(); ++index_) {
+      if (std::string error = send_one(session); !error.empty()) return error;
+    }
+    return session.record(), "";
+  } catch (const std::runtime_error& error) {
+    return report(0, detail::kNotConnected, false), error.what();
+  }
+
+ private:
+  struct Attempt {
+    Session session;
+    std::unique_ptr<Transfer> transfer = {};
+    std::optional<std::uint32_t> address = {};
+    unsigned status = detail::kNotConnected;
+    bool is_redirected = false;
+    std::string error = {};
+
+    /// A server may refuse one of two copies, so the one that is likelier to have an effect counts.
+    int weight() const {
+      if (error.empty()) return 3;
+      return status == detail::kNotConnected ? 0 : is_refused() ? 1 : 2;
+    }
+    /// After a timeout of the server or of a proxy, the outcome is open.
+    bool is_refused() const {
+      return status / 100 == 4 && status != 408 && status != 499 && !is_redirected;
+    }
+  };
+
+  std::string send_one(Session& session) {
+    const Step step = session.fill(plan_.round[index_]);
+    std::vector<Attempt> attempts;
+    attempts.push_back({session});
+    if (index_ < copies_.size() && copies_[index_] == '2') attempts.push_back({session});
+    const std::size_t at_once = later_ == Clock::duration() ? attempts.size() : 1;
+    exchange(step, std::span(attempts).first(at_once));
+    if (at_once < attempts.size()) {
+      std::this_thread::sleep_for(later_);
+      exchange(step, std::span(attempts).last(1));
+    }
+    const Attempt& best = *std::ranges::max_element(attempts, {}, &Attempt::weight);
+    report(best.address.value_or(0), best.status, best.error.empty());
+    session = best.session;
+    if (best.error.empty()) return "";
+    if (step.is_refusable && best.is_refused()) session.record(best.error);
+    // Applications answer a session that has ended in many ways.
+    if (best.status >= 200 && best.status < 500 && best.status != 402 && best.status != 409 &&
+        best.status != 429)
+      Session::expire(plan_);
+    return best.error;
+  }
+
+  /// All attempts take each step before any takes the next, so that they arrive together.
+  void exchange(const Step& step, std::span<Attempt> attempts) const {
+    const auto for_each = [&](const auto& action) {
+      for (Attempt& attempt : attempts) {
+        try {
+          if (attempt.error.empty()) action(attempt);
+        } catch (const std::runtime_error& error) {
+          attempt.error = name_of(step) + " failed: " + error.what();
+        }
+      }
+    };
+    for_each([&](Attempt& a) {
+      const auto on_try = [&](std::uint32_t next) {
+        if (a.address) report(*a.address, detail::kFailedOver, false);
+        a.address = next;
+      };
+      a.transfer = a.session.prepare(step);
+      a.transfer->connect(on_try, /*skips_silent=*/!reports_);
+      a.status = detail::kNoResponse;
+    });
+    for_each([&](Attempt& a) { a.transfer->send(); });
+    for_each([&](Attempt& a) {
+      const Response response = a.transfer->receive();
+      a.status = response.status, a.is_redirected = !response.redirect.empty();
+      a.error = a.session.accept(step, response);
+    });
+  }
+
+  void report(std::uint32_t address, unsigned status, bool is_accepted) const {
+    if (!reports_) return;
+    std::printf("%c%zu %u %u %d\n", detail::kAttemptMark[0], index_, address, status,
+                int{is_accepted});
+    std::fflush(stdout);  // Seedbed notes the time.
+  }
+
+  const Plan& plan_;
+  bool reports_;
+  std::string copies_;
+  Clock::duration later_;
+  std::size_t index_ = 0;  // Of the request that is being sent.
+};
+
+/// TIMEOUT REQUESTS: sends a round, and reports as sim/servers/traffic/round_report.h describes.
+int run_round(Arguments arguments, const std::string& copies = "", Clock::duration later = {}) {
+  const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(1));
+  const std::string error = Round(plan, true, copies, later).send();
+  if (!error.empty()) std::puts(error.c_str());
+  return 0;
+}
+
+/// TIMEOUT PATIENCE REQUESTS: repeats a round, without the reports, until it succeeds.
+int send_until_accepted(Arguments arguments, bool is_first) try {
+  const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(2));
+  const auto end = Clock::now() + milliseconds_in(arguments[1]);
+  if (is_first) Session::set_up(plan, end);
+  for (std::string error; !(error = Round(plan, false).send()).empty();) {
+    if (Clock::now() < end) std::this_thread::sleep_for(std::chrono::seconds(1));
+    else if (is_first || plan.setup.empty() || !plan.login.empty()) throw std::runtime_error(error);
+    else throw std::runtime_error(error + "; if the session has ended, set `workload.login`");
+  }
+  // A mistake in `verify` must not look like the effect of a fault.
+  return is_first && !plan.verify.empty() && read_back(arguments) == 1 ? 1 : 0;
+} catch (const std::runtime_error& error) {
+  return std::puts(error.what()), 1;
+}
+
+}  // namespace
+
+int run_client(const std::string& command, Arguments arguments) {
+  load_curl();
+  if (command == "first" || command == "send")
+    return send_until_accepted(arguments, command == "first");
+  if (command == "rounds") fork_for_each_job();
+  if (command == "round" || command == "rounds") return run_round(arguments);
+  if (command == "repeat")
+    return run_round(arguments.subspan(2), arguments[0], milliseconds_in(arguments[1]));
+  if (command == "pair") return judge_pair(arguments);
+  if (command == "verify") return read_back(arguments);
+  throw std::runtime_error("only Seedbed runs this program");
+}
+
+}  // namespace seedbed::http

@@ -1,0 +1,240 @@
+#include "tools/http/client/session.h"
+
+#include <cstdio>
+#include <sstream>
+#include <thread>
+
+#include "sim/servers/traffic/paths.h"
+#include "tools/http/client/expression.h"
+#include "tools/http/client/identifiers.h"
+#include "tools/http/fields.h"
+#include "tools/http/records.h"
+
+namespace seedbed::http {
+
+namespace {
+
+using conversation::Escaping;
+using conversation::Stage;
+
+constexpr const char *kAfterSetup = "/data/.setup", *kAfterLogin = "/data/.login",
+                     *kRounds = "/data/.rounds";
+
+/// Returns the beginning of an error page as one line.
+std::string gist_of(const std::string& body) {
+  constexpr std::size_t kLongest = 200;
+  const std::size_t title = body.find("<title>");
+  std::istringstream words(
+      title == body.npos ? body : body.substr(title, body.find("</title>") + 8 - title));
+  std::string gist;
+  for (std::string word; gist.size() <= kLongest && words >> word;) gist += " " + word;
+  return gist.substr(0, kLongest + 1);
+}
+
+bool has_status(const Step& step, unsigned status) {
+  const auto is_about_status = [](const auto& assertion) { return assertion[0] == "status"; };
+  if (step.status == "*")
+    return status < 400 || std::ranges::any_of(step.assertions, is_about_status);
+  return step.status.empty() ? status / 100 == 2 : step.status == std::to_string(status);
+}
+
+}  // namespace
+
+std::string request_line(const Step& step) {
+  const std::string url = conversation::as_written(step.url);
+  const std::size_t scheme = url.find("://");
+  const std::string target = url.substr(
+      scheme == url.npos ? 0 : std::min(url.find_first_of("/?{", scheme + 3), url.size()));
+  return step.method + (target.empty() || target[0] == '?' ? " /" : " ") + target;
+}
+
+std::string name_of(const Step& step) { return request_line(step) + " to " + Url(step.url).host; }
+
+Plan::Plan(Clock::duration time, Arguments requests) : timeout(time) {
+  for (Step& step : conversation::from_words(requests)) {
+    const Stage stage = step.stage;
+    (stage == Stage::kSetup   ? setup
+     : stage == Stage::kLogin ? login
+     : stage == Stage::kRound ? round
+                              : verify)
+        .push_back(std::move(step));
+  }
+}
+
+// --- Logins
+
+void Session::set_up(const Plan& plan, Clock::time_point deadline) {
+  if (plan.setup.empty()) return;
+  Session session(plan, fresh_identifier(/*is_audited=*/false));
+  session.converse(plan.setup, deadline);
+  session.store(kAfterSetup);
+}
+
+Session Session::open(const Plan& plan, std::string identifier) {
+  Session session(plan, identifier);
+  if (plan.login.empty() || !session.load(kAfterLogin)) {
+    if (!plan.setup.empty()) session.load(kAfterSetup);
+    if (!plan.login.empty()) {
+      session.cookies_.clear();
+      session.converse(plan.login, Clock::now());
+      session.store(kAfterLogin);
+    }
+  }
+  session.identifier = std::move(identifier);
+  return session;
+}
+
+void Session::expire(const Plan& plan) {
+  if (!plan.login.empty()) unlink(kAfterLogin);
+}
+
+void Session::converse(std::span<const Step> steps, Clock::time_point deadline) {
+  while (!steps.empty()) {
+    const Step step = fill(steps[0]);
+    Response response;
+    std::string error;
+    try {
+      Transfer transfer(step, cookies_, std::max(plan_->timeout, deadline - Clock::now()));
+      transfer.connect({}, /*skips_silent=*/true), transfer.send();
+      error = accept(step, response = transfer.receive());
+    } catch (const std::runtime_error& failure) {
+      error = name_of(step) + " failed: " + failure.what();
+    }
+    const bool is_unavailable = response.status == 0 || response.status >= 500;
+    if (error.empty()) steps = steps.subspan(1);
+    else if (is_unavailable && Clock::now() < deadline)
+      std::this_thread::sleep_for(std::chrono::seconds(1));
+    else throw std::runtime_error((step.stage == Stage::kSetup ? "setup: " : "login: ") + error);
+  }
+}
+
+bool Session::load(const char* file) {
+  const std::vector<std::string> lines = lines_of(file);
+  if (lines.empty()) return false;
+  const auto fields = nlohmann::json::parse(lines[0]);
+  fields[0].get_to(identifier), fields[1].get_to(variables_), fields[2].get_to(cookies_),
+      fields[3].get_to(last_url_);
+  return true;
+}
+
+void Session::store(const char* file) const {
+  const std::string draft = file + std::to_string(getpid());
+  append_line(draft.c_str(), json_text({identifier, variables_, cookies_, last_url_}));
+  std::rename(draft.c_str(), file);
+}
+
+// --- Requests
+
+bool Session::can_fill(const std::string& text) const {
+  bool has_all = true;
+  conversation::with_variables(text, [&](const std::string& name, Escaping) {
+    return has_all &= name.starts_with('$') || variables_.contains(name), "";
+  });
+  return has_all;
+}
+
+std::string Session::fill(const std::string& text) const {
+  return conversation::with_variables(
+      filled(text, identifier), [&](const std::string& name, Escaping escaping) {
+        if (name == "$uuid") return filled("{uuid}", fresh_identifier(/*is_audited=*/false));
+        if (name == "$timestamp") return std::to_string(std::time(nullptr));
+        if (!variables_.contains(name))
+          throw std::runtime_error("no response has yielded {{" + name + "}}");
+        const std::string &value = variables_.at(name), quoted = json_text(value);
+        if (escaping == Escaping::kJson) return quoted.substr(1, quoted.size() - 2);
+        return escaping == Escaping::kUrl ? conversation::percent_encoded(value) : value;
+      });
+}
+
+Step Session::fill(Step step) const {
+  step.url = Url(replaced(fill(step.url), " ", "%20"), last_url_).text;
+  step.user = fill(step.user), step.body = fill(step.body);
+  for (std::string& header : step.headers) {
+    header = fill(header);
+    std::erase_if(header, [](char c) { return c == '\r' || c == '\n'; });
+  }
+  return step;
+}
+
+std::unique_ptr<Transfer> Session::prepare(const Step& step) const {
+  return std::make_unique<Transfer>(step, cookies_, plan_->timeout);
+}
+
+/// Such a redirect has the same status as the one that follows an accepted form.
+bool Session::leads_to_login(const Response& response) const {
+  const std::string_view target = traffic::path_in(response.redirect);
+  for (const Step& step : plan_->login) {
+    if (target.size() > 1 && target == traffic::path_in(step.url)) return true;
+    if (!step.reads()) break;
+  }
+  return false;
+}
+
+std::string Session::mismatch(const Step& step, const Response& response) {
+  if (step.stage != Stage::kSetup && !(step.stage == Stage::kLogin && step.reads()) &&
+      leads_to_login(response))
+    return " and a redirect to the login";
+  if (!has_status(step, response.status)) {
+    if (response.status / 100 != 3)
+      return (step.status.size() != 3 ? "" : " instead of " + step.status) +
+             gist_of(response.body) + " ";
+    return " and a redirect to " + response.redirect +
+           "; if that is a success, add the line `HTTP " + std::to_string(response.status) + "`";
+  }
+  const auto with_values = [this](conversation::Expression words) {
+    for (std::string& word : words) word = fill(word);
+    return words;
+  };
+  for (const auto& [name, expression] : step.captures) {
+    const auto value = evaluate(with_values(expression), response);
+    if (!value) return " without a value for {{" + name + "}}:" + gist_of(response.body);
+    variables_[name] =
+        plain_text(value->is_array() && value->size() == 1 ? value->front() : *value);
+  }
+  for (const conversation::Expression& assertion : step.assertions) {
+    // A refused round lacks its captures.
+    if (!std::ranges::all_of(assertion, [this](const std::string& word) { return can_fill(word); }))
+      return ", but an assertion lacks a value";
+    if (const std::string why = refute(with_values(assertion), response); !why.empty())
+      return ", but " + why;
+  }
+  return "";
+}
+
+std::string Session::accept(const Step& step, const Response& response) {
+  cookies_ = response.cookies, last_url_ = response.url;
+  std::string why = mismatch(step, response);
+  if (why.empty()) return "";
+  if (why.ends_with(' ')) why.pop_back();
+  return name_of(step) + " got " + std::to_string(response.status) + why;
+}
+
+// --- Records
+
+void Session::record(const std::string& refusal) const {
+  refusal.empty() ? append_line(kAccepted, identifier)
+                  : append_line(kRefused, identifier + refusal);
+  if (!plan_->verify.empty())
+    append_line(kRounds, json_text({identifier, variables_, cookies_, last_url_, refusal}));
+}
+
+/// The values of the present login replace those of the round's.
+std::vector<Session::Record> Session::records() const {
+  std::vector<Record> all;
+  for (const std::string& line : lines_of(kRounds)) {
+    const auto fields = nlohmann::json::parse(line);
+    Session& own = all.emplace_back(Record{*this, fields[4]}).session;
+    fields[0].get_to(own.identifier), fields[2].get_to(own.cookies_),
+        fields[3].get_to(own.last_url_);
+    if (!plan_->login.empty())
+      own.cookies_.insert(own.cookies_.end(), cookies_.begin(), cookies_.end());
+    for (const Step& step : plan_->round) {
+      for (const auto& [name, expression] : step.captures) {
+        if (fields[1].contains(name)) own.variables_[name] = fields[1][name];
+      }
+    }
+  }
+  return all;
+}
+
+}  // namespace seedbed::http

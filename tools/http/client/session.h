@@ -1,0 +1,71 @@
+// What a client remembers between its requests. Each round is a process, which begins with a copy
+// of the session that the latest login has stored.
+#pragma once
+
+#include <map>
+
+#include "tools/http/client/transfer.h"
+#include "tools/http/commands.h"
+
+namespace seedbed::http {
+
+struct Plan {
+  Plan(Clock::duration time, Arguments requests);
+
+  Clock::duration timeout;
+  std::vector<Step> setup, login, round, verify;
+};
+
+class Session {
+ public:
+  /// Sends `setup`, and repeats a request that finds its server unavailable. Like `open`, it throws
+  /// if a request is not accepted.
+  static void set_up(const Plan& plan, Clock::time_point deadline);
+  /// Returns the stored session, after a login if that has expired.
+  static Session open(const Plan& plan, std::string identifier);
+  /// Lets the next `open` log in again.
+  static void expire(const Plan& plan);
+
+  const Cookies& cookies() const { return cookies_; }
+  bool can_fill(const std::string& text) const;
+  /// Returns the step with the values of its placeholders.
+  Step fill(Step step) const;
+  std::unique_ptr<Transfer> prepare(const Step& step) const;
+  /// Returns why the response to a filled step is not accepted, or "". It takes over the cookies,
+  /// and the captures of an accepted one.
+  std::string accept(const Step& step, const Response& response);
+
+  /// Records the outcome of its round for the audits.
+  void record(const std::string& refusal = "") const;
+  struct Record;
+  /// Returns the recorded rounds, each as this session with the round's own values.
+  std::vector<Record> records() const;
+
+  std::string identifier;
+
+ private:
+  Session(const Plan& plan, std::string own) : identifier(std::move(own)), plan_(&plan) {}
+  std::string fill(const std::string& text) const;
+  std::string mismatch(const Step& step, const Response& response);
+  bool leads_to_login(const Response& response) const;
+  void converse(std::span<const Step> steps, Clock::time_point deadline);
+  bool load(const char* file);
+  void store(const char* file) const;
+
+  const Plan* plan_;
+  std::map<std::string, std::string> variables_;
+  Cookies cookies_;
+  std::string last_url_;
+};
+
+struct Session::Record {
+  Session session;
+  std::string refusal;  // It is empty if the round was accepted.
+};
+
+/// Returns "POST /orders?a=1", also for a step that has variables.
+std::string request_line(const Step& step);
+/// Returns "POST /orders?a=1 to api".
+std::string name_of(const Step& step);
+
+}  // namespace seedbed::http
