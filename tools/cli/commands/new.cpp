@@ -12,6 +12,7 @@
 #include "tools/cli/commands/new_files.h"
 #include "tools/cli/commands/new_jobs.h"
 #include "tools/cli/commands/new_like.h"
+#include "tools/cli/commands/new_requests.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
@@ -30,6 +31,7 @@ struct NewServerOptions {
   std::string folder;  // "": the name
   std::optional<std::string> like;
   ArchiveOptions archive = {};
+  RequestOptions requests = {};
 };
 
 namespace fs = std::filesystem;
@@ -151,7 +153,9 @@ static int new_app_from(const fs::path& file, const NewServerOptions& given) {
       given.folder.empty() ? file.parent_path() / "seedbed" : fs::path(given.folder);
   std::vector<NewFile> files = named_templates_in("compose/", "app");
   JobNeeds needs = {.project = fs::weakly_canonical(fs::absolute(file).parent_path())};
-  const std::string notes = fill_in_services(file, folder, files, needs);
+  std::string notes = fill_in_services(file, folder, files, needs);
+  if (needs.ports.empty())
+    notes += "  No service declares a port. List them in tests/helper_ports.py.\n";
   print_wrapped(stdout,
                 write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
                     (notes.empty() ? "" : "\nNotes:\n" + notes) +
@@ -164,7 +168,38 @@ static int new_app_from(const fs::path& file, const NewServerOptions& given) {
   return kAsExpected;
 }
 
+static int new_app_with_requests(const NewServerOptions& given) {
+  const auto file = given.requests.command.empty() ? find_compose_file(given.name) : std::nullopt;
+  const fs::path home = file ? file->parent_path() : "";
+  const bool has_name = !file && !given.name.empty();
+  const fs::path folder = has_name               ? folder_for("app", given)
+                          : given.folder.empty() ? home / "seedbed"
+                                                 : fs::path(given.folder);
+  std::vector<NewFile> files = named_templates_in("compose/", has_name ? given.name : "app");
+  JobNeeds needs = {.project = fs::canonical(fs::absolute(home / "."))};
+  std::string notes = file ? fill_in_services(*file, folder, files, needs) : "";
+  if (file && needs.ports.empty() && given.requests.url.empty())
+    throw BadInput("--url: required, because no service declares a port");
+  notes += fill_in_requests(given.requests, fs::proximate(fs::absolute(folder), needs.project),
+                            needs.ports, files);
+  fill_in(files[0].text, "@project@",
+          text_to_line(fs::proximate(needs.project, fs::absolute(folder)).string()));
+  print_wrapped(stdout, write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
+                            fmt::format("\nNotes:\n{2}  Each guess has a comment with GUESS.\n\n"
+                                        "Run the requests without faults first, and then search:\n"
+                                        "  {0} run {1} --set 'chaos=[]'\n"
+                                        "  {0} sweep {1} --swarm --budget 5min\n",
+                                        shell_quoted(program_called()),
+                                        shell_quoted((folder / "scenario.yaml").string()), notes));
+  return kAsExpected;
+}
+
 static int new_app(const NewServerOptions& given) {
+  if (!given.requests.from.empty()) return new_app_with_requests(given);
+  for (const char* sign : {".har", "openapi.json", "swagger.json"}) {
+    if (given.name.ends_with(sign))
+      throw BadInput("new app: to draft requests from that file, name it with --from");
+  }
   if (const auto file = find_compose_file(given.name)) return new_app_from(*file, given);
   const NewServerOptions options = {given.name.empty() ? "shop" : given.name, given.folder, {}};
   const fs::path folder = folder_for("app", options);
@@ -205,6 +240,16 @@ static int new_server(const NewServerOptions& options) {
   return kAsExpected;
 }
 
+static void add_request_options(CLI::App& command, RequestOptions& options) {
+  CLI::Option* const from = command.add_option(
+      "--from", options.from, "draft the requests from an OpenAPI document or a HAR file");
+  from->type_name("FILE");
+  command.add_option("--url", options.url, "service that receives them, such as http://app:8080")
+      ->needs(from);
+  command.add_option("--command", options.command, "command that starts it, without Compose")
+      ->needs(from);
+}
+
 void add_new_command(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("new", "Create starter files for your own system");
   command->require_subcommand(0, 1);
@@ -239,6 +284,7 @@ void add_new_command(CLI::App& app, int& exit_code) {
                           "current folder's file, or else shop)");
   application->add_option("folder", app_options.folder,
                           "output directory (default: seedbed beside the file, or the name)");
+  add_request_options(*application, app_options.requests);
   add_archive_options(*application, app_options.archive);
   for (const auto& [with_search, jobs] :
        {std::pair{server, &server_options.archive}, {application, &app_options.archive}}) {

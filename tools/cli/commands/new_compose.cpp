@@ -141,7 +141,7 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
   }
   for (const std::string& change : changes) notes += "  " + change + "\n";
   for (const std::string& note : project.notes) notes += "  " + note + "\n";
-  if (ports.empty()) notes += "  No service declares a port. List them in tests/helper_ports.py.\n";
+  needs.ports = project.ports;
   return notes;
 }
 

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@ struct JobNeeds {
   bool has_images = false;
   std::optional<std::filesystem::path> compose_file_to_build = {};
   std::filesystem::path project = {};  // The folder of the Compose file, if there is one.
+  std::set<std::pair<std::string, int>> ports = {};  // Those of its services.
 };
 
 /// Like `write_new`, for files among which is scenario.yaml. An existing job stays as it is.

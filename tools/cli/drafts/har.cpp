@@ -1,0 +1,381 @@
+// Turns a recording into a conversation. A value that an earlier response has supplied becomes a
+// capture. A text that the user has typed, and that a later page shows, gets the identifier.
+#include <fmt/format.h>
+
+#include <boost/beast/core/detail/base64.hpp>
+#include <charconv>
+#include <sstream>
+
+#include "sim/base/credentials.h"
+#include "sim/base/list_text.h"
+#include "sim/host/errors.h"
+#include "sim/servers/conversation/script.h"
+#include "sim/servers/traffic/paths.h"
+#include "tools/cli/drafts/draft.h"
+
+namespace seedbed::cli::drafts {
+
+namespace {
+
+bool has_text(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
+bool is_password(const std::string& name) {
+  return has_text(conversation::in_lower_case(name), "pass") || name == "pwd";
+}
+
+std::string origin_of(const Json& entry) {
+  const std::string url = text_in(member(entry, "request"), "url");
+  return url.substr(0, url.find_first_of("/?", url.find("//") + 2));
+}
+
+std::string form_decoded(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    unsigned code = 0;
+    const char* const digits = text.data() + i + 1;
+    if (text[i] == '%' && i + 2 < text.size() &&
+        std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2)
+      plain += static_cast<char>(code), i += 2;
+    else plain += text[i] == '+' ? ' ' : text[i];
+  }
+  return plain;
+}
+
+Fields fields_of_form(const std::string& text) {
+  Fields fields;
+  std::istringstream pairs(text);
+  for (std::string pair; std::getline(pairs, pair, '&');) {
+    if (!has_text(pair, "=")) pair += '=';
+    fields.emplace_back(form_decoded(pair.substr(0, pair.find('='))),
+                        form_decoded(pair.substr(pair.find('=') + 1)));
+  }
+  return fields;
+}
+
+Fields fields_of_multipart(const std::string& text) {
+  constexpr std::string_view kName = "form-data; name=\"";
+  const std::string boundary = "\r\n" + text.substr(0, text.find('\r'));
+  Fields fields;
+  for (std::size_t at = 0; (at = text.find(kName, at)) != text.npos;) {
+    at += kName.size();
+    const std::size_t body = text.find("\r\n\r\n", at) + 4;
+    fields.emplace_back(text.substr(at, text.find('"', at) - at),
+                        text.substr(body, text.find(boundary, body) - body));
+  }
+  return fields;
+}
+
+/// A request with its response.
+struct Visit {
+  explicit Visit(const Json& recorded)
+      : response(member(recorded, "response")), body(text_in(member(response, "content"), "text")) {
+    const Json& request = member(recorded, "request");
+    std::string url = text_in(request, "url").substr(origin_of(recorded).size());
+    url = url.substr(0, url.find('#'));
+    entry = {text_in(request, "method"), url.substr(0, url.find('?'))};
+    if (has_text(url, "?")) entry.query = fields_of_form(url.substr(url.find('?') + 1));
+    entry.status = text_in(response, "status") == "304" ? "200" : text_in(response, "status");
+    for (const Json& header : member(request, "headers")) {
+      const std::string name = text_in(header, "name"), lower = conversation::in_lower_case(name),
+                        value = text_in(header, "value");
+      if (lower.starts_with("x-") || lower.starts_with("hx-") || detail::is_secret_name(name) ||
+          (lower == "accept" && has_text(value, "json"))) {
+        if (lower != "cookie") entry.headers.emplace_back(name, value);
+      }
+      if (lower == "origin") entry.headers.emplace_back(name, "{{base}}");
+      if (lower == "idempotency-key") entry.headers.emplace_back(name, "{{newUuid}}");
+    }
+    read_body(member(request, "postData"));
+    if (text_in(member(response, "content"), "encoding") == "base64")
+      body.resize(
+          boost::beast::detail::base64::decode(body.data(), std::string(body).data(), body.size())
+              .first);
+    if (const Json json = parse_json(body); json.is_structured())
+      leaves = nlohmann::json(json).flatten();
+  }
+
+  void read_body(const Json& data) {
+    const std::string type = text_in(data, "mimeType"), text = text_in(data, "text");
+    entry.is_multipart = has_text(type, "form-data");
+    if (text.empty()) {
+      for (const Json& field : member(data, "params"))
+        entry.form.emplace_back(text_in(field, "name"), text_in(field, "value"));
+    } else if (entry.is_multipart || has_text(type, "urlencoded")) {
+      entry.form = entry.is_multipart ? fields_of_multipart(text) : fields_of_form(text);
+    } else {
+      entry.headers.emplace_back("Content-Type", type);
+      if (!(entry.json = parse_json(text)).is_structured()) entry.json = {}, entry.raw_body = text;
+    }
+  }
+
+  /// Returns the query of Hurl that finds the value in the response, or "".
+  std::string query_for(const std::string& value) const {
+    // A short number may be there by chance, unless it is the key of something new.
+    const bool is_short = value.size() < 8;
+    if (is_short && !writes()) return "";
+    std::string best;
+    for (const auto& [pointer, leaf] : leaves.items()) {
+      const std::string key = conversation::in_lower_case(pointer);
+      const bool is_key =
+          key.ends_with("id") || key.ends_with("number") || key.ends_with("slug") || !is_short;
+      if (is_key && text_of(leaf) == value && (best.empty() || pointer.size() < best.size()))
+        best = pointer;
+    }
+    if (!best.empty()) return json_query(best);
+    for (const auto& [pointer, leaf] : leaves.items()) {
+      if (text_of(leaf).ends_with("/" + value))
+        return json_query(pointer) + R"re( regex "([^/]+)$")re";
+    }
+    if (std::string query = is_short ? "" : query_in_page(value); !query.empty()) return query;
+    for (const Json& header : member(response, "headers")) {
+      const std::string name = conversation::in_lower_case(text_in(header, "name")),
+                        text = text_in(header, "value");
+      const std::string cookie =
+          text.substr(0, text.find(';')).substr(text.substr(0, text.find(';')).find('=') + 1);
+      if (name == "location" && (text.ends_with("/" + value) || text.ends_with("/" + value + "/")))
+        return R"re(header "Location" regex "([^/]+)/?$")re";
+      if (is_short) continue;
+      if (name == "set-cookie" && (cookie == value || form_decoded(cookie) == value))
+        return fmt::format("cookie \"{}\"{}", text.substr(0, text.find('=')),
+                           cookie == value ? "" : " urlDecode");
+      if (text == value && name.starts_with("x-")) return fmt::format("header \"{}\"", name);
+    }
+    return "";
+  }
+
+  std::string query_in_page(const std::string& value) const {
+    for (std::size_t at = 0; (at = body.find(value, at + 1)) != body.npos;) {
+      const std::size_t start = body.rfind('<', at);
+      if (start == body.npos || body.find('>', start) < at) continue;
+      const std::string tag = body.substr(start, body.find('>', at) - start);
+      const std::size_t from = tag.find_first_not_of("\"'", tag.find(" name=") + 6);
+      const bool is_meta =
+          tag.starts_with("<meta") && (has_text(tag, "csrf") || has_text(tag, "token"));
+      if (!has_text(tag, " name=") || from == tag.npos ||
+          !(is_meta || (tag.starts_with("<input") && has_text(tag, "hidden"))))
+        continue;
+      return fmt::format("xpath \"string(//{}[@name='{}']/@{})\"", is_meta ? "meta" : "input",
+                         tag.substr(from, tag.find_first_of("\"' ", from) - from),
+                         is_meta ? "content" : "value");
+    }
+    return "";
+  }
+
+  bool writes() const { return entry.method != "GET"; }
+
+  const Json& response;
+  std::string body;
+  nlohmann::json leaves;  // By their pointers.
+  Entry entry;
+  bool logs_in = false;
+  std::vector<std::string> typed;  // The texts that have received the identifier.
+};
+
+using Rewrite = std::function<std::string(const std::string& name, const std::string& value)>;
+
+void rewrite_json(Json& value, const std::string& name, const Rewrite& rewrite) {
+  if (value.is_structured()) {
+    for (const auto& item : value.items())
+      rewrite_json(item.value(), value.is_array() ? name : item.key(), rewrite);
+  } else if (value.is_string()) {
+    value = rewrite(name, value);
+  } else if (value.is_number() && conversation::in_lower_case(name).ends_with("id")) {
+    if (const std::string text = rewrite(name, text_of(value)); text != text_of(value))
+      value = std::string(kBare) + text;
+  }
+}
+
+void rewrite_body(Entry& entry, const Rewrite& rewrite) {
+  for (auto& [name, value] : entry.form) value = rewrite(name, value);
+  rewrite_json(entry.json, "", rewrite);
+  if (!entry.raw_body.empty()) entry.raw_body = rewrite("the body", entry.raw_body);
+}
+
+class Recording {
+ public:
+  explicit Recording(const Json& entries) {
+    constexpr std::size_t kMostVisits = 2'000;
+    std::map<std::string, int>
+        weights;  // Beacons for analytics are posted too, but nothing reads them.
+    for (const Json& entry : entries) {
+      if (is_relevant(entry))
+        weights[origin_of(entry)] |= entry["request"]["method"] == "GET" ? 1 : 2;
+    }
+    for (const Json& entry : entries) {
+      if (weights[origin_of(entry)] > weights[draft_.url]) draft_.url = origin_of(entry);
+    }
+    if (weights[draft_.url] < 2)
+      throw host::BadInput("it has no successful request that changes something");
+    for (const Json& entry : entries) {
+      if (is_relevant(entry) && origin_of(entry) == draft_.url) visits_.emplace_back(entry);
+      if (visits_.size() > kMostVisits)
+        throw host::BadInput("it has more than 2,000 pages and calls; record one short task");
+    }
+    for (const auto& [origin, weight] : weights) {
+      if (weight >= 2 && origin != draft_.url)
+        draft_.notes.push_back("The requests to " + origin + " are omitted.");
+    }
+  }
+
+  Draft draft() {
+    for (now_ = 0; now_ < visits_.size(); ++now_) generalize(visits_[now_]);
+    distribute();
+    if (draft_.requests.empty())
+      throw host::BadInput("it has no request that changes something after the login");
+    if (draft_.verify.empty())
+      draft_.notes.emplace_back(
+          "No recorded response shows a text that was entered, so nothing is read back. Save the "
+          "recording with its contents, or add `verify` yourself.");
+    if (draft_.setup.empty() && !draft_.login.empty())
+      draft_.notes.emplace_back(
+          "The account must exist: create it with `setup`, or with the service's `install`.");
+    return std::move(draft_);
+  }
+
+ private:
+  static bool is_relevant(const Json& entry) {
+    const Json& response = member(entry, "response");
+    const std::string method = text_in(member(entry, "request"), "method"),
+                      status = text_in(response, "status"),
+                      type = text_in(member(response, "content"), "mimeType");
+    if (status < "200" || status >= "400" ||
+        !list_contains("GET, POST, PUT, PATCH, DELETE", method))
+      return false;
+    return method != "GET" || status > "200" || has_text(type, "html") || has_text(type, "json") ||
+           has_text(type, "text/plain");
+  }
+
+  /// Returns the value as a variable, if it is known to be one.
+  std::string known(const std::string& name, const std::string& value) {
+    if (replacements_.contains(value)) return replacements_[value];
+    if (value.empty() || value.starts_with("{{") || sent_.contains(value) ||
+        (value.size() < 16 && !traffic::is_identifier(value)))
+      return value;
+    for (std::size_t i = now_; i-- > 0;) {
+      const std::string query = visits_[i].query_for(value);
+      // A page may only repeat the key that the creating request has received.
+      const bool is_echo = !visits_[i].writes() && query.starts_with("json") &&
+                           std::ranges::any_of(std::span(visits_).first(i), [&](const Visit& v) {
+                             return !v.query_for(value).empty();
+                           });
+      if (query.empty() || is_echo) continue;
+      std::string& variable = variables_[{i, query}];
+      if (variable.empty()) {
+        variable = variable_name(name) + "_" + std::to_string(variables_.size());
+        visits_[i].entry.captures[variable] = query;
+        visits_[i].entry.guesses.push_back(
+            fmt::format("A later request takes {} from this response.", variable));
+      }
+      return "{{" + variable + "}}";
+    }
+    return value;
+  }
+
+  /// No credential of the recording gets into the draft.
+  std::string known_or_secret(const std::string& name, const std::string& value) {
+    std::string text = known(name, value);
+    if (text.starts_with("{{") || value.empty() ||
+        !(detail::is_secret_name(name) || is_password(name)))
+      return text;
+    draft_.unfilled[variable_name(name)] = fmt::format(
+        "the {} for {} {}", name, visits_[now_].entry.method, visits_[now_].entry.target);
+    return replacements_[value] = "{{" + variable_name(name) + "}}";
+  }
+
+  bool is_typed(const std::string& value) const {
+    const auto shows = [&](const Visit& visit) {
+      return !visit.writes() && has_text(visit.body, value);
+    };
+    return value.size() >= 3 && value.find_first_not_of("0123456789-:.,TZ+/ ") != value.npos &&
+           std::ranges::none_of(std::span(visits_).first(now_), shows) &&
+           std::ranges::any_of(std::span(visits_).subspan(now_), shows);
+  }
+
+  void generalize(Visit& visit) {
+    Entry& entry = visit.entry;
+    std::string path, before;
+    for (const std::string_view segment : traffic::segments_of(entry.target))
+      path += known(std::exchange(before, segment), std::string(segment)) + "/";
+    entry.target = path.substr(0, path.size() - 1);
+    for (auto& [name, value] : entry.query) value = known_or_secret(name, value);
+    for (auto& [name, value] : entry.headers) {
+      const std::size_t token = value.rfind(' ') + 1;  // It may follow a scheme.
+      value = value.substr(0, token) + known_or_secret(name, value.substr(token));
+    }
+    rewrite_body(entry, [&](const std::string& name, const std::string& value) {
+      return visit.logs_in |= is_password(name) && !value.empty(), value;
+    });
+    rewrite_body(entry, [&](const std::string& name, const std::string& value) {
+      if (std::string text = known_or_secret(name, value); text != value) return text;
+      if (visit.logs_in) sent_.insert(value);
+      if (sent_.contains(value) || !visit.typed.empty() || !is_typed(value)) return value;
+      visit.typed.push_back(value);
+      entry.guesses.push_back(
+          fmt::format("This creates something, and {} can hold the identifier.", name));
+      return replacements_[value] =
+                 std::string(value).insert(std::min(value.find('@'), value.size()), "{id}");
+    });
+  }
+
+  /// The page of one item is better than a list.
+  void add_read_back(std::size_t writer, const std::string& text) {
+    const Visit* best = nullptr;
+    const auto depth = [](const Visit& v) {
+      return std::pair(std::ranges::count(v.entry.target, '{') > 0 &&
+                           v.entry.target.find_last_not_of('/') == v.entry.target.rfind('}'),
+                       has_text(v.entry.target, "{"));
+    };
+    for (const Visit& visit : std::span(visits_).subspan(writer)) {
+      if (!visit.writes() && has_text(visit.body, text) &&
+          (best == nullptr || depth(visit) > depth(*best)))
+        best = &visit;
+    }
+    if (best == nullptr) return;
+    Entry& entry = draft_.verify.emplace_back(best->entry);
+    entry.captures.clear();
+    entry.assertion =
+        "body contains " +
+        Json(replacements_[text]).dump(-1, ' ', false, Json::error_handler_t::replace);
+    entry.guesses = {fmt::format("This shows what {} {} has created{}.",
+                                 visits_[writer].entry.method, visits_[writer].entry.target,
+                                 depth(*best).first ? "" : ", all on one page")};
+  }
+
+  /// The last request with a password is the login, unless it signs up. All earlier writes set up.
+  void distribute() {
+    std::size_t login = 0, round = 0;
+    for (std::size_t i = 0, after_write = 0; i < visits_.size() && visits_[i].typed.empty(); ++i) {
+      if (visits_[i].logs_in) login = after_write, round = i + 1;
+      if (visits_[i].writes()) after_write = i + 1;
+    }
+    for (const char* word : {"register", "signup", "sign_up", "sign-up"}) {
+      if (round > 0 && has_text(visits_[round - 1].entry.target, word)) login = round;
+    }
+    for (std::size_t i = 0; i < visits_.size(); ++i) {
+      Visit& visit = visits_[i];
+      const std::string& path = visit.entry.target;
+      const bool logs_out =
+          has_text(path, "logout") || has_text(path, "sign_out") || has_text(path, "signout");
+      if (logs_out || (!visit.writes() && visit.entry.captures.empty())) continue;
+      if (visit.logs_in && i < round)
+        visit.entry.guesses.emplace_back(i < login ? "This creates the account." : "This logs in.");
+      (i < login   ? draft_.setup
+       : i < round ? draft_.login
+                   : draft_.requests)
+          .push_back(visit.entry);
+      for (const std::string& text : visit.typed) add_read_back(i, text);
+    }
+  }
+
+  Draft draft_;
+  std::vector<Visit> visits_;
+  std::size_t now_ = 0;
+  std::set<std::string> sent_;  // The values of the login, such as the user's name.
+  std::map<std::string, std::string> replacements_;
+  std::map<std::pair<std::size_t, std::string>, std::string> variables_;  // By visit and query.
+};
+
+}  // namespace
+
+Draft draft_from_har(const Json& entries) { return Recording(entries).draft(); }
+
+}  // namespace seedbed::cli::drafts
