@@ -58,6 +58,16 @@ TEST_F(Conversations, ASuccessfulStatusIsNoProof) {
   EXPECT_THAT(notes("none", "GET web/typo/{id}"), Ends(1, "first-request"));
 }
 
+TEST_F(Conversations, ALossIsFoundEvenIfItsOwnRoundMeetsIt) {
+  write("round.hurl", "POST web/notes text={id}&csrf={{csrf}}\nHTTP 303\nGET web/texts/{id}");
+  EXPECT_THAT(notes("drops", "GET web/notes", "--set workload.requests=round.hurl"),
+              Ends(1, "lost:"));
+}
+
+TEST_F(Conversations, ASessionMayEndDuringAnAudit) {
+  EXPECT_THAT(notes("expires", "GET {{page}}"), Ends(0, "read-back"));
+}
+
 TEST_F(Conversations, ARefusalMustHaveNoEffect) {
   EXPECT_THAT(notes("refuses", "GET web/notes"), Ends(0, "PASS"));
   EXPECT_THAT(notes("refuses-late", "GET web/notes"), Ends(1, "can be read back, although"));

@@ -70,8 +70,8 @@ TEST_F(Drafts, ARecordingBecomesATestThatFindsALoss) {
   visit("/signup", "user=ann&password=hunter2", 201, "");
   visit("/login", "", 200, R"(<input type="hidden" name="csrf" value="0123456789+">)");
   visit("/login", "user=ann&password=hunter2&csrf=0123456789%2B", 303, "/notes");
-  visit("/notes", "text=milk&csrf=0123456789%2B", 303, "/notes/1");
-  visit("/notes/1", "", 200, "milk");
+  visit("/notes", "text=milk%26tea&csrf=0123456789%2B", 303, "/notes/1");
+  visit("/notes/1", "", 200, "milk&amp;tea");
   write("a.har", har.dump());
   write("notes.py", slurp(source_dir() + "/tests/servers/testdata/notes.py"));
   EXPECT_THAT(here("new app --from a.har --command 'python3 -S notes.py $FLAW'"),

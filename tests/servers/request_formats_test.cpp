@@ -27,6 +27,8 @@ std::string sent(const std::string& text) try {
 }
 
 TEST(RequestFormats, Curl) {
+  EXPECT_EQ(sent(R"(curl 'a/?x\[0\]=1' -d $'\u0021')"), "POST http://a/?x[0]=1 ||!");
+  EXPECT_EQ(sent("curl a -F a=b -H 'Content-Type: multipart/form-data'"), sent("curl a -F a=b"));
   EXPECT_EQ(sent("curl -sSLXPUT a/b -u ann:x \\\n -H 'A: b' -d x=1 --data-urlencode 'y=a b{id}'"),
             "PUT http://a/b -> ann:x|A: b|x=1&y=a%20b{id}");
   EXPECT_EQ(sent("curl -G a/?b -d @f"), "GET http://a/?b&inf ||");

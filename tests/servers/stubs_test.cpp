@@ -68,7 +68,7 @@ TEST_F(Stubs, ARunNamesWhatWasNotReached) {
 
 TEST_F(Stubs, AMessageCountsAsAnArrival) {
   EXPECT_THAT(shop("587", "mail", "lose_reply: MAIL"), Ends(1, "has reached mail twice"));
-  EXPECT_THAT(shop("587 keyed", "mail Bestätigung", "lose_reply: MAIL"), Ends(0, "PASS"));
+  EXPECT_THAT(shop("587", "mail Bestätigung", "lose_request: MAIL"), Ends(0, "PASS"));
   EXPECT_THAT(shop("465", "mail ann@example.com", "fail_request: MAIL"), Ends(0, "PASS"));
   EXPECT_THAT(shop("465", "mail bob@"), Ends(1, "it came with MAIL to ann@example.com"));
   EXPECT_THAT(shop("587 careless", "mail", "fail_request: MAIL, status: 451, times: 2"),

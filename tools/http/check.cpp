@@ -104,7 +104,7 @@ struct Findings {
 
 Findings examine(Arguments targets, int most, std::string_view batches) {
   Findings found;
-  const std::vector<std::string> accepted = lines_of(kAccepted);
+  const std::vector<std::string> accepted = lines_of(kAcceptedFile);
   Identifiers sent = sent_identifiers();
   const Identifiers own = sent;
   sent.insert(accepted.begin(), accepted.end());  // The user's commands may add to that file.
@@ -117,7 +117,7 @@ Findings examine(Arguments targets, int most, std::string_view batches) {
       found.missing.append(" was accepted, but has not reached ").append(name);
       found.missing += arrivals.hint_about(identifier);
     }
-    for (const std::string& line : lines_of(kRefused)) {
+    for (const std::string& line : lines_of(kRefusedFile)) {
       const std::string identifier = line.substr(0, kIdentifierDigits);
       if (!arrivals.counts.contains(identifier)) continue;
       found.surplus = "refused: " + identifier;

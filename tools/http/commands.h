@@ -23,8 +23,7 @@ int run_stub(Arguments arguments, bool is_mail);
 /// A record is one line, so this stands for the line breaks of a body.
 inline constexpr char kRecordedLineEnd = '\r';
 
-/// A message has this method. Its target is its recipients and its subject, and its key its
-/// Message-ID.
+/// A message has this method. Its target is its recipients and its subject.
 inline constexpr const char* kMail = "MAIL";
 
 /// A request that a stub has recorded, with its body decompressed.

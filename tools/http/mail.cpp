@@ -67,9 +67,9 @@ class Message {
     const std::string header = std::exchange(header_, ""),
                       text = header_text(header.substr(header.find(':') + 1));
     if (is_outermost_ && begins_with(header, "Subject:")) call_.target += ":" + text;
-    if (is_outermost_ && begins_with(header, "Message-ID:")) call_.idempotency_key = text;
+
     if (begins_with(header, "Content-Transfer-Encoding:"))
-      encoding_ = begins_with(text, " base64") ? 'b' : begins_with(text, " quoted") ? 'q' : 0;
+      encoding_ = begins_with(text, " base64") ? 'b' : begins_with(text, " quoted") ? 'q' : '\0';
     if (begins_with(header, "Content-Type:")) types_ += text;
     call_.body += text + "\n";
   }

@@ -15,9 +15,9 @@ namespace seedbed::http {
 /// An identifier has nine digits, so that it fits a column of 32 bits.
 inline constexpr std::size_t kIdentifierDigits = 9;
 /// The client's records: a line for each accepted identifier, and an empty file for each sent one.
-inline constexpr const char *kRecords = "/data", *kAccepted = "/data/accepted";
+inline constexpr const char *kRecords = "/data", *kAcceptedFile = "/data/accepted";
 /// Each line has an identifier that must have no effect, and the response that has refused it.
-inline constexpr const char* kRefused = "/data/refused";
+inline constexpr const char* kRefusedFile = "/data/refused";
 inline constexpr std::string_view kSentPrefix = "sent-";
 
 inline std::vector<std::string> lines_of(const std::string& file) {

@@ -1,6 +1,7 @@
 // A command of curl, as a manual or a browser's "Copy as cURL" has it.
 #include <fmt/format.h>
 
+#include <charconv>
 #include <deque>
 #include <optional>
 
@@ -12,6 +13,17 @@
 namespace seedbed::conversation {
 
 namespace {
+
+/// Browsers write some characters as \u0021. This returns one in UTF-8.
+std::string character_of(std::string_view digits) {
+  unsigned code = 0;
+  const char* const end =
+      std::from_chars(digits.data(), digits.data() + digits.size(), code, 16).ptr;
+  if (end - digits.data() != 4 || code >= 0x800)
+    throw Refusal("write the character itself, instead of its escape");
+  if (code < 0x80) return {static_cast<char>(code)};
+  return {static_cast<char>(0xc0 | code >> 6), static_cast<char>(0x80 | (code & 0x3f))};
+}
 
 /// The quote is 0, a quotation mark, or `$` within bash's $'...'.
 std::string after_backslash(char c, char quote) {
@@ -38,6 +50,8 @@ std::deque<std::string> shell_words(std::string_view text) {
     const bool expands =
         c == '`' || (c == '$' && (is_name({&next, 1}) || next == '(' || next == '{'));
     if (quote != 0 && c == (quote == '$' ? '\'' : quote)) quote = 0;
+    else if (c == '\\' && quote == '$' && next == 'u')
+      words.back() += character_of(text.substr(i + 2, 4)), i += 5;
     else if (c == '\\' && quote != '\'') words.back() += after_backslash(next, quote), ++i;
     else if (quote == 0 && c == '$' && next == '\'') quote = c, ++i;
     else if (quote == 0 && is_among("'\"")) quote = c;
@@ -52,6 +66,17 @@ std::deque<std::string> shell_words(std::string_view text) {
   return words;
 }
 
+/// For curl, brackets and braces in a URL stand for several URLs, unless they are escaped.
+void remove_globbing(std::string& url) {
+  for (std::size_t at = 0; (at = url.find_first_of("[]{}", at + 1)) != url.npos;) {
+    const std::string_view rest = std::string_view(url).substr(at);
+    if (url[at - 1] == '\\') url.erase(--at, 1);
+    else if ((rest[0] == '{' && rest.find(',') < rest.find('}')) ||
+             (rest[0] == '[' && rest.find('-') < rest.find(']')))
+      throw Refusal("expected one URL; add --globoff if its brackets or braces are literal");
+  }
+}
+
 class CurlCommand {
  public:
   CurlCommand(std::string_view text, Script& script) : words_(shell_words(text)), script_(script) {}
@@ -63,6 +88,12 @@ class CurlCommand {
       else if (word.starts_with("--")) read_option(word, "");
       else read_option(word.substr(0, 2), word.substr(std::min<std::size_t>(2, word.size())));
     }
+    if (is_multipart_) {  // curl adds its boundary to this header.
+      std::erase_if(request_.headers, [](const auto& h) {
+        return in_lower_case(h) == "content-type: multipart/form-data";
+      });
+    }
+    if (globs_) remove_globbing(request_.url);
     if (data_ && is_get_) {
       add_query(request_, *data_);
     } else if (data_) {
@@ -92,11 +123,12 @@ class CurlCommand {
         "-e, --referer, -F, --form, --form-string, -H, --header, --json, --oauth2-bearer, -o, "
         "--output, -u, --user, --url, -w, --write-out, -X, --request";
     constexpr std::string_view kWithoutEffect =
-        "--basic, -f, --fail, --fail-with-body, -g, --globoff, --http1.1, -i, --include, -k, "
+        "--basic, -f, --fail, --fail-with-body, --http1.1, -i, --include, -k, "
         "--insecure, "
         "--path-as-is, -s, --silent, -S, --show-error, -v, --verbose";
     if (list_contains(kWithValue, name)) return apply(name, rest.empty() ? take() : rest);
     if (list_contains("-L, --location", name)) request_.follows_redirects = true;
+    else if (list_contains("-g, --globoff", name)) globs_ = false;
     else if (list_contains("-G, --get", name)) is_get_ = true;
     else if (list_contains("-I, --head", name)) request_.method = "HEAD";
     else if (name == "--compressed") default_header(request_, "Accept-Encoding", "deflate, gzip");
@@ -115,7 +147,9 @@ class CurlCommand {
       throw Refusal("expected one command with one URL, but " + in_quotes(written) + " follows");
     if (is("-X, --request")) request_.method = value;
     if (is("-u, --user")) request_.user = value;
-    if (is("-A, --user-agent")) add_header(request_, "User-Agent", value);
+    if (is("-e, --referer") && value.ends_with(";auto"))
+      throw Refusal("--referer does not support ;auto");
+    if (is("-A, --user-agent") && !value.empty()) add_header(request_, "User-Agent", value);
     if (is("-e, --referer")) add_header(request_, "Referer", value);
     if (is("--oauth2-bearer")) add_header(request_, "Authorization", "Bearer " + value);
     if (is("-b, --cookie") && value.find('=') != value.npos) add_header(request_, "Cookie", value);
@@ -148,6 +182,7 @@ class CurlCommand {
   }
 
   void add_field(const std::string& text, bool is_literal) {
+    is_multipart_ = true;
     const std::size_t equals = text.find('='), type = text.find(";type=");
     if (equals == text.npos || type < equals)
       throw Refusal("expected NAME=VALUE, got " + in_quotes(text));
@@ -169,7 +204,7 @@ class CurlCommand {
   Script& script_;
   Request request_;
   std::optional<std::string> data_;
-  bool is_get_ = false, is_json_ = false;
+  bool is_get_ = false, is_multipart_ = false, globs_ = true, is_json_ = false;
 };
 
 }  // namespace

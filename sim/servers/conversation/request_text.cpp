@@ -84,6 +84,7 @@ class RequestText {
         return Format::kHurl;
       has_separator |= text.starts_with("###");
       is_http_file |= text.starts_with("> {%") ||
+                      (text.starts_with(">> ") && text.ends_with(".json")) ||
                       (!has_request && text.substr(0, 4).find('@') != text.npos) ||
                       (is_request_line(text) && (has_separator || text.ends_with(" HTTP/1.1")));
       has_request |= is_request_line(text);
@@ -94,7 +95,8 @@ class RequestText {
   bool is_past_body() const {
     if (is_at_end()) return true;
     if (format_ == Format::kHttpFile)
-      return line().starts_with("###") || line().starts_with("> ") || line().starts_with("<> ");
+      return line().starts_with("###") || line().starts_with("> ") || line().starts_with(">>") ||
+             line().starts_with("<> ");
     return is_request_line(line()) ||
            (is_hurl() && (is_status_line(line()) || is_section(line()) || line().starts_with('#')));
   }
@@ -336,7 +338,8 @@ class RequestText {
 
   void read_response() {
     if (line().starts_with("> ")) read_handler();
-    while (line().starts_with("<> ")) ++at_;  // It names a stored response.
+    while (line().starts_with("<> ") || line().starts_with(">>"))
+      ++at_;  // It names a stored response.
     if (!is_hurl()) return;
     if (skip_comments(); is_status_line(line())) {
       const std::string& status = request_.status = value_in(split_at(take(), " \t").second);

@@ -81,6 +81,12 @@ void refuse_foreign_placeholders(const Request& request, bool is_one_line) {
   constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz_-";
   const std::string &url = request.url, text = is_one_line ? url + " " + request.body : url,
                     small = in_lower_case(text);
+  const std::string& body = request.body;
+  for (std::size_t at = 0; !is_one_line && body.find("query") != body.npos &&
+                           (at = body.find("{id}}", at + 1)) != body.npos;) {
+    if (!trimmed(std::string_view(body).substr(0, at)).ends_with(':'))
+      throw Refusal("{id} stands for the identifier; write { id } for a field of GraphQL");
+  }
   bool is_foreign = url.find("/:") != url.npos;
   for (std::size_t at = text.find('{', 1); at != text.npos; at = text.find('{', at + 1)) {
     const std::size_t close = small.find_first_not_of(kLetters, at + 1);

@@ -25,6 +25,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         kind, _, key = self.path[1:].partition("/")
         session = sessions.get(self.headers["Cookie"], {})
+        session["uses"] = session.get("uses", 0) + 1
+        if FLAW == "expires" and session["uses"] > 9:
+            session.clear()
         if kind == "login":
             cookie, token = "sid=" + os.urandom(8).hex(), os.urandom(8).hex() + "+/="
             sessions[cookie] = {"csrf": token}
@@ -48,14 +51,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path == "/signup":
             os.mkdir(form["user"])
             self.reply(201)
-        elif form.get("csrf") != session["csrf"]:
+        elif form.get("csrf") != session.get("csrf"):
             self.reply(303, Location="/login")
         elif self.path == "/login" and os.path.isdir(form["user"]):
             session["user"] = form["user"]
             self.reply(303, Location="/notes")
         else:
             is_refused = FLAW.startswith("refuses") and form["text"][-1] in "012"
-            if not is_refused or FLAW == "refuses-late":
+            is_dropped = FLAW == "drops" and form["text"][-1] in "01"
+            if not (is_refused or is_dropped) or FLAW == "refuses-late":
                 notes.append(form["text"])
                 print(form["text"], file=log, flush=True)
             self.reply(402) if is_refused else self.reply(303, Location=f"/notes/{len(notes)}")

@@ -22,8 +22,7 @@ def charge(order):
 def mail(order):
     message = email.message.EmailMessage()
     message["From"], message["To"], message["Subject"] = "shop@example.com", "ann@example.com", "Bestätigung"
-    if "keyed" in OPTIONS:
-        message["Message-ID"] = f"<{hash(order)}@shop>"
+    message["Message-ID"] = f"<{hash(order)}@shop>"
     message.set_content("Hello")
     message.add_alternative("x" * 73 + order, "html", cte="base64" if HOW == "465" else "quoted-printable")
     host = "smtp.example.com"

@@ -64,6 +64,27 @@ Fields fields_of_multipart(const std::string& text) {
   return fields;
 }
 
+/// A page may have escaped the other characters of a text.
+std::string longest_plain_part(std::string text) {
+  std::ranges::replace_if(
+      text,
+      [](char c) {
+        return c < ' ' || c > '~' || has_text("&<>'\"\\/+", {&c, 1});
+      },
+      '\n');
+  std::istringstream parts(text);
+  std::string longest;
+  for (std::string part; std::getline(parts, part);) {
+    if (part.size() > longest.size()) longest = part;
+  }
+  return longest;
+}
+
+bool shows_text(const std::string& body, const std::string& text) {
+  const std::string part = longest_plain_part(text);
+  return has_text(body, text) || (part.size() >= 4 && has_text(body, part));
+}
+
 /// A request with its response.
 struct Visit {
   explicit Visit(const Json& recorded)
@@ -283,7 +304,7 @@ class Recording {
 
   bool is_typed(const std::string& value) const {
     const auto shows = [&](const Visit& visit) {
-      return !visit.writes() && has_text(visit.body, value);
+      return !visit.writes() && shows_text(visit.body, value);
     };
     return value.size() >= 3 && value.find_first_not_of("0123456789-:.,TZ+/ ") != value.npos &&
            std::ranges::none_of(std::span(visits_).first(now_), shows) &&
@@ -325,16 +346,15 @@ class Recording {
                        has_text(v.entry.target, "{"));
     };
     for (const Visit& visit : std::span(visits_).subspan(writer)) {
-      if (!visit.writes() && has_text(visit.body, text) &&
+      if (!visit.writes() && shows_text(visit.body, text) &&
           (best == nullptr || depth(visit) > depth(*best)))
         best = &visit;
     }
     if (best == nullptr) return;
     Entry& entry = draft_.verify.emplace_back(best->entry);
     entry.captures.clear();
-    entry.assertion =
-        "body contains " +
-        Json(replacements_[text]).dump(-1, ' ', false, Json::error_handler_t::replace);
+    entry.assertion = fmt::format("body contains \"{}\"",
+                                  longest_plain_part(text) == text ? replacements_[text] : "{id}");
     entry.guesses = {fmt::format("This shows what {} {} has created{}.",
                                  visits_[writer].entry.method, visits_[writer].entry.target,
                                  depth(*best).first ? "" : ", all on one page")};

@@ -81,6 +81,7 @@ struct Operation {
   std::vector<std::string> variables;
 };
 
+// NOLINTNEXTLINE(bugprone-exception-escape): an empty JSON value allocates nothing.
 struct Pair {
   const Operation *writer = nullptr, *reader = nullptr;
   const Pair* parent = nullptr;     // It creates what the writer's path names.

@@ -46,18 +46,22 @@ class ReadBack {
     Session::expire(plan_);
     const std::string stranger = fresh_identifier(/*is_audited=*/false);
     const std::vector<Session::Record> records = Session::open(plan_, stranger).records();
-    const auto latest = std::find_if(records.rbegin(), records.rend(),
-                                     [](const auto& r) { return r.refusal.empty(); });
+    const auto latest = std::find_if(records.rbegin(), records.rend(), [](const auto& r) {
+      return r.ending == Session::Ending::kAccepted;
+    });
     if (latest == records.rend()) return "no identifier was accepted";
     calibrate(latest->session, stranger);
-    for (const auto& [session, refusal] : records) {
-      if (!refusal.empty() || confirmed_.contains(session.identifier)) continue;
-      if (const std::string why = why_missing(session); !why.empty())
-        return "lost: " + session.identifier + " was accepted, but " + why;
-    }
-    for (const auto& [session, refusal] : records) {
-      if (refusal.empty() || !is_present(session)) continue;
-      return "refused: " + session.identifier + " can be read back, although " + refusal;
+    const std::size_t before = confirmed_.size();
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      if (confirmed_.contains(i)) continue;
+      const std::string failure = examine(records[i]);
+      const bool has_missed = failure.empty() == (records[i].ending == Session::Ending::kRefused);
+      if (has_missed && confirmed_.size() > before && has_session_ended(latest->session))
+        return look();
+      if (records[i].ending == Session::Ending::kPartlyWritten && !failure.empty())
+        doubt_ = failure;
+      else if (!failure.empty()) return missed_.insert(records[i].session.identifier), failure;
+      confirmed_.insert(i);
     }
     return "";
   } catch (const std::runtime_error& error) {
@@ -66,7 +70,7 @@ class ReadBack {
 
   std::string doubt() const {
     const auto blind = std::find(is_blind_.begin(), is_blind_.end(), true);
-    if (blind == is_blind_.end()) return "";
+    if (blind == is_blind_.end()) return doubt_;
     return request_line(*(plan_.verify.begin() + (blind - is_blind_.begin()))) +
            " also succeeds for an identifier that was never sent; add [Asserts] that tell them "
            "apart";
@@ -151,10 +155,35 @@ class ReadBack {
       if (left > 1) responses_.clear();
       for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
         if (std::string error = sight(session, i).error; !error.empty())
-          return missed_.insert(round.identifier), error;
+          return (expects_absence(plan_.verify[i]) ? "not deleted: " : "lost: ") +
+                 round.identifier + " was accepted, but " + error;
       }
     }
-    return confirmed_.insert(round.identifier), "";
+    return "";
+  }
+
+  std::string examine(const Session::Record& record) {
+    const auto& [round, ending, error] = record;
+    if (ending == Session::Ending::kRefused)
+      return is_present(round)
+                 ? "refused: " + round.identifier + " can be read back, although " + error
+                 : "";
+    if (ending != Session::Ending::kPartlyWritten) return why_missing(round);
+    Session session = round;
+    for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
+      if (sight(session, i).is_anywhere && is_witness(i)) return "";
+    }
+    return round.identifier + " may be lost: after an accepted write, " + error +
+           ", and `verify` finds nothing of it";
+  }
+
+  /// If even the latest round is no longer found, a miss says nothing about the data.
+  bool has_session_ended(const Session& latest) {
+    constexpr int kTries = 5;
+    for (int i = 0; i < kTries; ++i) {
+      if (responses_.clear(); plan_.login.empty() || why_missing(latest).empty()) return false;
+    }
+    return true;
   }
 
   /// If an earlier request of the round has written, only all steps together show the refused one.
@@ -175,7 +204,9 @@ class ReadBack {
 
   const Plan& plan_;
   std::vector<bool> needs_identifier_, is_blind_;  // For each step.
-  std::set<std::string> confirmed_, missed_;
+  std::set<std::size_t> confirmed_;                // By their place in the records.
+  std::set<std::string> missed_;
+  std::string doubt_;
   std::map<std::string, std::set<std::string>> instances_;
   std::map<std::size_t, std::pair<std::string, std::vector<Response>>> responses_;  // The latest.
 };

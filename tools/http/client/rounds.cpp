@@ -66,12 +66,27 @@ class Round {
     report(best.address.value_or(0), best.status, best.error.empty());
     session = best.session;
     if (best.error.empty()) return "";
-    if (step.is_refusable && best.is_refused()) session.record(best.error);
+    record_failure(step, best);
     // Applications answer a session that has ended in many ways.
     if (best.status >= 200 && best.status < 500 && best.status != 402 && best.status != 409 &&
         best.status != 429)
       Session::expire(plan_);
     return best.error;
+  }
+
+  /// A round may fail just because its earlier write is lost, so the audit must look for that.
+  void record_failure(const Step& step, const Attempt& last) const {
+    using enum Session::Ending;
+    const auto writes = [](const Step& s) { return !s.reads() && s.has_identifier; };
+    const std::span<const Step> round = plan_.round;
+    const bool is_complete = std::ranges::all_of(
+        round.subspan(index_), [](const Step& s) { return s.reads() && s.captures.empty(); });
+    const bool misses =
+        last.status == 404 || last.status == 410 || (is_complete && last.status / 100 == 2);
+    if (misses && std::ranges::any_of(round.first(index_), writes))
+      last.session.record(is_complete ? kWritten : kPartlyWritten, last.error);
+    if (step.is_refusable && !step.reads() && last.is_refused())
+      last.session.record(kRefused, last.error);
   }
 
   /// All attempts take each step before any takes the next, so that they arrive together.

@@ -211,11 +211,11 @@ std::string Session::accept(const Step& step, const Response& response) {
 
 // --- Records
 
-void Session::record(const std::string& refusal) const {
-  refusal.empty() ? append_line(kAccepted, identifier)
-                  : append_line(kRefused, identifier + refusal);
+void Session::record(Ending ending, const std::string& error) const {
+  if (ending == Ending::kAccepted) append_line(kAcceptedFile, identifier);
+  if (ending == Ending::kRefused) append_line(kRefusedFile, identifier + error);
   if (!plan_->verify.empty())
-    append_line(kRounds, json_text({identifier, variables_, cookies_, last_url_, refusal}));
+    append_line(kRounds, json_text({identifier, variables_, cookies_, last_url_, ending, error}));
 }
 
 /// The values of the present login replace those of the round's.
@@ -223,7 +223,7 @@ std::vector<Session::Record> Session::records() const {
   std::vector<Record> all;
   for (const std::string& line : lines_of(kRounds)) {
     const auto fields = nlohmann::json::parse(line);
-    Session& own = all.emplace_back(Record{*this, fields[4]}).session;
+    Session& own = all.emplace_back(Record{*this, fields[4], fields[5]}).session;
     fields[0].get_to(own.identifier), fields[2].get_to(own.cookies_),
         fields[3].get_to(own.last_url_);
     if (!plan_->login.empty())

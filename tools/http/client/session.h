@@ -35,8 +35,11 @@ class Session {
   /// and the captures of an accepted one.
   std::string accept(const Step& step, const Response& response);
 
+  /// In the last two, a request has not found what an earlier one had written. Only reads were left
+  /// in the first of them.
+  enum class Ending : char { kAccepted, kRefused, kWritten, kPartlyWritten };
   /// Records the outcome of its round for the audits.
-  void record(const std::string& refusal = "") const;
+  void record(Ending ending = Ending::kAccepted, const std::string& error = "") const;
   struct Record;
   /// Returns the recorded rounds, each as this session with the round's own values.
   std::vector<Record> records() const;
@@ -60,7 +63,8 @@ class Session {
 
 struct Session::Record {
   Session session;
-  std::string refusal;  // It is empty if the round was accepted.
+  Ending ending;
+  std::string error;
 };
 
 /// Returns "POST /orders?a=1", also for a step that has variables.
