@@ -32,6 +32,7 @@ group_of() {
     protocols/*) group=protocols-3 ;;
     scenarios/* | tests/embedding/* | tests/plugin/* | *_fuzzer.cpp) group=$1 ;;
     tests/controls/plugin/twin.cpp) group=$1 ;; # Two plugins have the same entry point.
+    tools/http/unsupported/*) group=$1 ;; # It replaces the real client.
     tests/support/paths.cpp) group=$1 ;; # Its SEEDBED_PLUGIN is a path, not the public macro.
     tests/cli/* | tests/install/* | tests/pages/* | tests/report/*) group=command-tests ;;
     tests/protocols/* | tests/servers/*) group=protocol-tests ;;
