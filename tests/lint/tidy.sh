@@ -24,7 +24,7 @@ group_of() {
     sim/check/* | sim/lib/schema/*) group=checks ;;
     sim/servers/node/* | sim/servers/faults/* | sim/servers/image/*) group=server-nodes ;;
     sim/servers/*) group=servers ;;
-    sim/host/* | sim/report/*) group=${1%/*} ;;
+    sim/host/* | sim/report/* | tools/cli/debug/*) group=${1%/*} ;;
     sim/explore/* | sim/public/* | sim/run/* | sim/scenario/*) group=runs ;;
     sim/*) group=engine ;;
     protocols/[a-e]*) group=protocols-1 ;;

@@ -24,7 +24,7 @@ class OldMessages {
 
  private:
   /// The messages of one type that one server has sent to another in one epoch.
-  struct Group {
+  struct Group {  // NOLINT(bugprone-exception-escape): a move may allocate
     const PayloadType* type = nullptr;
     NodeId from;
     std::uint64_t epoch = 0;

@@ -25,7 +25,7 @@ struct Condition {
   }
 };
 
-struct Wait {
+struct Wait {  // NOLINT(bugprone-exception-escape): a move may allocate
   Time deadline = Time::never();
   /// They must be met in this order. A wait without conditions lasts until its deadline.
   SmallVector<Condition, 4> conditions = {};
