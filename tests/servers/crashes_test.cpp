@@ -319,6 +319,32 @@ TEST_F(Crashes, MappingsMayBeProtectedMovedInheritedOrReadOnly) {
       Ends(1, "loses the store"));
 }
 
+TEST_F(Crashes, AMappedPageMayBeWrittenBetweenAnyTwoStores) {
+  SEEDBED_NEEDS("gcc");
+  const auto with = [&](const std::string& code, const std::string& options = "") {
+    write("project/p.c",
+          "int main() { int f = open(\"f\", 2); char* m = mmap(0, 65536, 3, 1, f, 0);\n" + code +
+              "\nm[9] = 'x'; fsync(f); write(1, \"done\\n\", 5); }");
+    EXPECT_EQ(shell("cd " + folder_ / "project && gcc -g -include fcntl.h -include unistd.h "
+                                      "-include sys/mman.h p.c")
+                  .code,
+              0);
+    return crashes("head -c 64k /dev/zero >f", "./a.out",
+                   "! grep -q B f && { ! read -r _ || grep -q x f; }", options + kOnlyPower);
+  };
+  const std::string busy = "*m = 'B'; m[1] = 1; *m = 0;",
+                    fill =
+                        "for (int i = 0; i < 999; ++i) m[i] = 1; char* to = m; long n = 9000;"
+                        "asm volatile(\"rep stosb\" : \"+D\"(to), \"+c\"(n) : \"a\"(2));";
+  EXPECT_THAT(with(busy), Ends(1, "main (p.c:2)"));
+  EXPECT_THAT(with(fill + busy), Ends(1, "store"));
+  EXPECT_THAT(with("*m = 'A'; *m = 0;"), Ends(0, "PASS"));
+  // The kernel cannot store into a read-only mapping.
+  const std::string read = "m[2] = read(f, m + 1, 1);";
+  EXPECT_THAT(with(read + busy), Ends(3, "behaves differently"));
+  EXPECT_THAT(with(read, "--accept 99% "), Ends(0, "only at the next system call"));
+}
+
 TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {
   const std::string store =
       "for i in 1 2 3 4 5 6; do [ -e f$((i + 1)) -o $i = $bad -a -e f$i ] || { : >f$i; sync .; }; "

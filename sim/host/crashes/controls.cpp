@@ -106,14 +106,6 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   }
 }
 
-void note_mappings(const crash::CommandResult& run, CrashControls& controls) {
-  const auto& calls = controls.model->recording().calls;
-  if (std::ranges::count(calls, crash::DiskCall::Kind::kStore, &crash::DiskCall::kind) == 0) return;
-  controls.notes.push_back(fmt::format(
-      "Stores into a mapped file were seen only where the program {}.",
-      run.may_lack_stores ? "syncs, because its mappings are large" : "writes, syncs or waits"));
-}
-
 CrashControls controls_on(const external::DiskImage& image, const CrashOptions& options,
                           CrashChecker& checker) {
   CrashControls controls = {.start = {checker.workbench().state_of(image)},
@@ -132,11 +124,19 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
     if (!succeeds("the setup", setup)) return controls;
     controls.start = {setup.disk, "", setup.recording.ended_at};
   }
-  const auto [run, model] =
-      checker.record(checker.command(CrashRole::kRun, controls.start.time), controls.start.disk);
+  const crash::Command command = checker.command(CrashRole::kRun, controls.start.time);
+  const auto [run, model] = checker.record(command, controls.start.disk);
   controls.model = model, controls.syncs = run.syncs, controls.allocations = run.allocations;
   if (!succeeds("the run", run)) return controls;
-  note_mappings(run, controls);
+  controls.stores = single_stores(*model, command, controls.start.disk, checker);
+  if (!controls.stores.gap.empty() && options.accepted_share == Probability::percent(100)) {
+    controls.no_pass =
+        "some stores into a mapped file were seen only at the next system call, because " +
+        controls.stores.gap + "; to accept that, add --accept 99%";
+  } else if (!controls.stores.gap.empty()) {
+    controls.notes.emplace_back(
+        "Some stores into a mapped file were seen only at the next system call.");
+  }
   if (model->effects().empty())
     controls.no_verdict =
         "the run changes no file below the current folder; /tmp is not on the disk, and --disk "

@@ -6,13 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "sim/host/crashes/checker.h"
+#include "sim/host/crashes/single_stores.h"
 
 namespace seedbed::host {
 
 struct CrashControls {
   CrashChecker::State start;  // After the setup.
   SharedModel model;
+  SingleStores stores;
   std::size_t syncs = 0, allocations = 0;
   std::string failure;             // That of the setup or the run, or "".
   std::string no_verdict;          // Why the search is pointless, or "".

@@ -87,8 +87,10 @@ class CrashSearch {
                       count, kCrashStages.at(static_cast<std::size_t>(stage)).about));
     }
     result.states = checker_.states();
-    std::ranges::stable_sort(failing, {}, [](const CrashCase& c) {
-      return std::tuple(c.stage, c.crash.lost.size(), c.crash.point);
+    std::ranges::stable_sort(failing, {}, [this](const CrashCase& c) {
+      // The recording with single stores explains more.
+      return std::tuple(c.stage, c.model != controls_.stores.model, c.crash.lost.size(),
+                        c.crash.point);
     });
     result.failures = diagnose(failing, controls_, checker_, [this] { return should_stop(1.5); });
   }
@@ -193,7 +195,7 @@ CrashResult check_crashes(const CrashOptions& options, Listener& listener) try {
   if (!result.reason.empty()) return result;
   result.calls = controls.model->end();
   crash::Plans plans = plans_of(*controls.model);
-  result.is_sample = plans.is_sample;
+  result.is_sample = plans.is_sample || !controls.model->recording().mapped.empty();
   for (const CrashStage stage : {CrashStage::kRecovery, CrashStage::kRerun, CrashStage::kRestart})
     result.is_sample |= !controls.skipped.contains(stage);
   CrashSearch search(options, checker, controls, plan_tasks(controls, std::move(plans.all)), began);

@@ -83,9 +83,9 @@ class Reducer {
       return fmt::format("sync {} at each start, before the program relies on it",
                          *targets.begin());
     const bool has_printed = case_.printed().size() > input.size() && passes(case_.crash);
-    // The order of the stores between two calls is unknown.
+    // Only trapped stores, which have a stack, are in their real order.
     const auto& all = model_.recording().calls;
-    if (!has_printed && last.kind == crash::DiskCall::Kind::kStore &&
+    if (!has_printed && last.kind == crash::DiskCall::Kind::kStore && last.stack.empty() &&
         all[case_.crash.point - 1].kind == last.kind)
       return "";
     const bool is_status = model_.effects()[causes.back()].kind >= crash::Effect::Kind::kStatus;
@@ -253,8 +253,10 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
       crashed.has_second_crash = false;
       if (should_stop() || checker.passes(crashed)) continue;
     }
-    if (has_fault(crashed) && (groups.empty() || !should_stop()))
-      crashed = without_needless_fault(crashed, controls.model, checker);
+    for (const SharedModel& plain : {controls.stores.model, controls.model}) {
+      if (plain && has_fault(crashed) && (groups.empty() || !should_stop()))
+        crashed = without_needless_fault(crashed, plain, checker);
+    }
     const std::string circumstance = circumstance_of(crashed);
     if (joins(circumstance, labels_of(crashed, crashed.crash.lost))) continue;
     if (groups.size() == kMostGroups || (!groups.empty() && should_stop())) {

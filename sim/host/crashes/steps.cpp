@@ -101,6 +101,8 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
       step.what += fmt::format(" {}..{}", bytes.from, bytes.to);
     if (step.fate != "kept" && !step.fate.empty())
       step.source = fmt::to_string(fmt::join(call.stack, ", from "));
+    if (crashed.crash.lost.empty() && i + 1 == point && call.kind == CallKind::kStore)
+      step.source = fmt::to_string(fmt::join(recording.calls[i].stack, ", from "));
     if (is_write && step.fate == "torn") step.what += lost_bytes(crashed, i);
     if (call.data_only) step.what += ", only the data";
     if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");
@@ -127,8 +129,9 @@ std::string call_text(const DiskCall& call) {
 }
 
 std::string kind_of_call(const DiskCall& call) {
-  return external::point_template(call_text(call)) +
-         (call.stack.empty() ? "" : " " + call.stack[0]);
+  // Only one of the two recordings of a run knows the code of its stores.
+  const bool has_code = !call.stack.empty() && call.kind != CallKind::kStore;
+  return external::point_template(call_text(call)) + (has_code ? " " + call.stack[0] : "");
 }
 
 std::size_t first_fault(const crash::Recording& recording) {

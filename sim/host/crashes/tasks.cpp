@@ -33,6 +33,15 @@ std::pair<Loss, std::string> kind_of(const crash::Model& model, const Plan& plan
   return {plan.loss, kind};
 }
 
+/// The stores that were not trapped are in the order of their pages, which no kill would leave.
+bool is_real_moment(const crash::Model& model, std::size_t point) {
+  const auto is_untrapped = [&calls = model.recording().calls](std::size_t i) {
+    return i < calls.size() && calls[i].kind == crash::DiskCall::Kind::kStore &&
+           calls[i].stack.empty();
+  };
+  return !is_untrapped(point - 1) || !is_untrapped(point);
+}
+
 /// The simplest losses come first.
 void keep_sample(std::vector<Plan>& plans, std::size_t most, std::uint64_t salt) {
   std::ranges::stable_sort(plans, {}, [&](const Plan& plan) {
@@ -121,7 +130,7 @@ TaskCases cases_after_restart(const SharedModel& model, std::size_t killed_at,
 TaskCases cases_after_fault(const CrashTask& task, const CrashControls& controls,
                             CrashChecker& checker, bool probes) {
   const SharedModel first =
-      task.error ? run_with_error(task, controls, checker, probes) : controls.model;
+      task.error ? run_with_error(task, controls, checker, probes) : task.model;
   if (task.stage != CrashStage::kRestart) return {cases_after_error(task.stage, first)};
   const std::size_t killed_at = task.error ? first->end() : task.plan.point;
   return cases_after_restart(restart(*first, killed_at, controls, checker, probes), killed_at,
@@ -133,12 +142,17 @@ std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::St
   constexpr std::size_t kMostPlans = 100;
   const SharedModel recovery = checker.record_recovery(state);
   const auto earlier = std::make_shared<const CrashCase>(std::move(first));
-  std::vector<Plan> plans = plans_of(*recovery).all;
-  keep_sample(plans, kMostPlans, earlier->crash.point);
+  crash::Command command = checker.command(CrashRole::kRecovery, state.time);
+  command.input = state.input;
   std::vector<CrashCase> cases;
-  cases.reserve(plans.size());
-  for (const Plan& plan : plans)
-    cases.push_back({CrashStage::kRecovery, recovery, crash_of(*recovery, plan), earlier});
+  const auto add = [&](const SharedModel& model, std::vector<Plan> plans) {
+    keep_sample(plans, kMostPlans, earlier->crash.point);
+    for (const Plan& plan : plans)
+      cases.push_back({CrashStage::kRecovery, model, crash_of(*model, plan), earlier});
+  };
+  SingleStores stores = single_stores(*recovery, command, state.disk, checker);
+  add(stores.model, std::move(stores.plans));
+  add(recovery, plans_of(*recovery).all);
   return cases;
 }
 
@@ -146,24 +160,29 @@ std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::St
 
 std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Plan> plans) {
   using enum CrashStage;
-  constexpr std::size_t kRestartsAfterErrors = 100, kKills = 100;
+  constexpr std::size_t kRestartsAfterErrors = 100, kKills = 100, kPlansOfStores = 2'000;
   std::multimap<std::pair<int, std::uint64_t>, CrashTask> ranked;
   const auto add = [&](int rank, const CrashTask& task) {
     if (!controls.skipped.contains(task.stage))
       ranked.insert({{rank, place_of(task.plan, task.error.value_or(0))}, task});
   };
-  keep_sample(plans, plans.size(), 0);
-  std::map<std::pair<Loss, std::string>, std::size_t> kinds;
-  std::size_t kills = 0;
-  for (const Plan& plan : plans) {
-    const std::size_t earlier = kinds[kind_of(*controls.model, plan)]++;
-    add(earlier == 0 ? 0 : plan.loss <= Loss::kFile ? 1 : 2, {kPower, plan});
-    if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
-    // These stages cost many checks, so each kind of damage gets only one.
-    if (earlier == 0) add(4, {kRecovery, plan}), add(4, {kRerun, plan});
-    if (plan.loss == Loss::kEverything && (++kills <= kKills || earlier == 0))
-      add(3, {kRestart, plan});
-  }
+  const auto add_plans = [&](const SharedModel& model, std::vector<Plan> own, std::size_t most) {
+    keep_sample(own, most, 0);
+    std::map<std::pair<Loss, std::string>, std::size_t> kinds;
+    std::size_t kills = 0;
+    for (const Plan& plan : own) {
+      const std::size_t earlier = kinds[kind_of(*model, plan)]++;
+      add(earlier == 0 ? 0 : plan.loss <= Loss::kFile ? 1 : 2, {kPower, plan, {}, model});
+      if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
+      // These stages cost many checks, so each kind of damage gets only one.
+      if (earlier == 0) add(4, {kRecovery, plan, {}, model}), add(4, {kRerun, plan, {}, model});
+      if (plan.loss == Loss::kEverything && is_real_moment(*model, plan.point) &&
+          (++kills <= kKills || earlier == 0))
+        add(3, {kRestart, plan, {}, model});
+    }
+  };
+  add_plans(controls.stores.model, controls.stores.plans, kPlansOfStores);
+  add_plans(controls.model, std::move(plans), SIZE_MAX);
   std::vector<std::string> syncs;
   for (const crash::DiskCall& call : controls.model->recording().calls) {
     if (call.is_sync()) syncs.push_back(kind_of_call(call));
@@ -193,7 +212,7 @@ TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashCh
     if (std::ranges::all_of(cases.all, is_settled)) return cases;
     return cases_after_fault(task, controls, checker, /*probes=*/true);
   }
-  CrashCase first = {CrashStage::kPower, controls.model, crash_of(*controls.model, task.plan)};
+  CrashCase first = {CrashStage::kPower, task.model, crash_of(*task.model, task.plan)};
   if (task.stage == CrashStage::kPower) return {{first}};
   const CrashChecker::State state = checker.state_of(first);
   // The stage `power` reports that failure.

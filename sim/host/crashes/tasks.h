@@ -12,6 +12,7 @@ struct CrashTask {
   CrashStage stage = CrashStage::kPower;
   crash::Plan plan = {};
   std::optional<std::size_t> error = {};  // The number of the sync or the write that fails.
+  SharedModel model = {};                 // That of the plan.
 };
 
 struct TaskCases {

@@ -1,0 +1,20 @@
+// A plain recording sees only the sum of the stores between two system calls. But the kernel may
+// write a mapped page at any moment, even while it holds a value that a later store replaces.
+#pragma once
+
+#include "sim/external/crash/plans.h"
+#include "sim/host/crashes/checker.h"
+
+namespace seedbed::host {
+
+struct SingleStores {
+  SharedModel model = {};               // It is null without mappings, or if the traps have failed.
+  std::vector<crash::Plan> plans = {};  // The crashes just after a store.
+  std::string gap = {};                 // Why stores may be missing, or "".
+};
+
+/// Repeats the command that has led to `plain`, with a trap on each store.
+SingleStores single_stores(const crash::Model& plain, crash::Command command,
+                           const crash::DiskState& disk, CrashChecker& checker);
+
+}  // namespace seedbed::host
