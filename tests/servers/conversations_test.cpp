@@ -64,6 +64,25 @@ TEST_F(Conversations, ALossIsFoundEvenIfItsOwnRoundMeetsIt) {
               Ends(1, "lost:"));
 }
 
+TEST_F(Conversations, TheAcceptedWriteOfAnUnfinishedRoundMustStay) {
+  write("round.hurl", "POST web/notes text={id}&csrf={{csrf}}\nHTTP 303\nGET web/slow/{id}");
+  const std::string round = "--set workload.requests=round.hurl";
+  EXPECT_THAT(notes("drops", "GET web/notes", round), Ends(1, "was written before"));
+  EXPECT_THAT(notes("none", "GET web/notes", round), Ends(0, "PASS"));
+}
+
+TEST_F(Conversations, TheCheckOfADeletionMustBeAbleToFail) {
+  write("round.hurl", "POST web/notes text={id}&csrf={{csrf}}\nHTTP 303\nDELETE web/texts/{id}");
+  const std::string round = "--set workload.requests=round.hurl --set chaos=[]";
+  for (const char* verify :
+       {"GET web/texts/{id}\nHTTP 404", "GET web/notes\n[Asserts]\nbody not contains \"{id}\""}) {
+    EXPECT_THAT(notes("none", verify, round), Ends(0, "PASS")) << verify;
+    EXPECT_THAT(notes("keeps", verify, round), Ends(1, "not deleted")) << verify;
+    EXPECT_THAT(notes("refuses-late", verify, round), Ends(1, "can be read back")) << verify;
+  }
+  EXPECT_THAT(notes("keeps", "GET web/typo/{id}\nHTTP 404", round), Ends(3, "also passes before"));
+}
+
 TEST_F(Conversations, ASessionMayEndDuringAnAudit) {
   EXPECT_THAT(notes("expires", "GET {{page}}"), Ends(0, "read-back"));
 }
@@ -73,6 +92,7 @@ TEST_F(Conversations, ARefusalMustHaveNoEffect) {
   EXPECT_THAT(notes("refuses-late", "GET web/notes"), Ends(1, "can be read back, although"));
   EXPECT_THAT(notes("refuses-late", "GET web/notes", "--set workload.refusable=none"),
               Ends(0, "PASS"));
+  EXPECT_THAT(notes("refuses-late", "GET {{page}}"), Ends(3, "cannot look for the effect"));
   EXPECT_THAT(notes("refuses-late", "GET {{page}}", "--set workload.refusable=all"),
               Ends(2, "needs no value of the refused"));
 }

@@ -6,7 +6,7 @@ groups:
   - name: git
     env: { GITEA_WORK_DIR: /data }
     install: >-
-      printf '[database]\nDB_TYPE=sqlite3\n[security]\nINSTALL_LOCK=true\n[server]\nDISABLE_SSH=true\n' >app.ini &&
+      printf '[database]\nDB_TYPE=sqlite3\n[security]\nINSTALL_LOCK=true\n[server]\nDISABLE_SSH=true\n[indexer]\nISSUE_INDEXER_TYPE=db\n' >app.ini &&
       gitea -c app.ini migrate
     command: gitea -c /data/app.ini web
 duration: 15s
@@ -28,5 +28,7 @@ workload:
     HTTP 200
     [Captures]
     issue: jsonpath "$.redirect"
-  verify: GET http://git:3000{{issue}}/info
+  verify: |    # The search also finds an issue whose creation was refused.
+    GET http://git:3000{{issue}}/info
+    GET http://git:3000/ann/plans/issues/search?q=plan-{id}
 chaos: [{ at: 6s, sigkill: git, for: 1s }]

@@ -18,7 +18,8 @@ const char* pairs_for(ExperimentTable& table, const Pilot::Order& order) {
   for (const RequestPair& pair : pairs) {
     if (!pair.lacks_promise) continue;
     table.omissions.insert(
-        "interleaving two requests with one identifier (it needs `workload.serializable`)");
+        "interleaving two requests with one identifier (it needs `workload.serializable` for both "
+        "routes)");
   }
   return pairs.empty() ? "8" : "1";
 }

@@ -329,7 +329,9 @@ void settle_http_workload(const Cursor& keys, Scenario& scenario, TestSuite& sui
   };
   if (settings.verify) {
     require_identifier("verify");
-    add("read-back", kEventually, {"verify", each, within}, requests);
+    const bool has_stubs = settings.exactly_once || settings.at_least_once;
+    add("read-back", kEventually, {has_stubs ? "verify-with-stubs" : "verify", each, within},
+        requests);
   }
   const auto add_check = [&](const char* key, const char* name, CommandLine stubs,
                              const char* most) {

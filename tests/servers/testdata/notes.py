@@ -34,6 +34,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.reply(200, f'<form><input type="hidden" name="csrf" value="{token}"></form>', Set_Cookie=cookie)
         elif "user" not in session:
             self.reply(303, Location="/login")
+        elif kind == "slow":
+            self.reply(504 if key[-1] in "01" else 200)
         elif kind == "search":
             self.reply(200, json.dumps({"query": key, "hits": [n for n in notes if n == key]}))
         elif kind == "texts" and key in notes:
@@ -44,6 +46,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.reply(200, notes[int(key) - 1])
         else:
             self.reply(404)
+
+    def do_DELETE(self):
+        if FLAW != "keeps" and self.path[7:] in notes:
+            notes.remove(self.path[7:])
+        self.reply(204)
 
     def do_POST(self):
         form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))

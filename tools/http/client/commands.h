@@ -2,9 +2,15 @@
 // sim/servers/conversation/request.h. The others are in rounds.cpp.
 #pragma once
 
-#include "tools/http/commands.h"
+#include "tools/http/client/session.h"
 
 namespace seedbed::http {
+
+enum class Audit : char {
+  kFirst,  // It only looks for a mistake in `verify`, and must not delay the faults.
+  kAlone,
+  kWithStubs,  // Another check looks for the effects of refusals too.
+};
 
 /// The command `rounds` calls this before its round. It returns only in a child.
 void fork_for_each_job();
@@ -12,6 +18,11 @@ void fork_for_each_job();
 /// indexes. It exits with 1 if an interleaving matches none; its last line says how.
 int judge_pair(Arguments arguments);
 /// TIMEOUT PATIENCE REQUESTS: checks that each accepted round can be read back, and no refused one.
-int read_back(Arguments arguments);
+int read_back(Arguments arguments, Audit audit);
+
+/// It is called between two requests of a round.
+using Interlude = std::function<void(const Session& session)>;
+/// Sends a round without reports. Returns why a request was not accepted, or "".
+std::string send_round(const Plan& plan, const Interlude& interlude = {});
 
 }  // namespace seedbed::http

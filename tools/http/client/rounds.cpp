@@ -21,9 +21,10 @@ class Round {
       : plan_(plan), reports_(reports), copies_(std::move(copies)), later_(later) {}
 
   /// Returns why a request was not accepted, or "".
-  std::string send() try {
+  std::string send(const Interlude& interlude = {}) try {
     Session session = Session::open(plan_, fresh_identifier());
     for (; index_ < plan_.round.size(); ++index_) {
+      if (interlude && index_ > 0) interlude(session);
       if (std::string error = send_one(session); !error.empty()) return error;
     }
     return session.record(), "";
@@ -83,10 +84,16 @@ class Round {
         round.subspan(index_), [](const Step& s) { return s.reads() && s.captures.empty(); });
     const bool misses =
         last.status == 404 || last.status == 410 || (is_complete && last.status / 100 == 2);
-    if (misses && std::ranges::any_of(round.first(index_), writes))
-      last.session.record(is_complete ? kWritten : kPartlyWritten, last.error);
-    if (step.is_refusable && !step.reads() && last.is_refused())
-      last.session.record(kRefused, last.error);
+    const auto record = [&](Session::Ending ending) {
+      last.session.record(ending, last.error, index_);
+    };
+    if (std::ranges::any_of(round.first(index_), writes)) {
+      if (misses) record(is_complete ? kWritten : kPartlyWritten);
+      else if (step.reads() || last.status == detail::kNotConnected) record(kAbandoned);
+      // A refused payment, for example, may rightly cancel its order.
+      else if (!last.is_refused() || last.status == 401 || last.status == 429) record(kInterrupted);
+    }
+    if (step.is_refusable && !step.reads() && last.is_refused()) record(kRefused);
   }
 
   /// All attempts take each step before any takes the next, so that they arrive together.
@@ -144,18 +151,22 @@ int send_until_accepted(Arguments arguments, bool is_first) try {
   const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(2));
   const auto end = Clock::now() + milliseconds_in(arguments[1]);
   if (is_first) Session::set_up(plan, end);
-  for (std::string error; !(error = Round(plan, false).send()).empty();) {
+  for (std::string error; !(error = send_round(plan)).empty();) {
     if (Clock::now() < end) std::this_thread::sleep_for(std::chrono::seconds(1));
     else if (is_first || plan.setup.empty() || !plan.login.empty()) throw std::runtime_error(error);
     else throw std::runtime_error(error + "; if the session has ended, set `workload.login`");
   }
   // A mistake in `verify` must not look like the effect of a fault.
-  return is_first && !plan.verify.empty() && read_back(arguments) == 1 ? 1 : 0;
+  return is_first && !plan.verify.empty() && read_back(arguments, Audit::kFirst) == 1 ? 1 : 0;
 } catch (const std::runtime_error& error) {
   return std::puts(error.what()), 1;
 }
 
 }  // namespace
+
+std::string send_round(const Plan& plan, const Interlude& interlude) {
+  return Round(plan, false).send(interlude);
+}
 
 int run_client(const std::string& command, Arguments arguments) {
   load_curl();
@@ -166,7 +177,8 @@ int run_client(const std::string& command, Arguments arguments) {
   if (command == "repeat")
     return run_round(arguments.subspan(2), arguments[0], milliseconds_in(arguments[1]));
   if (command == "pair") return judge_pair(arguments);
-  if (command == "verify") return read_back(arguments);
+  if (command == "verify") return read_back(arguments, Audit::kAlone);
+  if (command == "verify-with-stubs") return read_back(arguments, Audit::kWithStubs);
   throw std::runtime_error("only Seedbed runs this program");
 }
 

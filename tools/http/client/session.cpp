@@ -133,6 +133,19 @@ bool Session::can_fill(const std::string& text) const {
   return has_all;
 }
 
+bool Session::can_evaluate(const Step& step) const {
+  Session later = *this;
+  const auto has_values = [&](const conversation::Expression& words) {
+    return std::ranges::all_of(words,
+                               [&](const std::string& word) { return later.can_fill(word); });
+  };
+  for (const auto& [name, expression] : step.captures) {
+    if (!has_values(expression)) return false;
+    later.variables_[name];
+  }
+  return can_fill(step.text()) && std::ranges::all_of(step.assertions, has_values);
+}
+
 std::string Session::fill(const std::string& text) const {
   return conversation::with_variables(
       filled(text, identifier), [&](const std::string& name, Escaping escaping) {
@@ -192,9 +205,6 @@ std::string Session::mismatch(const Step& step, const Response& response) {
         plain_text(value->is_array() && value->size() == 1 ? value->front() : *value);
   }
   for (const conversation::Expression& assertion : step.assertions) {
-    // A refused round lacks its captures.
-    if (!std::ranges::all_of(assertion, [this](const std::string& word) { return can_fill(word); }))
-      return ", but an assertion lacks a value";
     if (const std::string why = refute(with_values(assertion), response); !why.empty())
       return ", but " + why;
   }
@@ -211,11 +221,12 @@ std::string Session::accept(const Step& step, const Response& response) {
 
 // --- Records
 
-void Session::record(Ending ending, const std::string& error) const {
+void Session::record(Ending ending, const std::string& error, std::size_t request) const {
   if (ending == Ending::kAccepted) append_line(kAcceptedFile, identifier);
   if (ending == Ending::kRefused) append_line(kRefusedFile, identifier + error);
   if (!plan_->verify.empty())
-    append_line(kRounds, json_text({identifier, variables_, cookies_, last_url_, ending, error}));
+    append_line(kRounds,
+                json_text({identifier, variables_, cookies_, last_url_, ending, error, request}));
 }
 
 /// The values of the present login replace those of the round's.
@@ -223,7 +234,7 @@ std::vector<Session::Record> Session::records() const {
   std::vector<Record> all;
   for (const std::string& line : lines_of(kRounds)) {
     const auto fields = nlohmann::json::parse(line);
-    Session& own = all.emplace_back(Record{*this, fields[4], fields[5]}).session;
+    Session& own = all.emplace_back(Record{*this, fields[4], fields[5], fields[6]}).session;
     fields[0].get_to(own.identifier), fields[2].get_to(own.cookies_),
         fields[3].get_to(own.last_url_);
     if (!plan_->login.empty())

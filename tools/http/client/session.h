@@ -28,6 +28,8 @@ class Session {
 
   const Cookies& cookies() const { return cookies_; }
   bool can_fill(const std::string& text) const;
+  /// Whether it has the values for the request, and for its captures and assertions.
+  bool can_evaluate(const Step& step) const;
   /// Returns the step with the values of its placeholders.
   Step fill(Step step) const;
   std::unique_ptr<Transfer> prepare(const Step& step) const;
@@ -35,11 +37,18 @@ class Session {
   /// and the captures of an accepted one.
   std::string accept(const Step& step, const Response& response);
 
-  /// In the last two, a request has not found what an earlier one had written. Only reads were left
-  /// in the first of them.
-  enum class Ending : char { kAccepted, kRefused, kWritten, kPartlyWritten };
+  enum class Ending : char {
+    kAccepted,
+    kRefused,
+    // In all others, a request has failed after an accepted write.
+    kWritten,        // It has not found that write, and only reads were left.
+    kPartlyWritten,  // It has not found that write, and more was left.
+    kAbandoned,      // It cannot have undone that write, because it reads or was never sent.
+    kInterrupted,    // Its outcome is open.
+  };
   /// Records the outcome of its round for the audits.
-  void record(Ending ending = Ending::kAccepted, const std::string& error = "") const;
+  void record(Ending ending = Ending::kAccepted, const std::string& error = "",
+              std::size_t request = 0) const;
   struct Record;
   /// Returns the recorded rounds, each as this session with the round's own values.
   std::vector<Record> records() const;
@@ -65,6 +74,7 @@ struct Session::Record {
   Session session;
   Ending ending;
   std::string error;
+  std::size_t request;  // The index of the one that has failed.
 };
 
 /// Returns "POST /orders?a=1", also for a step that has variables.
