@@ -2,9 +2,10 @@
 
     git diff --name-only | python3 tools/ci/clang_syntax.py build/asan
 
-A header is parsed in one unit that includes it.
+A header is parsed in one unit that includes it. With ccache, an unchanged unit is not parsed again.
 """
 import os
+import shutil
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -26,8 +27,11 @@ def main() -> int:
         elif not known and path.startswith(("sim/", "protocols/", "tools/cli/")):
             if not Path(path).read_text().startswith("// Forwarding header"):
                 commands.add(f"clang++ -std=c++20 -fsyntax-only -w -I{Path.cwd()} -xc++ {Path.cwd() / path}")
+    launcher = "ccache " if shutil.which("ccache") else ""
+    os.environ.update(CCACHE_BASEDIR=str(Path.cwd()), CCACHE_NOHASHDIR="1")  # All checkouts share the cache.
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        codes = pool.map(lambda command: subprocess.call(command, shell=True, cwd=build), sorted(commands))
+        codes = pool.map(lambda command: subprocess.call(launcher + command, shell=True, cwd=build),
+                         sorted(commands))
         return 1 if any(list(codes)) else 0
 
 
