@@ -339,10 +339,24 @@ TEST_F(Crashes, AMappedPageMayBeWrittenBetweenAnyTwoStores) {
   EXPECT_THAT(with(busy), Ends(1, "main (p.c:2)"));
   EXPECT_THAT(with(fill + busy), Ends(1, "store"));
   EXPECT_THAT(with("*m = 'A'; *m = 0;"), Ends(0, "PASS"));
+  EXPECT_THAT(with("for (int i = 30; i < 80; ++i) *m = i;"), Ends(1, "store"));
+  EXPECT_THAT(with("int p[2]; pipe(p); write(p[1], \"B\", 1); read(*p, m, 1); *m = 0;"),
+              Ends(1, "store"));
   // The kernel cannot store into a read-only mapping.
-  const std::string read = "m[2] = read(f, m + 1, 1);";
-  EXPECT_THAT(with(read + busy), Ends(3, "behaves differently"));
-  EXPECT_THAT(with(read, "--accept 99% "), Ends(0, "only at the next system call"));
+  const std::string call = "getcwd(m + 20, 99);";
+  EXPECT_THAT(with(call + busy), Ends(3, "behaves differently"));
+  EXPECT_THAT(with(call, "--accept 99% "), Ends(0, "only at the next system call"));
+  EXPECT_THAT(crashes("head -c 64k /dev/zero >f", "echo x >g", "./a.out", "--skip rerun,restart"),
+              Ends(3, "the check behaves differently"));
+}
+
+TEST_F(Crashes, TheHandlingOfAnErrorMayBeInterrupted) {
+  const auto with = [&](const std::string& handler) {
+    return crashes("echo a >f", "echo a >t; sync t || { " + handler + "; exit; }; mv t f; sync .",
+                   "[ -s f ] && [ ! -e busy ]", "--skip full-disk,restart");
+  };
+  EXPECT_THAT(with("mkdir busy; rmdir busy; sync ."), Ends(1, "After a failed sync"));
+  EXPECT_THAT(with("rm t"), Ends(0, "PASS"));
 }
 
 TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {

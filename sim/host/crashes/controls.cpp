@@ -129,14 +129,6 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
   controls.model = model, controls.syncs = run.syncs, controls.allocations = run.allocations;
   if (!succeeds("the run", run)) return controls;
   controls.stores = single_stores(*model, command, controls.start.disk, checker);
-  if (!controls.stores.gap.empty() && options.accepted_share == Probability::percent(100)) {
-    controls.no_pass =
-        "some stores into a mapped file were seen only at the next system call, because " +
-        controls.stores.gap + "; to accept that, add --accept 99%";
-  } else if (!controls.stores.gap.empty()) {
-    controls.notes.emplace_back(
-        "Some stores into a mapped file were seen only at the next system call.");
-  }
   if (model->effects().empty())
     controls.no_verdict =
         "the run changes no file below the current folder; /tmp is not on the disk, and --disk "

@@ -27,7 +27,14 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 struct TaskResult {
-  enum class Ending : std::uint8_t { kNone, kPassed, kFailed, kIncomplete, kNotSimulated };
+  enum class Ending : std::uint8_t {
+    kNone,
+    kPassed,
+    kPassedWithGap,
+    kFailed,
+    kIncomplete,
+    kNotSimulated
+  };
   Ending ending;
   std::size_t failing_case;
 };
@@ -69,14 +76,17 @@ class CrashSearch {
   void report(CrashResult& result) {
     std::vector<CrashCase> failing;
     std::map<CrashStage, std::size_t> incomplete;
+    std::string gap = controls_.stores.gap;
     for (std::size_t i = 0; i < tasks_.size(); ++i) {
       const auto [ending, failing_case] = results_[i];
       CrashResult::Tally& tally = result.stages.at(static_cast<std::size_t>(tasks_[i].stage));
       ++tally.planned;
       if (options_.until_failure && !failing.empty()) continue;
-      tally.done += ending == Ending::kPassed || ending == Ending::kFailed;
+      tally.done += ending == Ending::kPassed || ending == Ending::kPassedWithGap ||
+                    ending == Ending::kFailed;
       if (ending == Ending::kIncomplete) ++incomplete[tasks_[i].stage], --tally.planned;
       if (ending == Ending::kFailed) failing.push_back(cases_of(tasks_[i]).all.at(failing_case));
+      if (ending == Ending::kPassedWithGap && gap.empty()) gap = cases_of(tasks_[i]).gap;
       if (ending == Ending::kNotSimulated && result.reason.empty())
         result.reason = why_not_simulated(tasks_[i]);
     }
@@ -86,6 +96,9 @@ class CrashSearch {
                       "that last power failure.",
                       count, kCrashStages.at(static_cast<std::size_t>(stage)).about));
     }
+    if (!gap.empty() && options_.accepted_share != Probability::percent(100))
+      result.notes.push_back("The search has a gap: " + gap + ".");
+    else if (!gap.empty() && result.reason.empty()) result.reason = gap;
     result.states = checker_.states();
     std::ranges::stable_sort(failing, {}, [this](const CrashCase& c) {
       // The recording with single stores explains more.
@@ -137,11 +150,12 @@ class CrashSearch {
   }
 
   TaskResult perform(const CrashTask& task) {
-    const auto [cases, is_complete] = cases_of(task);
+    const auto [cases, is_complete, gap] = cases_of(task);
     for (std::size_t i = 0; i < cases.size(); ++i) {
       if (counts().stops) return {Ending::kNone, 0};
       if (!checker_.passes(cases[i])) return {Ending::kFailed, i};
     }
+    if (!gap.empty()) return {Ending::kPassedWithGap, 0};
     return {is_complete ? Ending::kPassed : Ending::kIncomplete, 0};
   }
 

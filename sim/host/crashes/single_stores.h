@@ -9,8 +9,8 @@ namespace seedbed::host {
 
 struct SingleStores {
   SharedModel model = {};               // It is null without mappings, or if the traps have failed.
-  std::vector<crash::Plan> plans = {};  // The crashes just after a store.
-  std::string gap = {};                 // Why stores may be missing, or "".
+  std::vector<crash::Plan> plans = {};  // The crashes just after a store, the most promising first.
+  std::string gap = {};                 // Says that stores may be missing and why, or is "".
 };
 
 /// Repeats the command that has led to `plain`, with a trap on each store.

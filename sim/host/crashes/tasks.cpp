@@ -61,10 +61,21 @@ std::vector<std::size_t> acknowledgements_after(const crash::Model& model, std::
   return points;
 }
 
-SharedModel run_with_error(const CrashTask& task, const CrashControls& controls,
-                           CrashChecker& checker, bool probes) {
+std::vector<Plan> first_plans(std::vector<Plan> plans, std::size_t most) {
+  plans.resize(std::min(plans.size(), most));
+  return plans;
+}
+
+crash::Command command_with_error(const CrashTask& task, const CrashControls& controls,
+                                  const CrashChecker& checker) {
   crash::Command run = checker.command(CrashRole::kRun, controls.start.time);
   (task.stage == CrashStage::kFullDisk ? run.refused_allocation : run.failed_sync) = task.error;
+  return run;
+}
+
+SharedModel run_with_error(const CrashTask& task, const CrashControls& controls,
+                           CrashChecker& checker, bool probes) {
+  const crash::Command run = command_with_error(task, controls, checker);
   const SharedModel model = checker.record(run, controls.start.disk).second;
   return probes ? with_equal_stores(model, 0, run, controls.start.disk, checker) : model;
 }
@@ -94,6 +105,28 @@ std::vector<CrashCase> cases_after_error(CrashStage stage, const SharedModel& mo
   for (const std::size_t point : acknowledgements_after(*model, first_fault(model->recording())))
     add_plain_losses(stage, model, point, cases);
   return cases;
+}
+
+/// The code that handles an error can be interrupted too. It makes the next few calls, and those
+/// whose stacks the run without errors lacks.
+void add_crashes_in_handlers(const CrashTask& task, const CrashControls& controls,
+                             CrashChecker& checker, TaskCases& cases) {
+  constexpr std::size_t kMostPerPlace = 4, kFirstCalls = 8;
+  const SharedModel plain = cases.all.front().model;
+  const SingleStores stores = single_stores(*plain, command_with_error(task, controls, checker),
+                                            controls.start.disk, checker);
+  cases.gap = stores.gap;
+  const SharedModel model = stores.model ? stores.model : plain,
+                    usual = controls.stores.model ? controls.stores.model : controls.model;
+  std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> counts;
+  for (const crash::DiskCall& call : usual->recording().calls)
+    counts[{kind_of_call(call), call.stack}] = kMostPerPlace;
+  const std::size_t fault = first_fault(model->recording());
+  for (std::size_t i = fault + 1; i < model->end(); ++i) {
+    const crash::DiskCall& call = model->recording().calls[i];
+    if (++counts[{kind_of_call(call), call.stack}] <= kMostPerPlace || i <= fault + kFirstCalls)
+      cases.all.push_back({task.stage, model, {i + 1}});
+  }
 }
 
 /// The second process may refuse to start. Whatever it acknowledges must be durable, even if it
@@ -137,8 +170,8 @@ TaskCases cases_after_fault(const CrashTask& task, const CrashControls& controls
                              controls, checker);
 }
 
-std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::State& state,
-                                         CrashChecker& checker) {
+TaskCases cases_of_recovery(CrashCase first, const CrashChecker::State& state,
+                            CrashChecker& checker) {
   constexpr std::size_t kMostPlans = 100;
   const SharedModel recovery = checker.record_recovery(state);
   const auto earlier = std::make_shared<const CrashCase>(std::move(first));
@@ -151,9 +184,9 @@ std::vector<CrashCase> cases_of_recovery(CrashCase first, const CrashChecker::St
       cases.push_back({CrashStage::kRecovery, model, crash_of(*model, plan), earlier});
   };
   SingleStores stores = single_stores(*recovery, command, state.disk, checker);
-  add(stores.model, std::move(stores.plans));
+  add(stores.model, first_plans(std::move(stores.plans), kMostPlans));
   add(recovery, plans_of(*recovery).all);
-  return cases;
+  return {.all = std::move(cases), .gap = stores.gap};
 }
 
 }  // namespace
@@ -166,8 +199,8 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
     if (!controls.skipped.contains(task.stage))
       ranked.insert({{rank, place_of(task.plan, task.error.value_or(0))}, task});
   };
-  const auto add_plans = [&](const SharedModel& model, std::vector<Plan> own, std::size_t most) {
-    keep_sample(own, most, 0);
+  const auto add_plans = [&](const SharedModel& model, std::vector<Plan> own) {
+    keep_sample(own, own.size(), 0);
     std::map<std::pair<Loss, std::string>, std::size_t> kinds;
     std::size_t kills = 0;
     for (const Plan& plan : own) {
@@ -181,8 +214,8 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
         add(3, {kRestart, plan, {}, model});
     }
   };
-  add_plans(controls.stores.model, controls.stores.plans, kPlansOfStores);
-  add_plans(controls.model, std::move(plans), SIZE_MAX);
+  add_plans(controls.stores.model, first_plans(controls.stores.plans, kPlansOfStores));
+  add_plans(controls.model, std::move(plans));
   std::vector<std::string> syncs;
   for (const crash::DiskCall& call : controls.model->recording().calls) {
     if (call.is_sync()) syncs.push_back(kind_of_call(call));
@@ -209,8 +242,10 @@ TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashCh
     const auto is_settled = [&](const CrashCase& crashed) {
       return !task.error || crashed.model->recording().mapped.empty() || checker.passes(crashed);
     };
-    if (std::ranges::all_of(cases.all, is_settled)) return cases;
-    return cases_after_fault(task, controls, checker, /*probes=*/true);
+    if (!std::ranges::all_of(cases.all, is_settled))
+      cases = cases_after_fault(task, controls, checker, /*probes=*/true);
+    if (task.stage != CrashStage::kRestart) add_crashes_in_handlers(task, controls, checker, cases);
+    return cases;
   }
   CrashCase first = {CrashStage::kPower, task.model, crash_of(*task.model, task.plan)};
   if (task.stage == CrashStage::kPower) return {{first}};
@@ -218,7 +253,7 @@ TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashCh
   // The stage `power` reports that failure.
   if (!checker.accepts(state)) return {{}, !controls.skipped.contains(CrashStage::kPower)};
   if (task.stage == CrashStage::kRerun) return {{CrashCase{task.stage, first.model, first.crash}}};
-  return {cases_of_recovery(std::move(first), state, checker)};
+  return cases_of_recovery(std::move(first), state, checker);
 }
 
 }  // namespace seedbed::host

@@ -19,6 +19,7 @@ struct TaskCases {
   std::vector<CrashCase> all;
   /// Otherwise the check fails even before the loss, which this task must not report.
   bool is_complete = true;
+  std::string gap = {};  // See SingleStores.
 };
 
 /// One task of each kind comes first, and the others cover all parts of the run alike.

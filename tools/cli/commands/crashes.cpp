@@ -194,7 +194,8 @@ void add_crashes_command(CLI::App& app, int& exit_code) {
   command->add_option("--budget", options.budget, "time limit, such as 60s (default: none)");
   command
       ->add_option("--accept", options.accepted_share,
-                   "share of the search that suffices for a pass, if the budget ends it")
+                   "share of the search that suffices for a pass, if the budget ends it; "
+                   "below 100%, stores that could not be trapped are only a note")
       ->type_name("SHARE")
       ->capture_default_str();
   command->add_flag("--until-failure", search.until_failure, "stop at the first failure");
