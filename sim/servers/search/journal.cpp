@@ -360,12 +360,16 @@ class Journal final : public ExperimentJournal {
     };
     std::map<Family, Row*> cheapest;
     Row* urgent = nullptr;
+    // A second try waits longest for its trigger, so it must not use up the time for first tries.
+    const auto is_fresh = [this](const Row& row) { return is_open(row) && row.own.misses == 0; };
+    const bool defers_retries = !repeats_ && std::ranges::any_of(rows_, is_fresh);
     for (Row& row : rows_) {
       const auto excludes_it = [&row, date = row.experiment.date](const Row* other) {
         return other == &row ||
                (date && date != Experiment::kAfterAllDates && date == other->experiment.date);
       };
       if (!is_open(row) || std::ranges::any_of(taken, excludes_it)) continue;
+      if (defers_retries && !is_fresh(row) && !row.failed_earlier) continue;
       if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
       if (like && row.like() && row.like() != like) continue;
       // It will probably fail again, which ends its boot.
