@@ -83,6 +83,20 @@ TEST_F(Conversations, TheCheckOfADeletionMustBeAbleToFail) {
   EXPECT_THAT(notes("keeps", "GET web/typo/{id}\nHTTP 404", round), Ends(3, "also passes before"));
 }
 
+TEST_F(Conversations, ADeletionMayBeRefusedOrBeFollowedByAFailure) {
+  write(
+      "round.hurl",
+      "POST web/notes text={id}&csrf={{csrf}}\nHTTP 303\nDELETE web/texts/{id}\nGET web/slow/{id}");
+  const auto with = [&](const std::string& flaw) {
+    return notes(flaw, "GET web/texts/{id}\nHTTP 404",
+                 "--set workload.requests=round.hurl --set chaos=[] --set workload.refusable=all");
+  };
+  EXPECT_THAT(with("none"), Ends(0, "PASS"));
+  EXPECT_THAT(with("keeps-some"), Ends(1, "was written before"));
+  EXPECT_THAT(with("locks"), Ends(0, "PASS"));
+  EXPECT_THAT(with("locks-late"), Ends(1, "can be read back"));
+}
+
 TEST_F(Conversations, ASessionMayEndDuringAnAudit) {
   EXPECT_THAT(notes("expires", "GET {{page}}"), Ends(0, "read-back"));
 }

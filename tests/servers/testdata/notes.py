@@ -48,9 +48,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.reply(404)
 
     def do_DELETE(self):
-        if FLAW != "keeps" and self.path[7:] in notes:
+        is_rare = self.path[-1] in "01"
+        if FLAW != "keeps" and self.path[7:] in notes and not (is_rare and FLAW in ("locks", "keeps-some")):
             notes.remove(self.path[7:])
-        self.reply(204)
+        self.reply(409 if is_rare and FLAW.startswith("locks") else 204)
 
     def do_POST(self):
         form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))

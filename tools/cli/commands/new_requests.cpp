@@ -58,6 +58,17 @@ std::string add_request_files(const drafts::Draft& draft, const std::filesystem:
   return keys;
 }
 
+/// A refused request has no captures.
+bool can_check_refusals(const drafts::Draft& draft) {
+  return std::ranges::any_of(draft.verify, [&](const drafts::Entry& read) {
+    return std::ranges::none_of(draft.requests, [text = read.text()](const drafts::Entry& write) {
+      return std::ranges::any_of(write.captures, [&](const auto& capture) {
+        return text.find("{{" + capture.first + "}}") != text.npos;
+      });
+    });
+  });
+}
+
 }  // namespace
 
 std::string fill_in_requests(const RequestOptions& options, const std::filesystem::path& folder,
@@ -75,6 +86,11 @@ std::string fill_in_requests(const RequestOptions& options, const std::filesyste
 
   std::erase_if(files, [](const NewFile& file) { return file.path != "scenario.yaml"; });
   std::string workload = "workload:\n  kind: http" + add_request_files(draft, folder, files), notes;
+  if (!draft.verify.empty() && !can_check_refusals(draft)) {
+    workload +=
+        "\n  refusable: none    # Remove this once a request of `verify` finds an item by {id}.";
+    notes += "  Refused requests are not checked; see `workload.refusable`.\n";
+  }
   workload += fmt::format("\n  variables:\n    base: {}{}", text_to_line(base),
                           options.url.empty() ? "    # GUESS" : "");
   if (options.url.empty())

@@ -20,7 +20,7 @@ int judge_pair(Arguments arguments);
 /// TIMEOUT PATIENCE REQUESTS: checks that each accepted round can be read back, and no refused one.
 int read_back(Arguments arguments, Audit audit);
 
-/// It is called between two requests of a round.
+/// It is called after each accepted request of a round.
 using Interlude = std::function<void(const Session& session)>;
 /// Sends a round without reports. Returns why a request was not accepted, or "".
 std::string send_round(const Plan& plan, const Interlude& interlude = {});

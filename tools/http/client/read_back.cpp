@@ -1,7 +1,5 @@
 // The check `read-back`. A successful status proves little by itself: a list, a search or a reused
 // number has one too. So each request is first tried with an identifier that no round has sent.
-// A probe, which is a round with `verify` between its requests, shows what an unfinished round must
-// have left, and that the check of a deletion can fail.
 #include <algorithm>
 #include <cstdio>
 #include <thread>
@@ -9,6 +7,7 @@
 #include "sim/servers/traffic/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
+#include "tools/http/client/probe.h"
 #include "tools/http/client/session.h"
 
 namespace seedbed::http {
@@ -30,9 +29,19 @@ bool is_unfinished(const Session::Record& record) {
   return record.ending >= Session::Ending::kPartlyWritten;
 }
 
-/// Whether the failed request itself may have removed what the earlier ones had written.
-bool may_have_undone(const Session::Record& record) {
-  return is_unfinished(record) && record.ending != Session::Ending::kAbandoned;
+/// Keeps the error of any instance.
+void add_facts(const Session& session, const Step& step, const Response& response,
+               Sighting& sighting) {
+  std::vector<std::string>& facts = sighting.facts;
+  facts.resize(2 + step.assertions.size());
+  facts[0] = sighting.error;
+  if (response.status / 100 != 2 || response.body.find(session.identifier) == std::string::npos)
+    facts[1] = name_of(step) + " got " + std::to_string(response.status) + " without it";
+  Step single = step;
+  for (std::size_t i = 0; i < step.assertions.size(); ++i) {
+    single.assertions = {step.assertions[i]};
+    if (facts[2 + i].empty()) facts[2 + i] = Session(session).accept(single, response);
+  }
 }
 
 /// An audit sends many requests at once, so it waits for a rate limit.
@@ -52,11 +61,12 @@ class ReadBack {
       : plan_(plan),
         audit_(audit),
         needs_identifier_(plan.verify.size()),
-        is_blind_(plan.verify.size()) {}
+        is_blind_(plan.verify.size()),
+        echoes_(plan.verify.size()) {}
 
   /// Returns the first failure among the rounds that are not confirmed yet, or "".
   std::string look() try {
-    responses_.clear(), instances_.clear(), possible_loss_.clear();
+    responses_.clear(), instances_.clear(), suspicion_.clear();
     Session::expire(plan_);
     const std::string stranger = fresh_identifier(/*is_audited=*/false);
     const std::vector<Session::Record> records = Session::open(plan_, stranger).records();
@@ -65,18 +75,21 @@ class ReadBack {
     });
     if (latest == records.rend()) return "no identifier was accepted";
     calibrate(latest->session, stranger);
-    if (audit_ != Audit::kFirst && midway_.empty() &&
-        (std::ranges::any_of(records, is_unfinished) || unproven_deletion()) && probe())
+    const bool needs_probe = std::ranges::any_of(records, [this](const Session::Record& record) {
+      return is_unfinished(record) || follows_write(record);
+    });
+    if (audit_ != Audit::kFirst && probe_.before.empty() && (needs_probe || unproven_deletion()) &&
+        send_probe())
       return look();  // The probe may have used up the session.
     const std::size_t before = confirmed_.size();
     for (std::size_t i = 0; i < records.size(); ++i) {
       if (confirmed_.contains(i)) continue;
-      const std::string failure = examine(records[i]);
+      const auto [failure, is_certain] = examine(records[i]);
       const bool has_missed = failure.empty() == (records[i].ending == Session::Ending::kRefused);
       if (has_missed && confirmed_.size() > before && has_session_ended(latest->session))
         return look();
       if (failure.empty()) confirmed_.insert(i);
-      else if (may_have_undone(records[i])) possible_loss_ = failure;
+      else if (!is_certain) suspicion_ = failure;
       else return missed_.insert(records[i].session.identifier), failure;
     }
     return "";
@@ -84,11 +97,11 @@ class ReadBack {
     return std::string("unreadable: ") + error.what();
   }
 
-  /// A later look may still find it.
-  bool has_possible_loss() const { return !possible_loss_.empty(); }
+  /// A later look may still dispel it.
+  bool has_suspicion() const { return !suspicion_.empty(); }
 
   std::string doubt() const {
-    if (has_possible_loss()) return possible_loss_;
+    if (has_suspicion()) return suspicion_;
     if (const Step* const step = unproven_deletion(); step && doubt_.empty())
       return request_line(*step) +
              " also passes before the round has deleted anything, so it cannot show a deletion";
@@ -100,11 +113,14 @@ class ReadBack {
   }
 
  private:
-  struct Sighting {
-    std::string error;  // That of any instance.
-    bool is_anywhere = false, shows_identifier = false;
-    bool is_refuted = false;  // A response has a successful status, but is not accepted.
+  struct Finding {
+    std::string text = {};  // It is empty if the round is in order.
+    bool is_certain = true;
   };
+
+  bool follows_write(const Session::Record& record) const {
+    return std::ranges::any_of(std::span(plan_.round).first(record.request), writes_identifier);
+  }
 
   /// The other steps only fetch a value for a later one.
   bool is_witness(std::size_t i) const {
@@ -131,7 +147,7 @@ class ReadBack {
     return responses;
   }
 
-  Sighting sight(Session& session, std::size_t i) {
+  Sighting sight(Session& session, std::size_t i, bool is_detailed = false) {
     if (!session.can_evaluate(plan_.verify[i]))
       return {"a value for " + request_line(plan_.verify[i]) + " is missing"};
     const Step step = session.fill(plan_.verify[i]);
@@ -140,7 +156,7 @@ class ReadBack {
     std::string now = step.text();
     for (const std::string& cookie : session.cookies()) now += cookie;
     if (key != now) responses = fetch(session, step), key = now;
-    Sighting sighting;
+    Sighting sighting = {.error = "", .is_evaluated = true};
     for (const Response& response : responses) {
       std::string error = session.accept(step, response);
       sighting.is_refuted |= !error.empty() && response.status / 100 == 2;
@@ -150,6 +166,7 @@ class ReadBack {
         error = "the response to " + name_of(step) + " does not contain it";
       if (error.empty()) sighting.is_anywhere = true;
       else sighting.error = error;
+      if (is_detailed) add_facts(session, step, response, sighting);
     }
     if (sighting.is_anywhere && !sighting.error.empty())
       sighting.error += " (only some instances have it)";
@@ -162,7 +179,8 @@ class ReadBack {
     Session stranger = latest;
     stranger.identifier = unknown;
     for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
-      const Sighting real = sight(latest, i), control = sight(stranger, i);
+      const Sighting real = sight(latest, i), control = sight(stranger, i, /*is_detailed=*/true);
+      echoes_[i] = control.holds(1);
       if (!is_witness(i)) continue;
       is_blind_[i] = control.shows_identifier;
       const bool is_needed =
@@ -171,40 +189,39 @@ class ReadBack {
     }
   }
 
-  std::vector<Sighting> sight_all(Session session) {
-    std::vector<Sighting> all(plan_.verify.size());
-    for (std::size_t i = 0; i < all.size(); ++i) all[i] = sight(session, i);
+  Sightings sight_all(Session session) {
+    Sightings all(plan_.verify.size());
+    for (std::size_t i = 0; i < all.size(); ++i) all[i] = sight(session, i, /*is_detailed=*/true);
     return all;
   }
 
-  /// Fills `midway_`, and returns whether it could. An application may refuse some of its rounds,
+  /// Fills `probe_`, and returns whether it could. An application may refuse some of its rounds,
   /// and show a write only after some time.
-  bool probe() {
+  bool send_probe() {
     std::string error;
     for (const int pause : {1, 1, 1, 1, 2, 4, 8, 16}) {
-      std::vector<std::vector<Sighting>> seen(1);
+      std::vector<Sightings> seen = {Sightings(plan_.verify.size())};
       error = send_round(plan_, [&](const Session& session) {
         std::this_thread::sleep_for(std::chrono::seconds(pause));
         responses_.clear(), seen.push_back(sight_all(session));
       });
-      if (error.empty()) midway_ = std::move(seen);
+      if (error.empty()) probe_.before = std::move(seen);
       if (error.empty() && !unproven_deletion()) break;
     }
-    if (midway_.empty()) doubt_ = "no round could be read back between its requests: " + error;
-    return !midway_.empty();
+    if (probe_.before.empty())
+      doubt_ = "no round could be read back between its requests: " + error;
+    return !probe_.before.empty();
   }
 
   /// A mistyped URL gets 404 as well. If a round writes only once and is found, such a step stands
   /// for something that is never visible, like a private item in a public list.
   const Step* unproven_deletion() const {
-    const auto writes = std::ranges::count_if(
-        plan_.round, [](const Step& s) { return !s.reads() && s.has_identifier; });
+    const auto writes = std::ranges::count_if(plan_.round, writes_identifier);
     if (writes < 2 && !std::ranges::all_of(plan_.verify, expects_absence)) return nullptr;
     for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
       const Step& step = plan_.verify[i];
-      const auto refutes = [i](const auto& seen) { return i < seen.size() && seen[i].is_refuted; };
       if (expects_absence(step) && (step.status < "400" || step.status == "404") &&
-          std::ranges::none_of(midway_, refutes))
+          !probe_.has_refuted(i, plan_.round.size()))
         return &step;
     }
     return nullptr;
@@ -226,33 +243,70 @@ class ReadBack {
     return "";
   }
 
-  std::string examine(const Session::Record& record) {
-    const auto& [round, ending, error, request] = record;
-    if (ending == Session::Ending::kRefused)
-      return is_present(record)
-                 ? "refused: " + round.identifier + " can be read back, although " + error
-                 : "";
-    if (!is_unfinished(record)) return why_missing(round);
-    const std::vector<Sighting> seen = sight_all(round);
-    bool has_trace = false;
-    for (std::size_t i = 0; i < seen.size(); ++i) {
-      has_trace |= is_witness(i) && seen[i].is_anywhere;
-      if (seen[i].error.empty() || !must_find(i, request)) continue;
-      return (may_have_undone(record) ? "possibly lost: " : "lost: ") + round.identifier +
-             " was written before " + error + ", but " + seen[i].error;
-    }
-    if (has_trace || ending != Session::Ending::kPartlyWritten) return "";
-    return round.identifier + " may be lost: after an accepted write, " + error +
-           ", and `verify` finds nothing of it";
+  Finding examine(const Session::Record& record) {
+    if (record.ending == Session::Ending::kRefused) return examine_refusal(record);
+    return is_unfinished(record) ? examine_unfinished(record)
+                                 : Finding{why_missing(record.session)};
   }
 
-  /// Whether the step succeeds both before and after this request of a round.
-  bool must_find(std::size_t step, std::size_t request) const {
-    if (midway_.empty()) return false;
-    const auto succeeds = [&](std::size_t r) {
-      return r == midway_.size() || midway_[r].at(step).error.empty();
-    };
-    return is_witness(step) && succeeds(request) && succeeds(request + 1);
+  Finding examine_unfinished(const Session::Record& record) {
+    const auto& [round, ending, error, request] = record;
+    if (probe_.before.empty()) return {};  // That has left a doubt, except in the first audit.
+    const Sightings seen = sight_all(round);
+    bool has_trace = false;
+    for (std::size_t i = 0; i < seen.size(); ++i) {
+      const bool is_absence = expects_absence(plan_.verify[i]);
+      has_trace |= seen[i].holds(1) ||
+                   (is_absence ? seen[i].is_refuted : is_witness(i) && seen[i].is_anywhere);
+      if (is_absence && !probe_.has_refuted(i, request)) continue;  // It may be about to appear.
+      const std::string why = probe_.broken_fact(i, request, seen[i]);
+      const bool is_certain = ending != Session::Ending::kInterrupted;
+      if (!why.empty())
+        return {(is_certain ? "lost: " : "possibly lost: ") + round.identifier +
+                    " was written before " + error + ", but " + why,
+                is_certain};
+    }
+    if (has_trace || ending != Session::Ending::kPartlyWritten) return {};
+    return {round.identifier + " may be lost: after an accepted write, " + error +
+                ", and `verify` finds nothing of it",
+            false};
+  }
+
+  /// After an earlier write, a part of the effects proves nothing, because that write may have
+  /// become visible late in the probe.
+  Finding examine_refusal(const Session::Record& record) {
+    const bool is_later = follows_write(record);
+    if (is_later && probe_.before.empty()) return {};
+    const Sightings seen = sight_all(record.session);
+    const Probe::Effects effects =
+        is_later ? probe_.effects_of(record.request, seen) : traces_in(seen);
+    if (effects.visible == 0 && audit_ != Audit::kWithStubs) {
+      doubt_ = "`verify` cannot look for the effect of a refusal (" + record.error +
+               "); add a request that shows it without a value of that response, or set "
+               "`workload.refusable: none`";
+    }
+    if (effects.seen == 0) return {};
+    const bool is_certain = !is_later || effects.seen == effects.visible;
+    return {(is_certain ? "refused: the change of " : "refused: a part of the change of ") +
+                record.session.identifier + " can be read back, although " + record.error,
+            is_certain};
+  }
+
+  /// If the first write is refused, no step may find anything.
+  Probe::Effects traces_in(const Sightings& seen) const {
+    Probe::Effects traces;
+    for (std::size_t i = 0; i < seen.size(); ++i) {
+      if (!seen[i].is_evaluated) continue;
+      const bool is_absence = expects_absence(plan_.verify[i]);
+      // The search for a value that a later step needs can show the absence too.
+      traces.visible += is_witness(i) || is_absence || !seen[i].is_anywhere;
+      traces.seen += is_witness(i) && !is_blind_[i] && seen[i].is_anywhere;
+      traces.seen += plan_.verify[i].status >= "400" && seen[i].is_refuted;
+      // A step may assert what only later requests of the round bring about.
+      traces.seen += std::ranges::count_if(plan_.round, writes_identifier) > 1 && !echoes_[i] &&
+                     seen[i].holds(1);
+    }
+    return traces;
   }
 
   /// If even the latest round is no longer found, a miss says nothing about the data.
@@ -264,42 +318,14 @@ class ReadBack {
     return true;
   }
 
-  /// If an earlier request of the round has written, only all steps together show the refused one.
-  bool is_present(const Session::Record& record) {
-    Session session = record.session;
-    const auto writer = std::ranges::find_if(
-        plan_.round, [](const Step& s) { return !s.reads() && filled(s.text(), "") != s.text(); });
-    const bool needs_all =
-        writer != plan_.round.end() &&
-        std::any_of(writer + 1, plan_.round.end(), std::mem_fn(&Step::is_refusable));
-    bool has_any = false, has_all = true, has_looked = audit_ == Audit::kWithStubs;
-    for (std::size_t i = 0; i < plan_.verify.size(); ++i) {
-      if (!session.can_evaluate(plan_.verify[i])) continue;
-      const Sighting seen = sight(session, i);
-      if (is_witness(i))
-        has_any |= seen.is_anywhere && !is_blind_[i], has_all &= seen.is_anywhere || is_blind_[i];
-      const bool is_absence = expects_absence(plan_.verify[i]) && !needs_all;
-      has_any |= is_absence && seen.is_refuted;
-      // The search for a value that a later step needs can show the absence too.
-      has_looked |= is_witness(i) || is_absence || !seen.is_anywhere;
-    }
-    if (!has_looked)
-      doubt_ =
-          "`verify` cannot look for the effect of a refusal without its captures; add a request "
-          "that finds "
-          "{id}, or set `workload.refusable: none` (" +
-          record.error + ")";
-    return has_any && (has_all || !needs_all);
-  }
-
   const Plan& plan_;
   Audit audit_;
-  /// What each step has shown before each request of the probe. The first entry is empty.
-  std::vector<std::vector<Sighting>> midway_;
+  Probe probe_;
   std::vector<bool> needs_identifier_, is_blind_;  // For each step.
-  std::set<std::size_t> confirmed_;                // By their place in the records.
+  std::vector<bool> echoes_;         // Its response repeats even an identifier that was never sent.
+  std::set<std::size_t> confirmed_;  // By their place in the records.
   std::set<std::string> missed_;
-  std::string doubt_, possible_loss_;
+  std::string doubt_, suspicion_;
   std::map<std::string, std::set<std::string>> instances_;
   std::map<std::size_t, std::pair<std::string, std::vector<Response>>> responses_;  // The latest.
 };
@@ -312,7 +338,7 @@ int read_back(Arguments arguments, Audit audit) {
   std::string failure = check.look();
   const auto end = Clock::now() + milliseconds_in(arguments[1]);
   for (std::chrono::seconds pause(1); Clock::now() < end; pause *= 2) {
-    if (failure.empty() && !check.has_possible_loss()) break;
+    if (failure.empty() && !check.has_suspicion()) break;
     std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
     failure = check.look();
   }

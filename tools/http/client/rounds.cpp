@@ -24,8 +24,8 @@ class Round {
   std::string send(const Interlude& interlude = {}) try {
     Session session = Session::open(plan_, fresh_identifier());
     for (; index_ < plan_.round.size(); ++index_) {
-      if (interlude && index_ > 0) interlude(session);
       if (std::string error = send_one(session); !error.empty()) return error;
+      if (interlude) interlude(session);
     }
     return session.record(), "";
   } catch (const std::runtime_error& error) {
@@ -45,6 +45,10 @@ class Round {
     int weight() const {
       if (error.empty()) return 3;
       return status == detail::kNotConnected ? 0 : is_refused() ? 1 : 2;
+    }
+    bool is_admitted() const {
+      return status != detail::kNotConnected &&
+             (is_redirected || (status != 401 && status != 403 && status != 429));
     }
     /// After a timeout of the server or of a proxy, the outcome is open.
     bool is_refused() const {
@@ -78,20 +82,23 @@ class Round {
   /// A round may fail just because its earlier write is lost, so the audit must look for that.
   void record_failure(const Step& step, const Attempt& last) const {
     using enum Session::Ending;
-    const auto writes = [](const Step& s) { return !s.reads() && s.has_identifier; };
     const std::span<const Step> round = plan_.round;
     const bool is_complete = std::ranges::all_of(
         round.subspan(index_), [](const Step& s) { return s.reads() && s.captures.empty(); });
     const bool misses =
         last.status == 404 || last.status == 410 || (is_complete && last.status / 100 == 2);
+    // If the scenario says so, a refused payment, for example, may cancel its order.
+    const bool may_roll_back =
+        step.is_refusable || std::ranges::none_of(round, &Step::is_refusable);
     const auto record = [&](Session::Ending ending) {
       last.session.record(ending, last.error, index_);
     };
-    if (std::ranges::any_of(round.first(index_), writes)) {
+    if (std::ranges::any_of(round.first(index_), writes_identifier)) {
       if (misses) record(is_complete ? kWritten : kPartlyWritten);
-      else if (step.reads() || last.status == detail::kNotConnected) record(kAbandoned);
-      // A refused payment, for example, may rightly cancel its order.
-      else if (!last.is_refused() || last.status == 401 || last.status == 429) record(kInterrupted);
+      else if (step.reads() || !last.is_admitted()) record(kAbandoned);
+      else if (!last.is_refused()) record(kInterrupted);
+      else if (!may_roll_back)
+        last.session.record(kInterrupted, last.error + " (see `workload.refusable`)", index_);
     }
     if (step.is_refusable && !step.reads() && last.is_refused()) record(kRefused);
   }

@@ -43,7 +43,7 @@ class Session {
     // In all others, a request has failed after an accepted write.
     kWritten,        // It has not found that write, and only reads were left.
     kPartlyWritten,  // It has not found that write, and more was left.
-    kAbandoned,      // It cannot have undone that write, because it reads or was never sent.
+    kAbandoned,      // It cannot have undone that write, because it reads or was not admitted.
     kInterrupted,    // Its outcome is open.
   };
   /// Records the outcome of its round for the audits.
@@ -76,6 +76,8 @@ struct Session::Record {
   std::string error;
   std::size_t request;  // The index of the one that has failed.
 };
+
+inline bool writes_identifier(const Step& step) { return !step.reads() && step.has_identifier; }
 
 /// Returns "POST /orders?a=1", also for a step that has variables.
 std::string request_line(const Step& step);
