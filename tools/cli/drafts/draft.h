@@ -15,7 +15,7 @@ using Fields = std::vector<std::pair<std::string, std::string>>;
 /// A string of a JSON body that begins with this is written without its quotes.
 inline constexpr std::string_view kBare = "@bare@";
 
-struct Entry {
+struct Entry {  // NOLINT(bugprone-exception-escape): the check misreads the constructor of JSON
   /// In the format of Hurl, with a comment for each guess.
   std::string text() const;
 
