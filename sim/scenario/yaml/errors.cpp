@@ -14,7 +14,7 @@ namespace seedbed {
 namespace {
 
 constexpr std::size_t kLongestQuote = 60;
-constexpr std::size_t kLongestList = 60;
+constexpr std::size_t kLongestList = 80;
 constexpr std::size_t kLongestNearName = 40;  // nothing that the format knows is near a longer one
 constexpr int kElsewhere = 1;  // the rank between the file (0) and the settings (2, 3, ...)
 
