@@ -21,15 +21,18 @@ class Round {
       : plan_(plan), reports_(reports), copies_(std::move(copies)), later_(later) {}
 
   /// Returns why a request was not accepted, or "".
-  std::string send(const Interlude& interlude = {}) try {
-    Session session = Session::open(plan_, fresh_identifier());
-    for (; index_ < plan_.round.size(); ++index_) {
-      if (std::string error = send_one(session); !error.empty()) return error;
-      if (interlude) interlude(session);
+  std::string send(const Interlude& interlude = {}) {
+    const std::string identifier = fresh_identifier();
+    std::optional<Session> session;
+    try {
+      for (session = Session::open(plan_, identifier); index_ < plan_.round.size(); ++index_) {
+        if (std::string error = send_one(*session); !error.empty()) return error;
+        if (interlude) interlude(*session);
+      }
+    } catch (const std::runtime_error& error) {
+      return report(0, detail::kNotConnected, false), error.what();
     }
-    return session.record(), "";
-  } catch (const std::runtime_error& error) {
-    return report(0, detail::kNotConnected, false), error.what();
+    return session->record(), "";  // If that throws, the command fails, and not its request.
   }
 
  private:
