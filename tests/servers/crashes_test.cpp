@@ -1,7 +1,5 @@
 // The command `crashes`, and the key `disk.file_system`.
-#include <fmt/format.h>
-
-#include "tests/servers/application.h"
+#include "tests/servers/crashes.h"
 
 namespace seedbed::testing {
 namespace {
@@ -9,33 +7,6 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 using ::testing::Not;
-
-class Crashes : public ApplicationTest {
- protected:
-  static constexpr const char* kOnlyPower = "--skip failed-sync,full-disk,recovery,rerun,restart";
-
-  Outcome in_folder(const std::string& arguments) const {
-    std::filesystem::create_directories(folder_ / "project");
-    Outcome outcome = shell(fmt::format("cd {} && HOME=$PWD/../home timeout 300 '{}' {}",
-                                        folder_ / "project", binary(), arguments));
-    std::istringstream words(outcome.out + outcome.err);
-    outcome.out.clear();
-    for (std::string word; words >> word;) outcome.out += word + " ";
-    return outcome;
-  }
-  Outcome crashes(const std::string& setup, const std::string& work, const std::string& check,
-                  const std::string& options = "") const {
-    write("project/setup.sh", setup);
-    write("project/run.sh", work);
-    write("project/check.sh", check);
-    return in_folder("crashes --setup '. ./setup.sh' --run '. ./run.sh' --check '. ./check.sh' " +
-                     options);
-  }
-  Outcome replace(const std::string& work, const std::string& options) const {
-    return crashes("echo old >f", work + " && echo done",
-                   "read -r said; grep -qx new f || { [ ! $said ] && grep -qx old f; }", options);
-  }
-};
 
 TEST_F(Crashes, EachMissingSyncIsNamed) {
   EXPECT_THAT(
@@ -348,15 +319,6 @@ TEST_F(Crashes, AMappedPageMayBeWrittenBetweenAnyTwoStores) {
   EXPECT_THAT(with(call, "--accept 99% "), Ends(0, "only at the next system call"));
   EXPECT_THAT(crashes("head -c 64k /dev/zero >f", "echo x >g", "./a.out", "--skip rerun,restart"),
               Ends(3, "the check behaves differently"));
-}
-
-TEST_F(Crashes, TheHandlingOfAnErrorMayBeInterrupted) {
-  const auto with = [&](const std::string& handler) {
-    return crashes("echo a >f", "echo a >t; sync t || { " + handler + "; exit; }; mv t f; sync .",
-                   "[ -s f ] && [ ! -e busy ]", "--skip full-disk,restart");
-  };
-  EXPECT_THAT(with("mkdir busy; rmdir busy; sync ."), Ends(1, "After a failed sync"));
-  EXPECT_THAT(with("rm t"), Ends(0, "PASS"));
 }
 
 TEST_F(Crashes, AShortRunIsKilledAfterEachCall) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <deque>
 #include <sstream>
 
@@ -22,6 +23,13 @@ std::string failure_text(std::string_view who, const crash::CommandResult& resul
   std::string message = fmt::format("{} {}", who, result.failure);
   for (const std::string& line : lines) message += "\n" + line;
   return message;
+}
+
+std::string CrashCase::printed_at(std::size_t point) const {
+  std::string text = earlier ? earlier->printed() : "";
+  if (stage == CrashStage::kRecovery) return text;
+  text.resize(text.rfind('\n') + 1);  // The earlier crash may have cut a line.
+  return text.append(model->recording().printed_at(point));
 }
 
 crash::Workbench& CrashChecker::workbench() {
@@ -63,18 +71,11 @@ SharedModel CrashChecker::model_of(crash::Recording recording) const {
       crash::rules_of(options_.file_system));
 }
 
-std::pair<crash::CommandResult, SharedModel> CrashChecker::record(crash::Command command,
-                                                                  const crash::DiskState& disk) {
+RecordedRun CrashChecker::record(crash::Command command, const crash::DiskState& disk) {
   command.is_recorded = true;
   crash::CommandResult result = run(command, disk);
   SharedModel model = model_of(std::move(result.recording));
   return {std::move(result), std::move(model)};
-}
-
-SharedModel CrashChecker::record_recovery(const State& state) {
-  crash::Command recovery = command(CrashRole::kRecovery, state.time);
-  recovery.input = state.input;
-  return record(recovery, state.disk).second;
 }
 
 std::string CrashChecker::check(const State& state) {
@@ -99,15 +100,38 @@ bool CrashChecker::accepts(const State& state) {
   return check(state).empty();
 }
 
+/// A check allows for one operation whose outcome is open, but two faults leave two. So the later
+/// one may also count as complete.
+std::vector<std::string> CrashChecker::inputs_of(const CrashCase& crashed) const {
+  std::vector<std::string> inputs = {crashed.printed()};
+  if (crashed.stage == CrashStage::kPower || crashed.stage == CrashStage::kRecovery) return inputs;
+  const auto& calls = crashed.model->recording().calls;
+  std::size_t next = crashed.crash.point;
+  while (next < calls.size() && calls[next].printed == calls[crashed.crash.point].printed) ++next;
+  inputs.push_back(crashed.printed_at(next));
+  if (!starts_over || crashed.stage < CrashStage::kRerun) return inputs;
+
+  const auto restart =
+      std::ranges::find(calls, crash::DiskCall::Kind::kRestart, &crash::DiskCall::kind);
+  const std::size_t start = restart == calls.end() ? 0 : restart->printed;
+  for (const std::size_t point : {crashed.crash.point, next})
+    inputs.emplace_back(crashed.model->recording().printed_at(point).substr(start));
+  return inputs;
+}
+
 bool CrashChecker::passes(const CrashCase& crashed) {
-  const State state = state_of(crashed);
-  return state.failure.empty() && accepts(state);
+  State state = state_of(crashed);
+  if (crashed.precedes_second_run()) return state.failure.empty() && accepts(state);
+  return std::ranges::any_of(inputs_of(crashed), [&](const std::string& input) {
+    state.input = input;
+    return accepts(state);
+  });
 }
 
 CrashChecker::State CrashChecker::state_of(const CrashCase& crashed) {
-  State state = {crashed.model->state(crashed.crash), std::string(crashed.printed()),
+  State state = {crashed.model->state(crashed.crash), crashed.printed(),
                  crashed.model->recording().ended_at};
-  if (crashed.stage != CrashStage::kRerun) return state;
+  if (!crashed.precedes_second_run()) return state;
   const auto [result, model] = record(command(CrashRole::kSecondRun, state.time), state.disk);
   const bool loses = crashed.has_second_crash && result.failure.empty();
   const crash::Crash second = model->losing(model->end(), [&](crash::EffectId) { return loses; });

@@ -25,14 +25,20 @@ struct CrashCase {
   CrashStage stage = CrashStage::kPower;
   SharedModel model;
   crash::Crash crash;
-  /// With kRecovery, the model is that of the check which has recovered from this crash.
+  /// The model is that of the recovery or the second run that has followed this crash.
   std::shared_ptr<const CrashCase> earlier = {};
-  bool has_second_crash = true;  // With kRerun, it loses all that the second run has not synced.
+  bool has_second_crash = true;  // It loses all that a following second run has not synced.
 
-  /// What the program has printed.
-  std::string_view printed() const {
-    return earlier ? earlier->printed() : model->recording().printed_at(crash.point);
-  }
+  /// The check then sees what that run has made of this crash.
+  bool precedes_second_run() const { return stage == CrashStage::kRerun && !earlier; }
+  /// What the program has printed in all of its runs, up to a point of the model.
+  std::string printed_at(std::size_t point) const;
+  std::string printed() const { return printed_at(crash.point); }
+};
+
+struct RecordedRun {
+  crash::CommandResult result;
+  SharedModel model;
 };
 
 class CrashChecker {
@@ -55,10 +61,7 @@ class CrashChecker {
   crash::Command command(CrashRole role, external::Nanoseconds after) const;
   crash::CommandResult run(const crash::Command& command, const crash::DiskState& disk);
   SharedModel model_of(crash::Recording recording) const;
-  /// Runs a command, and returns its result with the model of its recording.
-  std::pair<crash::CommandResult, SharedModel> record(crash::Command command,
-                                                      const crash::DiskState& disk);
-  SharedModel record_recovery(const State& state);
+  RecordedRun record(crash::Command command, const crash::DiskState& disk);
 
   /// Returns how the check fails, or "".
   std::string check(const State& state);
@@ -69,12 +72,16 @@ class CrashChecker {
   std::uint64_t states() const { return states_[0]; }
 
   std::function<double()> seconds_left;  // See crash::Command.
+  /// Even without a fault, a second run undoes what the first has reported, and then does it again.
+  bool starts_over = false;
   /// These gather the results of all commands that this process has run.
   std::set<std::string> used_paths, outside_paths;
   std::set<external::Gap> gaps;
 
  private:
   static constexpr std::size_t kSlots = 1 << 22;
+
+  std::vector<std::string> inputs_of(const CrashCase& crashed) const;
 
   const CrashOptions& options_;
   std::optional<crash::Workbench> workbench_;

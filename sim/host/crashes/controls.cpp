@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <numeric>
 
 #include "sim/base/hash.h"
 #include "sim/host/crashes/disk_folders.h"
@@ -66,6 +67,29 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
   }
 }
 
+/// The second run completes nothing new, and when it reports its first operation, the files agree
+/// only with its own output. A line that the check ignores reports no operation.
+bool starts_over(const SharedModel& first, CrashChecker& checker) {
+  const CrashCase end = {CrashStage::kPower, first, {first->end()}};
+  const CrashChecker::State before = checker.state_of(end);
+  const SharedModel second =
+      checker.record(checker.command(CrashRole::kSecondRun, before.time), before.disk).model;
+  const crash::Recording& recording = second->recording();
+  const auto accepts = [&](const crash::DiskState& disk, std::string_view input) {
+    return checker.check({disk, std::string(input), recording.ended_at}).empty();
+  };
+  if (!accepts(before.disk, before.input + recording.output)) return false;
+  const crash::DiskState start = first->state({0});
+  std::vector<std::size_t> points(second->end());
+  std::iota(points.begin(), points.end(), 0);
+  const auto report = std::ranges::partition_point(
+      points, [&](std::size_t point) { return accepts(start, recording.printed_at(point)); });
+  if (report == points.end()) return false;
+  const crash::DiskState disk = second->state({*report});
+  const std::string own(recording.printed_at(*report));
+  return accepts(disk, own) && !accepts(disk, before.input + own);
+}
+
 /// A check that writes, and a run that starts from scratch, may not be meant to be repeated.
 void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   const crash::Model& model = *controls.model;
@@ -78,7 +102,9 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   if (!controls.skipped.contains(CrashStage::kRecovery)) {
     const CrashChecker::State end =
         checker.state_of({CrashStage::kPower, controls.model, {model.end()}});
-    const SharedModel recovery = checker.record_recovery(end);
+    crash::Command command = checker.command(CrashRole::kRecovery, end.time);
+    command.input = end.input;
+    const SharedModel recovery = checker.record(command, end.disk).model;
     if (!checker
              .check({recovery->state({recovery->end()}), end.input, recovery->recording().ended_at})
              .empty())
@@ -104,6 +130,11 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
     if ((refuses || !controls.accepts_second_run) && !controls.skipped.contains(CrashStage::kRerun))
       skip(CrashStage::kRerun, "a second run or its check fails even if nothing is lost");
   }
+  checker.starts_over = starts_over(controls.model, checker);
+  if (checker.starts_over)
+    controls.notes.emplace_back(
+        "A second run undoes the work of the first and repeats it. So until its end, the files "
+        "need only agree with its own output.");
 }
 
 CrashControls controls_on(const external::DiskImage& image, const CrashOptions& options,
@@ -125,10 +156,16 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
     controls.start = {setup.disk, "", setup.recording.ended_at};
   }
   const crash::Command command = checker.command(CrashRole::kRun, controls.start.time);
-  const auto [run, model] = checker.record(command, controls.start.disk);
+  const RecordedRun recorded = checker.record(command, controls.start.disk);
+  const auto& [run, model] = recorded;
   controls.model = model, controls.syncs = run.syncs, controls.allocations = run.allocations;
   if (!succeeds("the run", run)) return controls;
-  controls.stores = single_stores(*model, command, controls.start.disk, checker);
+  controls.stores = single_stores(recorded, command, controls.start.disk, checker);
+  for (const SharedModel& searched : {model, controls.stores.model}) {
+    if (!searched) continue;
+    for (const CrashSituation situation : situations_of(*searched))
+      controls.situations.insert(situation);
+  }
   if (model->effects().empty())
     controls.no_verdict =
         "the run changes no file below the current folder; /tmp is not on the disk, and --disk "

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/host/crashes/interruptions.h"
 #include "sim/host/crashes/single_stores.h"
 
 namespace seedbed::host {
@@ -14,6 +15,7 @@ struct CrashControls {
   CrashChecker::State start;  // After the setup.
   SharedModel model;
   SingleStores stores;
+  std::set<CrashSituation> situations;  // Those of both recordings.
   std::size_t syncs = 0, allocations = 0;
   std::string failure;             // That of the setup or the run, or "".
   std::string no_verdict;          // Why the search is pointless, or "".

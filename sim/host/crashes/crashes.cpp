@@ -13,9 +13,9 @@
 #include "sim/external/base/errors.h"
 #include "sim/external/base/platform.h"
 #include "sim/external/machine/host_paths.h"
+#include "sim/host/crashes/cases.h"
 #include "sim/host/crashes/controls.h"
 #include "sim/host/crashes/diagnosis.h"
-#include "sim/host/crashes/tasks.h"
 #include "sim/host/errors.h"
 #include "sim/host/interrupts.h"
 #include "sim/protocol/gap_names.h"
@@ -102,7 +102,8 @@ class CrashSearch {
     result.states = checker_.states();
     std::ranges::stable_sort(failing, {}, [this](const CrashCase& c) {
       // The recording with single stores explains more.
-      return std::tuple(c.stage, c.model != controls_.stores.model, c.crash.lost.size(),
+      return std::tuple(c.stage, c.model != controls_.stores.model,
+                        c.earlier ? 1 + c.earlier->crash.lost.size() : 0, c.crash.lost.size(),
                         c.crash.point);
     });
     result.failures = diagnose(failing, controls_, checker_, [this] { return should_stop(1.5); });

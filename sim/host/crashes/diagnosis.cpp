@@ -34,7 +34,8 @@ bool has_fault(const CrashCase& crashed) {
 /// What has happened besides the loss.
 std::string circumstance_of(const CrashCase& crashed) {
   if (crashed.stage == CrashStage::kRecovery) return "During the recovery, ";
-  if (crashed.stage == CrashStage::kRerun) return "Before a second run, ";
+  if (crashed.precedes_second_run()) return "Before a second run, ";
+  if (crashed.stage == CrashStage::kRerun) return "During a second run, ";
   if (!has_fault(crashed)) return "";
   const crash::DiskCall& fault =
       crashed.model->recording().calls[first_fault(crashed.model->recording())];
@@ -51,14 +52,14 @@ class Reducer {
   CrashCase reduce() {
     keep_what_does_not_matter();
     lose_whole_calls();
-    if (case_.stage < CrashStage::kRerun) crash_earlier();
+    if (case_.stage < CrashStage::kRerun || case_.earlier) crash_earlier();
     return case_;
   }
 
   /// Returns "" unless the state is harmless until the program's next step after the lost calls.
   std::string missing_sync() {
     const std::vector<EffectId> causes = model_.causes_of(case_.crash);
-    if (causes.empty() || case_.stage == CrashStage::kRerun) return "";
+    if (causes.empty() || case_.precedes_second_run()) return "";
     std::set<std::string> targets;
     for (const EffectId id : causes) {
       const crash::DiskCall& call = model_.call_of(id);
@@ -72,11 +73,9 @@ class Reducer {
     }
     const crash::DiskCall& last = model_.call_of(causes.back());
     const CrashCase early = at(model_.effects()[causes.back()].call + 1);
-    const std::string_view input =
-        early.earlier ? early.printed() : early.printed().substr(0, last.printed);
+    const std::string input = early.printed_at(early.crash.point - 1);
     const auto passes = [&](const crash::Crash& crash) {
-      return checker_.accepts(
-          {model_.state(crash), std::string(input), model_.recording().ended_at});
+      return checker_.accepts({model_.state(crash), input, model_.recording().ended_at});
     };
     if (targets.size() > 1 || !passes(early.crash)) return "";
     if (case_.stage == CrashStage::kRestart && early.crash.point <= first_fault(model_.recording()))
@@ -163,16 +162,30 @@ class Reducer {
   CrashChecker& checker_;
 };
 
+/// Returns the kind of the last call, or "" if the crash does not interrupt the command.
+std::string moment_of(const CrashCase& crashed) {
+  const std::size_t point = crashed.crash.point;
+  if (point == 0 || point == crashed.model->end()) return "";
+  return kind_of_call(crashed.model->recording().calls[point - 1]);
+}
+
 struct Group {
   std::string circumstance;
   Labels causes;
-  CrashFailure failure;
+  Labels moments;  // They tell the failures apart that lose nothing.
+  bool is_within_second_run = false;
+  CrashFailure failure = {};
 
-  /// An error that comes on top of a known loss is no new failure.
-  bool explains(const std::string& other, const Labels& lost) const {
-    return (external::point_template(circumstance) == external::point_template(other) ||
-            (circumstance.empty() && !causes.empty() && other.starts_with("After"))) &&
-           (causes.empty() ? lost.empty() : std::ranges::includes(lost, causes));
+  /// A fault that comes on top of a known failure is no new failure.
+  bool explains(const CrashCase& other, const Labels& lost) const {
+    if (causes.empty() ? !lost.empty() : !std::ranges::includes(lost, causes)) return false;
+    if (external::point_template(circumstance) == external::point_template(circumstance_of(other)))
+      return true;
+    const bool is_simpler =
+        circumstance.empty() ? other.stage != CrashStage::kRecovery && !other.precedes_second_run()
+                             : is_within_second_run && other.stage == CrashStage::kRestart;
+    const std::string moment = moment_of(other);
+    return is_simpler && (!causes.empty() || (!moment.empty() && moments.contains(moment)));
   }
 };
 
@@ -189,7 +202,8 @@ std::string title_of(const CrashCase& crashed, const Group& group) {
   }
   if (!losses.empty())
     return fmt::format("{} power failure loses the {}", title, fmt::join(losses, " and the "));
-  if (has_fault(crashed)) return group.circumstance + "the check fails although nothing is lost";
+  if (has_fault(crashed) && crashed.crash.point == calls.size())
+    return group.circumstance + "the check fails although nothing is lost";
   const std::size_t point = crashed.crash.point;
   return fmt::format(
       "{} crash {} loses nothing, but the check fails", title,
@@ -240,15 +254,17 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
   constexpr std::size_t kMostGroups = 10;
   std::vector<Group> groups;
   CrashFailure rest = {.title = "Other failures, which were not examined"};
-  const auto joins = [&](const std::string& circumstance, const Labels& lost) {
-    const auto group = std::ranges::find_if(
-        groups, [&](const Group& g) { return g.explains(circumstance, lost); });
-    if (group != groups.end()) ++group->failure.count;
-    return group != groups.end();
+  const auto joins = [&](const CrashCase& crashed, const Labels& lost) {
+    const auto group =
+        std::ranges::find_if(groups, [&](const Group& g) { return g.explains(crashed, lost); });
+    if (group == groups.end()) return false;
+    ++group->failure.count;
+    group->moments.insert(moment_of(crashed));
+    return true;
   };
   for (CrashCase crashed : failing) {
     // If one crash suffices for a failure, a second one shows nothing new.
-    if (crashed.stage == CrashStage::kRerun && !groups.empty() &&
+    if (crashed.precedes_second_run() && !groups.empty() &&
         groups[0].failure.stage == CrashStage::kPower) {
       crashed.has_second_crash = false;
       if (should_stop() || checker.passes(crashed)) continue;
@@ -257,8 +273,7 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
       if (plain && has_fault(crashed) && (groups.empty() || !should_stop()))
         crashed = without_needless_fault(crashed, plain, checker);
     }
-    const std::string circumstance = circumstance_of(crashed);
-    if (joins(circumstance, labels_of(crashed, crashed.crash.lost))) continue;
+    if (joins(crashed, labels_of(crashed, crashed.crash.lost))) continue;
     if (groups.size() == kMostGroups || (!groups.empty() && should_stop())) {
       ++rest.count;
       continue;
@@ -266,8 +281,12 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
     Reducer reducer(crashed, checker);
     const CrashCase reduced = reducer.reduce();
     const Labels causes = labels_of(reduced, reduced.model->causes_of(reduced.crash));
-    if (!joins(circumstance, causes))
-      describe(reduced, reducer, checker, groups.emplace_back(Group{circumstance, causes, {}}));
+    if (joins(reduced, causes)) continue;
+    groups.push_back({circumstance_of(reduced),
+                      causes,
+                      {moment_of(reduced)},
+                      reduced.stage == CrashStage::kRerun && reduced.earlier});
+    describe(reduced, reducer, checker, groups.back());
   }
   std::vector<CrashFailure> failures;
   failures.reserve(groups.size() + 1);

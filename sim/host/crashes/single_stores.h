@@ -2,19 +2,17 @@
 // write a mapped page at any moment, even while it holds a value that a later store replaces.
 #pragma once
 
-#include "sim/external/crash/plans.h"
 #include "sim/host/crashes/checker.h"
 
 namespace seedbed::host {
 
 struct SingleStores {
-  SharedModel model = {};               // It is null without mappings, or if the traps have failed.
-  std::vector<crash::Plan> plans = {};  // The crashes just after a store, the most promising first.
-  std::string gap = {};                 // Says that stores may be missing and why, or is "".
+  SharedModel model = {};  // It is null without mappings, or if the traps have failed.
+  std::string gap = {};    // Says that stores may be missing and why, or is "".
 };
 
 /// Repeats the command that has led to `plain`, with a trap on each store.
-SingleStores single_stores(const crash::Model& plain, crash::Command command,
+SingleStores single_stores(const RecordedRun& plain, crash::Command command,
                            const crash::DiskState& disk, CrashChecker& checker);
 
 }  // namespace seedbed::host

@@ -107,7 +107,7 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
     if (call.data_only) step.what += ", only the data";
     if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");
     steps.push_back(std::move(step));
-    if (!crashed.earlier)
+    if (crashed.stage != CrashStage::kRecovery)
       add_output(recording.printed_at(i + 1).substr(recording.calls[i].printed), steps);
   }
   steps.push_back({"crash", "the power fails", ""});
@@ -145,7 +145,8 @@ std::vector<CrashStep> steps_of(const CrashCase& crashed, const CrashChecker::St
   std::vector<CrashStep> steps;
   if (crashed.earlier) {
     add_calls(*crashed.earlier, steps);
-    steps.push_back({"start", "the check recovers", ""});
+    const bool recovers = crashed.stage == CrashStage::kRecovery;
+    steps.push_back({"start", recovers ? "the check recovers" : "the program runs again", ""});
   }
   add_calls(crashed, steps);
   if (!state.second_run) return steps;

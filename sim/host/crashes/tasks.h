@@ -1,4 +1,4 @@
-// The tasks of each stage of the search, and the crash states that each of them checks.
+// The tasks of each stage of the search.
 #pragma once
 
 #include <vector>
@@ -13,18 +13,12 @@ struct CrashTask {
   crash::Plan plan = {};
   std::optional<std::size_t> error = {};  // The number of the sync or the write that fails.
   SharedModel model = {};                 // That of the plan.
-};
-
-struct TaskCases {
-  std::vector<CrashCase> all;
-  /// Otherwise the check fails even before the loss, which this task must not report.
-  bool is_complete = true;
-  std::string gap = {};  // See SingleStores.
+  bool is_thorough = false;               // Its second run gets a larger sample of crashes.
 };
 
 /// One task of each kind comes first, and the others cover all parts of the run alike.
 std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<crash::Plan> plans);
-/// The same task always has the same cases. Throws NotSimulated.
-TaskCases cases_of(const CrashTask& task, const CrashControls& controls, CrashChecker& checker);
+/// Keeps the simplest losses, and of those a sample that depends on the salt.
+void keep_sample(std::vector<crash::Plan>& plans, std::size_t most, std::uint64_t salt);
 
 }  // namespace seedbed::host
