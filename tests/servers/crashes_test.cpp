@@ -52,7 +52,7 @@ TEST_F(Crashes, AnIgnoredErrorIsFound) {
   EXPECT_THAT(replace(no_space, "--skip full-disk"), Ends(0, "PASS"));
   EXPECT_THAT(replace(no_sync, ""),
               AllOf(Ends(1, "After a failed sync of t, a power failure loses the write to t"),
-                    Not(Ends(1, "prevent"))));
+                    Ends(1, "FAIL 1 failure"), Not(Ends(1, "prevent"))));
 }
 
 TEST_F(Crashes, ARecoveryThatIsNotRepeatableIsFound) {
@@ -307,7 +307,7 @@ TEST_F(Crashes, AMappedPageMayBeWrittenBetweenAnyTwoStores) {
                     fill =
                         "for (int i = 0; i < 999; ++i) m[i] = 1; char* to = m; long n = 9000;"
                         "asm volatile(\"rep stosb\" : \"+D\"(to), \"+c\"(n) : \"a\"(2));";
-  EXPECT_THAT(with(busy), Ends(1, "main (p.c:2)"));
+  EXPECT_THAT(with(busy), AllOf(Ends(1, "store f, bytes 0..1 crash"), Ends(1, "main (p.c:2)")));
   EXPECT_THAT(with(fill + busy), Ends(1, "store"));
   EXPECT_THAT(with("*m = 'A'; *m = 0;"), Ends(0, "PASS"));
   EXPECT_THAT(with("for (int i = 30; i < 80; ++i) *m = i;"), Ends(1, "store"));

@@ -182,12 +182,17 @@ std::string why_unfinished(CrashResult::Tally total, Probability accepted) {
   if (total.done == 0) return "no state was checked";
   if (total.done * Probability::kOne >= total.planned * accepted.ppb) return "";
   return fmt::format(
-      "no state has failed, but only {}% of the search was done; allow more time, or "
+      "no state has failed, but the time sufficed for {} of the search; allow more time, or "
       "let a share suffice with --accept",
-      total.done * 100 / total.planned);
+      total.share());
 }
 
 }  // namespace
+
+std::string CrashResult::Tally::share() const {
+  const std::uint64_t percent = done == planned ? 100 : done * 100 / planned;
+  return percent == 0 ? "less than 1%" : fmt::format("{}%", percent);
+}
 
 CrashResult check_crashes(const CrashOptions& options, Listener& listener) try {
   const Clock::time_point began = Clock::now();

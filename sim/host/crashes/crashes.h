@@ -57,7 +57,7 @@ struct CrashStep {
   std::string call;         // Such as "write", "sync" or "print".
   std::string what;         // Its path and bytes, or the text.
   std::string fate;         // Such as "kept" or "lost". Syncs and output have none.
-  std::string source = {};  // The stack of a call that was not kept.
+  std::string source = {};  // The stack of a call that is a cause of the failure.
 };
 
 /// The failures that lose the same kinds of calls, with the simplest as an example.
@@ -76,6 +76,7 @@ struct CrashFailure {
 struct CrashResult {
   struct Tally {
     std::uint64_t planned = 0, done = 0;
+    std::string share() const;  // Such as "40%".
   };
 
   Verdict verdict = Verdict::kUnknown;

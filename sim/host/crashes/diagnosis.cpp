@@ -179,7 +179,13 @@ struct Group {
   /// A fault that comes on top of a known failure is no new failure.
   bool explains(const CrashCase& other, const Labels& lost) const {
     if (causes.empty() ? !lost.empty() : !std::ranges::includes(lost, causes)) return false;
-    if (external::point_template(circumstance) == external::point_template(circumstance_of(other)))
+    const auto has_circumstance_of = [&](const CrashCase& crashed) {
+      return external::point_template(circumstance) ==
+             external::point_template(circumstance_of(crashed));
+    };
+    if (has_circumstance_of(other)) return true;
+    if (other.stage == CrashStage::kRestart && !causes.empty() &&
+        has_circumstance_of({CrashStage::kFailedSync, other.model, {}}))
       return true;
     const bool is_simpler =
         circumstance.empty() ? other.stage != CrashStage::kRecovery && !other.precedes_second_run()

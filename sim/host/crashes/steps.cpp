@@ -68,6 +68,26 @@ std::string lost_bytes(const CrashCase& crashed, std::size_t index) {
   return fmt::format(", lost within {}..{}", bytes.from, bytes.to);
 }
 
+/// Returns the bytes of each call. A store is recorded as its whole page, of which only the changed
+/// part tells the reader anything.
+std::vector<external::Extent> bytes_of_calls(const crash::Recording& recording) {
+  std::vector<external::Extent> extents;
+  crash::DiskState disk = recording.files;
+  for (const DiskCall& call : recording.calls) {
+    external::Extent& bytes = extents.emplace_back(call.bytes);
+    const auto is_unchanged = [&](std::uint64_t from, std::size_t size) {
+      return disk[call.file]->holds(
+          from, std::string_view(call.data).substr(from - call.bytes.from, size));
+    };
+    if (call.kind == CallKind::kStore && !is_unchanged(bytes.from, bytes.size())) {
+      while (is_unchanged(bytes.from, 1)) ++bytes.from;
+      while (is_unchanged(bytes.to - 1, 1)) --bytes.to;
+    }
+    apply_call(call, disk);
+  }
+  return extents;
+}
+
 void add_output(std::string_view text, std::vector<CrashStep>& steps) {
   constexpr std::size_t kLongest = 60;
   text = text.substr(0, text.find_last_not_of('\n') + 1);
@@ -82,27 +102,28 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
                           ? point - std::min<std::size_t>(point, 4)
                           : crashed.model->effects()[*crashed.crash.lost.begin()].call;
   first = std::min(first, first_fault(recording));
+  const std::vector<external::Extent> extents = bytes_of_calls(recording);
+  // If nothing is lost, the last call is the cause, and gets a row of its own.
+  const bool interrupts = crashed.crash.lost.empty() && point < recording.calls.size();
   for (std::size_t i = first - std::min<std::size_t>(first, 1); i < point; ++i) {
     const DiskCall& call = recording.calls[i];
     CrashStep step = {std::string(verb_of(call)), paths_of(call), fate_of(crashed, i)};
     const bool is_write = call.writes();
     const std::size_t begin = i;
-    external::Extent bytes = call.bytes;
-    for (; is_write && step.fate != "torn" && i + 1 < point; ++i) {
+    external::Extent bytes = extents[i];
+    for (; is_write && step.fate != "torn" && i + (interrupts ? 2 : 1) < point; ++i) {
       const DiskCall& next = recording.calls[i + 1];
       if (next.kind != call.kind || next.file != call.file || next.printed != call.printed ||
           fate_of(crashed, i + 1) != step.fate)
         break;
-      bytes = {std::min(bytes.from, next.bytes.from), std::max(bytes.to, next.bytes.to)};
+      bytes = {std::min(bytes.from, extents[i + 1].from), std::max(bytes.to, extents[i + 1].to)};
     }
     if (i > begin) step.what += fmt::format(", {} times within", i - begin + 1);
     else if (is_write || call.kind == CallKind::kPunch) step.what += ", bytes";
     if (is_write || call.kind == CallKind::kPunch)
       step.what += fmt::format(" {}..{}", bytes.from, bytes.to);
-    if (step.fate != "kept" && !step.fate.empty())
+    if (!step.fate.empty() && (step.fate != "kept" || (interrupts && i + 1 == point)))
       step.source = fmt::to_string(fmt::join(call.stack, ", from "));
-    if (crashed.crash.lost.empty() && i + 1 == point && call.kind == CallKind::kStore)
-      step.source = fmt::to_string(fmt::join(recording.calls[i].stack, ", from "));
     if (is_write && step.fate == "torn") step.what += lost_bytes(crashed, i);
     if (call.data_only) step.what += ", only the data";
     if (call.kind == CallKind::kResize) step.what += " to " + count_of(bytes.to, "byte");

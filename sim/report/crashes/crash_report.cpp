@@ -51,9 +51,7 @@ std::string crashes_headline(const CrashOptions& options, const CrashResult& res
   const std::string states = fmt::format("{} on {}", count_of(result.states, "distinct state"),
                                          external::crash::rules_of(options.file_system).name);
   const std::string share =
-      total.done == total.planned
-          ? ""
-          : fmt::format(", after {}% of the search", total.done * 100 / total.planned);
+      total.done == total.planned ? "" : fmt::format(", after {} of the search", total.share());
   if (result.failures.empty())
     return fmt::format("{}{} passed{}", result.is_sample ? "a sample of " : "", states, share);
   return fmt::format("{} in {}{}", count_of(result.failures.size(), "failure"), states, share);
