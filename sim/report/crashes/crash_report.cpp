@@ -27,6 +27,35 @@ std::string indented(const std::vector<std::string>& lines, std::size_t most) {
   return text;
 }
 
+/// Shows the faults, the first loss of each kind, and the steps that are nearest to those.
+std::string steps_text(const std::vector<CrashStep>& steps, std::size_t most) {
+  std::set<std::string> kinds;
+  std::vector<std::size_t> distances(steps.size(), steps.size());
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const auto& [call, what, fate, source] = steps[i];
+    const bool is_key =
+        fate.empty()
+            ? call != "sync" && call != "print"
+            : fate != "kept" && kinds.insert(fmt::format("{} {} {}", fate, call, source)).second;
+    for (std::size_t j = 0; is_key && j < steps.size(); ++j)
+      distances[j] = std::min(distances[j], i < j ? j - i : i - j);
+  }
+  std::vector<std::size_t> sorted = distances;
+  std::ranges::sort(sorted);
+  const std::size_t farthest = sorted[std::min(most, sorted.size()) - 1];
+  std::string text;
+  for (std::size_t i = 0; i < steps.size();) {
+    std::size_t hidden = 0;
+    while (i + hidden < steps.size() && distances[i + hidden] > farthest) ++hidden;
+    if (hidden > 1) text += fmt::format("    ... {} more\n", hidden);
+    else
+      text +=
+          fmt::format("    {:<8}{:<7} {}\n", steps[i].fate, steps[i].call, shown(steps[i].what));
+    i += std::max<std::size_t>(hidden, 1);
+  }
+  return text;
+}
+
 std::string_view stage_name(CrashStage stage) {
   return kCrashStages.at(static_cast<std::size_t>(stage)).name;
 }
@@ -61,11 +90,7 @@ std::string crash_failure_text(const CrashFailure& failure, std::size_t most_row
   std::string text =
       fmt::format("{} ({})\n", shown(failure.title), count_of(failure.count, "case"));
   if (failure.steps.empty()) return text;
-  std::vector<std::string> lines;
-  lines.reserve(failure.steps.size());
-  for (const CrashStep& step : failure.steps)
-    lines.push_back(fmt::format("{:<8}{:<7} {}", step.fate, step.call, step.what));
-  text += indented(lines, most_rows);
+  text += steps_text(failure.steps, most_rows);
   std::set<std::string> sources;
   for (const CrashStep& step : failure.steps) {
     if (!step.source.empty() && sources.size() < most_rows / 4 &&
@@ -75,7 +100,7 @@ std::string crash_failure_text(const CrashFailure& failure, std::size_t most_row
   std::istringstream message(failure.message);
   std::string ending;
   std::getline(message, ending);
-  lines.clear();
+  std::vector<std::string> lines;
   for (std::string line; std::getline(message, line);) lines.push_back(line);
   text += fmt::format("  {}{}\n{}", ending, lines.empty() ? "" : ":",
                       indented(lines, most_rows * 2 / 3));
