@@ -40,6 +40,7 @@ TEST_F(Crashes, ACompactionAtTheStartIsInterrupted) {
   EXPECT_THAT(with(unsynced, ""),
               AllOf(Ends(1, "During a second run, a power failure loses the write to t"),
                     Ends(1, "sync t after the write to t"), Ends(1, "FAIL 1 failure")));
+  EXPECT_THAT(with(unsynced, "--skip rerun"), Ends(1, "After a kill and a restart"));
   EXPECT_THAT(with(": >log; echo compacting; cat t >log", ""),
               Ends(1, "a crash after the resize of log loses nothing"));
   EXPECT_THAT(with("sync t; mv t log; sync .", ""), Ends(0, "PASS"));
@@ -82,6 +83,69 @@ TEST_F(Crashes, ARunMayStartOverButMustNotDamageItsFiles) {
   };
   EXPECT_THAT(with(""), Ends(0, "A second run undoes the work of the first"));
   EXPECT_THAT(with("grep -q 0 f || echo 0 >f; "), Ends(1, "During a second run"));
+}
+
+TEST_F(Crashes, AnUnreportedOperationMayPrecedeThoseOfTheSecondRun) {
+  EXPECT_THAT(crashes("echo 0 >f", kSave + std::string("save $(($(cat f) + 1)); cat f"),
+                      "n=0; while read -r i; do [ $i = $((n += 1)) ] || exit; done; grep -qx -e $n "
+                      "-e $((n + 1)) f"),
+              AllOf(Ends(0, "second runs"), Not(Ends(0, "because"))));
+}
+
+TEST_F(Crashes, AMarkerOfAnUncleanStopSwitchesNoStageOff) {
+  const auto with = [&](const std::string& start) {
+    return crashes(
+        ": >log",
+        "set -e; " + start + "; for i in 1 2; do echo a >>log; sync log; echo; done; rm -r busy",
+        "[ $(grep -ac a log) -ge $(wc -l) ]", "--until-failure --skip restart");
+  };
+  EXPECT_THAT(with("mkdir busy"), Ends(1, "the second run exited with code 1"));
+  EXPECT_THAT(with("mkdir busy || : >log"), Ends(1, "resize log to 0 bytes"));
+  EXPECT_THAT(with("mkdir -p busy"), Ends(0, "PASS"));
+}
+
+TEST_F(Crashes, AProgramThatRefusesASecondRunIsStillResumed) {
+  const auto with = [&](const std::string& copy) {
+    return crashes("echo data >old", "set -e; [ -e old ]; " + copy + "; sync new .; rm old",
+                   "grep -qs data old new", "--skip restart");
+  };
+  EXPECT_THAT(with("[ -s new ] || cat old >new"), Ends(1, "Before a second run"));
+  EXPECT_THAT(with("cat old >new"), Ends(0, "A second run exits with an error"));
+}
+
+TEST_F(Crashes, ALossOfTheSecondRunIsNamedAsTheCause) {
+  EXPECT_THAT(
+      crashes(": >log; : >old",
+              "set -e; [ ! -s log ] || { cat log >>old; : >log; }; echo a >>log; sync log; echo",
+              "[ $(cat log old | grep -ac a) -ge $(wc -l) ]", "--skip restart"),
+      AllOf(Ends(1, "1. During a second run, a power failure loses the write to old"),
+            Ends(1, "lost write old"), Ends(1, "sync old after")));
+}
+
+TEST_F(Crashes, ASecondRunMustStayOnTheDisk) {
+  write("home/log", "");
+  EXPECT_THAT(replace(kSave + std::string("grep -q old f || echo x >>~/log; save new"), ""),
+              Ends(3, "which is not on the simulated disk"));
+}
+
+TEST_F(Crashes, AnOperationThatIsReplayedTwiceIsFound) {
+  EXPECT_THAT(crashes("echo 0 >f",
+                      kSave + std::string("add() { save $(($(cat f) + 1)); rm intent; sync .; }; [ "
+                                          "! -e intent ] || add; : >intent; add; echo"),
+                      "n=$(wc -l); grep -qx -e $n -e $((n + 1)) f", "--until-failure"),
+              Ends(1, "FAIL"));
+}
+
+TEST_F(Crashes, AnErrorThatOnlyASecondRunIgnoresIsFound) {
+  const auto with = [&](const std::string& copy) {
+    return crashes("echo 0 >f",
+                   kSave + ("grep -q 0 f || { " + copy +
+                            "; mv u f; }; for i in 1 2; do save $i; echo $i; done"),
+                   "[ $(cat f) -ge 0$(tail -n 1) ]", "--skip restart");
+  };
+  EXPECT_THAT(with("cat f >u || :; sync u"), Ends(1, "After a failed write to u in a second run"));
+  EXPECT_THAT(with("cat f >u; sync u || :"), Ends(1, "After a failed sync of u in a second run"));
+  EXPECT_THAT(with("cat f >u; sync u"), Ends(0, "PASS"));
 }
 
 }  // namespace

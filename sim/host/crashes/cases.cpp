@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/hash.h"
+#include "sim/host/crashes/check_inputs.h"
 #include "sim/host/crashes/equal_stores.h"
 #include "sim/host/crashes/steps.h"
 
@@ -33,6 +34,8 @@ class CaseBuilder {
       : task_(task), controls_(controls), checker_(checker), probes_(probes) {}
 
   TaskCases build() && {
+    if (!task_.error && task_.stage >= CrashStage::kRerun)
+      unreported_ = next_report(task_.model->recording(), task_.plan.point);
     if (task_.error) follow_error();
     else if (task_.stage == CrashStage::kRestart) follow_kill(*task_.model, task_.plan.point);
     else follow_power_failure();
@@ -43,9 +46,9 @@ class CaseBuilder {
   /// A failure without a loss after a restart is a bug only if the check is meant for two runs.
   void add(const SharedModel& model, crash::Crash crash) {
     if (task_.stage == CrashStage::kRestart && !controls_.accepts_second_run &&
-        !checker_.passes({task_.stage, model, {crash.point}}))
+        !checker_.passes({task_.stage, model, {crash.point}, earlier_, unreported_}))
       cases_.is_complete = false;
-    else cases_.all.push_back({task_.stage, model, std::move(crash), earlier_});
+    else cases_.all.push_back({task_.stage, model, std::move(crash), earlier_, unreported_});
   }
 
   /// Whatever the program acknowledges after a fault must still be durable.
@@ -65,24 +68,38 @@ class CaseBuilder {
       add(model, std::move(crash));
   }
 
+  RecordedRun record(const crash::Command& command, const crash::DiskState& disk) {
+    RecordedRun run = checker_.record(command, disk);
+    if (cases_.gap.empty() && task_.stage != CrashStage::kRecovery)
+      cases_.gap = change_outside("after a fault, the program", run.result.outside_paths);
+    return run;
+  }
+
   /// Returns null unless the command stores into a mapping.
   SharedModel with_traps(const RecordedRun& run, const crash::Command& command,
                          const crash::DiskState& disk) {
     SingleStores stores = single_stores(run, command, disk, checker_);
-    cases_.gap = std::move(stores.gap);
+    if (cases_.gap.empty()) cases_.gap = std::move(stores.gap);
     return stores.model;
   }
 
   /// The program may stop at the error, and the code that handles it can be interrupted too.
   void follow_error() {
     constexpr std::size_t kFirstCalls = 8;
-    const crash::DiskState& disk = controls_.start.disk;
-    crash::Command command = checker_.command(CrashRole::kRun, controls_.start.time);
+    const CrashCase whole_run = {CrashStage::kPower, controls_.model, {controls_.model->end()}};
+    if (task_.follows_whole_run) earlier_ = std::make_shared<const CrashCase>(whole_run);
+    const CrashChecker::State start = earlier_ ? checker_.state_of(whole_run) : controls_.start;
+    const crash::DiskState& disk = start.disk;
+    crash::Command command =
+        checker_.command(earlier_ ? CrashRole::kSecondRun : CrashRole::kRun, start.time);
     (task_.stage == CrashStage::kFullDisk ? command.refused_allocation : command.failed_sync) =
         task_.error;
-    const RecordedRun run = checker_.record(command, disk);
+    const RecordedRun run = record(command, disk);
     SharedModel model =
         probes_ ? with_equal_stores(run.model, 0, command, disk, checker_) : run.model;
+    const SharedModel faultless = earlier_ ? controls_.second.model : controls_.model;
+    if (earlier_ || task_.stage == CrashStage::kRestart)
+      unreported_ = next_report(faultless->recording(), first_fault(run.model->recording()));
     if (task_.stage == CrashStage::kRestart) return follow_kill(*model, model->end());
 
     std::size_t fault = first_fault(model->recording());
@@ -108,7 +125,7 @@ class CaseBuilder {
     const auto after_first = [&](const SharedModel& second) {
       return checker_.model_of(joined(first.recording(), killed_at, second->recording()));
     };
-    const RecordedRun run = checker_.record(command, disk);
+    const RecordedRun run = record(command, disk);
     SharedModel model = after_first(run.model);
     if (probes_) model = with_equal_stores(model, killed_at + 1, command, disk, checker_);
 
@@ -143,11 +160,12 @@ class CaseBuilder {
     earlier_ = std::make_shared<const CrashCase>(first);
     CrashSample sample = {0, kNewLosses, kOtherCrashes};
     if (recovers) sample = {0, kCrashesOfRecovery, kCrashesOfRecovery};
-    if (task_.is_thorough) sample = {0, kThoroughCrashes, kThoroughCrashes};
-    const RecordedRun run = checker_.record(command, state.disk);
+    if (task_.follows_whole_run) sample = {0, kThoroughCrashes, kThoroughCrashes};
+    const RecordedRun run = record(command, state.disk);
     if (const SharedModel trapped = with_traps(run, command, state.disk))
       add_sample(trapped, sample);
     add_sample(run.model, sample);
+    if (!recovers) add_acknowledgements(run.model, 0);
   }
 
   const CrashTask& task_;
@@ -155,6 +173,7 @@ class CaseBuilder {
   CrashChecker& checker_;
   bool probes_;
   std::shared_ptr<const CrashCase> earlier_;
+  std::string unreported_;
   TaskCases cases_;
 };
 

@@ -12,7 +12,7 @@ struct TaskCases {
   std::vector<CrashCase> all;
   /// Otherwise the check fails even before the loss, which this task must not report.
   bool is_complete = true;
-  std::string gap = {};  // See SingleStores.
+  std::string gap = {};  // What the task cannot test, or "".
 };
 
 /// The same task always has the same cases. Throws NotSimulated.

@@ -8,6 +8,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/external/environment.h"
+#include "sim/host/crashes/check_inputs.h"
 
 namespace seedbed::host {
 
@@ -60,8 +61,8 @@ crash::Command CrashChecker::command(CrashRole role, external::Nanoseconds after
 crash::CommandResult CrashChecker::run(const crash::Command& command,
                                        const crash::DiskState& disk) {
   crash::CommandResult result = workbench().run(command, disk);
-  used_paths.merge(result.used_paths), outside_paths.merge(result.outside_paths),
-      gaps.merge(result.gaps);
+  used_paths.merge(result.used_paths), gaps.merge(result.gaps);
+  outside_paths.insert(result.outside_paths.begin(), result.outside_paths.end());
   return result;
 }
 
@@ -100,29 +101,11 @@ bool CrashChecker::accepts(const State& state) {
   return check(state).empty();
 }
 
-/// A check allows for one operation whose outcome is open, but two faults leave two. So the later
-/// one may also count as complete.
-std::vector<std::string> CrashChecker::inputs_of(const CrashCase& crashed) const {
-  std::vector<std::string> inputs = {crashed.printed()};
-  if (crashed.stage == CrashStage::kPower || crashed.stage == CrashStage::kRecovery) return inputs;
-  const auto& calls = crashed.model->recording().calls;
-  std::size_t next = crashed.crash.point;
-  while (next < calls.size() && calls[next].printed == calls[crashed.crash.point].printed) ++next;
-  inputs.push_back(crashed.printed_at(next));
-  if (!starts_over || crashed.stage < CrashStage::kRerun) return inputs;
-
-  const auto restart =
-      std::ranges::find(calls, crash::DiskCall::Kind::kRestart, &crash::DiskCall::kind);
-  const std::size_t start = restart == calls.end() ? 0 : restart->printed;
-  for (const std::size_t point : {crashed.crash.point, next})
-    inputs.emplace_back(crashed.model->recording().printed_at(point).substr(start));
-  return inputs;
-}
-
 bool CrashChecker::passes(const CrashCase& crashed) {
   State state = state_of(crashed);
-  if (crashed.precedes_second_run()) return state.failure.empty() && accepts(state);
-  return std::ranges::any_of(inputs_of(crashed), [&](const std::string& input) {
+  if (!state.failure.empty()) return false;
+  const CrashCase& last = state.second_run ? *state.second_run : crashed;
+  return std::ranges::any_of(check_inputs_of(last, traits), [&](const std::string& input) {
     state.input = input;
     return accepts(state);
   });
@@ -133,18 +116,15 @@ CrashChecker::State CrashChecker::state_of(const CrashCase& crashed) {
                  crashed.model->recording().ended_at};
   if (!crashed.precedes_second_run()) return state;
   const auto [result, model] = record(command(CrashRole::kSecondRun, state.time), state.disk);
-  const bool loses = crashed.has_second_crash && result.failure.empty();
-  const crash::Crash second = model->losing(model->end(), [&](crash::EffectId) { return loses; });
-  state.second_run = {CrashStage::kPower, model, second};
-  if (!result.failure.empty()) {
+  CrashCase& second = state.second_run.emplace(crashed);
+  second.earlier = std::make_shared<const CrashCase>(crashed);
+  second.model = model, second.crash = {model->end()};
+  if (!result.failure.empty() && !traits.may_refuse) {
     state.failure = failure_text("the second run", result);
     return state;
   }
-  state.input.resize(state.input.rfind('\n') + 1);  // The crash may have cut a line.
-  state.input += result.output;
-  state.disk = model->state(second);
-  state.time = model->recording().ended_at;
-  return state;
+  return {model->state({model->end()}), second.printed(), model->recording().ended_at, "",
+          state.second_run};
 }
 
 }  // namespace seedbed::host

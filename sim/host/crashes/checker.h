@@ -27,7 +27,8 @@ struct CrashCase {
   crash::Crash crash;
   /// The model is that of the recovery or the second run that has followed this crash.
   std::shared_ptr<const CrashCase> earlier = {};
-  bool has_second_crash = true;  // It loses all that a following second run has not synced.
+  /// With a second run, this is the report of the operation that the first fault has interrupted.
+  std::string unreported = {};
 
   /// The check then sees what that run has made of this crash.
   bool precedes_second_run() const { return stage == CrashStage::kRerun && !earlier; }
@@ -39,6 +40,13 @@ struct CrashCase {
 struct RecordedRun {
   crash::CommandResult result;
   SharedModel model;
+};
+
+/// What two runs without any fault have shown.
+struct SecondRunTraits {
+  bool may_refuse = false;         // The second one exits with an error, so only its files count.
+  bool starts_over = false;        // It undoes what the first has reported, and then does it again.
+  bool needs_all_reports = false;  // The check allows for a missing report only if it is the last.
 };
 
 class CrashChecker {
@@ -72,16 +80,13 @@ class CrashChecker {
   std::uint64_t states() const { return states_[0]; }
 
   std::function<double()> seconds_left;  // See crash::Command.
-  /// Even without a fault, a second run undoes what the first has reported, and then does it again.
-  bool starts_over = false;
+  SecondRunTraits traits;
   /// These gather the results of all commands that this process has run.
   std::set<std::string> used_paths, outside_paths;
   std::set<external::Gap> gaps;
 
  private:
   static constexpr std::size_t kSlots = 1 << 22;
-
-  std::vector<std::string> inputs_of(const CrashCase& crashed) const;
 
   const CrashOptions& options_;
   std::optional<crash::Workbench> workbench_;

@@ -4,24 +4,15 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <numeric>
 
 #include "sim/base/hash.h"
 #include "sim/host/crashes/disk_folders.h"
+#include "sim/host/crashes/second_run.h"
 #include "sim/host/errors.h"
 
 namespace seedbed::host {
 
 namespace {
-
-std::string change_outside(std::string_view who, const CrashChecker& checker) {
-  if (checker.outside_paths.empty()) return "";
-  const std::string& path = *checker.outside_paths.begin();
-  return fmt::format(
-      "{} has changed a private copy of {}, which is not on the simulated disk; {}", who, path,
-      path.starts_with("/project/") ? "use a relative path, in a folder of less than 256 MiB"
-                                    : "write below the current folder, or add --disk FOLDER");
-}
 
 /// Fills the files that the run has changed with random bytes, or empties them and resets their
 /// times.
@@ -67,29 +58,6 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
   }
 }
 
-/// The second run completes nothing new, and when it reports its first operation, the files agree
-/// only with its own output. A line that the check ignores reports no operation.
-bool starts_over(const SharedModel& first, CrashChecker& checker) {
-  const CrashCase end = {CrashStage::kPower, first, {first->end()}};
-  const CrashChecker::State before = checker.state_of(end);
-  const SharedModel second =
-      checker.record(checker.command(CrashRole::kSecondRun, before.time), before.disk).model;
-  const crash::Recording& recording = second->recording();
-  const auto accepts = [&](const crash::DiskState& disk, std::string_view input) {
-    return checker.check({disk, std::string(input), recording.ended_at}).empty();
-  };
-  if (!accepts(before.disk, before.input + recording.output)) return false;
-  const crash::DiskState start = first->state({0});
-  std::vector<std::size_t> points(second->end());
-  std::iota(points.begin(), points.end(), 0);
-  const auto report = std::ranges::partition_point(
-      points, [&](std::size_t point) { return accepts(start, recording.printed_at(point)); });
-  if (report == points.end()) return false;
-  const crash::DiskState disk = second->state({*report});
-  const std::string own(recording.printed_at(*report));
-  return accepts(disk, own) && !accepts(disk, before.input + own);
-}
-
 /// A check that writes, and a run that starts from scratch, may not be meant to be repeated.
 void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   const crash::Model& model = *controls.model;
@@ -113,25 +81,16 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   if (controls.skipped.contains(CrashStage::kRerun) &&
       controls.skipped.contains(CrashStage::kRestart))
     return;
-  // A program may also be killed when it has just completed something, but not yet said so.
-  const auto& calls = model.recording().calls;
-  std::size_t unreported = model.end();
-  while (unreported > 0 && calls[unreported - 1].printed == model.recording().output.size())
-    --unreported;
-  for (const std::size_t point : {model.end(), unreported - std::min<std::size_t>(unreported, 1)}) {
-    CrashChecker::State state =
-        checker.state_of({CrashStage::kRerun, controls.model, {point}, nullptr, false});
-    const bool refuses = !state.failure.empty();
-    if (refuses) {
-      const CrashCase& second = state.second_run.value();
-      state.disk = second.model->state(second.crash), state.input += second.printed();
-    }
-    controls.accepts_second_run &= checker.check(state).empty();
-    if ((refuses || !controls.accepts_second_run) && !controls.skipped.contains(CrashStage::kRerun))
-      skip(CrashStage::kRerun, "a second run or its check fails even if nothing is lost");
-  }
-  checker.starts_over = starts_over(controls.model, checker);
-  if (checker.starts_over)
+  examine_second_run(controls, checker);
+  if (!controls.accepts_second_run && !controls.skipped.contains(CrashStage::kRerun))
+    skip(CrashStage::kRerun,
+         "the check fails after two runs even without a fault. Unless the program is meant to run "
+         "only once, correct it or the check");
+  if (checker.traits.may_refuse && !controls.skipped.contains(CrashStage::kRerun))
+    controls.notes.emplace_back(
+        "A second run exits with an error even without a fault. So its files are checked, but not "
+        "whether it can start after a crash.");
+  if (checker.traits.starts_over)
     controls.notes.emplace_back(
         "A second run undoes the work of the first and repeats it. So until its end, the files "
         "need only agree with its own output.");
@@ -146,7 +105,7 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
   const auto succeeds = [&](std::string_view who, const crash::CommandResult& result) {
     if (!result.failure.empty())
       controls.failure = "without any fault, " + failure_text(who, result);
-    controls.no_verdict = change_outside(who, checker);
+    controls.no_verdict = change_outside(who, checker.outside_paths);
     return controls.failure.empty() && controls.no_verdict.empty();
   };
   if (!options.setup.empty()) {
@@ -171,7 +130,8 @@ CrashControls controls_on(const external::DiskImage& image, const CrashOptions& 
         "the run changes no file below the current folder; /tmp is not on the disk, and --disk "
         "adds other folders";
   if (controls.no_verdict.empty()) examine_check(controls, checker);
-  if (const std::string change = change_outside("The check", checker); !change.empty())
+  if (const std::string change = change_outside("The check", checker.outside_paths);
+      !change.empty())
     controls.notes.push_back(change + ".");
   return controls;
 }
@@ -182,6 +142,15 @@ std::ptrdiff_t links_in(const external::DiskImage& image) {
 }
 
 }  // namespace
+
+std::string change_outside(std::string_view who, const std::set<std::string>& paths) {
+  if (paths.empty()) return "";
+  const std::string& path = *paths.begin();
+  return fmt::format(
+      "{} has changed a private copy of {}, which is not on the simulated disk; {}", who, path,
+      path.starts_with("/project/") ? "use a relative path, in a folder of less than 256 MiB"
+                                    : "write below the current folder, or add --disk FOLDER");
+}
 
 /// A linked entry is copied after all if a command changes it, or uses it and then goes wrong.
 CrashControls run_controls(const CrashOptions& options, CrashChecker& checker) {

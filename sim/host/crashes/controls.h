@@ -16,6 +16,8 @@ struct CrashControls {
   SharedModel model;
   SingleStores stores;
   std::set<CrashSituation> situations;  // Those of both recordings.
+  /// A second run without faults. It has no model if it gets into no other situation.
+  RecordedRun second;
   std::size_t syncs = 0, allocations = 0;
   std::string failure;             // That of the setup or the run, or "".
   std::string no_verdict;          // Why the search is pointless, or "".
@@ -24,6 +26,10 @@ struct CrashControls {
   std::set<CrashStage> skipped;
   std::vector<std::string> notes;
 };
+
+/// Describes a change of one of these paths, which are not on the disk. Returns "" if there are
+/// none.
+std::string change_outside(std::string_view who, const std::set<std::string>& paths);
 
 /// Runs the setup and records the run. Throws BadInput if one of them fails.
 CrashControls run_controls(const CrashOptions& options, CrashChecker& checker);

@@ -102,9 +102,10 @@ class CrashSearch {
     result.states = checker_.states();
     std::ranges::stable_sort(failing, {}, [this](const CrashCase& c) {
       // The recording with single stores explains more.
-      return std::tuple(c.stage, c.model != controls_.stores.model,
-                        c.earlier ? 1 + c.earlier->crash.lost.size() : 0, c.crash.lost.size(),
-                        c.crash.point);
+      // An error in a second run is the least simple circumstance.
+      return std::tuple(
+          c.earlier && c.stage < CrashStage::kRecovery, c.stage, c.model != controls_.stores.model,
+          c.earlier ? 1 + c.earlier->crash.lost.size() : 0, c.crash.lost.size(), c.crash.point);
     });
     result.failures = diagnose(failing, controls_, checker_, [this] { return should_stop(1.5); });
   }

@@ -41,7 +41,9 @@ std::string circumstance_of(const CrashCase& crashed) {
       crashed.model->recording().calls[first_fault(crashed.model->recording())];
   return fmt::format("After a {}{}, ",
                      fault.kind == crash::DiskCall::Kind::kRestart ? "kill" : call_text(fault),
-                     crashed.stage == CrashStage::kRestart ? " and a restart" : "");
+                     crashed.stage == CrashStage::kRestart ? " and a restart"
+                     : crashed.earlier                     ? " in a second run"
+                                                           : "");
 }
 
 class Reducer {
@@ -184,18 +186,18 @@ struct Group {
              external::point_template(circumstance_of(crashed));
     };
     if (has_circumstance_of(other)) return true;
-    if (other.stage == CrashStage::kRestart && !causes.empty() &&
+    if (has_fault(other) && (other.earlier || !causes.empty()) &&
         has_circumstance_of({CrashStage::kFailedSync, other.model, {}}))
       return true;
     const bool is_simpler =
         circumstance.empty() ? other.stage != CrashStage::kRecovery && !other.precedes_second_run()
-                             : is_within_second_run && other.stage == CrashStage::kRestart;
+                             : is_within_second_run && has_fault(other);
     const std::string moment = moment_of(other);
     return is_simpler && (!causes.empty() || (!moment.empty() && moments.contains(moment)));
   }
 };
 
-std::string title_of(const CrashCase& crashed, const Group& group) {
+std::string title_of(const CrashCase& crashed, const Group& group, bool run_fails) {
   const auto& calls = crashed.model->recording().calls;
   std::string title = group.circumstance.empty() ? "A" : group.circumstance + "a";
   std::vector<std::string> losses;
@@ -212,16 +214,18 @@ std::string title_of(const CrashCase& crashed, const Group& group) {
     return group.circumstance + "the check fails although nothing is lost";
   const std::size_t point = crashed.crash.point;
   return fmt::format(
-      "{} crash {} loses nothing, but the check fails", title,
-      point == 0 ? "before the first call" : "after the " + call_text(calls[point - 1]));
+      "{} crash {} loses nothing, but the {} fails", title,
+      point == 0 ? "before the first call" : "after the " + call_text(calls[point - 1]),
+      run_fails ? "second run" : "check");
 }
 
 void describe(const CrashCase& reduced, Reducer& reducer, CrashChecker& checker, Group& group) {
   CrashChecker::State state = checker.state_of(reduced);
   std::vector<CrashStep> steps = steps_of(reduced, state);
+  std::string title = title_of(reduced, group, !state.failure.empty());
   if (state.failure.empty()) state.failure = checker.check(state);
-  group.failure = {reduced.stage,         1,  title_of(reduced, group), std::move(state.failure),
-                   std::move(steps),      {}, reducer.missing_sync(),   std::move(state.disk),
+  group.failure = {reduced.stage,         1,  std::move(title),       std::move(state.failure),
+                   std::move(steps),      {}, reducer.missing_sync(), std::move(state.disk),
                    std::move(state.input)};
   for (const crash::Rules& rules : crash::kRules) {
     const auto is_permitted = [&](const CrashCase& c) {
@@ -269,14 +273,8 @@ std::vector<CrashFailure> diagnose(const std::vector<CrashCase>& failing,
     return true;
   };
   for (CrashCase crashed : failing) {
-    // If one crash suffices for a failure, a second one shows nothing new.
-    if (crashed.precedes_second_run() && !groups.empty() &&
-        groups[0].failure.stage == CrashStage::kPower) {
-      crashed.has_second_crash = false;
-      if (should_stop() || checker.passes(crashed)) continue;
-    }
     for (const SharedModel& plain : {controls.stores.model, controls.model}) {
-      if (plain && has_fault(crashed) && (groups.empty() || !should_stop()))
+      if (plain && has_fault(crashed) && !crashed.earlier && (groups.empty() || !should_stop()))
         crashed = without_needless_fault(crashed, plain, checker);
     }
     if (joins(crashed, labels_of(crashed, crashed.crash.lost))) continue;

@@ -101,11 +101,15 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
   std::size_t first = crashed.crash.lost.empty()
                           ? point - std::min<std::size_t>(point, 4)
                           : crashed.model->effects()[*crashed.crash.lost.begin()].call;
-  first = std::min(first, first_fault(recording));
+  first =
+      crashed.earlier && crashed.crash.lost.empty() ? 0 : std::min(first, first_fault(recording));
+  first -= std::min<std::size_t>(first, 1);
+  // After a restart, the broken promise may be older than all of these calls.
+  if (crashed.stage == CrashStage::kRestart) add_output(recording.printed_at(first), steps);
   const std::vector<external::Extent> extents = bytes_of_calls(recording);
   // If nothing is lost, the last call is the cause, and gets a row of its own.
   const bool interrupts = crashed.crash.lost.empty() && point < recording.calls.size();
-  for (std::size_t i = first - std::min<std::size_t>(first, 1); i < point; ++i) {
+  for (std::size_t i = first; i < point; ++i) {
     const DiskCall& call = recording.calls[i];
     CrashStep step = {std::string(verb_of(call)), paths_of(call), fate_of(crashed, i)};
     const bool is_write = call.writes();
@@ -173,7 +177,7 @@ std::vector<CrashStep> steps_of(const CrashCase& crashed, const CrashChecker::St
   if (!state.second_run) return steps;
   steps.push_back({"start", "the program runs again", ""});
   add_calls(*state.second_run, steps);
-  if (!crashed.has_second_crash || !state.failure.empty()) steps.pop_back();  // The power stays on.
+  steps.pop_back();  // The power stays on.
   return steps;
 }
 

@@ -88,8 +88,9 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
       if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
       // These stages cost many checks, so each kind of damage gets only one.
       if (earlier == 0) add(4, {kRecovery, plan, {}, model}), add(4, {kRerun, plan, {}, model});
-      if (plan.loss == Loss::kEverything && is_real_moment(*model, plan.point) &&
-          (++kills <= kKills || earlier == 0))
+      const bool has_synced = model->recording().calls[plan.point - 1].is_sync();
+      if (plan.loss == (has_synced ? Loss::kNothing : Loss::kEverything) &&
+          is_real_moment(*model, plan.point) && (++kills <= kKills || earlier == 0))
         add(3, {kRestart, plan, {}, model});
     }
   };
@@ -110,6 +111,11 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
     if (is_sampled && !controls.skipped.contains(kFailedSync)) add(3, {kRestart, {}, i});
   }
   for (std::size_t i = 0; i < controls.allocations; ++i) add(2, {kFullDisk, {}, i});
+  if (controls.second.model && !controls.skipped.contains(kRerun)) {
+    const crash::CommandResult& second = controls.second.result;
+    for (std::size_t i = 0; i < second.syncs; ++i) add(4, {kFailedSync, {}, i, {}, true});
+    for (std::size_t i = 0; i < second.allocations; ++i) add(4, {kFullDisk, {}, i, {}, true});
+  }
   std::vector<CrashTask> tasks;
   tasks.reserve(ranked.size());
   for (const auto& [rank, task] : ranked) tasks.push_back(task);

@@ -13,7 +13,7 @@ struct CrashTask {
   crash::Plan plan = {};
   std::optional<std::size_t> error = {};  // The number of the sync or the write that fails.
   SharedModel model = {};                 // That of the plan.
-  bool is_thorough = false;               // Its second run gets a larger sample of crashes.
+  bool follows_whole_run = false;  // It tests the second run after a first one without faults.
 };
 
 /// One task of each kind comes first, and the others cover all parts of the run alike.
