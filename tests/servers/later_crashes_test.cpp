@@ -148,5 +148,27 @@ TEST_F(Crashes, AnErrorThatOnlyASecondRunIgnoresIsFound) {
   EXPECT_THAT(with("cat f >u; sync u"), Ends(0, "PASS"));
 }
 
+TEST_F(Crashes, AnErrorThatARepairIgnoresIsFound) {
+  const auto with = [&](const std::string& copy) {
+    return replace(kSave + ("if [ -e t ]; then " + copy +
+                            "; sync u; mv u f; fi; echo new >t; sync t; [ -s f ]; mv t f; sync ."),
+                   "--skip restart");
+  };
+  EXPECT_THAT(with("cat f >u || :"), Ends(1, "After a failed write to u in a second run"));
+  EXPECT_THAT(with("cat f >u"), Ends(0, "PASS"));
+}
+
+TEST_F(Crashes, AnExportMayStartOverButALogMustKeepItsEntries) {
+  const auto with = [&](const std::string& entries, const std::string& check,
+                        const std::string& options = "") {
+    return crashes(": >f",
+                   "set -e; : >f; for i in " + entries + "; do echo $i >>f; sync f; echo $i; done",
+                   check + " | while read -r i; do grep -aqx $i f || exit; done", options);
+  };
+  EXPECT_THAT(with("1 2", "tail -n 1"), Ends(0, "A second run undoes"));
+  EXPECT_THAT(with("$(date +%s)", "cat"), Ends(3, "a second run destroys"));
+  EXPECT_THAT(with("$(date +%s)", "cat", "--skip rerun"), Ends(0, "PASS"));
+}
+
 }  // namespace
 }  // namespace seedbed::testing

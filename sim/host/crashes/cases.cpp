@@ -34,7 +34,7 @@ class CaseBuilder {
       : task_(task), controls_(controls), checker_(checker), probes_(probes) {}
 
   TaskCases build() && {
-    if (!task_.error && task_.stage >= CrashStage::kRerun)
+    if (!task_.error && task_.stage == CrashStage::kRestart)
       unreported_ = next_report(task_.model->recording(), task_.plan.point);
     if (task_.error) follow_error();
     else if (task_.stage == CrashStage::kRestart) follow_kill(*task_.model, task_.plan.point);
@@ -165,7 +165,30 @@ class CaseBuilder {
     if (const SharedModel trapped = with_traps(run, command, state.disk))
       add_sample(trapped, sample);
     add_sample(run.model, sample);
-    if (!recovers) add_acknowledgements(run.model, 0);
+    if (recovers) return;
+    add_acknowledgements(run.model, 0);
+    if (task_.follows_whole_run || !has_new_situation(*run.model, controls_.situations)) return;
+    for (const CrashStage stage : {CrashStage::kFailedSync, CrashStage::kFullDisk}) {
+      if (!controls_.skipped.contains(stage)) add_errors_in_repair(stage, run, command, state.disk);
+    }
+  }
+
+  /// A program repairs its files when it starts, so its first few calls get an error.
+  void add_errors_in_repair(CrashStage stage, const RecordedRun& faultless, crash::Command command,
+                            const crash::DiskState& disk) {
+    constexpr std::size_t kFirstCalls = 4;
+    const bool is_sync = stage == CrashStage::kFailedSync;
+    const std::size_t calls = is_sync ? faultless.result.syncs : faultless.result.allocations;
+    for (std::size_t i = 0; i < std::min(calls, kFirstCalls); ++i) {
+      (is_sync ? command.failed_sync : command.refused_allocation) = i;
+      SharedModel model = record(command, disk).model;
+      const std::string report =
+          next_report(faultless.model->recording(), first_fault(model->recording()));
+      model = with_equal_stores(model, 0, command, disk, checker_);
+      for (const Plan::Loss loss : {Plan::Loss::kNothing, Plan::Loss::kEverything})
+        cases_.all.push_back(
+            {stage, model, crash_of(*model, {model->end(), loss}), earlier_, report});
+    }
   }
 
   const CrashTask& task_;

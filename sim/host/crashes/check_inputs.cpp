@@ -46,13 +46,17 @@ std::vector<std::string> check_inputs_of(const CrashCase& crashed, SecondRunTrai
   const std::size_t start = start_of_second_run(crashed);
   SEEDBED_ASSERT(start <= printed.size(), "the last crash follows the restart");
 
-  std::string skipped = crashed.unreported.substr(0, size_of_whole_lines(crashed.unreported));
-  std::string next = next_report(crashed.model->recording(), crashed.crash.point);
+  const auto next_report_of = [](const CrashCase& c) {
+    return next_report(c.model->recording(), c.crash.point);
+  };
+  std::string skipped = crashed.earlier ? next_report_of(*crashed.earlier) : crashed.unreported;
+  skipped.resize(size_of_whole_lines(skipped));
+  std::string next = next_report_of(crashed);
   const bool follows_error = crashed.stage < CrashStage::kRecovery;
-  if (follows_error && next.empty()) next = skipped;
+  if (follows_error && next.empty()) next = crashed.unreported;
   // At the end only one operation is open. Allowing for two would hide that it was applied twice.
   const bool has_ended = !follows_error && crashed.crash.point == crashed.model->end();
-  if (follows_error || (has_ended && !traits.needs_all_reports)) skipped.clear();
+  if (has_ended && !traits.needs_all_reports) skipped.clear();
 
   std::vector<std::string> heads = beginnings_of(skipped);
   for (std::string& head : heads) head.insert(0, printed, 0, start);

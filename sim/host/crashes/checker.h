@@ -27,7 +27,7 @@ struct CrashCase {
   crash::Crash crash;
   /// The model is that of the recovery or the second run that has followed this crash.
   std::shared_ptr<const CrashCase> earlier = {};
-  /// With a second run, this is the report of the operation that the first fault has interrupted.
+  /// The report that a kill or an error has prevented, which the model therefore lacks.
   std::string unreported = {};
 
   /// The check then sees what that run has made of this crash.

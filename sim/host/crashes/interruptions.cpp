@@ -46,6 +46,11 @@ std::vector<CrashSituation> situations_of(const crash::Model& model) {
   return situations;
 }
 
+bool has_new_situation(const crash::Model& model, const std::set<CrashSituation>& known) {
+  return std::ranges::any_of(situations_of(model),
+                             [&](CrashSituation own) { return !known.contains(own); });
+}
+
 std::vector<crash::Crash> interruptions_of(const crash::Model& model,
                                            const std::set<CrashSituation>& known,
                                            CrashSample sample) {

@@ -16,6 +16,7 @@ using CrashSituation = std::uint64_t;
 
 /// Returns the situation after each call.
 std::vector<CrashSituation> situations_of(const external::crash::Model& model);
+bool has_new_situation(const external::crash::Model& model, const std::set<CrashSituation>& known);
 
 struct CrashSample {
   std::size_t after = 0;       // Every crash is at a later point.

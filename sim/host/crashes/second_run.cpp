@@ -29,7 +29,23 @@ struct TwoRuns {
     });
     if (report == points.end()) return false;
     const std::string own(second.recording().printed_at(*report));
-    return accepts(second, *report, own) && !accepts(second, *report, first_output + own);
+    if (!accepts(second, *report, own)) return false;
+    if (!accepts(second, *report, first_output + own)) return true;
+    if (accepts(second, *report, first_output)) return false;
+    // A check that reads only the last line can notice the reset only before that report.
+    constexpr std::size_t kMostPoints = 32;
+    for (std::size_t point = 1; point < *report; point += 1 + *report / kMostPoints) {
+      if (!accepts(second, point, first_output) && !accepts(second, point, first_output + own))
+        return true;
+    }
+    return false;
+  }
+
+  /// A check that is merely not meant for two runs does not tell their reports apart like this.
+  bool loses_first_run() const {
+    const std::string& own = second.recording().output;
+    return !first_output.empty() && !accepts(second, second.end(), first_output) &&
+           (accepts(second, second.end(), own) || accepts(first, 0, own));
   }
 
   /// Withholds as many of the last lines of the first run as the check tolerates after one run.
@@ -57,11 +73,13 @@ void examine_second_run(CrashControls& controls, CrashChecker& checker) {
   const TwoRuns runs = {first, second, checker};
   controls.accepts_second_run =
       runs.accepts(second, second.end(), runs.first_output + second.recording().output);
+  if (!controls.accepts_second_run && !controls.skipped.contains(CrashStage::kRerun) &&
+      runs.loses_first_run())
+    controls.no_pass =
+        "even without a fault, a second run destroys what the first has reported; if that is "
+        "intended, add --skip rerun";
   checker.traits = {!run.result.failure.empty(), runs.starts_over(), runs.needs_all_reports()};
-  const auto is_known = [&](CrashSituation situation) {
-    return controls.situations.contains(situation);
-  };
-  if (!std::ranges::all_of(situations_of(second), is_known)) controls.second = std::move(run);
+  if (has_new_situation(second, controls.situations)) controls.second = std::move(run);
 }
 
 }  // namespace seedbed::host

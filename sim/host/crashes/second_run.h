@@ -6,7 +6,7 @@
 
 namespace seedbed::host {
 
-/// Sets `accepts_second_run` and `second`, and the traits of the checker.
+/// Stores what it finds in the controls, and in the traits of the checker.
 void examine_second_run(CrashControls& controls, CrashChecker& checker);
 
 }  // namespace seedbed::host

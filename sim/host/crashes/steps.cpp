@@ -95,15 +95,28 @@ void add_output(std::string_view text, std::vector<CrashStep>& steps) {
   steps.push_back({"print", std::string(text.substr(text.rfind('\n') + 1, kLongest)), ""});
 }
 
+/// Returns the first call that may explain the failure.
+std::size_t first_relevant_call(const CrashCase& crashed) {
+  const auto& calls = crashed.model->recording().calls;
+  const auto before = [](std::size_t call, std::size_t count) {
+    return call - std::min(call, count);
+  };
+  const std::size_t fault = first_fault(crashed.model->recording());
+  if (!crashed.crash.lost.empty())
+    return before(std::min(crashed.model->effects()[*crashed.crash.lost.begin()].call, fault), 1);
+  if (crashed.earlier) return 0;
+  std::size_t first = before(std::min(before(crashed.crash.point, 4), fault), 1);
+  // A second run may stumble over any part of the interrupted operation.
+  while (crashed.stage >= CrashStage::kRerun && first > 0 &&
+         calls[first - 1].printed == calls[first].printed)
+    --first;
+  return first;
+}
+
 void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
   const crash::Recording& recording = crashed.model->recording();
   const std::size_t point = crashed.crash.point;
-  std::size_t first = crashed.crash.lost.empty()
-                          ? point - std::min<std::size_t>(point, 4)
-                          : crashed.model->effects()[*crashed.crash.lost.begin()].call;
-  first =
-      crashed.earlier && crashed.crash.lost.empty() ? 0 : std::min(first, first_fault(recording));
-  first -= std::min<std::size_t>(first, 1);
+  const std::size_t first = first_relevant_call(crashed);
   // After a restart, the broken promise may be older than all of these calls.
   if (crashed.stage == CrashStage::kRestart) add_output(recording.printed_at(first), steps);
   const std::vector<external::Extent> extents = bytes_of_calls(recording);
@@ -126,7 +139,9 @@ void add_calls(const CrashCase& crashed, std::vector<CrashStep>& steps) {
     else if (is_write || call.kind == CallKind::kPunch) step.what += ", bytes";
     if (is_write || call.kind == CallKind::kPunch)
       step.what += fmt::format(" {}..{}", bytes.from, bytes.to);
-    if (!step.fate.empty() && (step.fate != "kept" || (interrupts && i + 1 == point)))
+    const bool is_last =
+        i + 1 == point ? interrupts : recording.calls[i + 1].kind == CallKind::kRestart;
+    if (is_last || (!step.fate.empty() && step.fate != "kept"))
       step.source = fmt::to_string(fmt::join(call.stack, ", from "));
     if (is_write && step.fate == "torn") step.what += lost_bytes(crashed, i);
     if (call.data_only) step.what += ", only the data";
