@@ -110,7 +110,9 @@ TEST_F(Crashes, AProgramThatRefusesASecondRunIsStillResumed) {
                    "grep -qs data old new", "--skip restart");
   };
   EXPECT_THAT(with("[ -s new ] || cat old >new"), Ends(1, "Before a second run"));
-  EXPECT_THAT(with("cat old >new"), Ends(0, "A second run exits with an error"));
+  EXPECT_THAT(with("cat old >new"), Ends(0, "a second run exited with code 1"));
+  EXPECT_THAT(with("mkdir lock || exit 2; cat old >new"),
+              Ends(1, "the second run exited with code 2"));
 }
 
 TEST_F(Crashes, ALossOfTheSecondRunIsNamedAsTheCause) {

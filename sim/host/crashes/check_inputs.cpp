@@ -39,7 +39,7 @@ std::string next_report(const crash::Recording& recording, std::size_t point) {
   return std::string(recording.printed_at(point).substr(start));
 }
 
-std::vector<std::string> check_inputs_of(const CrashCase& crashed, SecondRunTraits traits) {
+std::vector<std::string> check_inputs_of(const CrashCase& crashed, const SecondRunTraits& traits) {
   const std::string printed = crashed.printed();
   if (crashed.stage == CrashStage::kPower || crashed.stage == CrashStage::kRecovery)
     return {printed};

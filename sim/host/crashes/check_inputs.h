@@ -14,6 +14,6 @@ namespace seedbed::host {
 std::string next_report(const crash::Recording& recording, std::size_t point);
 
 /// The first input is what the program has really printed.
-std::vector<std::string> check_inputs_of(const CrashCase& crashed, SecondRunTraits traits);
+std::vector<std::string> check_inputs_of(const CrashCase& crashed, const SecondRunTraits& traits);
 
 }  // namespace seedbed::host

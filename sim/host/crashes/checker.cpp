@@ -119,7 +119,7 @@ CrashChecker::State CrashChecker::state_of(const CrashCase& crashed) {
   CrashCase& second = state.second_run.emplace(crashed);
   second.earlier = std::make_shared<const CrashCase>(crashed);
   second.model = model, second.crash = {model->end()};
-  if (!result.failure.empty() && !traits.may_refuse) {
+  if (!result.failure.empty() && result.failure != traits.refusal) {
     state.failure = failure_text("the second run", result);
     return state;
   }

@@ -44,8 +44,8 @@ struct RecordedRun {
 
 /// What two runs without any fault have shown.
 struct SecondRunTraits {
-  bool may_refuse = false;         // The second one exits with an error, so only its files count.
-  bool starts_over = false;        // It undoes what the first has reported, and then does it again.
+  std::string refusal;       // How the second one fails, or "". It may do the same after a crash.
+  bool starts_over = false;  // It undoes what the first has reported, and then does it again.
   bool needs_all_reports = false;  // The check allows for a missing report only if it is the last.
 };
 

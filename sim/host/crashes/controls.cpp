@@ -86,10 +86,9 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
     skip(CrashStage::kRerun,
          "the check fails after two runs even without a fault. Unless the program is meant to run "
          "only once, correct it or the check");
-  if (checker.traits.may_refuse && !controls.skipped.contains(CrashStage::kRerun))
-    controls.notes.emplace_back(
-        "A second run exits with an error even without a fault. So its files are checked, but not "
-        "whether it can start after a crash.");
+  if (!checker.traits.refusal.empty() && !controls.skipped.contains(CrashStage::kRerun))
+    controls.notes.emplace_back("Even without a fault, a second run " + checker.traits.refusal +
+                                ". So that does not count as a failure after a crash.");
   if (checker.traits.starts_over)
     controls.notes.emplace_back(
         "A second run undoes the work of the first and repeats it. So until its end, the files "

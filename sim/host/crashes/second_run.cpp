@@ -78,7 +78,7 @@ void examine_second_run(CrashControls& controls, CrashChecker& checker) {
     controls.no_pass =
         "even without a fault, a second run destroys what the first has reported; if that is "
         "intended, add --skip rerun";
-  checker.traits = {!run.result.failure.empty(), runs.starts_over(), runs.needs_all_reports()};
+  checker.traits = {run.result.failure, runs.starts_over(), runs.needs_all_reports()};
   if (has_new_situation(second, controls.situations)) controls.second = std::move(run);
 }
 
