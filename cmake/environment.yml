@@ -13,6 +13,8 @@ dependencies:
   - sysroot_linux-64=2.34
   - cmake
   - ninja
+  - make
+  - jq
   - ccache
   - libboost-devel
   - yaml-cpp
