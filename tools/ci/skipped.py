@@ -18,6 +18,8 @@ def reason_in(output: str) -> str:
     """GoogleTest prints the reason after the place of the skip, and a script prints it last."""
     if given := re.search(r": Skipped\n(.*?)\[  SKIPPED \]", output, re.DOTALL):
         return " ".join(given[1].split())
+    if given := re.search(r"^Skipped: (.*)", output, re.MULTILINE):  # This is from tests/run-cases.
+        return given[1]
     return output.strip().rpartition("\n")[2]
 
 
