@@ -1,6 +1,6 @@
-"""Parses the units of a clang++ build that hold the files named on stdin, with warnings as errors.
+"""Parses the units of a clang++ build that hold these files, with warnings as errors.
 
-    git diff --name-only | python3 tools/ci/clang_syntax.py build/asan
+    python3 tools/ci/clang_syntax.py build/asan FILE...
 
 A header is parsed in one unit that includes it. With ccache, an unchanged unit is not parsed again.
 """
@@ -18,7 +18,7 @@ def main() -> int:
     build = Path(sys.argv[1])
     units = units_by_source(build)
     commands: set[str] = set()
-    for path in sorted(sys.stdin.read().splitlines(), key=lambda path: path.endswith(".h")):
+    for path in sorted(sys.argv[2:], key=lambda path: path.endswith(".h")):
         if not path.endswith((".cpp", ".h")):
             continue
         known = [units[s].command + " -fsyntax-only -Werror" for s in sources_using(path) if s in units]
