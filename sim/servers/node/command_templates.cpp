@@ -1,6 +1,6 @@
-// Implements `with.forks_python`. A command's template is a job that has loaded its interpreter
-// (tools/python/seedbed_template.py) or the client of `http`. Unless that is ready, the command
-// starts as any other does.
+// Forks the rounds of `http`, and with `with.forks_python` also test commands in Python. A
+// command's template is a job that has loaded the client or its interpreter
+// (tools/python/seedbed_template.py). Unless that is ready, the command starts as any other does.
 #include <fmt/format.h>
 
 #include "sim/external/machine/host_paths.h"
@@ -37,7 +37,7 @@ std::vector<std::string> words_of_template(const detail::TestCommand& command,
 
 int CommandRunner::template_for(Context& ctx, const Command& command,
                                 const external::JobOptions& job) {
-  if (!parameters_.forks_python) return 0;
+  if (!command.is_round() && !parameters_.forks_python) return 0;
   CommandTemplate& known = templates_[command.name];
   if (++known.invocations == 2) {
     external::JobOptions own = job;
