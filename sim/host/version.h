@@ -3,6 +3,6 @@
 
 namespace seedbed::host {
 
-inline constexpr const char* kVersion = "0.7.0";
+inline constexpr const char* kVersion = "0.8.0";
 
 }  // namespace seedbed::host
