@@ -1,0 +1,4 @@
+"""No program imports this module."""
+from antithesis.assertions import reachable
+
+reachable("another program", {})

@@ -1,0 +1,5 @@
+import os
+
+
+def test_total():
+    assert os.environ["TOTAL"] == "3"

@@ -1,0 +1,4 @@
+POST web/notes text={id}&csrf={{csrf}}
+HTTP 303
+DELETE web/texts/{id}
+GET web/slow/{id}

@@ -1,0 +1,3 @@
+POST web/notes text={id}&csrf={{csrf}}
+HTTP 303
+GET web/slow/{id}

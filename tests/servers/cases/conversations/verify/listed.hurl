@@ -1,0 +1,3 @@
+GET web/notes
+[Asserts]
+jsonpath "$[?(@.text == 'n{id}')]" exists

@@ -1,0 +1,2 @@
+GET web/typo/{id}
+HTTP 404

@@ -1,0 +1,2 @@
+GET web/texts/{id}
+HTTP 404

@@ -1,0 +1,3 @@
+GET web/notes
+[Asserts]
+body not contains "{id}"

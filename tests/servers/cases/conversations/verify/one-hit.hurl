@@ -1,0 +1,4 @@
+GET web/search/n{id}
+HTTP 200
+[Asserts]
+jsonpath "$.hits" count == 1

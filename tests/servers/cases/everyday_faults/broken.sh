@@ -1,0 +1,3 @@
+#!/bin/sh
+rm up
+exec sleep 999

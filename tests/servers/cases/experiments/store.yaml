@@ -1,0 +1,11 @@
+about: A store with a log and a snapshot keeps every element.
+protocol: servers
+with:
+  command: /usr/bin/python3 -SB store.py
+  client: /usr/bin/python3 -SB adapter.py
+  env: { BUG: none }
+  warmup: 1s
+nodes: 1
+duration: 10s
+settle: 2s
+workload: { kind: set, clients: 1, reads: 5%, think: 100ms }

@@ -1,0 +1,3 @@
+#!/bin/sh
+echo "$(wc -l <"$SHARED/accepted") orders"
+exit 1

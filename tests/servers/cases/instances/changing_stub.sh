@@ -1,0 +1,1 @@
+../../programs/changing_stub.sh

@@ -1,0 +1,2 @@
+CREATE TABLE counter (n INT);
+INSERT INTO counter VALUES (0);

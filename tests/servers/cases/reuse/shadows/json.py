@@ -1,0 +1,2 @@
+"""This module has the name of one in the standard library."""
+print("our own")

@@ -1,0 +1,4 @@
+#!/usr/bin/env python3
+import json
+
+print(json.__file__)
