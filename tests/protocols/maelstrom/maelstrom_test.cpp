@@ -2,10 +2,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 
 #include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "tests/support/paths.h"
 #include "tests/support/programs.h"
 #include "tests/support/scenarios.h"
 #include "tests/support/temporary_folder.h"
@@ -52,14 +54,18 @@ INSTANTIATE_TEST_SUITE_P(Scenarios, MaelstromScenarios,
 
 class Maelstrom : public ::testing::Test {
  protected:
-  void SetUp() override { SEEDBED_NEEDS("python3"); }
+  void SetUp() override {
+    SEEDBED_NEEDS("python3");
+    std::filesystem::copy(testing::source_dir() + "/tests/protocols/maelstrom/programs/node.py",
+                          folder_ / "node.py");
+  }
 
-  /// The result of a run with one node that executes this code.
-  std::shared_ptr<Scenario> scenario(const std::string& code, const std::string& more = "",
+  /// A scenario with one node, which runs this function of programs/node.py.
+  std::shared_ptr<Scenario> scenario(const std::string& function, const std::string& more = "",
                                      const std::string& kind = "echo") {
-    std::ofstream(folder_ / "program.py") << code;
     std::ofstream(folder_ / "s.yaml")
-        << "protocol: maelstrom\nwith: { command: python3 program.py, writable: shared }\n"
+        << "protocol: maelstrom\nwith: { command: python3 -S node.py " << function
+        << ", writable: shared }\n"
            "nodes: 1\nduration: 2s\nworkload: { kind: "
         << kind << ", clients: 1, rate: 20/s }\n"
         << more;
@@ -67,8 +73,8 @@ class Maelstrom : public ::testing::Test {
     for (const ScenarioError& error : result.errors) ADD_FAILURE() << error.text();
     return std::make_shared<Scenario>(result.scenario.value());
   }
-  Result result_of(const std::string& code, const std::string& kind = "echo") {
-    seedbed::Run run(scenario(code, "", kind));
+  Result result_of(const std::string& function, const std::string& kind = "echo") {
+    seedbed::Run run(scenario(function, "", kind));
     run.to_end();
     return judge(run);
   }
@@ -76,18 +82,8 @@ class Maelstrom : public ::testing::Test {
   testing::TemporaryFolder folder_;
 };
 
-constexpr auto kEcho = R"(
-import json, sys
-for line in sys.stdin:
-    m = json.loads(line)
-    b = m["body"]
-    reply = {"type": b["type"] + "_ok", "in_reply_to": b["msg_id"]}
-    if "echo" in b: reply["echo"] = b["echo"]
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
-)";
-
 TEST_F(Maelstrom, ACopyEndsAsTheOriginal) {
-  seedbed::Run run(scenario(kEcho, "chaos: [{ at: 500ms, crash: n1, for: 200ms }]\n"));
+  seedbed::Run run(scenario("echoes", "chaos: [{ at: 500ms, crash: n1, for: 200ms }]\n"));
   while (run.world().now() < Time{} + 1_s) run.step();
   seedbed::Run copy(run);
   copy.to_end();
@@ -97,24 +93,24 @@ TEST_F(Maelstrom, ACopyEndsAsTheOriginal) {
 }
 
 TEST_F(Maelstrom, WhoPrintsSomethingElseIsToldWhich) {
-  const Result result = result_of("print('debugging', flush=True)\ninput()\n");
+  const Result result = result_of("prints_text");
   EXPECT_THAT(what_fails(result), HasSubstr("the program wrote an invalid message"));
   EXPECT_THAT(what_fails(result), HasSubstr("debugging"));
 }
 
 TEST_F(Maelstrom, WhatItPrintsIsTextWhateverItIs) {
-  const Result result = result_of("import os\nos.write(1, bytes([0xff, 0x61, 0x0a]))\ninput()\n");
+  const Result result = result_of("prints_bytes");
   EXPECT_THAT(what_fails(result), HasSubstr("\\xffa"));
 }
 
 TEST_F(Maelstrom, WhoEndsIsToldWithItsLastWords) {
-  const Result result = result_of("import sys\nsys.exit('no configuration')\n");
+  const Result result = result_of("exits");
   EXPECT_THAT(what_fails(result),
               HasSubstr("the program ended by itself with exit code 1: no configuration"));
 }
 
 TEST_F(Maelstrom, WhoNeverAnswersInitIsToldSo) {
-  auto slow = scenario("import time\ntime.sleep(1000)\n");
+  auto slow = scenario("sleeps");
   slow->duration = 20_s;
   seedbed::Run run(slow);
   run.to_end();
@@ -122,11 +118,7 @@ TEST_F(Maelstrom, WhoNeverAnswersInitIsToldSo) {
 }
 
 TEST_F(Maelstrom, WhatIsRefusedHasNotTimedOut) {
-  std::string busy = kEcho;
-  busy.replace(
-      busy.find("    if \"echo\""), 0,
-      "    if b[\"type\"] != \"init\": reply.update(type=\"error\", code=11, text=\"busy\")\n");
-  seedbed::Run run(scenario(busy, "", "lin-kv"));
+  seedbed::Run run(scenario("is_busy", "", "lin-kv"));
   run.to_end();
   const Result result = judge(run);
   EXPECT_EQ(result.ok, 0U);
@@ -135,10 +127,7 @@ TEST_F(Maelstrom, WhatIsRefusedHasNotTimedOut) {
 }
 
 TEST_F(Maelstrom, ProgramsSeeTheClocksOfTheirNode) {
-  const std::string watchful =
-      std::string("import time\nahead = time.time() - time.monotonic()\n") + kEcho +
-      "    if time.time() - time.monotonic() - ahead > 3000: sys.exit('an hour is gone')\n";
-  seedbed::Run run(scenario(watchful, "chaos: [{ at: 1s, clock_jump: n1, by: 1h }]\n"));
+  seedbed::Run run(scenario("watches_the_clocks", "chaos: [{ at: 1s, clock_jump: n1, by: 1h }]\n"));
   run.to_end();
   const Result result = judge(run);
   EXPECT_THAT(what_fails(result), HasSubstr("an hour is gone"));
@@ -146,37 +135,25 @@ TEST_F(Maelstrom, ProgramsSeeTheClocksOfTheirNode) {
 }
 
 TEST_F(Maelstrom, AWrongEchoIsNoticed) {
-  std::string wrong = kEcho;
-  wrong.replace(wrong.find("= b[\"echo\"]"), 11, "= 7        ");
-  EXPECT_THAT(what_fails(result_of(wrong)), StartsWith("echoed: another-answer"));
+  EXPECT_THAT(what_fails(result_of("echoes_another_value")), StartsWith("echoed: another-answer"));
 }
 
 TEST_F(Maelstrom, AnAnswerOfAnotherTypeIsNoticed) {
-  std::string wrong = kEcho;
-  wrong.replace(wrong.find("b[\"type\"] + \"_ok\""), 17,
-                "b[\"type\"].replace(\"echo\", \"reply\") + \"_ok\"");
-  EXPECT_THAT(what_fails(result_of(wrong)), HasSubstr("the response to `echo` has the wrong type"));
+  EXPECT_THAT(what_fails(result_of("echoes_another_type")),
+              HasSubstr("the response to `echo` has the wrong type"));
 }
 
 TEST_F(Maelstrom, WhoWritesToNobodyIsToldSo) {
-  std::string wrong = kEcho;
-  wrong.replace(wrong.find("\"dest\": m[\"src\"]"), 16, "\"dest\": \"c99\"");
-  EXPECT_THAT(what_fails(result_of(wrong)), HasSubstr("unknown node c99"));
+  EXPECT_THAT(what_fails(result_of("responds_to_a_stranger")), HasSubstr("unknown node c99"));
 }
 
 TEST_F(Maelstrom, ALogThatNobodyCanReadFails) {
-  std::string silent = kEcho;
-  silent.insert(silent.find("    print("),
-                "    if b['type'] == 'poll': reply['msgs'] = {}\n"
-                "    if b['type'] == 'list_committed_offsets': reply['offsets'] = {}\n"
-                "    if b['type'] == 'send': reply['offset'] = b['msg_id']\n");
-  EXPECT_THAT(what_fails(result_of(silent, "kafka")), HasSubstr("unseen"));
+  EXPECT_THAT(what_fails(result_of("hides_its_log", "kafka")), HasSubstr("unseen"));
 }
 
 TEST_F(Maelstrom, ATransactionWithoutItsReadsIsNoAnswer) {
-  const std::string silent = std::string(kEcho).insert(
-      std::string_view(kEcho).find("    print("), "    if \"txn\" in b: reply[\"txn\"] = []\n");
-  EXPECT_THAT(what_fails(result_of(silent, "txn-list-append")), HasSubstr("expected the read of"));
+  EXPECT_THAT(what_fails(result_of("omits_reads", "txn-list-append")),
+              HasSubstr("expected the read of"));
 }
 
 /// As `shrink` writes down the last reads.
@@ -193,44 +170,27 @@ TEST_F(Maelstrom, OperationsMayBeListedAsLongAsProgramsSettle) {
 }
 
 TEST_F(Maelstrom, TheResultSaysHowFarItCanBeReplayed) {
-  EXPECT_THAT(result_of(kEcho).notes, Contains(kReplaysExactly));
-  const std::string outside = "open('" + folder_ / "shared" + "', 'w')\n" + kEcho;
+  EXPECT_THAT(result_of("echoes").notes, Contains(kReplaysExactly));
+  const std::string outside = "creates " + folder_ / "shared";
   EXPECT_THAT(result_of(outside).notes, Contains(HasSubstr("replay may differ: a program opened")));
 }
 
 TEST_F(Maelstrom, ACallThatIsNotSimulatedMakesTheVerdictUnknown) {
-  const Result result =
-      result_of(std::string("import ctypes\n") + kEcho + "    ctypes.CDLL(None).syscall(240)\n");
+  const Result result = result_of("calls_mq_open");
   EXPECT_EQ(result.verdict, Verdict::kUnknown) << what_fails(result);
   EXPECT_EQ(result.checks.at(0).note,
             "the program on n1 used the system call mq_open, which is not simulated");
 }
 
 TEST_F(Maelstrom, TheWholeStackTraceOfACrashIsShown) {
-  EXPECT_THAT(what_fails(result_of("def cause(): raise KeyError(7)\ncause()\n")),
-              ::testing::AllOf(HasSubstr("in cause"), HasSubstr("KeyError: 7")));
+  EXPECT_THAT(what_fails(result_of("raises")),
+              ::testing::AllOf(HasSubstr("in raises"), HasSubstr("KeyError: 7")));
 }
-
-/// Acknowledges each element after a write with O_SYNC. Each one needs a new block in `log`.
-constexpr auto kStore = R"(
-import json, os, sys
-file = os.open("set", os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_SYNC)
-log = os.open("log", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
-for line in sys.stdin:
-    m = json.loads(line)
-    b = m["body"]
-    reply = {"type": b["type"] + "_ok", "in_reply_to": b["msg_id"]}
-    if b["type"] == "read": reply["value"] = [int(e) for e in open("set").read().split("\n")[:-1]]
-    try:
-        if b["type"] == "add": os.write(log, bytes(4096)); os.write(file, b"%d\n" % b["element"])
-    except OSError as e: reply.update(type="error", code=13); print(e.strerror, file=sys.stderr)
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
-)";
 
 TEST_F(Maelstrom, DiskFaultsApplyToItsFiles) {
   const auto after = [&](const std::string& fault, const std::string& disk = "") {
     seedbed::Run run(scenario(
-        kStore, disk + "chaos: [" + fault + "{ at: 1500ms, crash: n1, for: 100ms }]\n", "g-set"));
+        "stores", disk + "chaos: [" + fault + "{ at: 1500ms, crash: n1, for: 100ms }]\n", "g-set"));
     run.to_end();
     return judge(run);
   };

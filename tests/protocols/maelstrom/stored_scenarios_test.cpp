@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 #include <memory>
 #include <string>
@@ -12,38 +13,25 @@
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/workload/client_timers.h"
+#include "tests/support/paths.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"
 
 namespace seedbed {
 namespace {
 
-/// Responds with the id of the request's envelope, and calls a service every 100 ms.
-constexpr const char* kEnvelopeIds = R"py(
-import json, select, os
-pending, me = b"", None
-def send(dest, **body): print(json.dumps({"src": me, "dest": dest, "body": body}), flush=True)
-while True:
-    if not select.select([0], [], [], 0.1)[0]:
-        if me: send("lin-tso", type="ts", msg_id=1)
-        continue
-    *lines, pending = (pending + os.read(0, 65536)).split(b"\n")
-    for m in map(json.loads, lines):
-        b, me = m["body"], m["dest"]
-        if b["type"] == "init": send(m["src"], type="init_ok", in_reply_to=b["msg_id"])
-        if b["type"] == "generate":
-            send(m["src"], type="generate_ok", id=m["id"], in_reply_to=b["msg_id"])
-)py";
-
 class MaelstromUsage : public ::testing::Test {
  protected:
-  void SetUp() override { SEEDBED_NEEDS("python3"); }
+  void SetUp() override {
+    SEEDBED_NEEDS("python3");
+    std::filesystem::copy(testing::source_dir() + "/tests/protocols/maelstrom/programs/ids.py",
+                          folder_ / "ids.py");
+  }
 
   Simulation& start(const std::string& workload, const std::string& rest,
                     const std::string& with = "") {
-    std::ofstream(folder_ / "ids.py") << kEnvelopeIds;
     std::ofstream(folder_ / "s.yaml") << fmt::format(
-        "protocol: maelstrom\nwith: {{ command: python3 ids.py{} }}\nduration: 2s\nsettle: 2s\n"
+        "protocol: maelstrom\nwith: {{ command: python3 -S ids.py{} }}\nduration: 2s\nsettle: 2s\n"
         "workload: {{ kind: unique-ids, {} }}\n{}",
         with, workload, rest);
     run_.reset();
