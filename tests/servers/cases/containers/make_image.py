@@ -1,0 +1,1 @@
+../../programs/images/make_image.py

@@ -1,0 +1,4 @@
+protocol: servers
+groups: [{ name: web, like: stub }]
+duration: 5s
+workload: { kind: commands, folder: tests }

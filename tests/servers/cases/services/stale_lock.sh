@@ -1,0 +1,5 @@
+#!/bin/sh
+# It becomes healthy only if no earlier start has left its lock behind.
+[ -f lock ] || touch /tmp/up
+touch lock
+exec sleep 999
