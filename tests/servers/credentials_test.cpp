@@ -1,10 +1,12 @@
-// No credential reaches a report, a span or a bundle unannounced.
+// Finding and masking credentials in texts.
 #include "sim/base/credentials.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
 
 #include "sim/base/hash.h"
 #include "sim/report/masking.h"
 #include "sim/servers/traffic/sql.h"
-#include "tests/servers/application.h"
 
 namespace seedbed::testing {
 namespace {
@@ -71,64 +73,6 @@ TEST(Credentials, AKnownOneIsAlsoMaskedInItsEscapedForm) {
   host::Masker masker;
   masker.learn("DB_PASSWORD=S3CRT/a+b@c");
   EXPECT_EQ(masker.text("GET /a?q=S3CRT%2Fa%2Bb%40c S3CRT/a+b@c"), "GET /a?q=*** ***");
-}
-
-class Attachments : public ApplicationTest {};
-
-TEST_F(Attachments, AreMaskedAndABundleNamesWhatItCannotMask) {
-  scenario(R"(
-groups: [{ name: api, like: stub, command: [--status, "401", --body, no] }]
-duration: 3s
-workload:
-  kind: http
-  within: 1s
-  folder: tests
-  requests: GET api/?key=S3CRT-in-url
-  headers: { Authorization: Bearer S3CRT-header })");
-  command("first_leak", "bash -c 'echo $API_TOKEN >/dev/tcp/api/80'; echo using $API_TOKEN");
-  const std::string set = "--set with.env.API_TOKEN=S3CRT-of-env ";
-  const auto to = [&](const std::string& option, const char* name) {
-    return option + " " + folder_ / name + " ";
-  };
-  EXPECT_EQ(call("run", set + to("--report", "run.html")).code, 1);
-  EXPECT_EQ(call("sweep", set + "--seeds 1..1 " + to("--report", "sweep.html") +
-                              to("--junit", "junit.xml") + to("--summary", "summary.md"))
-                .code,
-            1);
-  EXPECT_THAT(call("trace", set + "--export otlp " + to("-o", "spans.json")),
-              Ends(0, "may hold others"));
-  EXPECT_THAT(call("bundle", set + to("-o", "b")),
-              Ends(0, "seem to hold credentials: test/app.yaml"));
-  for (const char* file :
-       {"run.html", "sweep.html", "junit.xml", "summary.md", "spans.json", "b/README.md",
-        "b/why.txt", "b/result.txt", "b/report.html", "b/logs/c1.log"}) {
-    const std::string text = slurp(folder_ / file);
-    const std::size_t at = text.find("S3CRT");
-    EXPECT_EQ(at, text.npos) << file << ": " << text.substr(at - 80, 120);
-    EXPECT_NE(text.find('*'), text.npos) << file;
-  }
-  EXPECT_THAT(slurp(folder_ / "b/README.md"), HasSubstr("seem to hold credentials"));
-}
-
-TEST_F(Attachments, KnowTheCredentialsOfAComposeFile) {
-  std::ofstream(folder_ / ".env") << "LIVE=S3CRT-of-dot-env\n";
-  std::ofstream(folder_ / "compose.yaml") << R"(
-services:
-  api:
-    image: host
-    command: sh -c 'echo using $$DB_PW $$A_SECRET $$B_SECRET; sleep 2; kill -ABRT $$$$'
-    environment: { DB_PW: S3CRT-of-compose, A_SECRET: "${LIVE}", B_SECRET: "${OF_THE_SHELL:?}" })";
-  scenario("compose: compose.yaml\nduration: 4s");
-  setenv("OF_THE_SHELL", "S3CRT-of-shell", 1);
-  EXPECT_EQ(call("run", "--report " + folder_ / "run.html").code, 1);
-  EXPECT_EQ(call("sweep", "--seeds 1..1 --junit " + folder_ / "junit.xml").code, 1);
-  EXPECT_THAT(call("bundle", "-o " + folder_ / "b"),
-              ::testing::AllOf(Ends(0, "test/.env"), Ends(0, "not in the bundle: OF_THE_SHELL.")));
-  unsetenv("OF_THE_SHELL");
-  EXPECT_FALSE(std::filesystem::exists(folder_ / "b/logs/api.core"));
-  for (const char* file : {"run.html", "junit.xml", "b/report.html", "b/logs/api.log"})
-    EXPECT_EQ(slurp(folder_ / file).find("S3CRT"), std::string::npos) << file;
-  EXPECT_THAT(slurp(folder_ / "b/logs/api.log"), HasSubstr("using *** *** ***"));
 }
 
 }  // namespace

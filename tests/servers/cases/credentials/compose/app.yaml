@@ -1,0 +1,3 @@
+protocol: servers
+compose: compose.yaml
+duration: 4s

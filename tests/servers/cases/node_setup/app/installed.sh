@@ -1,0 +1,3 @@
+#!/bin/sh
+echo "found: $(cat installed)."
+exec sleep 99

@@ -1,0 +1,3 @@
+#!/bin/sh
+sleep "$(cat /project/shared/limit)"
+kill -SEGV $$

@@ -1,0 +1,3 @@
+#!/bin/sh
+echo "$0 $(paste "$(dirname "$0")/../shared/name" /scenario/own)"
+exec sleep 99

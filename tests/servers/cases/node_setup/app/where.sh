@@ -1,0 +1,3 @@
+#!/bin/sh
+echo "$0 $(pwd)"
+exec sleep 99

@@ -1,0 +1,1 @@
+../../../findings/first-use/adapter.py
