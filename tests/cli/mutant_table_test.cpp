@@ -10,7 +10,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/explore/sweep_plan.h"
 #include "sim/protocol/protocol.h"
 #include "tests/cli/command_line.h"
 
@@ -32,16 +31,20 @@ struct MutantHunt {
   std::string check;
 };
 
-/// The budget is wall-clock time, so a busy machine needs several sweeps to use up the CPU time.
+/// Returns how many more seeds probably fit into the remaining CPU time.
+std::uint64_t next_batch(const MutantHunt& hunt) {
+  const double growth = kCpuSecondsPerMutant / std::max(hunt.cpu_seconds, 1.0) - 1;
+  return 20 + static_cast<std::uint64_t>(growth * static_cast<double>(hunt.seeds));
+}
+
 MutantHunt hunt_mutant(const std::string& swarm, std::string_view mutant, std::uint64_t first) {
   const double start = cpu_seconds_of_children();
   MutantHunt hunt;
   while (hunt.check.empty() && hunt.cpu_seconds < kCpuSecondsPerMutant) {
-    const Outcome sweep =
-        seedbed(fmt::format("sweep {} --mutant {} --until-failure --jobs 1 --memory 2GiB --json "
-                            "--seeds {}..{} --budget {:.0f}ms",
-                            swarm, mutant, first + hunt.seeds, kMostSeed,
-                            1000 * std::max(kCpuSecondsPerMutant - hunt.cpu_seconds, 0.5)));
+    const Outcome sweep = seedbed(
+        fmt::format("sweep {} --mutant {} --until-failure --jobs 1 --memory 2GiB --json "
+                    "--seeds {}..{}",
+                    swarm, mutant, first + hunt.seeds, first + hunt.seeds + next_batch(hunt) - 1));
     hunt.cpu_seconds = cpu_seconds_of_children() - start;
     if (sweep.out.empty()) throw std::runtime_error(sweep.err);
     const auto result = nlohmann::json::parse(sweep.out);

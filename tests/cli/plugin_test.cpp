@@ -95,13 +95,14 @@ TEST_P(Slips, AreTheFindingOfASweep) {
   EXPECT_THAT(run.out, HasSubstr(failure["fingerprint"].get<std::string>()));
 }
 
-/// The loop is a long test here, because every candidate waits for its timeout.
+/// The loop is a long test here. It tries no candidate, because each would wait for its timeout.
 class ShrunkSlips : public Slips {};
 
 TEST_P(ShrunkSlips, StillFail) {
   TemporaryFolder folder;
   const std::string small = folder / "small.yaml";
-  const Outcome o = seedbed("shrink " + careless(mutant()) + "--budget 4s -o '" + small + "'");
+  const std::string limit = loops() ? "--budget 1ns" : "--runs 50";
+  const Outcome o = seedbed("shrink " + careless(mutant()) + limit + " -o '" + small + "'");
   EXPECT_EQ(o.code, 0) << o.err;
   const char* message =
       loops() ? "a single event exceeded the time limit of 2s" : GetParam().message;

@@ -24,9 +24,7 @@ class ShrunkFile : public ::testing::Test {
   /// Shrinks, and requires that the file is valid and ends as it expects.
   void shrink(const std::string& arguments) {
     std::filesystem::remove(small_);
-    // A long saga can take more than the usual limit of 100 s on a busy machine.
-    const Outcome shrunk =
-        shell(fmt::format("timeout 600 '{}' shrink {} -o {}", binary(), arguments, small_));
+    const Outcome shrunk = seedbed(fmt::format("shrink {} -o {}", arguments, small_));
     ASSERT_EQ(shrunk.code, 0) << arguments << "\n" << shrunk.err;
     EXPECT_EQ(seedbed("run " + small_).code, 0) << arguments;
   }

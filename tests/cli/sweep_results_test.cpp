@@ -127,10 +127,16 @@ TEST_F(SweepInFolder, EveryOutputSaysHowManySeedsTheBudgetAllowed) {
   }
 }
 
-/// The seed waits in a system call, so the budget costs no CPU time.
+/// The seed waits in a system call, so the budget costs no CPU time. It is named once it has waited
+/// for two seconds, so a machine that is slow to start it gets a longer budget.
 TEST_F(SweepInFolder, ASeedThatNeverEndsMakesItUnknown) {
-  const Outcome o = seedbed("sweep tests/plugin/reckless.yaml --plugin '" + reckless_plugin() +
-                            "' --mutant blocks --set nodes=40 --jobs 1 --budget 3s" + all_files());
+  const std::string sweep = "sweep tests/plugin/reckless.yaml --plugin '" + reckless_plugin() +
+                            "' --mutant blocks --set nodes=40 --jobs 1 --budget ";
+  Outcome o;
+  for (int seconds = 3;; seconds *= 2) {
+    o = seedbed(sweep + std::to_string(seconds) + "s" + all_files());
+    if (o.code != 3 || o.out.find("seed 1 ") != std::string::npos) break;
+  }
   EXPECT_EQ(o.code, 3) << o.err;
   EXPECT_THAT(o.out, HasSubstr("seed 1 did not finish"));
   for (const std::string& text : {o.out, text_of("j.xml"), text_of("s.md"), text_of("r.html")}) {

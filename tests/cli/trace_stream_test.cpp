@@ -20,16 +20,19 @@ using ::testing::HasSubstr;
 const std::string kLongTrace =
     "trace scenarios/raft/chaos.yaml --set duration=20h --set chaos=[] --export ";
 
-class TraceFormat : public ::testing::TestWithParam<const char*> {};
+class TraceFormat : public ::testing::TestWithParam<const char*> {
+ protected:
+  static constexpr int kCpuSeconds = 2;
+};
 
 TEST_P(TraceFormat, StopsAfterTheWindow) {
-  const Outcome o = seedbed(kLongTrace + GetParam() + " --from 1s --until 1100ms --timeout 2s");
+  const Outcome o = seedbed(kLongTrace + GetParam() + " --from 1s --until 1100ms", "", kCpuSeconds);
   EXPECT_EQ(o.code, 0) << o.err;
   EXPECT_GT(o.out.size(), 1000U);
 }
 
 TEST_P(TraceFormat, IsWrittenBeforeTheRunEnds) {
-  const Outcome o = seedbed(kLongTrace + GetParam() + " --timeout 2s | head -c 5000");
+  const Outcome o = seedbed(kLongTrace + GetParam() + " | head -c 5000", "", kCpuSeconds);
   EXPECT_EQ(o.out.size(), 5000U);
   EXPECT_EQ(o.err, "");
 }

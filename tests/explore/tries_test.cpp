@@ -13,7 +13,7 @@ namespace {
 
 TEST(Tries, NoSeedIsNoPass) {
   const std::string file = testing::source_dir() + "/scenarios/raft/isolated-leader.yaml";
-  EXPECT_TRUE(try_seeds(file, {.seeds = {1, 2}}).as_wanted);
+  EXPECT_TRUE(try_seeds(file, {.seeds = {1, 2}, .budget = std::chrono::days(1)}).as_wanted);
   const Tried none = try_seeds(file, {.seeds = {2, 1}});
   EXPECT_FALSE(none.as_wanted);
   EXPECT_EQ(none.text, "0 seeds");
@@ -21,7 +21,7 @@ TEST(Tries, NoSeedIsNoPass) {
 
 TEST(Tries, SwarmFindsWhatTheScenarioAloneCannot) {
   const std::string file = testing::source_dir() + "/scenarios/raft/small-world.yaml";
-  Tries tries{.seeds = {1, 30}, .budget = std::chrono::minutes(10)};
+  Tries tries{.seeds = {1, 30}, .budget = std::chrono::days(1)};
   tries.settings = {{"workload", "{ kind: kv, clients: 2, rate: 50/s }"}, {"rules", "false"}};
   EXPECT_FALSE(try_mutant(file, "acknowledges-early", tries).as_wanted);
   tries.swarm = true;

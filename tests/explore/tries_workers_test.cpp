@@ -63,13 +63,13 @@ class TriesInWorkers : public ::testing::Test {
   testing::TemporaryFolder folder_;
   std::string file_ = folder_ / "volatile.yaml";
   std::string report_ = folder_ / "report.html";
-  std::chrono::milliseconds budget_{1000};
+  std::chrono::milliseconds budget_ = std::chrono::days(1);  // It never expires.
 };
 
 TEST_F(TriesInWorkers, RunsEverySeedAndWritesNoReportIfAllPass) {
   const Tried tried = try_seeds(file_, {.seeds = {1, 9},
                                         .pinned = {77},
-                                        .budget = std::chrono::minutes(1),
+                                        .budget = budget_,
                                         .settings = {{"chaos", "[]"}},
                                         .jobs = 3,
                                         .report = report_});
@@ -79,8 +79,9 @@ TEST_F(TriesInWorkers, RunsEverySeedAndWritesNoReportIfAllPass) {
 }
 
 TEST_F(TriesInWorkers, FindsTheSameSeedAsTheCallingProcess) {
-  const Tried here = try_mutant(file_, "forgets", {});
-  const Tried parallel = try_mutant(file_, "forgets", {.jobs = 4, .report = report_});
+  const Tried here = try_mutant(file_, "forgets", {.budget = budget_});
+  const Tried parallel =
+      try_mutant(file_, "forgets", {.budget = budget_, .jobs = 4, .report = report_});
   EXPECT_TRUE(here.as_wanted && parallel.as_wanted) << parallel.text;
   EXPECT_EQ(parallel.seed, here.seed);
   EXPECT_GT(std::filesystem::file_size(report_), 10'000U);
@@ -96,7 +97,7 @@ TEST_F(TriesInWorkers, ShrinksAndReportsACrash) {
 }
 
 TEST_F(TriesInWorkers, ACrashDoesNotKillAMutant) {
-  const Tried tried = try_mutant(file_, "aborts", {.jobs = 1});
+  const Tried tried = try_mutant(file_, "aborts", {.budget = budget_, .jobs = 1});
   EXPECT_FALSE(tried.as_wanted);
   EXPECT_THAT(tried.text, ::testing::HasSubstr("SIGABRT"));
 }
@@ -112,12 +113,12 @@ TEST_F(TriesInWorkers, AReportReplacesOnlyAnEarlierReport) {
   std::ofstream(notes) << "notes";
   for (const std::string& path : {notes, file_}) {
     const auto size = std::filesystem::file_size(path);
-    const Tried tried = try_mutant(file_, "forgets", {.report = path});
+    const Tried tried = try_mutant(file_, "forgets", {.budget = budget_, .report = path});
     EXPECT_THAT(tried.text, ::testing::HasSubstr("report: not written: "));
     EXPECT_EQ(std::filesystem::file_size(path), size);
   }
-  try_mutant(file_, "forgets", {.report = report_});
-  EXPECT_THAT(try_mutant(file_, "forgets", {.report = report_}).text,
+  try_mutant(file_, "forgets", {.budget = budget_, .report = report_});
+  EXPECT_THAT(try_mutant(file_, "forgets", {.budget = budget_, .report = report_}).text,
               ::testing::EndsWith("report: " + report_ + "\n"));
 }
 

@@ -27,14 +27,13 @@ start() {
   started="$! $started"
 }
 
-# until_ready NAME COMMAND...: at most 30 s.
+# until_ready NAME COMMAND...: waits for as long as the daemon that started last is alive.
 until_ready() {
-  name=$1 tries=0
+  name=$1
   shift
   until "$@" >/dev/null 2>&1; do
-    tries=$((tries + 1))
-    if [ "$tries" -gt 300 ]; then
-      echo "slurm_cluster: $name is not there after 30 s:" >&2
+    if ! kill -0 "${started%% *}" 2>/dev/null; then
+      echo "slurm_cluster: $name has exited:" >&2
       tail -n 20 "$folder"/*.out >&2
       exit 4
     fi

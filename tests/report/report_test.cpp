@@ -38,7 +38,7 @@ TEST_P(Page, PassesItsTests) {
   }
   if (GetParam() == "exports" && shell("command -v npm").code != 0)
     GTEST_SKIP() << "npm is not installed";
-  const Outcome o = shell("SEEDBED='" + binary() + "' timeout 280 node --test " + file);
+  const Outcome o = shell("ulimit -St 280; SEEDBED='" + binary() + "' node --test " + file);
   EXPECT_EQ(o.code, 0) << o.out << o.err;
   EXPECT_THAT(o.out, Not(HasSubstr("# tests 0")));
 }

@@ -1,7 +1,7 @@
 // No input crashes the reader, hangs it, or is refused without a place.
 #include <gtest/gtest.h>
 
-#include <chrono>
+#include <ctime>
 
 #include "sim/base/rng.h"
 #include "sim/scenario/yaml/yaml_tree.h"
@@ -111,11 +111,11 @@ TEST(Robustness, LargeAndStrangeTextsAreQuick) {
   };
   for (const std::string& text : hostile) {
     SCOPED_TRACE(text.substr(0, 12));
-    const auto begin = std::chrono::steady_clock::now();
+    const std::clock_t begin = std::clock();
     const ReadResult result = read(text);
     expect_located(result, text.substr(0, 40));
     EXPECT_FALSE(result.scenario);
-    EXPECT_LT(std::chrono::steady_clock::now() - begin, std::chrono::seconds(20));
+    EXPECT_LT(std::clock() - begin, 20 * CLOCKS_PER_SEC) << "CPU time";
   }
 }
 

@@ -8,8 +8,8 @@ import time
 from time import CLOCK_BOOTTIME, CLOCK_MONOTONIC, CLOCK_REALTIME
 
 from network import events
-from probe import (MOMENT, attempt, buffer, caught, in_child, lasts, libc, longs, probe, soon, timespec,
-                   until, variants)
+from probe import (MOMENT, attempt, buffer, caught, deadline_in, in_child, lasts, libc, longs, probe, soon,
+                   timespec, until, variants)
 
 CLOCKS = dict(realtime=CLOCK_REALTIME, monotonic=CLOCK_MONOTONIC, boottime=CLOCK_BOOTTIME)
 ABSOLUTE, REALTIME_COARSE, SYS_TIME = 1, 5, 201
@@ -128,7 +128,7 @@ def spinning_takes_cpu_time(read):
 
 @probe
 def a_timer_fires_while_another_thread_spins():
-    flag, end = [], time.monotonic() + 1
+    flag, end = [], deadline_in(1)
     soon(flag.append, True)
     while not flag and time.monotonic() < end:
         pass
@@ -137,7 +137,7 @@ def a_timer_fires_while_another_thread_spins():
 
 @probe
 def an_alarm_interrupts_a_spin():
-    calls, end = caught(signal.SIGALRM), time.monotonic() + 1
+    calls, end = caught(signal.SIGALRM), deadline_in(1)
     signal.setitimer(signal.ITIMER_REAL, 0.002)
     while not calls and time.monotonic() < end:
         pass

@@ -165,8 +165,8 @@ def parse_arguments():
                         help="probes to run, such as tcp, half_close or 'invalid.read*' (default: all)")
     parser.add_argument("--random", type=seed_range, metavar="FIRST..LAST", help="seeds of random sequences")
     parser.add_argument("--verbose", action="store_true", help="also print the probes that agree")
-    parser.add_argument("--patience", type=float, default=240, metavar="SECONDS",
-                        help="real time after which a run of Seedbed is killed (default: 240)")
+    parser.add_argument("--patience", type=int, default=240, metavar="SECONDS",
+                        help="CPU time after which a run of Seedbed is killed (default: 240)")
     parser.add_argument("--accepted", default=accepted.PAGE, metavar="PAGE", help="the accepted differences")
     parser.add_argument("--log", action="store_true",
                         help="the first argument is the output of runner.py without arguments, on a node")

@@ -6,6 +6,7 @@ import json
 import os
 import py_compile
 import re
+import resource
 import shutil
 import signal
 import subprocess
@@ -67,7 +68,7 @@ class Seedbed:
             return {}
         log, gap, ending = self.run(jobs, two, chaos)
         results, last = parse_log(log)
-        if last is None and ending != "hangs":
+        if last is None:
             self.require_a_working_runner(two, gap or ending, log)
         if gap and last and last not in results:
             results[last] = [f"ends the run: {gap}"]
@@ -101,14 +102,15 @@ class Seedbed:
         checks = {check["name"]: check for check in report.get("checks", [])}
         return log, checks.get("simulation", {}).get("note"), ending
 
+    def limit_cpu(self):
+        resource.setrlimit(resource.RLIMIT_CPU, (self.patience, resource.getrlimit(resource.RLIMIT_CPU)[1]))
+
     def execute(self, folder):
         command = [self.binary, "run", "probes.yaml", "--json", "--logs", folder]
         with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
-                              errors="replace", start_new_session=True) as process:
+                              errors="replace", start_new_session=True, preexec_fn=self.limit_cpu) as process:
             try:
-                output, errors = process.communicate(timeout=self.patience)
-            except subprocess.TimeoutExpired:
-                return {}, "hangs"
+                output, errors = process.communicate()
             finally:
                 if process.poll() is None:
                     os.killpg(process.pid, signal.SIGKILL)

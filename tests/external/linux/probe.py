@@ -5,6 +5,7 @@ It runs in a process and an empty folder of its own, so it does not clean up."""
 import collections
 import ctypes
 import errno
+import math
 import os
 import signal
 import struct
@@ -121,9 +122,14 @@ def in_child(function):
     return child
 
 
-def until(condition, limit=10):
+def deadline_in(seconds):
+    """Only simulated time has deadlines, because the host may be arbitrarily slow."""
+    return time.monotonic() + seconds if TRACED else math.inf
+
+
+def until(condition):
     """Waits for a condition, and returns whether it came true."""
-    deadline = time.monotonic() + limit
+    deadline = deadline_in(10)
     while not condition():
         if time.monotonic() > deadline:
             return False

@@ -20,7 +20,7 @@ import sequences
 from probe import PROBES, TRACED, Skip, error_name, in_child, libc
 
 CONTROL = ("127.0.1.2", 7000)  # The simulated address of n2.
-PATIENCE = 30  # Seconds, after which a probe counts as hanging.
+PATIENCE = 30 if TRACED else None  # Simulated seconds, after which a probe counts as hanging.
 PIECE = 400  # Characters of a result in one line of the log.
 NOBODY, PR_SET_DUMPABLE = 65534, 4
 
