@@ -32,10 +32,6 @@ class MaelstromCommand : public ::testing::Test {
   Outcome flood(const std::string& options) const {
     return test("-w broadcast --bin " + example("flood.py") + " " + options);
   }
-  void write_program(const std::string& name, const std::string& code) const {
-    std::ofstream(folder_ / name) << "#!/usr/bin/env python3\n" << code;
-    std::filesystem::permissions(folder_ / name, std::filesystem::perms::owner_all);
-  }
   /// Returns the rest of the line that begins with `label`.
   static std::string line_after(const std::string& text, const std::string& label) {
     const std::size_t at = text.find('\n' + label);
@@ -98,9 +94,8 @@ TEST_F(MaelstromCommand, EveryOutputCountsNodesFromZero) {
 }
 
 TEST_F(MaelstromCommand, TextStaysTextAndPrintedCommandsWork) {
-  write_program("it's a \"node\": [1].py",
-                "import sys\nsys.stdin.readline()\nprint(sys.argv[1:], file=sys.stderr)\n"
-                "sys.exit('n1 gave up')\n");
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/exits.py",
+                        folder_ / "it's a \"node\": [1].py");
   const Outcome o =
       test("-w echo --node-count 1 --store 'my $tore' --bin ./it*.py -- --seed 'a b'");
   ASSERT_EQ(o.code, 1) << o.out << o.err;
@@ -114,15 +109,7 @@ TEST_F(MaelstromCommand, TextStaysTextAndPrintedCommandsWork) {
 }
 
 TEST_F(MaelstromCommand, AvailabilityIsAFractionOfAllOperations) {
-  write_program("flaky.py", R"(import json, sys
-for count, line in enumerate(sys.stdin):
-    m = json.loads(line)
-    body = {"type": "init_ok"} if count == 0 else {"type": "generate_ok", "id": count}
-    if count % 4 == 3:
-        body = {"type": "error", "code": 11, "text": "busy"}
-    body["in_reply_to"] = m["body"]["msg_id"]
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-)");
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/flaky.py", folder_ / "flaky.py");
   const std::string options = "-w unique-ids --bin flaky.py --node-count 1 --time-limit 20 ";
   EXPECT_EQ(test(options).code, 0);
   EXPECT_EQ(test(options + "--availability 0.7").code, 0);

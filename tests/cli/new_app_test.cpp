@@ -45,8 +45,8 @@ TEST_F(NewApp, TheFixtureLeavesTheOtherTestsOfAProjectAlone) {
   if (shell("/usr/bin/python3 -c 'import pytest'").code != 0) GTEST_SKIP() << "no pytest";
   ASSERT_EQ(seedbed("new app other " + folder_ / "other").code, 0);
   std::ofstream(folder_ / "api.py") << "NAME = 'ours'\n";
-  std::ofstream(folder_ / "test_unit.py")
-      << "import api\ndef test_it(): assert api.NAME == 'ours'\n";
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/imports_api.py",
+                        folder_ / "test_unit.py");
   const auto run = [&](const std::string& variables) {
     return shell("cd " + folder_ / "" + " && env -u SEEDBED PATH=/none " + variables +
                  " /usr/bin/python3 -m pytest -q")
@@ -58,14 +58,8 @@ TEST_F(NewApp, TheFixtureLeavesTheOtherTestsOfAProjectAlone) {
 
 TEST_F(NewApp, TheFixtureReportsTheSeedItsCommandAndTheLogs) {
   if (shell("/usr/bin/python3 -c 'import pytest'").code != 0) GTEST_SKIP() << "no pytest";
-  std::ofstream(folder_ / "shop/test_more.py") << R"(
-def test_without_outbox(seedbed):
-    seedbed.sweep("scenario.yaml", seeds="4..6", settings={"with.env.OUTBOX": "off"})
-def test_with_a_typo(seedbed):
-    seedbed.sweep("scenario.yaml", settings={"durration": "9s"})
-def test_without_evidence(seedbed):
-    seedbed.sweep("scenario.yaml", seeds=1, settings={"workload.operations": 0, "chaos": []})
-)";
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/failing_sweeps.py",
+                        folder_ / "shop/test_more.py");
   const Outcome passed = pytest("test_faults.py --seedbed-seeds 1");
   EXPECT_THAT(passed.out, HasSubstr("1 passed"));
   EXPECT_THAT(

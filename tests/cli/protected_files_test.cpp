@@ -23,17 +23,7 @@ class ProtectedFiles : public ::testing::Test {
     put("h.edn",
         "{:type :invoke, :process 0, :f :write, :key 1, :value 2}\n"
         "{:type :ok, :process 0, :f :write, :key 1, :value 2}\n");
-    put("node.py", R"(#!/usr/bin/env python3
-import json, sys
-for line in sys.stdin:
-    m = json.loads(line)
-    body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-    if "echo" in m["body"]:
-        body["echo"] = m["body"]["echo"]
-    print("handled", file=sys.stderr, flush=True)
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-)");
-    std::filesystem::permissions(folder_ / "node.py", std::filesystem::perms::owner_all);
+    std::filesystem::copy(source_dir() + "/tests/cli/programs/echo.py", folder_ / "node.py");
     put("echo.yaml",
         "protocol: maelstrom\nwith: { command: ./node.py }\nnodes: 1\nduration: 1s\n"
         "workload: { kind: echo, clients: 1, rate: 5/s }\n");

@@ -103,21 +103,7 @@ TEST(PythonAdapter, ReportsOnlyCertainOutcomesAsCertain) {
 TEST(ShrinkPrograms, LeavesOnePartitionOneBroadcastAndTheReads) {
   SEEDBED_NEEDS("python3");
   const TemporaryFolder folder;
-  std::ofstream(folder / "once.py") << R"(import json, sys
-seen = []
-for line in sys.stdin:
-    m = json.loads(line)
-    body, reply = m["body"], {}
-    def send(to, **body):
-        print(json.dumps({"src": m["dest"], "dest": to, "body": body}), flush=True)
-    if body["type"] == "init": peers = set(body["node_ids"]) - {m["dest"]}
-    if body["type"] == "read": reply = {"messages": seen}
-    if "message" in body: seen.append(body["message"])
-    if body["type"] == "broadcast":
-        for peer in sorted(peers): send(peer, type="gossip", message=body["message"])
-    if "msg_id" in body:
-        send(m["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **reply)
-)";
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/once.py", folder / "once.py");
   std::ofstream(folder / "s.yaml")
       << "protocol: maelstrom\nwith: { command: python3 -S once.py }\nnodes: 2\nduration: 20s\n"
          "workload: { kind: broadcast, clients: 2, rate: 10/s }\n"

@@ -100,24 +100,7 @@ TEST_F(WhyCommand, NamesTheFaultAndTheQueueOfARetryStorm) {
 
 TEST_F(WhyCommand, ShowsTheBroadcastThatAPartitionCutOff) {
   SEEDBED_NEEDS("python3");
-  std::ofstream(folder_ / "once.py") << R"(import json, sys
-seen, others = set(), []
-for line in sys.stdin:
-    m = json.loads(line)
-    body, extra = m["body"], {}
-    def send(to, **fields):
-        print(json.dumps({"src": m["dest"], "dest": to, "body": fields}), flush=True)
-    if body["type"] == "init":
-        others = [n for n in body["node_ids"] if n != m["dest"]]
-    if "message" in body:
-        seen.add(body["message"])
-    for n in others if body["type"] == "broadcast" else []:
-        send(n, type="gossip", message=body["message"])
-    if body["type"] == "read":
-        extra = {"messages": sorted(seen)}
-    if "msg_id" in body:
-        send(m["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **extra)
-)";
+  std::filesystem::copy(source_dir() + "/tests/cli/programs/once.py", folder_ / "once.py");
   const std::string text = explain(scenario(R"(
 protocol: maelstrom
 with: { command: python3 once.py }

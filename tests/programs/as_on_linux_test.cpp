@@ -76,16 +76,8 @@ TEST_F(AsOnLinux, TheSeedOrdersTheEntriesOfAFolder) {
 }
 
 TEST_F(AsOnLinux, UnsyncedFilesNeedNoDescriptorsAndAreStillLost) {
-  write("start.py", R"(
-import os, time
-if not os.path.exists("f0"):
-    for i in range(1500): open(f"f{i}", "w").close(), os.mkdir(f"d{i}")
-    os.sync()
-    for i in range(1500): open(f"f{i}", "w").write("x"), os.mkdir(f"d{i}/e")
-size = sum(os.stat(f"f{i}").st_size for i in range(1500))
-print("links", os.stat("f1499").st_nlink, "bytes", size)
-os.close(1), time.sleep(99))");
-  write_scenario("command: python3 -Su start.py, warmup: 0s", kCrashAtOne);
+  write("start.py", probe_text("as_on_linux"));
+  write_scenario("command: python3 -Su start.py many_files, warmup: 0s", kCrashAtOne);
   EXPECT_THAT(
       shell("ulimit -n 1024; '" + binary() + "' run " + path("s.yaml") + " --log-stderr").err,
       AllOf(HasSubstr("links 1 bytes 1500"), HasSubstr("links 1 bytes 0")));
@@ -102,22 +94,15 @@ TEST_F(AsOnLinux, TimePassesInLoopsThatNeverBlock) {
 }
 
 TEST_F(AsOnLinux, ASyncEndsWhileSeveralThreadsYield) {
-  write("start.py", R"(
-import os, time
-for _ in range(3):
-    if os.fork() == 0:
-        while not os.access("done", os.F_OK): os.sched_yield()
-        os._exit(0)
-os.fsync(os.open("log", os.O_CREAT)), open("done", "w"), print("synced"), time.sleep(99))");
-  EXPECT_THAT(run("command: python3 -Su start.py", kOneNode + std::string("disk: { sync: 5ms }")),
+  write("start.py", probe_text("as_on_linux"));
+  EXPECT_THAT(run("command: python3 -Su start.py sync_while_others_yield",
+                  kOneNode + std::string("disk: { sync: 5ms }")),
               HasSubstr("n1 synced"));
 }
 
 TEST_F(AsOnLinux, ShortSleepsAreLateOnlyByTheTimerSlack) {
-  write("start.py",
-        "import time\nbegan = time.monotonic()\nfor _ in range(2000): time.sleep(90e-6)\n"
-        "print('took', round(time.monotonic() - began, 2)), time.sleep(99)\n");
-  EXPECT_THAT(run("command: python3 -Su start.py"), HasSubstr("took 0.33"));
+  write("start.py", probe_text("as_on_linux"));
+  EXPECT_THAT(run("command: python3 -Su start.py short_sleeps"), HasSubstr("took 0.33"));
 }
 
 TEST_F(AsOnLinux, AKilledServerGetsAnotherProcessId) {
@@ -139,10 +124,8 @@ TEST_F(AsOnLinux, SyncedFilesSurviveInVarTmpAndBehindALink) {
 /// Page faults are counted together with CPU time, but do not depend on the load of the host.
 TEST_F(AsOnLinux, TheUsageOfEveryProcessCountsAsThatOfSeedbed) {
   constexpr long kTouchedPages = 50'000;
-  write("touch.py",
-        "import mmap, time\n"
-        "for _ in range(50_000): mmap.mmap(-1, 4096, mmap.MAP_PRIVATE)[0] = 1\ntime.sleep(99)\n");
-  write("start.sh", "python3 -S /project/touch.py; exit 1");
+  write("touch.py", probe_text("as_on_linux"));
+  write("start.sh", "python3 -S /project/touch.py touch_pages; exit 1");
   write_scenario("command: sh start.sh");
   for (const std::string command : {"run ", "sweep --seeds 1..1 "}) {
     rusage before = {}, after = {};

@@ -132,17 +132,7 @@ TEST_F(OutsideTheNode, AParentOfALinkIsFoundThroughTheLink) {
 TEST_F(OutsideTheNode, AMaelstromProgramIsContainedToo) {
   write("state", "old");
   write("lib/module.py", "name = 'imported'");
-  write("test/node.py", R"(
-import json, os, sys
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))) + "/lib")
-import module
-print(module.name, os.listdir("."), file=sys.stderr)
-if len(sys.argv) > 1: open(sys.argv[1], "w").close()
-for line in sys.stdin:
-    m = json.loads(line)
-    body = {**m["body"], "type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-)");
+  write("test/node.py", probe_text("importing_node"));
   write("test/s.yaml",
         "protocol: maelstrom\nwith: { command: python3 node.py, workdir: /project }\nnodes: 1\n"
         "duration: 1s\nworkload: { kind: echo }\n");

@@ -43,23 +43,12 @@ class HostedProgram : public ::testing::Test {
  protected:
   void SetUp() override { SEEDBED_NEEDS("python3"); }
 
-  /// The program runs `prelude` first. A server then sleeps, and the others echo their requests.
+  /// The programs of the scenario first run the function `prelude` of probes/hosted.py.
   void write(std::string_view scenario, std::string_view prelude, std::string_view keys = "") {
     std::ofstream(folder_ / "s.yaml") << scenario << keys;
-    std::ofstream(folder_ / "program.py") << R"(import ctypes, json, os, sys, time
-ROLE = sys.argv[1]
-def add_key(): ctypes.CDLL(None).syscall(248, 0, 0)
-def io_uring_setup(): ctypes.CDLL(None).syscall(425, 1, 0)
-def log(*lines): print(*lines, sep="\n", file=sys.stderr, flush=True)
-def echo(body): return body | {"type": body["type"] + "_ok"}
-)" << prelude << R"(
-if ROLE == "server": time.sleep(1000)
-for line in sys.stdin:
-    m = json.loads(line)
-    body = {k: v for k, v in echo(m["body"]).items() if k in ("type", "echo", "code")}
-    body["in_reply_to"] = m["body"]["msg_id"]
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-)";
+    std::ofstream(folder_ / "program.py")
+        << testing::slurp(testing::source_dir() + "/tests/programs/probes/hosted.py");
+    std::ofstream(folder_ / "prelude") << prelude;
   }
   /// The braces in `options` stand for the test's folder.
   testing::Outcome call(std::string_view command, std::string_view options = "") {
@@ -72,7 +61,7 @@ for line in sys.stdin:
 };
 
 TEST_F(HostedProgram, ARunListsTheGapsOfServersAndAdapters) {
-  write(kServers, "add_key() if ROLE == 'server' else io_uring_setup()");
+  write(kServers, "use_a_gap_for_each_role");
   EXPECT_THAT(call("run").out, HasSubstr("unsimulated refused calls: add_key, io_uring_setup"));
   const std::string json = call("run", "--json").out;
   EXPECT_THAT(json, ContainsRegex(R"("kind": "refused_call",\s*"name": "io_uring_setup")"));
@@ -80,7 +69,7 @@ TEST_F(HostedProgram, ARunListsTheGapsOfServersAndAdapters) {
 }
 
 TEST_F(HostedProgram, ASweepListsTheGapsOfAllRunsAlsoFromItsDatabase) {
-  write(kMaelstrom, "add_key()");
+  write(kMaelstrom, "add_key");
   const auto lists = HasSubstr("not simulated:\n  refused call: add_key\n");
   EXPECT_THAT(call("sweep", "--seeds 1..2 --out {}/s.db").out, lists);
   EXPECT_THAT(call("sweep", "--seeds 1..2 --out {}/s.db --resume").out, lists);
@@ -92,55 +81,37 @@ TEST_F(HostedProgram, AnExitNamesTheGapsBesideBothEndsOfTheLog) {
   const auto explains =
       AllOf(HasSubstr("(not simulated: refused call add_key"), HasSubstr("the cause\n"),
             HasSubstr("[79 lines omitted]"), HasSubstr("frame 99\n"), Not(HasSubstr("frame 50\n")));
-  const std::string_view fails = R"(
-if ROLE != "adapter":
-    add_key()
-    time.sleep(0.01)
-    for _ in range(300): os.stat("/")
-    log("the cause", *(f"frame {i}" for i in range(100)))
-    os._exit(3))";
-  write(kMaelstrom, fails);
+  write(kMaelstrom, "exit_after_a_long_log");
   EXPECT_THAT(call("run --verbose").out, explains);
   EXPECT_THAT(call("run").out, AllOf(HasSubstr("the cause\n"), HasSubstr("frame 99\n")));
-  write(kServers, fails);
+  write(kServers, "exit_after_a_long_log");
   const testing::Outcome server = call("run");
   EXPECT_EQ(server.code, 2);
   EXPECT_THAT(server.err, AllOf(HasSubstr("cannot start: it exited with code 3"), explains));
 }
 
 TEST_F(HostedProgram, AServerThatServesNothingShowsItsGapsAndItsLog) {
-  write(kServers, R"(
-def echo(body): return {"type": "error", "code": 11}
-if ROLE == "server":
-    add_key()
-    log("waiting for the disk"))");
+  write(kServers, "serve_nothing");
   const std::string out = call("run").out;
   EXPECT_THAT(out, ContainsRegex("n1 served no request \\(not simulated: refused call add_key"
                                  "[^\n]*; its log ends with:\n +waiting for the disk"));
 }
 
 TEST_F(HostedProgram, TheLogOfATurnThatEndsTheRunIsKept) {
-  write(kMaelstrom, "log('last words'); print('no JSON', flush=True)");
+  write(kMaelstrom, "print_invalid_json");
   EXPECT_EQ(call("run", "--logs {}/logs").code, 1);
   EXPECT_THAT(read("logs/n1.log"), HasSubstr("last words"));
 }
 
-/// POSIX message queues are not simulated.
-constexpr std::string_view kEndsTheRun = R"(
-log("last words")
-os.open("/data/marker", os.O_CREAT)
-ctypes.CDLL(None).syscall(240))";
-
 TEST_F(HostedProgram, ATurnThatIsNotSimulatedKeepsItsLogAndItsSystemCalls) {
-  write(kMaelstrom, kEndsTheRun);
+  write(kMaelstrom, "open_a_message_queue");
   EXPECT_EQ(call("run", "--logs {0}/out --syscalls {0}/out").code, 3);
   EXPECT_THAT(read("out/n1.log"), HasSubstr("last words"));
   EXPECT_THAT(read("out/n1.syscalls"), HasSubstr("\"/data/marker\""));
 }
 
 TEST_F(HostedProgram, SystemCallsAreLoggedWithoutChangingTheRun) {
-  write(kServers, "time.sleep(0.25); os.open('/data/' + ROLE, os.O_CREAT)",
-        "chaos: [{ at: 1s, terminate: n1, for: 1s }]\n");
+  write(kServers, "create_a_file_later", "chaos: [{ at: 1s, terminate: n1, for: 1s }]\n");
   const std::string digest = call("run", "--digest").out;
   ASSERT_EQ(digest.size(), 17U);
   EXPECT_EQ(call("run", "--digest --syscalls {}/calls").out, digest);
@@ -167,10 +138,9 @@ TEST_F(HostedProgram, SystemCallsReplaceNoOtherFileAndNeedRealPrograms) {
 }
 
 TEST_F(HostedProgram, SeesTheDateOfTheScenario) {
-  const std::string_view logs_date = "log(time.strftime('%F %H:%M', time.gmtime()))";
-  write(kMaelstrom, logs_date);
+  write(kMaelstrom, "log_the_date");
   EXPECT_THAT(call("run", "--log-stderr").err, HasSubstr("2023-11-14 22:13"));
-  write(kMaelstrom, logs_date, "clocks: { start: 2040-02-29 14:30:30 +02:00 }\n");
+  write(kMaelstrom, "log_the_date", "clocks: { start: 2040-02-29 14:30:30 +02:00 }\n");
   for (const char* options : {"", "--set 'clocks={{ skew: 1s }}'"}) {
     EXPECT_THAT(call("run", std::string("--log-stderr ") + options).err,
                 HasSubstr("2040-02-29 12:30"));
@@ -178,8 +148,7 @@ TEST_F(HostedProgram, SeesTheDateOfTheScenario) {
 }
 
 TEST_F(HostedProgram, ShrinkingKeepsTheDate) {
-  write(kMaelstrom, "def echo(body): return body | {'type': body['type'] + '_ok', 'echo': 'no'}",
-        "clocks: { skew: 1s, start: 2031-05-06T07:08:09Z }\n");
+  write(kMaelstrom, "echo_wrongly", "clocks: { skew: 1s, start: 2031-05-06T07:08:09Z }\n");
   const testing::Outcome shrunk = call("shrink", "-o {}/small.yaml");
   EXPECT_THAT(read("small.yaml"), AllOf(HasSubstr("2031-05-06T07:08:09Z"), Not(HasSubstr("skew"))))
       << shrunk.err;

@@ -32,6 +32,10 @@ class InProject : public ::testing::Test {
     if (!text.starts_with("#!")) return;
     std::filesystem::permissions(path(name), std::filesystem::perms::owner_all);
   }
+  /// Returns the text of probes/NAME.py.
+  static std::string probe_text(const std::string& name) {
+    return slurp(source_dir() + "/tests/programs/probes/" + name + ".py");
+  }
   /// Writes s.yaml for servers without clients.
   void write_scenario(const std::string& with, const std::string& rest = kOneNode) const {
     write("s.yaml", "protocol: servers\nwith: { " + with + " }\nsettle: 0s\n" + rest);

@@ -7,23 +7,6 @@
 namespace seedbed::testing {
 namespace {
 
-/// It logs all that could differ between hosts, so the digest includes it.
-constexpr auto kInquisitive = R"(
-import ctypes, json, os, resource, sys, time
-def log(*values): print(*values, file=sys.stderr, flush=True)
-here = os.path.dirname(__file__)
-log(sorted(os.environ.items()), sys.argv, sys.path, id(object()), time.tzname, os.umask(0))
-log([(e.name, e.inode()) for e in os.scandir(here)], os.listdir(here + "/many"))
-log([tuple(os.stat(p)) for p in (__file__, here, here + "/many/a", "/bin/sh", "/dev/null", "/")])
-log([resource.getrlimit(r) for r in range(16)], os.pread(os.open("/dev/urandom", 0), 8, 0))
-for line in open("/proc/self/maps"): log(line)
-for line in sys.stdin:
-    m = json.loads(line)
-    body = {"type": "init_ok", "in_reply_to": m["body"]["msg_id"]}
-    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-time.sleep(99)
-)";
-
 class SameRun : public InProject, public ::testing::WithParamInterface<std::string> {
  protected:
   /// Returns the log and the digest.
@@ -37,7 +20,7 @@ class SameRun : public InProject, public ::testing::WithParamInterface<std::stri
 
 TEST_P(SameRun, OnEveryHost) {
   SEEDBED_NEEDS("/usr/bin/python3");
-  write("node.py", kInquisitive);
+  write("node.py", probe_text("inquisitive"));
   const bool is_server = GetParam() == "servers";
   write("s.yaml",
         "protocol: " + GetParam() + "\nnodes: 1\nduration: 3s\nwith:\n" +

@@ -1,0 +1,13 @@
+"""Tests for the project of `new app`, each of which fails in a different way."""
+
+
+def test_without_outbox(seedbed):
+    seedbed.sweep("scenario.yaml", seeds="4..6", settings={"with.env.OUTBOX": "off"})
+
+
+def test_with_a_typo(seedbed):
+    seedbed.sweep("scenario.yaml", settings={"durration": "9s"})
+
+
+def test_without_evidence(seedbed):
+    seedbed.sweep("scenario.yaml", seeds=1, settings={"workload.operations": 0, "chaos": []})
