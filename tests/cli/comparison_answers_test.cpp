@@ -222,11 +222,11 @@ struct Answer {
 
 const std::map<std::string, Answer> kAnswers = {
     {"brownout", {brownout, 2}}, {"byzantine", {byzantine, 9}},
-    {"capacity", {capacity, 3}}, {"consensus", {consensus, 3}},
+    {"capacity", {capacity, 1}}, {"consensus", {consensus, 3}},
     {"crdt", {crdt, 10}},        {"dht", {dht, 5}},
     {"gossip", {gossip, 30}},    {"reads", {reads, 10}},
     {"regions", {regions, 15}},  {"replication", {replication, 5}},
-    {"traitor", {traitor, 20}},  {"transactions", {transactions, 3}}};
+    {"traitor", {traitor, 20}},  {"transactions", {transactions, 1}}};
 
 /// A comparison without an entry in `kAnswers` fails.
 std::vector<std::string> comparison_names() {

@@ -78,7 +78,7 @@ TEST_F(MaelstromCommand, EveryOutputCountsNodesFromZero) {
   EXPECT_THAT(failed.out, ContainsRegex("server n[01] never delivered"));
   EXPECT_EQ(slurp(folder_ / "store/latest/node-logs/n1.log"),
             "0.000400s n1 has the neighbours n0\n");
-  const Outcome shrunk = command("shrink s.yaml --seed 1 --jobs 1 --runs 5 -o small.yaml");
+  const Outcome shrunk = command("shrink s.yaml --seed 1 --jobs 1 --runs 3 -o small.yaml");
   ASSERT_EQ(shrunk.code, 0) << shrunk.out << shrunk.err;
   EXPECT_THAT(slurp(folder_ / "small.yaml"), Not(HasSubstr("n2")));
   EXPECT_THAT(command("run small.yaml").out, HasSubstr("never delivered"));

@@ -61,7 +61,9 @@ class NewNodes : public ::testing::TestWithParam<NewNode> {
     text.insert(text.find('\n', line) + 1, margin + GetParam().repair + "\n");
     std::ofstream(path) << text;
   }
-  Outcome sweep() const { return seedbed("sweep '" + folder() + "/node.yaml' --seeds 1..4"); }
+  Outcome sweep() const {
+    return seedbed("sweep '" + folder() + "/node.yaml' --seeds 1..4 --until-failure --jobs 1");
+  }
 
  private:
   TemporaryFolder folder_;

@@ -80,7 +80,8 @@ TEST_F(NewServer, ABundleFailsAfterItIsMovedAndHoldsNothingElseOfThisMachine) {
 
 TEST_F(NewServer, AShrunkFileFindsTheScriptAndTheAdapterFromAnotherFolder) {
   const std::string file = folder_ / "small.yaml";
-  const nlohmann::json shrunk = json_printed_by("shrink " + unsynced_ + " --runs 3 -o " + file);
+  const nlohmann::json shrunk =
+      json_printed_by("shrink " + unsynced_ + " --runs 3 --jobs 1 -o " + file);
   EXPECT_LT(shrunk["after"]["simulated_s"], shrunk["before"]["simulated_s"]);
   EXPECT_EQ(shrunk["cut_short"], true);
   EXPECT_THAT(slurp(file), HasSubstr("mydb/adapter.py"));

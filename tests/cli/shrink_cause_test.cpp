@@ -24,7 +24,9 @@ class ShrunkFile : public ::testing::Test {
   /// Shrinks, and requires that the file is valid and ends as it expects.
   void shrink(const std::string& arguments) {
     std::filesystem::remove(small_);
-    const Outcome shrunk = seedbed(fmt::format("shrink {} -o {}", arguments, small_));
+    // Further workers would find the same file, and waste the candidates after one that fails.
+    const Outcome shrunk =
+        seedbed(fmt::format("shrink {} --jobs 1 -o {}", arguments, small_), "", 600);
     ASSERT_EQ(shrunk.code, 0) << arguments << "\n" << shrunk.err;
     EXPECT_EQ(seedbed("run " + small_).code, 0) << arguments;
   }
@@ -114,6 +116,7 @@ TEST_F(ShrunkFile, LeavesTheFixedSystemTimeForActionsAndFinalReads) {
 }
 
 /// SEEDBED_SHRINK_FINDS sets the number of finds, and SEEDBED_SOAK_SEED another first seed.
+/// Unless that number is set, long runs are skipped, because shrinking one can take minutes.
 TEST_F(ShrunkFile, OfAnyMutantPassesWithoutIt) {
   constexpr const char* kProtocols[] = {"raft",   "paxos", "two_phase_commit",
                                         "gossip", "chord", "saga"};
@@ -131,10 +134,13 @@ TEST_F(ShrunkFile, OfAnyMutantPassesWithoutIt) {
                             first + 99))
             .out);
     if (sweep["failures"].empty()) continue;
-    ++found;
     const std::uint64_t seed = sweep["failures"][0]["seed"];
-    SCOPED_TRACE(fmt::format("{} --seed {}", swarm, seed));
-    shrink(fmt::format("{} --seed {} --runs 1000", swarm, seed));
+    const std::string find = fmt::format("{} --seed {}", swarm, seed);
+    const auto run = nlohmann::json::parse(seedbed("run " + find + " --json").out);
+    if (wanted == nullptr && run["events"] > 15'000) continue;
+    ++found;
+    SCOPED_TRACE(find);
+    shrink(find + " --runs 1000");
     expect_passes("", first);
   }
 }

@@ -186,7 +186,7 @@ TEST(SpansSampled, AreAShareOfAllTracesEachWhole) {
 }
 
 TEST(SpansFile, IsTheSameAgainAndChangesNoRun) {
-  const std::string scenario = "scenarios/raft/chaos.yaml";
+  const std::string scenario = "scenarios/raft/chaos.yaml --set workload.rate=20/s";
   const Traced once = traced(scenario);
   EXPECT_EQ(once.text, traced(scenario).text);
   EXPECT_EQ(seedbed("run " + scenario + " --digest").out,

@@ -46,7 +46,8 @@ std::size_t arrows() {
 }
 
 TEST(Trace, TextIsAPartOfTheWholeTrace) {
-  const std::string whole = seedbed("run scenarios/raft/isolated-leader.yaml --trace -").out;
+  const std::string whole =
+      seedbed("run scenarios/raft/isolated-leader.yaml --trace - | head -n 100000").out;
   std::istringstream part(window_as("text", "--nodes n4"));
   std::size_t lines = 0;
   for (std::string line; std::getline(part, line); ++lines) {

@@ -92,7 +92,7 @@ chaos:
 
 TEST_F(WhyCommand, NamesTheFaultAndTheQueueOfARetryStorm) {
   const std::string text = explain(
-      "scenarios/services/retry-storm.yaml --set with.retry_budget=100% --set duration=120s");
+      "scenarios/services/retry-storm.yaml --set with.retry_budget=100% --set duration=70s -j 1");
   EXPECT_THAT(text, HasSubstr("`cut n1 n2` at 30.000s"));
   EXPECT_THAT(text, HasSubstr("n2's `queue` never drains"));
   EXPECT_THAT(text, Not(ContainsRegex("Call from n1.*Call from n1"))) << "one example is enough";

@@ -22,10 +22,12 @@ TEST_P(SameRun, OnEveryHost) {
   SEEDBED_NEEDS("/usr/bin/python3");
   write("node.py", probe_text("inquisitive"));
   const bool is_server = GetParam() == "servers";
-  write("s.yaml",
-        "protocol: " + GetParam() + "\nnodes: 1\nduration: 3s\nwith:\n" +
-            "  command: env /usr/bin/python3 -S node.py\n" +
-            (is_server ? "  client: /usr/bin/python3 -S node.py\nworkload: { kind: kv }\n" : ""));
+  write(
+      "s.yaml",
+      "protocol: " + GetParam() + "\nnodes: 1\nduration: 3s\nwith:\n" +
+          "  command: env /usr/bin/python3 -S node.py\n" +
+          (is_server ? "  client: /usr/bin/python3 -S node.py\nworkload: { kind: kv, clients: 1 }\n"
+                     : ""));
   // The copy has other inodes, times, modes and a different order in its folders.
   ASSERT_EQ(
       shell("cd " + folder_ / "" + " && chmod 755 . && mkdir project/many && touch " +

@@ -21,6 +21,8 @@ const flags = [
   "--disable-sync",
   "--disable-quic",
   "--disable-gpu",
+  // Each of these features starts a renderer that no test uses.
+  "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxAimPopup,WebUIOmniboxPopup",
   "--hide-scrollbars",
 ];
 

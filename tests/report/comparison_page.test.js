@@ -5,19 +5,25 @@ import { execFileSync, execSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import test from "node:test";
+import test, { after, before } from "node:test";
 
 import { medianCurve } from "../../tools/report/comparison_charts.js";
 import { roundTicks } from "../../tools/report/plot.js";
+
 import { Browser } from "./browser.js";
 
-async function open(t, scenario, ...options) {
+let browser;
+
+before(async () => {
+  browser = await Browser.start();
+});
+after(() => browser?.stop());
+
+function open(t, scenario, ...options) {
   const folder = mkdtempSync(join(tmpdir(), "seedbed-pages-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const path = join(folder, "comparison.html");
   execFileSync(process.env.SEEDBED, ["bench", `scenarios/compare/${scenario}.yaml`, ...options, "--report", path]);
-  const browser = await Browser.start();
-  t.after(() => browser.stop());
   return browser.open(path);
 }
 

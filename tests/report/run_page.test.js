@@ -2,15 +2,15 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { after, before } from "node:test";
 
 import { Browser } from "./browser.js";
-import { inWords, measure } from "./speed.js";
 
 const folder = mkdtempSync(join(tmpdir(), "seedbed-pages-"));
+const reports = new Map();
 let browser;
 
 before(async () => {
@@ -21,15 +21,18 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The page of a run, which may fail. */
+/** The page of a run, which may fail. Tests with the same options share it. */
 function report(...options) {
   assert.ok(process.env.SEEDBED, "SEEDBED names the program");
-  const path = join(folder, "run.html");
+  const key = options.join(" ");
+  if (reports.has(key)) return reports.get(key);
+  const path = join(folder, `run-${reports.size}.html`);
   try {
     execFileSync(process.env.SEEDBED, ["run", "--quiet", "--report", path, ...options]);
   } catch (error) {
     assert.equal(error.status, 1, String(error.stderr));
   }
+  reports.set(key, path);
   return path;
 }
 
@@ -136,11 +139,10 @@ test("what a check finds at the end of the run has its place, too", async () => 
   assert.match(await selected(page), /on c\d/);
 });
 
-test("a run of a million events is a small page that says what it leaves out", async (t) => {
+test("a run of a million events is a small page that says what it leaves out", async () => {
   const path = report("scenarios/raft/isolated-leader.yaml", "--set", "duration=320s");
-  const measured = await measure(path);
-  t.diagnostic(inWords(measured)); // times belong to the machine: speed.js tells them
-  assert.ok(measured.bytes < 10e6, `${measured.bytes} bytes`);
+  const { size } = statSync(path);
+  assert.ok(size < 10e6, `${size} bytes`);
   const page = await browser.open(path);
   const known = await page.evaluate("document.querySelector('.legend').textContent");
   assert.match(known, /has messages and states for [34]\d,\d\d\d of 1,\d\d\d,\d\d\d events/);
