@@ -84,7 +84,11 @@ class Descent {
   Reproduction run() {
     std::uint64_t tried = 0;
     for (int i = 0; i < kMostStarts && weight(best_) > kSmallEnough; ++i) {
-      if (const auto listed = write_down(start_, failing_)) go_down(*listed, 1);
+      if (const auto listed = write_down(start_, failing_)) {
+        go_down(*listed, 1);
+      } else if (const auto decided = write_down_with_messages(start_, failing_)) {
+        consider(fewer_faults(minimize(*decided, failing_), failing_));
+      }
       if (i == 0 && has_many_operations(best_) && with_few_operations()) continue;
       const std::shared_ptr<Scenario> base = scenario_of(start_);
       const auto next = failing_(kSeedsAStart, [&](std::size_t k) {

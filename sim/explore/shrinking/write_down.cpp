@@ -100,8 +100,9 @@ std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing&
   return as_drawn->workload && still_fails(r, failing) ? std::optional(r) : std::nullopt;
 }
 
-std::optional<Reproduction> decide(const Reproduction& listed, const Failing& failing) {
-  const Concrete done = done_by(listed);
+/// Gives the messages of `listed` the outcomes that they had in `done`.
+static std::optional<Reproduction> decide_as(const Concrete& done, const Reproduction& listed,
+                                             const Failing& failing) {
   if (done.decisions.size() > kMostDecided) return std::nullopt;
   Reproduction r = listed;
   r.root = with(r.root, "network", fmt::format("{{ latency: {} }}", to_text(done.latency)));
@@ -110,6 +111,21 @@ std::optional<Reproduction> decide(const Reproduction& listed, const Failing& fa
   lists.decisions = done.decisions;
   r.lists = std::make_shared<const Lists>(std::move(lists));
   return still_fails(r, failing) ? std::optional(r) : std::nullopt;
+}
+
+std::optional<Reproduction> decide(const Reproduction& listed, const Failing& failing) {
+  return decide_as(done_by(listed), listed, failing);
+}
+
+std::optional<Reproduction> write_down_with_messages(const Reproduction& drawn,
+                                                     const Failing& failing) {
+  const Concrete done = done_by(drawn);
+  std::optional<Reproduction> decided;
+  write_down(drawn, [&](std::size_t, const auto& make) {
+    decided = decide_as(done, make(0).source, failing);
+    return decided ? std::optional<std::size_t>(0) : std::nullopt;
+  });
+  return decided;
 }
 
 std::optional<Reproduction> lose(const Reproduction& listed, std::size_t fault,
