@@ -3,10 +3,12 @@
     python3 tests/controls/conformance/suite.py 'systems/http/*' 'keys/*/slo.*'
 """
 import argparse
+import compileall
 import fnmatch
 import functools
 import json
 import os
+import py_compile
 import re
 import resource
 import shlex
@@ -160,16 +162,23 @@ def cells():
 
 def write_project(folder):
     shutil.copytree(HERE.parent / "programs", folder, dirs_exist_ok=True)
+    compileall.compile_dir(folder, quiet=1, invalidation_mode=py_compile.PycInvalidationMode.CHECKED_HASH)
     shutil.copytree(HERE, folder, dirs_exist_ok=True)
     for workload in tables.WORKLOADS:
         Path(folder, f"{workload}.yaml").write_text(json.dumps(tables.scenario_of(workload), indent=2))
 
 
+def matches(name, patterns):
+    return any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("patterns", nargs="*", default=["*"], help="shell patterns for the names of cells")
-    patterns = parser.parse_args().patterns
-    chosen = [cell for cell in cells() if any(fnmatch.fnmatchcase(cell[0], pattern) for pattern in patterns)]
+    parser.add_argument("--without", nargs="+", default=[], help="patterns for cells to omit")
+    options = parser.parse_args()
+    chosen = [cell for cell in cells()
+              if matches(cell[0], options.patterns) and not matches(cell[0], options.without)]
     if not chosen:
         parser.error("no cell matches")
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))

@@ -5,11 +5,11 @@ of JSON. Over HTTP, it is a set of orders, each of which it charges if there is 
 """
 import _socket
 import _thread
-import json
 import os
 import sys
 import time
 
+import lean_json as json
 from services import Services, error, is_write
 
 WORKLOAD, FLAW, NODES = sys.argv[1], os.environ["FLAW"], os.environ["NODES"].split()

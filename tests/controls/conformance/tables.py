@@ -15,7 +15,9 @@ CLIENTS = ("set", "http", "commands")
 
 def scenario_of(workload):
     groups = [{"name": "api", "count": 2, "command": f"python3 -BS system.py {workload}"}]
-    parameters = {"env": {"FLAW": "none"}, "warmup": "300ms", "restart": "100ms", "recovery": "8s"}
+    # Loading a locale takes half of the system calls of a short process.
+    parameters = {"env": {"FLAW": "none", "LC_ALL": "C"},
+                  "warmup": "300ms", "restart": "100ms", "recovery": "8s"}
     if workload == "http":
         groups.append({"name": "pay", "like": "stub"})
     elif workload != "commands":
@@ -49,7 +51,7 @@ SYSTEMS = {
     "loses-last-write": [flaw("loses-last-write")],
     "never-reached": [flaw("never-reached")],
 }
-#: The quick tests run these variants of "one-broken" only with CLIENTS.
+#: `tools/test --all` runs these variants of "one-broken" only with CLIENTS.
 VARIANTS = ("one-broken-unpromised", "one-broken-at-last", "one-deaf", "one-deaf-at-once", "one-slow",
             "erratic")
 

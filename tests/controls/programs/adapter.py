@@ -1,7 +1,7 @@
 """The adapter of the TCP server, which passes each request on as it is."""
-import json
 import sys
 
+import lean_json as json
 from wire import call
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 """The control system as a Maelstrom program: maelstrom_node.py WORKLOAD DEFECT"""
-import json
 import sys
 
+import lean_json as json
 from node import NOT_DONE, Node
 from services import error
 

@@ -1,9 +1,9 @@
 """The control system for real programs: a fixed primary with a durable log of writes, and its defects."""
-import json
+import _signal
 import os
-import signal
 import time
 
+import lean_json as json
 from services import Services, error, is_write
 
 LOG = "writes.log"
@@ -63,7 +63,7 @@ class Node:
         """Returns the primary's response. It applies a write once, unless `request_id` is None."""
         self.requests += 1
         if self.defect == "crashes" and self.requests == 2 and not self.has_restarted:
-            os.kill(os.getpid(), signal.SIGSEGV)
+            os.kill(os.getpid(), _signal.SIGSEGV)
         if not is_write(request):
             return self.services.apply(request)
         if request_id is not None and request_id in self.responses:

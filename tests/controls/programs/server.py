@@ -1,11 +1,11 @@
 """The control system as a TCP server: server.py WORKLOAD DEFECT"""
 import contextlib
-import json
 import os
 import socket
 import sys
 import threading
 
+import lean_json as json
 from node import NOT_DONE, Node
 from services import error
 from wire import PORT, call

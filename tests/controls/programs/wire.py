@@ -1,7 +1,7 @@
 """The TCP server's protocol: each connection carries one request and its response, as lines of JSON."""
-import json
-import socket
+import _socket
 
+import lean_json as json
 from node import NOT_DONE
 from services import error
 
@@ -10,13 +10,16 @@ UNKNOWN = 13
 
 
 def call(server, request, timeout):
+    connection, code, response = _socket.socket(), NOT_DONE, b""
     try:
-        connection = socket.create_connection((server.encode(), PORT), timeout)
-    except OSError:
-        return error(NOT_DONE)
-    try:
-        with connection, connection.makefile("rb") as responses:
-            connection.sendall(json.dumps(request).encode() + b"\n")
-            return json.loads(responses.readline())
+        connection.settimeout(timeout)
+        connection.connect((server.encode(), PORT))
+        code = UNKNOWN
+        connection.sendall(json.dumps(request).encode() + b"\n")
+        while not response.endswith(b"\n") and (more := connection.recv(9999)):
+            response += more
+        return json.loads(response)
     except (OSError, ValueError):
-        return error(UNKNOWN)
+        return error(code)
+    finally:
+        connection.close()
