@@ -1,11 +1,12 @@
-"""Tests how .ci/run chooses its base, its groups of tests and the units to sanitize."""
+"""Tests how .ci/run chooses its base, the work that is due and the units to sanitize."""
 import fnmatch
 import os
-import re
 import subprocess
 import sys
 import tempfile
 import unittest
+from contextlib import redirect_stdout
+from io import StringIO
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -13,6 +14,8 @@ sys.path.insert(0, str(ROOT / "tools/ci"))
 
 import changes  # noqa: E402
 import sanitize  # noqa: E402
+import steps  # noqa: E402
+import tiers  # noqa: E402
 from units import Unit  # noqa: E402
 
 
@@ -25,6 +28,7 @@ class InRepository(unittest.TestCase):
         os.environ.pop("SEEDBED_BASE", None)
         subprocess.run(["git", "init", "-q", folder.name + "/checkout"], check=True)
         os.chdir(folder.name + "/checkout")
+        Path(".ci").mkdir()
         self.first = self.commit("cmake/releases.txt", "# None yet.\n")
 
     def commit(self, path, text="a"):
@@ -34,6 +38,8 @@ class InRepository(unittest.TestCase):
         changes.git("-c", "user.name=a", "-c", "user.email=a", "commit", "-qm", path)
         return changes.git("rev-parse", "HEAD")[0]
 
+
+class Changes(InRepository):
     def test_without_a_known_commit_everything_has_changed(self):
         self.commit("a.cpp")
         self.assertEqual(changes.changed_files(changes.base()), ["a.cpp", "cmake/releases.txt"])
@@ -42,21 +48,22 @@ class InRepository(unittest.TestCase):
         self.commit("cmake/releases.txt", f"0.1.0 {self.first[:8]}\n")
         passing = self.commit("a.cpp")
         self.assertEqual(changes.base(), self.first)
-        changes.record()
+        self.assertTrue(changes.Checkout().advance_base())
+        self.commit("a.cpp")  # This commits only the record, which does not need a record of its own.
+        self.assertFalse(changes.Checkout().advance_base())
         self.commit("b.cpp")
-        self.commit("c.cpp")
-        self.assertEqual(changes.base(), passing)
-        changes.record()
-        changes.git("reset", "-q", "--hard", "HEAD~")
         self.assertEqual(changes.base(), passing)
 
-    def test_a_pass_with_uncommitted_changes_or_a_given_base_is_not_recorded(self):
-        os.environ["SEEDBED_BASE"] = "HEAD"
-        changes.record()
+    def test_only_a_commit_that_was_tested_becomes_the_base(self):
+        self.commit("a.cpp")
+        os.environ["SEEDBED_BASE"] = "HEAD~"
+        self.assertFalse(changes.Checkout().advance_base())
         del os.environ["SEEDBED_BASE"]
+        earlier = changes.Checkout()
         Path("fix.cpp").write_text("a")
-        changes.record()
-        self.assertNotEqual(changes.base(), self.first)
+        self.assertFalse(changes.Checkout().advance_base())
+        self.commit("fix.cpp")
+        self.assertFalse(earlier.advance_base())
 
     def test_the_latest_changes_come_first_and_a_move_counts_for_both_paths(self):
         base = self.commit("old.cpp", "text")
@@ -83,35 +90,76 @@ class InRepository(unittest.TestCase):
         self.assertEqual(chosen, {"core": "core.cpp"})
 
 
-class Groups(unittest.TestCase):
+class DueTests(InRepository):
+    """Runs ctest on tests that log their names. Each fails while there is a file with its name."""
+
     def setUp(self):
-        os.chdir(ROOT)
+        super().setUp()
+        self.commit(".gitignore", "build\n")
+        self.commit("tests/a/cases/one/cases.txt", '[Case]\n$ cat "$CHECKOUT/guide.md"\n')
+        Path("tests/a/cases/one/api.py").symlink_to("../../api.py")
+        self.commit("tools/test", '#!/bin/sh\nshift\nexec ctest --test-dir build/release -LE long "$@"')
+        Path("tools/test").chmod(0o755)
+        self.commit("tests/a/api.py")
+        changes.Checkout().advance_base()
+        changes.paths_of_cases.cache_clear()
+        steps.BUILD.mkdir(parents=True)
+        (steps.BUILD / "CTestTestfile.cmake").write_text("""
+            add_test(a.First true)
+            foreach(name Long Quick Slow Case)
+              add_test(a.${name} sh -c "echo ${name} >>ran && test ! -e ${name}")
+            endforeach()
+            set_tests_properties(a.Long PROPERTIES LABELS long)""")
 
-    def selected(self, *paths):
-        omitted = changes.omitted_groups(list(paths))
-        return [group.name for group in changes.read_groups()[1:] if group not in omitted]
+    def expect(self, tests, code=0, is_full=False):
+        (steps.BUILD / "ran").write_text("")
+        run = steps.Steps(is_full)
+        run.groups = [tiers.Group("slow", ["a.*", "!a.First", "!a.Quick"], ["sim/a/*", "!*.md"])]
+        with redirect_stdout(StringIO()):
+            run.run_tests()
+            self.assertEqual(run.report(), code)
+        self.assertEqual(sorted((steps.BUILD / "ran").read_text().split()), sorted(tests.split()))
 
-    def test_a_path_selects_only_its_groups(self):
-        self.assertEqual(self.selected("protocols/raft/server.cpp"), [])
-        self.assertEqual(self.selected("tools/report/run.js"), ["browser"])
-        self.assertIn("browser", self.selected("tests/support/paths.cpp"))
-        self.assertNotIn("lint-of-all-files", self.selected("tests/support/paths.cpp"))
+    def test_a_change_adds_the_slow_tests_that_depend_on_it(self):
+        self.expect("Quick")
+        for path, tests in [("sim/b/x.h", ""), ("sim/a/README.md", ""), ("sim/a/x.h", "Slow Case"),
+                            ("tests/a/x_test.cpp", "Slow"), ("guide.md", "Case"),
+                            ("tests/a/api.py", "Slow Case"), ("tests/support/x.h", "Slow Case")]:
+            self.commit(path, "changed")
+            self.expect("Quick " + tests)
+        self.expect("")
+        Path("sim/a/x.h").unlink()
+        self.expect("Quick Slow Case")
 
+    def test_a_second_run_repeats_only_what_failed_or_changed(self):
+        self.commit("sim/a/x.h")
+        (steps.BUILD / "Slow").touch()
+        self.expect("Quick Slow Case", code=1)
+        self.expect("Slow", code=1)
+        (steps.BUILD / "Slow").unlink()
+        self.commit("sim/b/fix.h")
+        self.expect("Quick Slow")
+        self.expect("")
+
+    def test_a_full_run_repeats_everything_and_its_failures_stay_due(self):
+        self.expect("Quick")
+        (steps.BUILD / "Slow").touch()
+        self.expect("Quick Slow Case", code=1, is_full=True)
+        self.commit("sim/b/x.h")
+        self.expect("Quick Slow", code=1)
+
+    def test_a_test_that_does_not_report_has_not_passed(self):
+        self.commit("tools/test", "#!/bin/sh\necho 2 passed, 0 failed")
+        self.expect("", code=1)
+
+
+class Groups(unittest.TestCase):
     def test_every_path_of_a_group_exists(self):
-        files = [str(path) for top in Path().iterdir() if top.name not in ("build", ".git")
+        files = [str(path.relative_to(ROOT)) for top in ROOT.iterdir() if top.name not in ("build", ".git")
                  for path in [top, *top.rglob("*")]]
-        for group in changes.read_groups():
+        for group in tiers.read_groups():
             for pattern in group.paths:
-                self.assertTrue(fnmatch.filter(files, pattern), f"{group.name}: {pattern}")
-
-    def test_a_changed_test_is_never_omitted(self):
-        for file in Path("tests").rglob("*_test.cpp"):
-            omitted = [tests for group in changes.omitted_groups([str(file)]) for tests in group.tests]
-            for suite, case in re.findall(r"(?m)^TEST\w*\((\w+),\s+(\w+)", file.read_text()):
-                for tests in omitted:
-                    # An instantiation's prefix is not known here, so any prefix counts.
-                    name = f"{file.parts[1]}.{suite}.{case}"
-                    self.assertNotRegex(name, "^" + re.sub(r"\w+/", "", tests), str(file))
+                self.assertTrue(fnmatch.filter(files, pattern.lstrip("!")), f"{group.name}: {pattern}")
 
 
 if __name__ == "__main__":

@@ -78,9 +78,11 @@ class Skips(InFolder):
             self.write("results.xml", f'''<testsuite><testcase name="passes" status="run"/>
                 <testcase name="{name}" status="{status}"><system-out>a.cpp:1: Skipped
                 {reason}\n[  SKIPPED ] A</system-out></testcase></testsuite>''')
-            done = self.script("skipped.py", "results.xml")
+            done = self.script("skipped.py", "--strict", "results.xml")
             self.assertEqual(done.stdout.strip(), unexpected, done.stderr)
             self.assertIn(f"{name}\n  {reason}", done.stderr)
+            done = self.script("skipped.py", "--outside-data", "results.xml")
+            self.assertEqual(int(done.stdout), (name, reason) == ("check.Verdicts.A", absent))
 
 
 if __name__ == "__main__":

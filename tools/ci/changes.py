@@ -1,25 +1,18 @@
-"""Tells .ci/run what has changed, and which slow groups of groups.txt it can omit.
-
-    changes.py base            prints the commit to compare with
-    changes.py record          records that HEAD has passed, unless the checkout differs from it
-    changes.py omitted BASE    prints a line for each omitted group: its name, and its tests
-
-Run it in the root of the checkout.
-"""
-import fnmatch
+"""Tells .ci/run what has changed, and which work is therefore due. Use it in the root of the checkout."""
+import functools
 import os
+import re
 import subprocess
-import sys
+from collections.abc import Sequence
 from pathlib import Path
-from typing import NamedTuple
 
-GROUPS = Path(__file__).with_name("groups.txt")
+from ledger import Ledger, version_of
+from tiers import Group, matches
 
-
-class Group(NamedTuple):
-    name: str
-    tests: list[str]  # Regular expressions for the start of a test's name.
-    paths: list[str]  # Patterns, in which * also matches a slash.
+# This file is tracked, so a machine without a ledger also knows where to begin.
+LAST_PASS = Path(".ci/passed")
+# Every test depends on these.
+TEST_SUPPORT = ("tests/CMakeLists.txt", "tests/run-cases", "tests/support/*", "tests/cli/command_line.h")
 
 
 def git(*arguments: str) -> list[str]:
@@ -27,31 +20,14 @@ def git(*arguments: str) -> list[str]:
                           stdout=subprocess.PIPE).stdout.splitlines()
 
 
-def passed_commits() -> Path:
-    """The record is outside the checkout, so that a fresh clone on the same machine finds it."""
-    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "seedbed/passed-commits"
-
-
 def base() -> str:
     """Returns the newest ancestor that has passed or is a release, or else the empty tree."""
     if given := os.environ.get("SEEDBED_BASE"):
         return git("rev-parse", "--verify", given + "^{commit}")[0]
-    known = [line.split()[1] for line in Path("cmake/releases.txt").read_text().splitlines()
-             if line and not line.startswith("#")]
-    if passed_commits().exists():
-        known += passed_commits().read_text().split()
-    prefixes = tuple(known)
-    found = next((c for c in git("rev-list", "--topo-order", "HEAD") if c.startswith(prefixes)), None)
+    known = tuple(line.split()[-1] for file in (Path("cmake/releases.txt"), LAST_PASS) if file.exists()
+                  for line in file.read_text().splitlines() if line.strip() and not line.startswith("#"))
+    found = next((c for c in git("rev-list", "--topo-order", "HEAD") if c.startswith(known)), None)
     return found or git("hash-object", "-t", "tree", os.devnull)[0]
-
-
-def record() -> None:
-    # A base that the caller chose may hide changes that have never been tested.
-    if git("status", "--porcelain") or os.environ.get("SEEDBED_BASE"):
-        return
-    passed_commits().parent.mkdir(parents=True, exist_ok=True)
-    with passed_commits().open("a") as file:
-        print(*git("rev-parse", "HEAD"), file=file)
 
 
 def changed_files(since: str) -> list[str]:
@@ -61,43 +37,64 @@ def changed_files(since: str) -> list[str]:
     latest = untracked + git("diff", "--name-only", "HEAD", "--")
     latest += git("log", "--format=", "--name-only", "HEAD", "--not", since)
     age = {path: i for i, path in reversed(list(enumerate(latest)))}
-    return sorted(changed, key=lambda path: age.get(path, len(latest)))
+    return sorted((path for path in changed if path != str(LAST_PASS)),
+                  key=lambda path: age.get(path, len(latest)))
 
 
-def read_groups() -> list[Group]:
-    groups: list[Group] = []
-    for line in GROUPS.read_text().splitlines():
-        key, *values = line.partition("#")[0].split() or [""]
-        if key.startswith("["):
-            groups.append(Group(key.strip("[]"), [], []))
-        elif key:
-            {"tests": groups[-1].tests, "paths": groups[-1].paths}[key].extend(values)
-    return groups
+def file_versions() -> dict[str, str]:
+    files = set(git("ls-files", "--cached", "--others", "--exclude-standard")) - {str(LAST_PASS)}
+    return {path: version_of(path) for path in sorted(files) if os.path.lexists(path)}
 
 
-def omitted_groups(changed: list[str]) -> list[Group]:
-    def is_selected(group: Group) -> bool:
-        return any(fnmatch.filter(changed, pattern) for pattern in group.paths)
-
-    everything, *groups = read_groups()
-    # The linters do not depend on what selects all tests.
-    return [group for group in groups
-            if not is_selected(group) and not (group.tests and is_selected(everything))]
-
-
-def main(arguments: list[str]) -> int:
-    if arguments == ["base"]:
-        print(base())
-    elif arguments == ["record"]:
-        record()
-    elif len(arguments) == 2 and arguments[0] == "omitted":
-        for group in omitted_groups(changed_files(arguments[1])):
-            print(group.name, "|".join("^" + tests for tests in group.tests))
-    else:
-        print(__doc__, file=sys.stderr)
-        return 2
-    return 0
+@functools.cache
+def paths_of_cases() -> dict[str, list[str]]:
+    """Returns patterns for the files of each case: its folder, and whatever that links to or names."""
+    paths: dict[str, list[str]] = {}
+    for file in Path("tests").glob("*/cases/*/cases.txt"):
+        text = file.read_text()
+        scripts = text + "".join(script.read_text() for script in sorted(file.parent.glob("*.sh")))
+        links = [os.path.relpath(path.resolve()) for path in file.parent.rglob("*") if path.is_symlink()]
+        prefixes = [f"{file.parent}/", *links, *re.findall(r'\$CHECKOUT"?/?([\w./-]*)', scripts)]
+        for case in re.findall(r"^\[(.*)\]", text, re.MULTILINE):
+            paths[f"{file.parts[1]}.{case}"] = [prefix.removesuffix("/.") + "*" for prefix in prefixes]
+    return paths
 
 
-if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+def paths_of(test: str, group: Group) -> list[str]:
+    """A slow test depends on the paths of its group, and on its own files."""
+    folder = "tests/" + test.partition(".")[0]
+    own = paths_of_cases().get(test, [f"{folder}/*", f"!{folder}/cases/*/cases.txt"])
+    return [*group.paths, *TEST_SUPPORT, *own]
+
+
+class Checkout:
+    """The files as they were when this object was created."""
+
+    def __init__(self) -> None:
+        self.base = base()
+        self.changed = changed_files(self.base)
+        self.versions = file_versions()
+        self.scopes: dict[tuple[str, ...], tuple[Ledger, bool]] = {}
+
+    def scope(self, paths: Sequence[str]) -> tuple[Ledger, bool]:
+        """Returns the ledger of work that depends on these paths, and whether they differ from the base."""
+        key = tuple(paths)
+        if key not in self.scopes:
+            ledger = Ledger(version for path, version in self.versions.items() if matches(path, paths))
+            self.scopes[key] = ledger, any(matches(path, paths) for path in self.changed)
+        return self.scopes[key]
+
+    def is_due(self, name: str, paths: Sequence[str]) -> bool:
+        ledger, has_changed = self.scope(paths)
+        return ledger.has_failed(name) or (has_changed and not ledger.has_passed(name))
+
+    def advance_base(self) -> bool:
+        """Makes HEAD the next base, if it is what was tested. Call this only when nothing is due."""
+        # A base that the caller chose may hide changes that have never been tested.
+        if not self.changed or os.environ.get("SEEDBED_BASE"):
+            return False
+        if changed_files("HEAD") or file_versions() != self.versions:
+            return False
+        LAST_PASS.write_text("# The last commit that has passed .ci/run, which writes this file.\n"
+                             f"{git('rev-parse', 'HEAD')[0]}\n")
+        return True

@@ -3,24 +3,25 @@
     python3 tools/ci/sanitize.py BASE
 
 Run it in the root of the checkout, after tools/test: all other objects then come from the compiler
-cache, and the times of that run decide how many tests fit. It prints what does not fit.
+cache, and ctest's record of times decides how many tests fit. It prints what does not fit.
 """
 import os
 import re
 import subprocess
 import sys
 import tempfile
-import textwrap
 from pathlib import Path
-from xml.etree import ElementTree
 
 from changes import changed_files
+from steps import say
+from tiers import all_tests, write_selection
 from units import Unit, sources_using, units_by_source
 
 RELEASE = Path("build/release")
 BUILD = Path("build/sanitized-units")
 MOST_UNITS = 6
 TEST_SECONDS = 60.0  # As measured without sanitizers.
+UNKNOWN_SECONDS = 3.0  # What a test is assumed to take if it has not run in this checkout.
 START_SECONDS = 0.04  # What the sanitizers add to the start of each test.
 
 # These are no part of the program or of a folder's tests, or replace the allocator.
@@ -90,23 +91,21 @@ def nearest_names(files: list[str]) -> list[str]:
 
 
 def choose_tests(folders: list[str], names: list[str]) -> tuple[list[str], int]:
-    """Returns the numbers of the tests to run, and how many more the folders have."""
-    results = ElementTree.parse(RELEASE / "test-results.xml").iter("testcase")
-    seconds = {case.attrib["name"]: float(case.attrib["time"]) + START_SECONDS for case in results}
-    listing = subprocess.run(["ctest", "--test-dir", BUILD, "-N"], check=True, text=True,
-                             stdout=subprocess.PIPE).stdout
-    tests = [(number, name) for number, name in re.findall(r"Test +#(\d+): (\S+)", listing)
-             if name in seconds and name.partition(".")[0] in folders]
+    """Returns the tests to run, and how many more the folders have."""
+    costs = RELEASE / "Testing/Temporary/CTestCostData.txt"  # A line has a name, its passes and their time.
+    rows = [line.split() for line in costs.read_text().splitlines()] if costs.exists() else []
+    known = {row[0]: float(row[-1]) for row in rows if len(row) == 3 and row[1] != "0"}
+    tests = [name for name in all_tests(BUILD) if name.partition(".")[0] in folders]
+    seconds = {name: known.get(name, UNKNOWN_SECONDS) + START_SECONDS for name in tests}
 
-    def cost(test: tuple[str, str]) -> float:
-        name = test[1]
+    def cost(name: str) -> float:
         is_near = any(part in name for part in names)
         return seconds[name] * (1 if is_near else 20 * (1 + folders.index(name.partition(".")[0])))
 
     chosen, left = [], TEST_SECONDS
-    for number, name in sorted(tests, key=cost):
+    for name in sorted(tests, key=cost):
         if seconds[name] <= left:
-            chosen.append(number)
+            chosen.append(name)
             left -= seconds[name]
     return chosen, len(tests) - len(chosen)
 
@@ -118,16 +117,15 @@ def build(sources: list[str], folders: list[str]) -> bool:
                            env={**os.environ, "SEEDBED_SANITIZED_SOURCES": ";".join(sources)}) == 0
 
 
-def run_tests(numbers: list[str]) -> int:
+def run_tests(tests: list[str]) -> int:
     """Returns the number of failures. A report counts even if the test expects its program to fail."""
     with tempfile.TemporaryDirectory() as folder:
-        # ctest drops the last character of this file.
-        Path(folder, "numbers").write_text(",".join(["0,0,0", *numbers]) + "\n")
+        write_selection(Path(folder, "numbers"), all_tests(BUILD), set(tests))
         # Some tests crash a plugin on purpose. Any other crash fails its test.
         options = f"log_path={folder}/report:handle_segv=0:handle_sigbus=0:handle_sigfpe=0"
         result = subprocess.run(
             ["ctest", "--test-dir", BUILD, "-j", str(os.cpu_count()), "--output-on-failure",
-             "--no-tests=error", "-I", f"{folder}/numbers"],
+             "--no-tests=error", "-LE", ".", "-I", f"{folder}/numbers"],
             text=True, errors="replace", stdout=subprocess.PIPE,
             env={**os.environ, "ASAN_OPTIONS": options + ":detect_leaks=0",
                  "UBSAN_OPTIONS": options + ":print_stacktrace=1"})
@@ -139,10 +137,6 @@ def run_tests(numbers: list[str]) -> int:
             print(reports[0].partition("Shadow bytes")[0].rstrip())
         failed = re.search(r"(\d+) tests failed", result.stdout)
         return max(int(failed[1]) if failed else 0, int(result.returncode != 0 or bool(reports)))
-
-
-def say(text: str) -> None:
-    print(textwrap.fill("seedbed: " + text, 80, subsequent_indent="  ", break_on_hyphens=False), flush=True)
 
 
 def main(base: str) -> int:
@@ -163,10 +157,10 @@ def main(base: str) -> int:
         return 4
     commands = units_by_source(BUILD)
     assert all("-fsanitize=address" in commands[source].command for source in chosen.values())
-    numbers, more = choose_tests(folders, nearest_names(covered))
-    say(f"running {len(numbers)} tests of {', '.join(folders)}; {more} slower ones are omitted")
-    failed = run_tests(numbers)
-    print(f"{len(numbers) - failed} passed, {failed} failed")
+    tests, more = choose_tests(folders, nearest_names(covered))
+    say(f"running {len(tests)} tests of {', '.join(folders)}; {more} slower ones are omitted")
+    failed = run_tests(tests)
+    print(f"{len(tests) - failed} passed, {failed} failed")
     return 1 if failed else 0
 
 

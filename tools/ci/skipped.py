@@ -1,8 +1,9 @@
 """Lists the skipped tests of a JUnit file of ctest on stderr, and prints how many are unexpected.
 
-    python3 tools/ci/skipped.py build/release/test-results.xml
+    python3 tools/ci/skipped.py [--strict] [--outside-data] build/release/test-results.xml
 
-tests/expected_skips.txt lists the expected ones.
+With --strict, only the skips of tests/expected_skips.txt are expected. With --outside-data, a skip for
+lack of that data is unexpected.
 """
 import fnmatch
 import re
@@ -30,23 +31,31 @@ def skipped_tests(results: Path) -> dict[str, str]:
             if case.attrib["status"] not in ("run", "fail")}
 
 
-def is_expected(name: str, reason: str) -> bool:
-    rules = [line.split(maxsplit=1) for line in EXPECTED.read_text().splitlines()
-             if line and not line.startswith("#")]
-    return any(fnmatch.fnmatchcase(name, tests) and fnmatch.fnmatchcase(reason, why) for tests, why in rules)
+def section_of(name: str, reason: str) -> str | None:
+    """Returns the heading under which expected_skips.txt lists the skip."""
+    section = None
+    for line in EXPECTED.read_text().splitlines():
+        if line.startswith("["):
+            section = line
+        elif line and not line.startswith("#"):
+            tests, why = line.split(maxsplit=1)
+            if fnmatch.fnmatchcase(name, tests) and fnmatch.fnmatchcase(reason, why):
+                return section
+    return None
 
 
-def main(results: Path) -> None:
+def main(results: Path, options: list[str]) -> None:
     unexpected = 0
     for name, reason in skipped_tests(results).items():
-        expected = is_expected(name, reason)
+        forbidding_option = {None: "--strict", "[outside-data]": "--outside-data"}
+        expected = forbidding_option.get(section_of(name, reason)) not in options
         unexpected += not expected
         print("skipped:" if expected else "UNEXPECTED SKIP:", name, file=sys.stderr)
         print(textwrap.fill(reason, 80, initial_indent="  ", subsequent_indent="  "), file=sys.stderr)
     if unexpected:
-        print("Install what these tests need, or list them in tests/expected_skips.txt.", file=sys.stderr)
+        print("Provide what these tests need; tests/README.md describes it.", file=sys.stderr)
     print(unexpected)
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(Path(sys.argv[-1]), sys.argv[1:-1])
