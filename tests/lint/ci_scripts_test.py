@@ -105,7 +105,7 @@ class DueTests(InRepository):
         changes.paths_of_cases.cache_clear()
         steps.BUILD.mkdir(parents=True)
         (steps.BUILD / "CTestTestfile.cmake").write_text("""
-            add_test(a.First true)
+            add_test("a.First<with (a space)>" true)
             foreach(name Long Quick Slow Case)
               add_test(a.${name} sh -c "echo ${name} >>ran && test ! -e ${name}")
             endforeach()
@@ -114,7 +114,7 @@ class DueTests(InRepository):
     def expect(self, tests, code=0, is_full=False):
         (steps.BUILD / "ran").write_text("")
         run = steps.Steps(is_full)
-        run.groups = [tiers.Group("slow", ["a.*", "!a.First", "!a.Quick"], ["sim/a/*", "!*.md"])]
+        run.groups = [tiers.Group("slow", ["a.*", "!a.First*", "!a.Quick"], ["sim/a/*", "!*.md"])]
         with redirect_stdout(StringIO()):
             run.run_tests()
             self.assertEqual(run.report(), code)

@@ -15,7 +15,7 @@ from ledger import Ledger
 
 BUILD = Path("build/release")
 SUMMARY = re.compile(r"(?P<passed>\d+) passed, (?P<failed>\d+) failed(, (?P<skipped>\d+) skipped)?")
-TEST_RESULT = re.compile(r" *\d+/\d+ Test +#\d+: (?P<test>\S+) [ .*]+(?P<result>\w+)")
+TEST_RESULT = re.compile(r" *\d+/\d+ Test +#\d+: (?P<test>.+?) \.+[ *]+(?P<result>\w+)")
 
 
 def say(text: str) -> None:

@@ -48,7 +48,7 @@ def all_tests(build: Path) -> list[str]:
     """Returns the tests of `tools/test --all`, in ctest's order. All other tests have a label."""
     listing = subprocess.run(["ctest", "--test-dir", build, "-N", "-LE", "."], check=True, text=True,
                              capture_output=True).stdout
-    return re.findall(r"^ +Test +#\d+: (\S+)", listing, re.MULTILINE)
+    return re.findall(r"^ +Test +#\d+: (.+)", listing, re.MULTILINE)
 
 
 def write_selection(file: Path, tests: list[str], selected: Container[str]) -> None:
