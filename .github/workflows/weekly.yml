@@ -26,3 +26,12 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: tools/test --strict --${{ matrix.label }} -L ${{ matrix.label }}
+
+  fresh-machine:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
+      - run: sudo git config --system --add safe.directory '*'
+      - run: sudo tests/install/fresh_machine.sh /mnt/debian
