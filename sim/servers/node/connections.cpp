@@ -9,6 +9,10 @@ Connections::Action Connections::filter(const ip::Segment& segment, NodeId peer,
   const bool needs_response = ip::is_numbered(segment) || segment.kind == Kind::kProbe;
   if (taken_over_.contains(segment.connection) && (is_outgoing || segment.kind != Kind::kReset))
     return needs_response && !is_outgoing ? Action::kAcknowledge : Action::kDiscard;
+  if (const auto forged = responses_.find(segment.connection); forged != responses_.end()) {
+    if (needs_response && !is_outgoing && segment.received <= forged->second.number)
+      return Action::kRepeatResponse;
+  }
   if (segment.kind == Kind::kAccept) {
     ip::Segment reset = ip::response_to(segment, Kind::kReset);
     if (!is_outgoing) reset = ip::response_to(reset, Kind::kReset);

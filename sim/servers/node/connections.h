@@ -15,7 +15,13 @@ namespace seedbed::servers {
 
 class Connections {
  public:
-  enum class Action : std::uint8_t { kForward, kDiscard, kRespondWithReset, kAcknowledge };
+  enum class Action : std::uint8_t {
+    kForward,
+    kDiscard,
+    kRespondWithReset,
+    kAcknowledge,
+    kRepeatResponse
+  };
 
   /// Sees a segment that leaves for the peer or comes from it, and returns what becomes of it.
   Action filter(const ip::Segment& segment, NodeId peer, bool is_outgoing);
@@ -32,6 +38,10 @@ class Connections {
   std::optional<ip::Segment> reset(std::uint64_t connection);
   /// From now on, the peer's segments are only acknowledged, and the node's own ones are discarded.
   void take_over(std::uint64_t connection) { taken_over_.insert(connection); }
+  /// The node has reset this segment's connection, and the peer is sent the segment in its place.
+  /// Until the peer has received it, its segments are answered with it instead of a reset.
+  void set_response(const ip::Segment& response) { responses_[response.connection] = response; }
+  const ip::Segment& response(std::uint64_t connection) const { return responses_.at(connection); }
 
  private:
   struct Connection {
@@ -44,6 +54,7 @@ class Connections {
 
   std::map<std::uint64_t, Connection> connections_;  // By number.
   std::set<std::uint64_t> taken_over_;
+  std::map<std::uint64_t, ip::Segment> responses_;  // By the number of the connection.
 };
 
 }  // namespace seedbed::servers

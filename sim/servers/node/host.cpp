@@ -144,6 +144,8 @@ void Host::on(Context& ctx, const Envelope&, const ip::Segment& segment) {
     ctx.send_unsynced(*peer, ip::response_to(segment, ip::Segment::Kind::kReset));
   }
   if (action == kAcknowledge) acknowledge(ctx, segment, *peer);
+  if (action == kRepeatResponse)
+    send_and_close(ctx, connections_.response(segment.connection), *peer);
   if (action != kForward || (peer && !lets_pass(ctx, segment, *peer, false))) return;
   if (peer && peer->node.value > cluster_.servers && !segment.bytes.empty())
     on_request(ctx, segment);

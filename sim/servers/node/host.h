@@ -84,6 +84,7 @@ class Host : public programs::Host, public detail::Supervisor {
   /// Ends the connection on this node, and sends the peer what the fault has in store for it.
   void break_connection(Context& ctx, const traffic::RequestFault& fault,
                         const ip::Segment& segment, Address peer, traffic::Exchange& exchange);
+  static void send_and_close(Context& ctx, ip::Segment last, Address peer);
   static void acknowledge(Context& ctx, const ip::Segment& segment, Address peer);
   void on_sdk_output(Context& ctx, std::string_view bytes) override;
   void record(Context& ctx, const SdkSetupComplete&) const;

@@ -108,9 +108,15 @@ void Host::break_connection(Context& ctx, const RequestFault& fault, const ip::S
     exchange.status = traffic::kBrokenOff, exchange.broken_at = ctx.true_now();
   } else {
     last = server_journal(ctx).own_traffic().error_response(segment, fault, ctx.true_now());
+    connections_.set_response(last);
   }
+  send_and_close(ctx, std::move(last), peer);
+}
+
+void Host::send_and_close(Context& ctx, ip::Segment last, Address peer) {
   ctx.send_unsynced(peer, last);
   last.kind = ip::Segment::Kind::kClose, last.bytes.clear(), ++last.number;
+  last.received = 0;  // If the data is lost, the peer must send its request again.
   ctx.send_unsynced(peer, std::move(last));
 }
 
