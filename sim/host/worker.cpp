@@ -19,6 +19,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/text.h"
 #include "sim/external/base/platform.h"
+#include "sim/host/process_state.h"
 
 namespace seedbed::host {
 
@@ -155,11 +156,12 @@ RunRow run_guarded(Job job, Workplace& place, const RunOne& run_one) {
 /// Waits until `end`, a pipe that only the child can write to, is closed. Returns false if a run
 /// blocks for too long. Time during which this process is stopped or stdout is blocked does not
 /// count.
-bool ends_in_time(int end, const WorkerLimits& limits, const Workplace& place) {
+bool ends_in_time(int pid, int end, const WorkerLimits& limits, const Workplace& place) {
   constexpr std::chrono::milliseconds kPollInterval{100};
   std::chrono::nanoseconds waited{0};
   std::uint32_t run = 0;
-  while (limits.timeout.count() == 0 || waited / kWallTimeFactor <= limits.timeout) {
+  while (limits.timeout.count() == 0 || waited / kWallTimeFactor <= limits.timeout ||
+         is_runnable(pid)) {
     pollfd closed{end, POLLIN, 0};
     if (poll(&closed, 1, static_cast<int>(kPollInterval.count())) > 0) return true;
     pollfd writable{STDOUT_FILENO, POLLOUT, 0};
@@ -270,7 +272,7 @@ Outcome run_apart(const WorkerLimits& limits, Workplace& place, const std::funct
     place.end_run();  // This shuts down real programs cleanly.
   });
   close(ends[1]);
-  const bool in_time = ends_in_time(ends[0], limits, place);
+  const bool in_time = ends_in_time(pid, ends[0], limits, place);
   close(ends[0]);
   if (!in_time) {
     place.blame_if_stuck(limits.timeout);

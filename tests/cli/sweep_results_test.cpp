@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "sim/explore/results/result_store.h"
 #include "tests/cli/command_line.h"
@@ -19,6 +20,16 @@ using ::testing::AllOf;
 using ::testing::ContainsRegex;
 using ::testing::HasSubstr;
 using ::testing::Not;
+
+/// Returns stderr without the lines of progress, which a busy machine adds.
+std::string complaints(const Outcome& o) {
+  std::istringstream lines(o.err);
+  std::string text;
+  for (std::string line; std::getline(lines, line);) {
+    if (!::testing::Value(line, ContainsRegex(" runs, [0-9.]+/s"))) text += line + "\n";
+  }
+  return text;
+}
 
 class SweepInFolder : public ::testing::Test {
  protected:
@@ -36,10 +47,10 @@ class SweepInFolder : public ::testing::Test {
   void expect_change_noticed(const std::string& command, const std::string& file,
                              const std::string& more) const {
     const std::string first = command + " --seeds 1 --resume --out" + at("a.db");
-    ASSERT_EQ(seedbed(first).err, "");
-    ASSERT_EQ(seedbed(first).err, "") << "nothing has changed yet";
+    ASSERT_EQ(complaints(seedbed(first)), "");
+    ASSERT_EQ(complaints(seedbed(first)), "") << "nothing has changed yet";
     std::ofstream(folder_ / file, std::ios::app) << more;
-    ASSERT_EQ(seedbed(command + " --seeds 2 --out" + at("b.db")).err, "");
+    ASSERT_EQ(complaints(seedbed(command + " --seeds 2 --out" + at("b.db"))), "");
     for (const Outcome& o :
          {seedbed(first), seedbed("merge" + at("m.db") + at("a.db") + at("b.db"))}) {
       EXPECT_EQ(o.code, 2);
@@ -210,7 +221,7 @@ TEST_F(SweepInFolder, MergeWritesWhatTheSweepWrote) {
   for (const char* file : {"j.xml", "s.md", "r.html"}) std::filesystem::remove(folder_ / file);
   const Outcome o = seedbed("merge" + at("m.db") + at("a.db") + "--json" + all_files());
   EXPECT_EQ(o.code, 1);
-  EXPECT_EQ(o.err, "") << "it has found the plugin, and has run the seeds of the page again";
+  EXPECT_EQ(complaints(o), "") << "it has found the plugin, and has repeated the page's seeds";
   EXPECT_EQ(nlohmann::json::parse(o.out)["failures"], failures);
   EXPECT_EQ(text_of("s.md"), summary);
   EXPECT_THAT(text_of("j.xml"), HasSubstr("--plugin"));

@@ -14,6 +14,7 @@
 
 #include "sim/external/base/platform.h"
 #include "sim/external/base/shared_record.h"
+#include "sim/host/process_state.h"
 #include "sim/host/worker.h"
 
 namespace seedbed::host {
@@ -257,6 +258,7 @@ void Workers::stop_overdue() {
   for (const auto& worker : workers_) {
     if (worker->pid < 0 || worker->asked.empty() || worker->overdue) continue;
     if (now - worker->since <= kWallTimeFactor * limits_.timeout) continue;
+    if (is_runnable(worker->pid)) continue;
     worker->overdue = true;
     worker->place->blame_if_stuck(limits_.timeout);
     kill(worker->pid, SIGKILL);
