@@ -65,6 +65,18 @@ class Changes(InRepository):
         self.commit("fix.cpp")
         self.assertFalse(earlier.advance_base())
 
+    def test_a_pass_does_not_count_if_its_files_were_edited_meanwhile(self):
+        self.commit("a.cpp", "broken")
+        self.commit("b.cpp")
+        running = changes.Checkout()
+        Path("a.cpp").write_text("fixed")
+        for path in "a.cpp", "b.cpp":
+            running.scope([path])[0].record("test", passed=True)
+        self.assertEqual(running.revoke_results_of_edited_files(), ["a.cpp"])
+        Path("a.cpp").write_text("broken")
+        self.assertTrue(changes.Checkout().is_due("test", ["a.cpp"]))
+        self.assertFalse(changes.Checkout().is_due("test", ["b.cpp"]))
+
     def test_the_latest_changes_come_first_and_a_move_counts_for_both_paths(self):
         base = self.commit("old.cpp", "text")
         self.commit("a.cpp")

@@ -74,7 +74,9 @@ class Checkout:
         self.base = base()
         self.changed = changed_files(self.base)
         self.versions = file_versions()
-        self.scopes: dict[tuple[str, ...], tuple[Ledger, bool]] = {}
+        # The quick tier depends on every file and on the folder, so each clone shows that it works.
+        self.everything = Ledger([str(Path.cwd()), *self.versions.values()])
+        self.scopes: dict[tuple[str, ...], tuple[Ledger, bool]] = {("*",): (self.everything, True)}
 
     def scope(self, paths: Sequence[str]) -> tuple[Ledger, bool]:
         """Returns the ledger of work that depends on these paths, and whether they differ from the base."""
@@ -87,6 +89,14 @@ class Checkout:
     def is_due(self, name: str, paths: Sequence[str]) -> bool:
         ledger, has_changed = self.scope(paths)
         return ledger.has_failed(name) or (has_changed and not ledger.has_passed(name))
+
+    def revoke_results_of_edited_files(self) -> list[str]:
+        """Returns the files that have changed since. A result may come from either of their versions."""
+        edited = sorted({path for path, _ in self.versions.items() ^ file_versions().items()})
+        for paths, (ledger, _) in self.scopes.items():
+            if any(matches(path, paths) for path in edited):
+                ledger.revoke()
+        return edited
 
     def advance_base(self) -> bool:
         """Makes HEAD the next base, if it is what was tested. Call this only when nothing is due."""

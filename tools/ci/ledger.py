@@ -29,6 +29,7 @@ class Ledger:
         lines = self.file.read_text().splitlines() if self.file.exists() else []
         # The outcome comes last, so a line that was cut off is never a pass.
         self.outcomes = {line.rpartition(" ")[0]: line.endswith(" passed") for line in lines}
+        self.recorded: set[str] = set()
 
     def has_passed(self, name: str) -> bool:
         return self.outcomes.get(name) is True
@@ -36,9 +37,15 @@ class Ledger:
     def has_failed(self, name: str) -> bool:
         return self.outcomes.get(name) is False
 
+    def revoke(self) -> None:
+        """Makes everything due that this object has recorded, because the inputs were not as stated."""
+        for name in sorted(self.recorded):
+            self.record(name, passed=False)
+
     def record(self, name: str, passed: bool) -> None:
         assert "\n" not in name
         self.outcomes[name] = passed
+        self.recorded.add(name)
         self.file.parent.mkdir(parents=True, exist_ok=True)
         with self.file.open("a") as file:
             file.write(f"{name} {'passed' if passed else 'failed'}\n")

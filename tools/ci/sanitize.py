@@ -141,6 +141,7 @@ def run_tests(tests: list[str]) -> int:
 
 def main(base: str) -> int:
     changed = [path for path in changed_files(base) if path.endswith((".cpp", ".h")) and Path(path).exists()]
+    changed.sort(key=lambda path: path.startswith("tests/"))  # The program's units come first.
     units = sanitizable(units_by_source(RELEASE))
     chosen, omitted = choose_units(changed, units)
     if others := [path for path in changed if path.endswith(".cpp") and path not in units]:

@@ -65,8 +65,7 @@ class Steps:
 
     def run_tests(self) -> None:
         tests = tiers.all_tests(BUILD)
-        # The quick tier depends on every file and on the folder, so each clone shows that it works.
-        everything = Ledger([str(Path.cwd()), *self.checkout.versions.values()])
+        everything = self.checkout.everything
         quick: dict[str, Ledger] = {}
         slow: dict[str, Ledger] = {}
         omitted: Counter[str] = Counter()
@@ -118,5 +117,9 @@ class Steps:
 
 if __name__ == "__main__":
     steps = Steps(is_full=sys.argv[1:] == ["--full"])
-    steps.run_all()
+    try:
+        steps.run_all()
+    finally:
+        if edited := steps.checkout.revoke_results_of_edited_files():
+            say("these files were edited during the run, so their tests remain due: " + ", ".join(edited))
     sys.exit(steps.report())
