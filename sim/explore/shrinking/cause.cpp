@@ -111,13 +111,22 @@ bool Cause::is_failure_of(const Result& result) const {
          (!violation_ || found->liveness == violation_->liveness);
 }
 
+bool Cause::has_moved_into_audit(const Scenario& candidate, const Result& result) const {
+  if (!violation_ || violation_->liveness != detail::Liveness::kNone) return false;
+  if (!candidate.workload || !candidate.workload->listed.empty()) return false;
+  return violation_->at < original_->clients_stop() && result.first_violation &&
+         result.first_violation->at >= candidate.clients_stop();
+}
+
 bool Cause::is_shown_by(const Candidate& candidate, const Runner& run) const {
   if (candidate.scenario == nullptr || !leaves_time(*candidate.scenario)) return false;
   // Most candidates pass, and to find that out a model needs no document.
   const bool is_cheap = !original_->protocol->traits().costly_runs;
   if (is_cheap && !is_failure_of(run(candidate.scenario))) return false;
   const std::shared_ptr<Scenario> written = as_written(candidate.source);
-  if (written == nullptr || !is_failure_of(run(written))) return false;
+  if (written == nullptr) return false;
+  const Result result = run(written);
+  if (!is_failure_of(result) || has_moved_into_audit(*written, result)) return false;
   if (!written->mutant.empty()) {
     const auto correct = std::make_shared<Scenario>(*written);
     correct->mutant.clear();

@@ -50,6 +50,9 @@ class Cause {
   bool is_failure_of(const Result& result) const;
 
  private:
+  /// Whether the failure came under the scenario's own load, and now comes only after it. The
+  /// operations of the final audit then show it, and shrinking cannot remove any of those.
+  bool has_moved_into_audit(const Scenario& candidate, const Result& result) const;
   bool passes_with_fix(const Reproduction& source, std::uint64_t seed, const Runner& run) const;
 
   Reproduction start_;

@@ -141,9 +141,11 @@ Concrete write_down(std::shared_ptr<const Scenario> scenario) {
   Fates fates;
   run.observe(&fates);
   run.to_end();
+  const bool was_stopped = run.stopped_early() && !run.violations().empty();
   return {faults_of(run),    operations_of(run), fates.latency(),
           fates.decisions(), fates.cut(),        run.world().now(),
-          run.scenario().calm, run.scenario().duration};
+          run.scenario().calm, run.scenario().duration,
+          was_stopped ? run.violations().front().check : ""};
 }
 
 }  // namespace seedbed

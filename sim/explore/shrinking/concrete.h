@@ -24,6 +24,7 @@ struct Concrete {
   Time ended;
   Duration calm;  // Including the time by which the run extended itself.
   Duration duration = {};  // An adversary may have shortened it.
+  std::string stopped_by = {};  // The check whose violation ended the run early, if any.
 };
 
 /// Runs it to its end, or its first violation.

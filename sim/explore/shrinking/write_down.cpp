@@ -96,6 +96,12 @@ std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing&
     listed.lists =
         std::make_shared<const Lists>(Lists{lists.chaos, done.operations, lists.decisions});
     if (still_fails(listed, failing)) return listed;
+    if (!done.stopped_by.empty()) {
+      // The list ends before the final reads, without which a fixed system may not pass the other
+      // checks.
+      listed.root = with(listed.root, "check", fmt::format("[{}]", text_to_line(done.stopped_by)));
+      if (still_fails(listed, failing)) return listed;
+    }
   }
   return as_drawn->workload && still_fails(r, failing) ? std::optional(r) : std::nullopt;
 }
