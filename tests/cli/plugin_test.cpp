@@ -95,17 +95,17 @@ TEST_P(Slips, AreTheFindingOfASweep) {
   EXPECT_THAT(run.out, HasSubstr(failure["fingerprint"].get<std::string>()));
 }
 
-/// The loop is a long test here. It tries no candidate, because each would wait for its timeout.
+/// The loop is a long test here, because every candidate waits for its timeout.
 class ShrunkSlips : public Slips {};
 
 TEST_P(ShrunkSlips, StillFail) {
   TemporaryFolder folder;
   const std::string small = folder / "small.yaml";
-  const std::string limit = loops() ? "--budget 1ns" : "--runs 50";
+  const std::string limit = loops() ? "--runs 2" : "--runs 50";
   const Outcome o = seedbed("shrink " + careless(mutant()) + limit + " -o '" + small + "'");
   EXPECT_EQ(o.code, 0) << o.err;
   const char* message =
-      loops() ? "a single event exceeded the time limit of 2s" : GetParam().message;
+      loops() ? "a single event exceeded the time limit of 10s" : GetParam().message;
   EXPECT_THAT(o.err, HasSubstr(std::string(GetParam().check) + ": " + message));
   EXPECT_THAT(o.err, HasSubstr(kHandled));
   // The shrunk scenario names its plugin, so --plugin is not needed.

@@ -28,7 +28,7 @@ class ShrunkFile : public ::testing::Test {
     const Outcome shrunk =
         seedbed(fmt::format("shrink {} --jobs 1 -o {}", arguments, small_), "", 600);
     ASSERT_EQ(shrunk.code, 0) << arguments << "\n" << shrunk.err;
-    EXPECT_EQ(seedbed("run " + small_).code, 0) << arguments;
+    EXPECT_EQ(seedbed("run --quiet " + small_).code, 0) << arguments;
   }
 
   /// Requires that ten new seeds pass, once the file has neither its `expect` nor its `mutant`.
@@ -116,10 +116,10 @@ TEST_F(ShrunkFile, LeavesTheFixedSystemTimeForActionsAndFinalReads) {
 }
 
 /// SEEDBED_SHRINK_FINDS sets the number of finds, and SEEDBED_SOAK_SEED another first seed.
-/// Unless that number is set, long runs are skipped, because shrinking one can take minutes.
 TEST_F(ShrunkFile, OfAnyMutantPassesWithoutIt) {
   constexpr const char* kProtocols[] = {"raft",   "paxos", "two_phase_commit",
                                         "gossip", "chord", "saga"};
+  constexpr std::uint64_t kMostRuns = 1'000, kMostEvents = 500'000;  // For each find.
   const char* const wanted = std::getenv("SEEDBED_SHRINK_FINDS");
   const std::uint64_t finds = wanted != nullptr ? std::stoull(wanted) : std::size(kProtocols);
   for (std::uint64_t found = 0, attempt = 0; found < finds; ++attempt) {
@@ -137,10 +137,10 @@ TEST_F(ShrunkFile, OfAnyMutantPassesWithoutIt) {
     const std::uint64_t seed = sweep["failures"][0]["seed"];
     const std::string find = fmt::format("{} --seed {}", swarm, seed);
     const auto run = nlohmann::json::parse(seedbed("run " + find + " --json").out);
-    if (wanted == nullptr && run["events"] > 15'000) continue;
+    const std::uint64_t runs = std::min(kMostRuns, 1 + kMostEvents / run.value("events", 1UL));
     ++found;
     SCOPED_TRACE(find);
-    shrink(find + " --runs 1000");
+    shrink(fmt::format("{} --runs {}", find, wanted != nullptr ? kMostRuns : runs));
     expect_passes("", first);
   }
 }

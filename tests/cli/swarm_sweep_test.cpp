@@ -127,7 +127,7 @@ TEST_F(SwarmSweep, AFailureSuggestsLikeAndItsCommandsRepeatTheirRuns) {
   EXPECT_EQ(distinct.integer(0), 1);
   EXPECT_EQ(distinct.integer(1), 10);
 
-  for (const std::string tool : {" run ", " why --json ", " shrink --budget 1ns "}) {
+  for (const std::string tool : {" run ", " why --json ", " shrink --runs 5 "}) {
     std::string command = failure["command"];
     command.replace(command.find(" run "), 5, tool);
     const Outcome o = shell(command);

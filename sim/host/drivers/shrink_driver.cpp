@@ -18,15 +18,8 @@ using Clock = std::chrono::steady_clock;
 using shrinking::Candidate;
 using shrinking::Cause;
 
-/// Many candidates may hang in an event, so they are abandoned sooner than in a sweep. A real
-/// program may need seconds for one event, such as its boot.
-Pool with_short_events(Pool pool, const Scenario& scenario) {
-  if (scenario.protocol->traits().costly_runs) return pool;
-  pool.limits.event = std::min(pool.limits.event, std::chrono::seconds(2));
-  return pool;
-}
-
-/// The workplace removes the programs' files if this run is cancelled.
+/// The workplace limits the time of each event, and removes the programs' files if this run is
+/// cancelled.
 Result run_in(Workplace& place, std::shared_ptr<const Scenario> scenario) {
   Run& run = place.begin(std::move(scenario));
   run.to_end();
@@ -44,14 +37,14 @@ struct Attempts {
   std::uint64_t events_left = 0;
   std::uint64_t runs = 0, failures = 0;
   bool ran_out = false;
+  bool uses_workplace = false;
 
   bool out_of_time() const { return interrupted() || Clock::now() >= deadline; }
 
   RunRow attempt(Job job, Workplace& place, const Candidate& candidate) const {
     RunRow row{.job = job};
     const auto run = [&](const std::shared_ptr<const Scenario>& scenario) {
-      const bool is_costly = scenario->protocol->traits().costly_runs;
-      Result result = is_costly ? run_in(place, scenario) : shrinking::run_here(scenario);
+      Result result = uses_workplace ? run_in(place, scenario) : shrinking::run_here(scenario);
       if (row.events == 0) row.events = result.events;
       return result;
     };
@@ -118,7 +111,7 @@ std::optional<std::pair<Reproduction, RunRow>> first_that_reproduces(
 }  // namespace
 
 RunRow outcome_of(const std::shared_ptr<const Scenario>& scenario, const Pool& pool) {
-  return run_once(with_short_events(pool, *scenario), [&](Job job, Workplace& place) {
+  return run_once(pool, [&](Job job, Workplace& place) {
     const Result result = run_in(place, scenario);
     RunRow row = row_of(job, result);
     if (const auto found = detail::violation_or_doubt(result))
@@ -136,8 +129,12 @@ Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Po
                       const ShrinkBudget& budget, Listener* listener, const shrinking::Fix& fix) {
   const std::shared_ptr<const Scenario> origin = scenario_of(start);
   const bool is_costly = origin->protocol->traits().costly_runs;
-  Pool candidates = with_short_events(pool, *origin);
-  if (failure.ending != Ending::kTimeout && !budget.keep_timeout && !is_costly) {
+  Pool candidates = pool;
+  // Many candidates then hang in an event, so they are abandoned sooner than in a sweep. Any other
+  // failure must not depend on how long an event takes on this machine.
+  const bool hangs = failure.ending == Ending::kTimeout;
+  if (hangs) candidates.limits.event = std::min(pool.limits.event, std::chrono::seconds(2));
+  if (!hangs && !budget.keep_timeout && !is_costly) {
     // A candidate that fails is run again with each fix, for several seeds.
     const auto enough = std::chrono::seconds(20) + 30 * std::chrono::microseconds(failure.wall_us);
     candidates.limits.timeout = std::min<std::chrono::nanoseconds>(pool.limits.timeout, enough);
@@ -160,6 +157,7 @@ Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Po
   const Cause cause = cause_of(start, failure, fix);
   if (shows_progress) listener->begin(runs, 0, budget.time);
   Attempts attempts{candidates, cause, failure.fingerprint.value(), tick, failure.events};
+  attempts.uses_workplace = is_costly || hangs;
   const Failing failing = at_most(runs, std::ref(attempts), &attempts.ran_out);
   attempts.deadline = begun + (is_costly ? time : time / 2);
   attempts.events_left = events / 2;
