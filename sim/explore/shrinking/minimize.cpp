@@ -22,6 +22,7 @@ constexpr int kMostRoundsOfAll = 6;
 /// Runs that a list's candidates are worth together, under the present seed and others.
 constexpr std::size_t kTriesARound = 2'000;
 constexpr std::size_t kSeedsOfADisk = 100;
+constexpr std::size_t kSeedsOfACluster = 200;
 
 shrinking::Candidate candidate_of(Reproduction r, const Scenario& base) {
   std::shared_ptr<const Scenario> scenario = scenario_of(r, base);
@@ -170,6 +171,11 @@ class Minimizer {
 
   /// The last servers go, and with them all that names them. Clients come after the servers.
   void fewer_nodes() {
+    // Another number of nodes is another run, so a large cluster is worth other seeds.
+    const bool is_decided = !now_.lists->decisions.empty();
+    const std::size_t others = base_->servers() > 5 && !is_decided ? kSeedsOfACluster * effort_ : 0;
+    if (base_->spares != 0 && now_.lists->chaos.empty() && !is_decided)  // No spare joins.
+      adopt_tree(without(now_.root, "spares"), now_.lists, others);
     if (base_->spares != 0 || !base_->groups.empty()) return;
     for (std::uint32_t n = std::max(base_->protocol->min_nodes, 1U); n < base_->nodes; ++n) {
       auto lists = std::make_shared<Lists>(*now_.lists);
@@ -182,7 +188,7 @@ class Minimizer {
       std::erase_if(lists->decisions, [&](Decision& d) {
         return !renumber(d.key.from, n) || !renumber(d.key.to, n);
       });
-      if (adopt_tree(with(now_.root, "nodes", fmt::format("{}", n)), std::move(lists))) return;
+      if (adopt_tree(with(now_.root, "nodes", fmt::format("{}", n)), lists, others)) return;
     }
   }
 

@@ -88,22 +88,42 @@ class Descent {
         go_down(*listed, 1);
       } else if (const auto decided = write_down_with_messages(start_, failing_)) {
         consider(fewer_faults(minimize(*decided, failing_), failing_));
+      } else if (const auto reseeded = write_down_with_another_seed()) {
+        go_down(*reseeded, 1);
       }
       if (i == 0 && has_many_operations(best_) && with_few_operations()) continue;
-      const std::shared_ptr<Scenario> base = scenario_of(start_);
-      const auto next = failing_(kSeedsAStart, [&](std::size_t k) {
-        Reproduction other = start_;
-        other.seed = tried + k + 1;
-        return shrinking::Candidate{other, scenario_of(other, *base)};
-      });
+      const auto next = with_failing_seed(start_, tried + 1);
       if (!next) break;
-      start_.seed = tried += *next + 1;
+      start_.seed = tried = next->seed;
     }
     if (has_many_operations(best_) && listed_.lists != nullptr) go_down(listed_, kLastEffort);
     return best_;
   }
 
  private:
+  std::optional<Reproduction> with_failing_seed(Reproduction r, std::uint64_t first) const {
+    const std::shared_ptr<Scenario> base = scenario_of(r);
+    if (base == nullptr) return std::nullopt;
+    const auto found = failing_(kSeedsAStart, [&](std::size_t k) {
+      Reproduction other = r;
+      other.seed = first + k;
+      return shrinking::Candidate{other, scenario_of(other, *base)};
+    });
+    if (!found) return std::nullopt;
+    r.seed = first + *found;
+    return r;
+  }
+
+  /// A listed fault has a new random stream, so it flips other bits, for example.
+  std::optional<Reproduction> write_down_with_another_seed() const {
+    std::optional<Reproduction> found;
+    write_down(start_, [&](std::size_t, const auto& make) {
+      found = with_failing_seed(make(0).source, 1);
+      return found ? std::optional<std::size_t>(0) : std::nullopt;
+    });
+    return found;
+  }
+
   void go_down(const Reproduction& from, std::size_t effort) {
     // Other seeds multiply the cost of each step, and most entries can go without their help.
     std::optional<Reproduction> found = minimize(minimize(from, failing_, 0), failing_, effort);

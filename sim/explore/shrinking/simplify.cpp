@@ -47,6 +47,7 @@ class Simplifier {
       fewer_nodes();
       fewer_clients();
       shorten();
+      drop_parameters();
       if (to_line(before) == to_line(now_.root)) break;
     }
     return std::move(now_);
@@ -107,20 +108,29 @@ class Simplifier {
 
   void drop_keys() {
     constexpr std::string_view kOptional[] = {
-        "fault_points", "cpu",    "clocks", "tie_break",    "published", "variant", "with",
-        "disk",         "spares", "check",  "on_violation", "compare",   "rules",   "slo"};
+        "fault_points", "cpu",   "clocks",       "tie_break", "published", "variant", "disk",
+        "spares",       "check", "on_violation", "compare",   "rules",     "slo"};
     for (const std::string_view key : kOptional) {
       const bool stays = key == "disk" && is_constant("disk", "sync");
       if (stays || now_.root.find(key) == nullptr) continue;
       adopt({without(now_.root, key)}, kFewSeeds);
     }
-    for (const std::string_view map : {"with", "clocks", "disk", "network", "fault_points"}) {
-      for (const std::string& key : keys_of(map)) {
-        const bool calm = key == "latency" || key == "sync";  // what it is without is drawn
-        if (calm && is_constant(map, key)) continue;
-        adopt({with(now_.root, map, to_line(without(*now_.root.find(map), key)))}, kFewSeeds);
-      }
+    for (const std::string_view map : {"clocks", "disk", "network", "fault_points"}) drop_keys(map);
+  }
+
+  void drop_keys(std::string_view map) {
+    for (const std::string& key : keys_of(map)) {
+      const bool calm = key == "latency" || key == "sync";  // what it is without is drawn
+      if (calm && is_constant(map, key)) continue;
+      adopt({with(now_.root, map, to_line(without(*now_.root.find(map), key)))}, kFewSeeds);
     }
+  }
+
+  /// This comes last, because a parameter often lowers a threshold, such as the size of a batch.
+  /// Under the original load the default would fail too, but that load could then never shrink.
+  void drop_parameters() {
+    if (now_.root.find("with") != nullptr) adopt({without(now_.root, "with")}, kFewSeeds);
+    drop_keys("with");
   }
 
   /// Constant latency and syncs: at best alone, else beside what there is.
