@@ -30,7 +30,8 @@ class Runner(unittest.TestCase):
             self.expect(1, case + wrong, "cases.txt:2: expected " + wrong)
 
     def test_no_failure_is_hidden(self):
-        for steps in ["false\n$ true", "false | cat", "exit 0", "if\n$ true", "false\n$ needs no-program"]:
+        for steps in ["false\n$ true", "false | cat", "exit 0", "false\n$ needs no-program",
+                      "false\n> true", "for x in 1 2; do test $x = 2; done", "f() { false; true; }; f"]:
             self.expect(1, f"[A.B]\n$ {steps}\n[A.C]\n$ true")
 
     def test_the_steps_of_a_case_share_a_shell_and_cases_share_nothing(self):
@@ -41,7 +42,8 @@ class Runner(unittest.TestCase):
 
     def test_a_mistake_in_the_file_is_refused(self):
         for text in ["", "[A.B]", "[A.B]\nhas: a", *(f"[A.B]\n$ true\n{line}" for line in
-                     ["hass: a", "has:", "exit: one", "matches: (", "[A.B]\n$ true", "[A C]"])]:
+                     ["hass: a", "has:", "exit: one", "matches: (", "[A.B]\n$ true", "[A C]", "$ if",
+                      "exit: 1\nexit: 0", "is:\n> true", "$ ! no-program", "$ cat <<END\n> false"])]:
             self.expect(2, text)
 
     def test_a_missing_line_of_a_log_satisfies_no_condition(self):
