@@ -13,6 +13,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/ci"))
 
 import changes  # noqa: E402
+import listed  # noqa: E402
 import sanitize  # noqa: E402
 import steps  # noqa: E402
 import tiers  # noqa: E402
@@ -108,7 +109,7 @@ class DueTests(InRepository):
     def setUp(self):
         super().setUp()
         self.commit(".gitignore", "build\n")
-        self.commit("tests/a/cases/one/cases.txt", '[Case]\n$ cat "$CHECKOUT/guide.md"\n')
+        self.commit("tests/a/cases/one/cases.txt", '[Case]\n$ cat "${CHECKOUT}/guide.md"\n')
         Path("tests/a/cases/one/api.py").symlink_to("../../api.py")
         self.commit("tools/test", '#!/bin/sh\nshift\nexec ctest --test-dir build/release -LE long "$@"')
         Path("tools/test").chmod(0o755)
@@ -163,6 +164,16 @@ class DueTests(InRepository):
     def test_a_test_that_does_not_report_has_not_passed(self):
         self.commit("tools/test", "#!/bin/sh\necho 2 passed, 0 failed")
         self.expect("", code=1)
+
+
+class Listed(InRepository):
+    def test_each_case_needs_a_test_of_its_own(self):
+        self.commit("tests/a/cases/one/cases.txt", "\ufeff[Case]\n")
+        self.assertEqual(listed.mistakes(["a.Case", "b.Case"], Path("tests")), [])
+        self.assertEqual(listed.mistakes(["a.Case"] * 2, Path("tests")), ["2 tests are named a.Case"])
+        self.assertIn("does not find", listed.mistakes(["b.Case"], Path("tests"))[0])
+        self.commit("tests/a/cases/one/inner/cases.txt", "[Case]\n")
+        self.assertIn("inner", listed.mistakes(["a.Case"], Path("tests"))[0])
 
 
 class Groups(unittest.TestCase):

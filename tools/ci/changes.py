@@ -51,10 +51,10 @@ def paths_of_cases() -> dict[str, list[str]]:
     """Returns patterns for the files of each case: its folder, and whatever that links to or names."""
     paths: dict[str, list[str]] = {}
     for file in Path("tests").glob("*/cases/*/cases.txt"):
-        text = file.read_text()
+        text = file.read_text("utf-8-sig")
         scripts = text + "".join(script.read_text() for script in sorted(file.parent.glob("*.sh")))
         links = [os.path.relpath(path.resolve()) for path in file.parent.rglob("*") if path.is_symlink()]
-        prefixes = [f"{file.parent}/", *links, *re.findall(r'\$CHECKOUT"?/?([\w./-]*)', scripts)]
+        prefixes = [f"{file.parent}/", *links, *re.findall(r'\${?CHECKOUT}?"?/?([\w./-]*)', scripts)]
         for case in re.findall(r"^\[(.*)\]", text, re.MULTILINE):
             paths[f"{file.parts[1]}.{case}"] = [prefix.removesuffix("/.") + "*" for prefix in prefixes]
     return paths

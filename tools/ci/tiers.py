@@ -44,11 +44,15 @@ def slow_group_of(test: str, groups: list[Group]) -> Group | None:
     return next((group for group in groups if matches(test, group.tests)), None)
 
 
-def all_tests(build: Path) -> list[str]:
-    """Returns the tests of `tools/test --all`, in ctest's order. All other tests have a label."""
-    listing = subprocess.run(["ctest", "--test-dir", build, "-N", "-LE", "."], check=True, text=True,
+def listed_tests(build: Path, *options: str) -> list[str]:
+    listing = subprocess.run(["ctest", "--test-dir", build, "-N", *options], check=True, text=True,
                              capture_output=True).stdout
     return re.findall(r"^ +Test +#\d+: (.+)", listing, re.MULTILINE)
+
+
+def all_tests(build: Path) -> list[str]:
+    """Returns the tests of `tools/test --all`, in ctest's order. All other tests have a label."""
+    return listed_tests(build, "-LE", ".")
 
 
 def write_selection(file: Path, tests: list[str], selected: Container[str]) -> None:
