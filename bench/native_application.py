@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 from urllib.request import ProxyHandler, Request, build_opener
 
-import yaml  # type: ignore[import]
+import yaml
 from native_cluster import START_LIMIT, Node, cpu_so_far, isolate, main, sleep_until
 
 INVOCATION = re.compile(r':time (\d+), :process \d+, :type :invoke, :f :[-\w]+, :value "?([^"}]*)')

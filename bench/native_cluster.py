@@ -23,7 +23,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-import yaml  # type: ignore[import]
+import yaml
 
 MODULES = Path(__file__).resolve().parent.parent / "tools/python"
 INVOCATION = re.compile(r":time (\d+), :process (\d+), :type :invoke, :f :(\w+)(?:, :key (\d+))?"

@@ -16,7 +16,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-import psutil  # type: ignore[import]
+import psutil
 from search_cases import CASES, Case
 
 ROOT = Path(__file__).resolve().parent.parent

@@ -16,7 +16,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-import yaml  # type: ignore[import]
+import yaml
 from systems import CLUSTERS, ROOT, SYSTEMS, children_cpu, output_of, parser_for, scenario_of
 
 NO_FAULTS = ("--set", "chaos=[]")

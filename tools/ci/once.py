@@ -10,7 +10,7 @@ import sys
 from ledger import Ledger, version_of
 
 SETTINGS = (".clang-format", ".clang-tidy", "biome.json", "cmake/SeedbedCompile.cmake", "tests/lint/tidy.sh",
-            "tools/ci/clang_syntax.py", "tools/lint")
+            "tests/lint/mypy.ini", "tools/ci/clang_syntax.py", "tools/lint")
 
 
 def main(command: list[str]) -> int:

@@ -92,6 +92,8 @@ class Steps:
         if not (self.run("the check", ["tools/check", base]) and self.run("the build", build)):
             return
         self.run_if_due("lint-of-all-files", ["tools/lint"])
+        if not self.is_full:
+            self.run_if_due("lint-of-all-scripts", ["tools/lint", "--scripts"])
         self.run_tests()
         self.run_if_due("benchmarks", ["tools/bench", "--only", "ring, 5", "--rounds", "1"])
         self.run_if_due("real-servers", ["tools/test", "--strict", "--servers", "-R",

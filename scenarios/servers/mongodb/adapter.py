@@ -2,7 +2,7 @@
 import os
 from typing import Any
 
-import pymongo  # type: ignore[import]
+import pymongo
 
 from seedbed_adapter import TIMEOUT, serve
 

@@ -1,7 +1,7 @@
 """Initiates the replica set once all members accept connections."""
 import os
 
-import pymongo  # type: ignore[import]
+import pymongo
 
 NODES = os.environ["NODES"].split()
 

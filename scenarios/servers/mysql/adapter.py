@@ -1,7 +1,7 @@
 """Registers as the rows of a table in MySQL, through PyMySQL. Every member accepts writes."""
 from typing import Any
 
-import pymysql  # type: ignore[import]
+import pymysql
 
 from seedbed_adapter import TIMEOUT, Refused, serve
 

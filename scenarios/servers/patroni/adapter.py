@@ -2,7 +2,7 @@
 import select
 from typing import Any
 
-import psycopg2  # type: ignore[import]
+import psycopg2
 
 from seedbed_adapter import NODES, TIMEOUT, serve
 

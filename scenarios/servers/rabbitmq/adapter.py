@@ -6,8 +6,8 @@ must have as many clients as nodes.
 import os
 from pathlib import Path
 
-import pika  # type: ignore[import]
-from pika.adapters.utils.connection_workflow import AMQPConnectorException  # type: ignore[import]
+import pika
+from pika.adapters.utils.connection_workflow import AMQPConnectorException
 
 from seedbed_adapter import NAME, NODES, TIMEOUT, serve
 

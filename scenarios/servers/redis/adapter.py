@@ -2,7 +2,7 @@
 import os
 from typing import Any
 
-import redis.sentinel  # type: ignore[import]
+import redis.sentinel
 
 from seedbed_adapter import TIMEOUT, serve
 

@@ -6,9 +6,9 @@ import json
 import os
 from typing import Any
 
-from kazoo import exceptions  # type: ignore[import]
-from kazoo.client import KazooClient  # type: ignore[import]
-from kazoo.handlers.threading import KazooTimeoutError  # type: ignore[import]
+from kazoo import exceptions
+from kazoo.client import KazooClient
+from kazoo.handlers.threading import KazooTimeoutError
 
 from seedbed_adapter import TIMEOUT, Refused, serve
 

@@ -4,7 +4,7 @@ import os
 import select
 from typing import Any, Iterator
 
-import psycopg2  # type: ignore[import]
+import psycopg2
 
 from seedbed_adapter import TIMEOUT, Refused, serve
 

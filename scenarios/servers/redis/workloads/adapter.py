@@ -1,5 +1,5 @@
 """A queue as a list in one Redis server."""
-import redis  # type: ignore[import]
+import redis
 
 from seedbed_adapter import TIMEOUT, serve
 
