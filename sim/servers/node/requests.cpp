@@ -114,6 +114,7 @@ void Host::break_connection(Context& ctx, const RequestFault& fault, const ip::S
 }
 
 void Host::send_and_close(Context& ctx, ip::Segment last, Address peer) {
+  SEEDBED_ASSERT(!last.from_opener, "a fault forges only the callee's side of a connection");
   ctx.send_unsynced(peer, last);
   last.kind = ip::Segment::Kind::kClose, last.bytes.clear(), ++last.number;
   last.received = 0;  // If the data is lost, the peer must send its request again.
