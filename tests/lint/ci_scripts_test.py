@@ -161,6 +161,15 @@ class DueTests(InRepository):
         self.commit("sim/b/x.h")
         self.expect("Quick Slow", code=1)
 
+    def test_a_step_that_covers_the_changes_is_due_again_with_another_base(self):
+        self.commit("sim/a/x.h")
+        run = steps.Steps(is_full=False)
+        run.groups = [tiers.Group("step", [], ["sim/*"])]
+        with redirect_stdout(StringIO()):
+            for base in "new", "old", "new":
+                run.run_if_due("step", ["true"], since=base)
+        self.assertEqual((run.counts["passed"], run.omitted), (2, ["step"]))
+
     def test_a_test_that_does_not_report_has_not_passed(self):
         self.commit("tools/test", "#!/bin/sh\necho 2 passed, 0 failed")
         self.expect("", code=1)

@@ -56,10 +56,12 @@ class Steps:
         say(f"{name} took {time.monotonic() - began:.0f} s, and {sum(os.times()[:4]) - cpu:.0f} CPU s")
         return not counts["failed"]
 
-    def run_if_due(self, name: str, command: list[str]) -> None:
+    def run_if_due(self, name: str, command: list[str], since: str = "") -> None:
+        """A step that covers the changes `since` a commit says nothing about those since another one."""
         paths, = (group.paths for group in self.groups if group.name == name)
-        if self.is_full or self.checkout.is_due(name, paths):
-            self.checkout.scope(paths)[0].record(name, self.run(name, command))
+        work = f"{name} since {since}" if since else name
+        if self.is_full or self.checkout.is_due(work, paths):
+            self.checkout.scope(paths)[0].record(work, self.run(name, command))
         else:
             self.omitted.append(name)
 
@@ -102,7 +104,7 @@ class Steps:
             self.run("the long tests", ["tools/test", "--strict", "--long", "-L", "long"])
             self.run("the sanitized tests", ["tools/test", "--strict", "--all", "--preset", "asan"])
         else:
-            self.run_if_due("sanitized-units", [sys.executable, "-B", "tools/ci/sanitize.py", base])
+            self.run_if_due("sanitized-units", [sys.executable, "-B", "tools/ci/sanitize.py", base], base)
 
     def report(self) -> int:
         if self.omitted:
