@@ -81,7 +81,8 @@ void Server::start(Context& ctx, const Recovered&) {
       .first_id = 5'000'000 + 10'000 * static_cast<int>(ctx.self().value % 100'000),
       .processors = processors,
       .shuffle = parameters_.shuffle,
-      .memory = std::uint64_t{parameters_.memory} << 20};
+      .memory = std::uint64_t{parameters_.memory} << 20,
+      .cpu_limit = programs::whole_seconds(parameters_.cpu_limit)};
   const std::string project = programs::only_word(parameters_.project);
   const external::MachineOptions machine = {.name = ctx.names()(ctx.self()),
                                             .processors = processors,

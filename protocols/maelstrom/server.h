@@ -10,6 +10,7 @@
 #include "protocols/maelstrom/storm_limit.h"
 #include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/wire.h"
+#include "sim/programs/cpu_limit.h"
 #include "sim/programs/host.h"
 #include "sim/programs/project_parameters.h"
 #include "sim/protocol/protocol.h"
@@ -28,6 +29,7 @@ struct Parameters {
   bool open_loop = true;  // The reader passes it on to the clients, in MaelstromConfig.
   bool stop_after_reads = false;
   CommandLine project, workdir, writable;
+  Duration cpu_limit = 10_s;
 
   constexpr void parameters(auto& p) {
     p("command", command,
@@ -57,6 +59,7 @@ struct Parameters {
     declare_words(p, "project", project, WordList::kHostFolder,
                   "the folder that programs see as /project; by default, that of the scenario");
     programs::declare_project_access(p, workdir, writable);
+    programs::declare_cpu_limit(p, cpu_limit);
   }
 };
 

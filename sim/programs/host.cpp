@@ -75,6 +75,12 @@ void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step,
     send_traffic(ctx);
   } catch (const external::ProgramFailed& failed) {
     record_turn(ctx);
+    if (dynamic_cast<const external::OutOfCpuTime*>(&failed) != nullptr) {
+      observations(ctx).nondeterminism.insert("reached `with.cpu_limit`");
+      throw external::NotSimulated(fmt::format(
+          "{}{}; it may be in an endless loop, or need a higher `with.cpu_limit` on this host",
+          failed.what(), own_gaps(ctx)));
+    }
     check_setup(ctx, failed, is_launch);
     throw AssertionFailed("program: does not come to rest",
                           fmt::format("the program {}{}", failed.what(), own_gaps(ctx)));

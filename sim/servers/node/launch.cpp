@@ -215,7 +215,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.processors = processors;
   program.shuffle = parameters.shuffle;
   program.memory = std::uint64_t{parameters.memory} << 20;
-  program.cpu_limit = 60;  // Some servers compute for a long time when they start.
+  program.cpu_limit = programs::whole_seconds(parameters.cpu_limit);
   program.go_monitor_sleep = parameters.go_monitor_sleep.count();
   program.go_direct_io = parameters.go_direct_io;
   if (is_server && parameters.durable_warmup) program.durable_at = parameters.warmup.count();

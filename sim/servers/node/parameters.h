@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/base/parameters.h"
+#include "sim/programs/cpu_limit.h"
 #include "sim/programs/project_parameters.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
@@ -48,6 +49,7 @@ struct Parameters {
   std::uint32_t processors = 1;
   bool shuffle = false;
   std::uint32_t memory = 2'048;
+  Duration cpu_limit = 60_s;  // Some servers compute for a long time when they start.
   Exits exits = Exits::kAllow, server_errors = Exits::kAllow, leaks = Exits::kAllow;
   Serving serving = Serving::kAll;
   CommandLine install;
@@ -136,6 +138,7 @@ struct Parameters {
     declare_words(p, "waive", waive, WordList::kTexts,
                   "duties that no run needs to meet, each named by the words after \"no run has\", "
                   "such as `completed anytime_watch.sh`");
+    programs::declare_cpu_limit(p, cpu_limit);
   }
 
   constexpr void setup_parameters(auto& p) {

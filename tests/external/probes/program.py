@@ -44,6 +44,12 @@ def sync_twice():
 
 
 def compute():
+    rounds = 0
+    while True:
+        rounds += 1
+
+
+def spin():
     while True:
         pass
 
