@@ -254,18 +254,28 @@ class WatchBase {
 
 namespace detail {
 
-template <class Invariant>
-concept HasTracker = requires { typename Invariant::Tracker; };
+// Both test the whole signature, because an invariant may use these names for members of its own.
+template <class Invariant, class P>
+concept HasTracker = requires(
+    Invariant& invariant, typename Invariant::Tracker& tracker, const Servers<P>& all, const P& one,
+    Report& report, const decltype(tracker.advance(all, NodeId{}, one, report))& changes) {
+  invariant.is_affected(changes);
+  invariant.check(changes);
+};
+template <class Invariant, class P>
+concept HasEventually = requires(Invariant& invariant, const World& world, Report& report) {
+  invariant.eventually(Servers<P>(world), report);
+};
 
 /// The `Tracker` of the first invariant that has one.
-template <class... Invariants>
+template <class P, class... Invariants>
 struct TrackerOf {
   struct Type {};
 };
-template <class First, class... Rest>
-struct TrackerOf<First, Rest...> : TrackerOf<Rest...> {};
-template <HasTracker First, class... Rest>
-struct TrackerOf<First, Rest...> {
+template <class P, class First, class... Rest>
+struct TrackerOf<P, First, Rest...> : TrackerOf<P, Rest...> {};
+template <class P, HasTracker<P> First, class... Rest>
+struct TrackerOf<P, First, Rest...> {
   using Type = typename First::Tracker;
 };
 
@@ -365,7 +375,7 @@ class Watch final : public WatchBase {
   }
   void eventually(const World& world, std::string_view why_not_due, Report& report) override {
     for_each([&]<class I>(I& invariant, std::size_t i) {
-      if constexpr (requires { &I::eventually; }) {
+      if constexpr (detail::HasEventually<I, P>) {
         if (!asked_[i]) return;
         report.asks(I::kName, &coverage_[i]);
         if (why_not_due.empty()) invariant.eventually(Servers<P>(world), report);
@@ -375,11 +385,11 @@ class Watch final : public WatchBase {
   }
 
  private:
-  using Tracker = typename detail::TrackerOf<Invariants...>::Type;
-  static constexpr bool kHasTracker = (detail::HasTracker<Invariants> || ...);
+  using Tracker = typename detail::TrackerOf<P, Invariants...>::Type;
+  static constexpr bool kHasTracker = (detail::HasTracker<Invariants, P> || ...);
   bool is_tracking() const {
     std::size_t i = 0;
-    return ((asked_[i++] && detail::HasTracker<Invariants>) || ...);
+    return ((asked_[i++] && detail::HasTracker<Invariants, P>) || ...);
   }
 
   template <class I>
@@ -392,10 +402,7 @@ class Watch final : public WatchBase {
   template <class I>
   static constexpr bool kChecksLater = requires { &I::when_settled; } || requires { &I::on_fault; };
   template <class I>
-  static constexpr bool kChecksAtEnd = requires {
-    &I::at_end;
-  }
-  || requires { &I::eventually; };
+  static constexpr bool kChecksAtEnd = detail::HasEventually<I, P> || requires { &I::at_end; };
   template <class I>
   static constexpr bool kAfterIsCallable = requires(I& i, const Servers<P>& all, const P& one,
                                                     Report& report) {
@@ -445,7 +452,7 @@ class Watch final : public WatchBase {
   }
   template <class I>
   static void tell(I& invariant, Coverage& coverage, const auto& changes, Report& report) {
-    if constexpr (detail::HasTracker<I>) {
+    if constexpr (detail::HasTracker<I, P>) {
       static_assert(std::same_as<typename I::Tracker, Tracker>, "a process has one tracker");
       if (!invariant.is_affected(changes)) return;
       report.asks(I::kName, &coverage);
@@ -455,7 +462,7 @@ class Watch final : public WatchBase {
   template <class I>
   static void ask(I& invariant, Coverage& coverage, const Touched& touched, const P& process,
                   Report& report) {
-    if constexpr (kLooksAtEvents<I> && !detail::HasTracker<I>) {
+    if constexpr (kLooksAtEvents<I> && !detail::HasTracker<I, P>) {
       if constexpr (requires { invariant.concerned(touched.node, process); }) {
         if (!invariant.concerned(touched.node, process)) return;
       }

@@ -140,8 +140,7 @@ struct ProtocolBuilder {
   constexpr auto invariant(std::string_view about = I::kAbout, std::string_view source = "",
                            InvariantKind kind = InvariantKind::kTheorem) const {
     ProtocolBuilder next = *this;
-    constexpr bool kAtEnd = requires { &I::at_end; }
-    || requires { &I::eventually; };
+    constexpr bool kAtEnd = detail::HasEventually<I, Server> || requires { &I::at_end; };
     next.lists.invariants.add({I::kName, about, source, kAtEnd, kind});
     next.lists.watches.add(&make_watch<Server, I>);
     return next;

@@ -37,3 +37,15 @@ static_assert(has_them_all(define_protocol<Idle>({.hooks = {.meter = make_meter,
                                                             .message_aliases = kAliases,
                                                             .gaps = gaps}})
                                .base));
+
+// Before 0.7.0, `Tracker` and `eventually` were free for an invariant's own members.
+struct OwnMembers {
+  static constexpr std::string_view kName = "own_members";
+  struct Tracker {
+    int highest = 0;
+  } seen;
+  bool eventually(int count) const { return count >= seen.highest; }
+  void after(const Servers<Idle>&, NodeId, const Idle&, Report& report) { report.examined(); }
+};
+
+SEEDBED_PLUGIN(define_protocol<Idle>({.name = "idle"}).invariant<OwnMembers>("It compiles."));
