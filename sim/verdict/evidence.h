@@ -94,6 +94,7 @@ struct Evidence {
   /// These two describe the invariant or the check of the history that is being decided.
   InvariantEvidence invariant = {};
   HistoryEvidence history = {};
+  std::string possible_exemption = {};  // Why the check that is being decided might not be owed.
 
   /// The operations or requests that each went to one server.
   std::span<const Operation> attempts() const { return requests.empty() ? operations : requests; }

@@ -63,52 +63,62 @@ std::string shortfall(std::string_view what, std::size_t needed, std::size_t siz
                      size, missing);
 }
 
-std::string why_unmet(Need need, const FaultHistory& faults, const std::vector<Episode>& episodes) {
+Exemption possibly(std::string why) { return {std::move(why), false}; }
+
+Exemption unmet_need(Need need, const FaultHistory& faults, const std::vector<Episode>& episodes) {
   std::erase_if(need.servers, [&](NodeId n) { return faults.spares.contains(n); });
   const std::size_t size = need.servers.size(), needed = std::min(need.count, size);
-  std::string why =
-      shortfall(need.what, needed, size, count_among(need.servers, nodes_in(faults.losses)));
+  const std::size_t lost = count_among(need.servers, nodes_in(faults.losses));
+  if (size - lost < needed) return {shortfall(need.what, needed, size, lost)};
   for (const Episode& episode : episodes) {
     Nodes missing = nodes_in(faults.losses, {Time{}, episode.until});
-    if (!why.empty() || count_among(need.servers, missing) == 0) continue;
+    if (count_among(need.servers, missing) == 0) continue;
     missing.merge(nodes_in(faults.stops, episode));
     if (need.survivor == Need::Survivor::kWithMemory &&
         size - count_among(need.servers, missing) < needed) {
-      why = fmt::format(
-          "{} has lost a server, and too many others restarted at about the same time", need.what);
+      return possibly(fmt::format(
+          "{} has lost a server, and too many others restarted at about the same time", need.what));
     }
     if (need.survivor == Need::Survivor::kInSync && episode.is_disturbed &&
         count_among(need.servers, nodes_in(faults.losses, episode)) > 0) {
-      why = fmt::format("{} lost a server while other faults may have kept the rest behind",
-                        need.what);
+      return possibly(fmt::format(
+          "{} lost a server while other faults may have kept the rest behind", need.what));
     }
   }
-  return why;
+  return {};
 }
 
-std::string why_no_quorum(const faults::Tolerance& tolerance, const FaultHistory& faults) {
+/// It is certain only if no configuration has a quorum, because any request may have failed.
+Exemption missing_quorum(const faults::Tolerance& tolerance, const FaultHistory& faults) {
   Nodes missing = nodes_in(faults.losses);
   if (faults.has_other_configurations && !missing.empty())
-    return "a server is permanently lost after many changes of the membership";
+    return possibly("a server is permanently lost after many changes of the membership");
+  missing.insert(faults.spares.begin(), faults.spares.end());
+  const auto lacks_quorum = [&](const Nodes& members) {
+    return members.size() - count_among(members, missing) < tolerance.quorum(members.size());
+  };
+  const bool is_certain = std::ranges::all_of(faults.configurations, lacks_quorum);
   for (const Nodes& members : faults.configurations) {
     if (!tolerance.needs_all_to_start || faults.losses.empty()) break;
     std::ranges::set_difference(members, faults.configurations.front(),
                                 std::inserter(missing, missing.end()));
   }
-  missing.insert(faults.spares.begin(), faults.spares.end());
   Nodes former;
   for (const Nodes& members : faults.configurations) {
-    const bool is_initial = former.empty();
-    std::string why =
-        shortfall(is_initial ? "the cluster" : "a requested configuration",
-                  tolerance.quorum(members.size()), members.size(), count_among(members, missing));
-    if (!why.empty()) return why;
+    if (lacks_quorum(members)) {
+      return {shortfall(former.empty() ? "the cluster" : "a requested configuration",
+                        tolerance.quorum(members.size()), members.size(),
+                        count_among(members, missing)),
+              is_certain};
+    }
     const auto still_runs = [&](NodeId n) { return !members.contains(n) && !missing.contains(n); };
-    if (tolerance.removed_members_disrupt && std::ranges::any_of(former, still_runs))
-      return "with these settings, a removed server that keeps running may disrupt the cluster";
+    if (tolerance.removed_members_disrupt && std::ranges::any_of(former, still_runs)) {
+      return possibly(
+          "with these settings, a removed server that keeps running may disrupt the cluster");
+    }
     former.insert(members.begin(), members.end());
   }
-  return "";
+  return {};
 }
 
 /// Follows the copies of one write through the faults, and returns whether none may be left.
@@ -135,36 +145,44 @@ bool may_lose_all(const Copies& copies, const FaultHistory& faults, const Stops&
 
 }  // namespace
 
-std::string why_beyond_recovery(const faults::Tolerance& tolerance, const FaultHistory& faults) {
+Exemption exemption_from_recovery(const faults::Tolerance& tolerance, const FaultHistory& faults) {
   const std::vector<Episode> episodes = episodes_of(faults);
-  std::string why = tolerance.needs.empty() ? why_no_quorum(tolerance, faults) : "";
-  for (const Need& need : tolerance.needs) {
-    if (why.empty()) why = why_unmet(need, faults, episodes);
-  }
-  if (!why.empty()) return why;
+  Exemption best;
+  const auto consider = [&](Exemption other) {
+    if (!other.why.empty() && (best.why.empty() || (other.is_certain && !best.is_certain)))
+      best = std::move(other);
+  };
+  if (tolerance.needs.empty()) consider(missing_quorum(tolerance, faults));
+  for (const Need& need : tolerance.needs) consider(unmet_need(need, faults, episodes));
   if (tolerance.needs_all_to_start && !nodes_in(faults.losses, episodes.front()).empty())
-    return "a server was permanently lost before the cluster had had time to start";
+    consider(possibly("a server was permanently lost before the cluster had had time to start"));
   if (tolerance.is_fragile && (faults.lost_messages || !faults.stops.empty()))
-    return "with these settings, the protocol may not recover from failures";
+    consider({"with these settings, the protocol may not recover from failures"});
   for (const Episode& episode : episodes) {
     const std::size_t stopped = nodes_in(faults.stops, episode).size();
     if (stopped <= tolerance.most_stops.value_or(stopped)) continue;
-    return fmt::format("{} servers stopped at about the same time, and the protocol tolerates {}",
-                       stopped, *tolerance.most_stops);
+    consider(possibly(
+        fmt::format("{} servers stopped at about the same time, and the protocol tolerates {}",
+                    stopped, *tolerance.most_stops)));
   }
-  if (faults.clock_skew <= tolerance.most_clock_skew.value_or(faults.clock_skew)) return "";
-  return fmt::format("the clocks differ by more than {}", to_text(*tolerance.most_clock_skew));
+  if (faults.clock_skew > tolerance.most_clock_skew.value_or(faults.clock_skew))
+    consider({"the clocks differ by more than " + to_text(*tolerance.most_clock_skew)});
+  return best;
 }
 
-std::string why_write_may_be_lost(const faults::Tolerance& tolerance, const FaultHistory& faults,
-                                  std::optional<WriteTimes> write) {
-  if (!tolerance.loses_writes.empty() || !tolerance.copies) return tolerance.loses_writes;
+std::string why_beyond_recovery(const faults::Tolerance& tolerance, const FaultHistory& faults) {
+  return exemption_from_recovery(tolerance, faults).why;
+}
+
+Exemption exemption_from_durability(const faults::Tolerance& tolerance, const FaultHistory& faults,
+                                    std::optional<WriteTimes> write) {
+  if (!tolerance.loses_writes.empty() || !tolerance.copies) return {tolerance.loses_writes};
   const Copies& copies = *tolerance.copies;
   SEEDBED_ASSERT(copies.at_first > 0 && copies.at_first <= copies.in_the_end,
                  "a write has at least one copy, and gains further ones");
   if (copies.expire_after &&
       faults.now - write.value_or(WriteTimes{}).invoked >= *copies.expire_after)
-    return fmt::format("writes expire after {}", to_text(*copies.expire_after));
+    return {"writes expire after " + to_text(*copies.expire_after)};
   Stops hits = copies.are_in_memory ? faults.stops : faults.losses;
   std::erase_if(hits, [&](const FaultHistory::Stop& stop) {
     return !copies.servers.empty() && std::ranges::count(copies.servers, stop.node) == 0;
@@ -172,9 +190,16 @@ std::string why_write_may_be_lost(const faults::Tolerance& tolerance, const Faul
   const auto is_exposed = [&](const FaultHistory::Stop& hit) {
     return may_lose_all(copies, faults, hits, write.value_or(WriteTimes{hit.at, hit.at}));
   };
-  if (std::ranges::none_of(hits, is_exposed)) return "";
-  return copies.are_in_memory ? "the servers that stopped may have had all copies in their memory"
-                              : "the servers that are gone may have had all copies";
+  if (std::ranges::none_of(hits, is_exposed)) return {};
+  // Settings that keep only one copy promise nothing once a server is hit.
+  return {copies.are_in_memory ? "the servers that stopped may have had all copies in their memory"
+                               : "the servers that are gone may have had all copies",
+          copies.in_the_end == 1};
+}
+
+std::string why_write_may_be_lost(const faults::Tolerance& tolerance, const FaultHistory& faults,
+                                  std::optional<WriteTimes> write) {
+  return exemption_from_durability(tolerance, faults, write).why;
 }
 
 }  // namespace seedbed::verdict

@@ -33,13 +33,24 @@ struct FaultHistory {
   Time now = {};
 };
 
-/// Returns why no recovery is promised after these faults, or "".
+struct Exemption {
+  std::string why = {};  // It is empty if there is none.
+  /// Otherwise it applies only if the faults met a state that cannot be told from them.
+  bool is_certain = true;
+};
+
+/// Returns why no recovery is promised after these faults. A certain reason comes first.
+Exemption exemption_from_recovery(const faults::Tolerance& tolerance, const FaultHistory& faults);
+/// Returns that reason whether or not it is certain, or "".
 std::string why_beyond_recovery(const faults::Tolerance& tolerance, const FaultHistory& faults);
 
 struct WriteTimes {
   Time invoked, acknowledged;
 };
-/// Returns why these faults may have lost that write, or "". Without its times, it may be any.
+/// Returns why these faults may have lost that write. Without its times, it may be any.
+Exemption exemption_from_durability(const faults::Tolerance& tolerance, const FaultHistory& faults,
+                                    std::optional<WriteTimes> write);
+/// Returns that reason whether or not it is certain, or "".
 std::string why_write_may_be_lost(const faults::Tolerance& tolerance, const FaultHistory& faults,
                                   std::optional<WriteTimes> write);
 

@@ -24,10 +24,32 @@ Rule rule_of_measures(std::string_view check) {
           "The run ended as soon as the measures under `published` were taken."};
 }
 
+/// Returns what the check would fail for, if an exemption might apply.
+Found possibly_excused_failure(std::string_view check, const Case& c) {
+  if (c.evidence.possible_exemption.empty()) return std::nullopt;
+  for (const Rule& rule : rules()) {
+    Found found = rule.check == check && rule.effect == kFail ? rule.find(c) : std::nullopt;
+    if (!found) continue;
+    if (!found->violations.empty()) found->message = found->violations.front().message;
+    found->message += ". The faults may excuse this: " + c.evidence.possible_exemption;
+    return found;
+  }
+  return std::nullopt;
+}
+
+template <const std::string_view& kCheck>
+Rule rule_of_possible_exemption() {
+  return {kCheck, "possible exemption", kUnknown,
+          [](const Case& c) { return possibly_excused_failure(kCheck, c); },
+          "The check would fail, but the written faults may or may not exceed what the protocol "
+          "tolerates, and the scenario does not decide that."};
+}
+
 std::vector<Rule> rules_of_invariants() {
   return {
       {kInvariant, "turned off", kNotChecked, invariant_turned_off,
        "`check:` does not list it, or a property of the same name replaces it."},
+      rule_of_possible_exemption<kInvariant>(),
       {kInvariant, "violation", kFail, violated_invariant,
        "It did not hold after some event, or at the end."},
       {kInvariant, "omitted", kNotChecked, omitted_invariant,
@@ -165,6 +187,7 @@ std::vector<Rule> rules_of_recovery() {
        "The service did not survive the loss of a server, and no promise says whether it must."},
       {kRecovery, "no fault to blame", kNotChecked, no_fault_to_blame,
        "Most requests failed in a system that sheds load, but no fault caused that."},
+      rule_of_possible_exemption<kRecovery>(),
       {kRecovery, "metastable overload", kFail, metastable_overload,
        "One of the next three rules applies. A copy of the run does not recover as it is, but one "
        "on a perfect network at a low load does."},
@@ -219,6 +242,7 @@ std::vector<Rule> rules_of_durability_and_serving() {
        "this one."},
       {kDurability, "too early", kUnknown, unconverged_loss,
        "A write is missing, but the replicas were read before the recovery time had passed."},
+      rule_of_possible_exemption<kDurability>(),
       {kDurability, "lost write", kFail, lost_write,
        "An acknowledged write is missing at the end of the run."},
       {kDurability, "nothing verified", kNotChecked, no_verified_write,

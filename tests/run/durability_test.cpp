@@ -85,6 +85,13 @@ TEST(Durability, AProtocolDeclaresTheLossesThatItAllows) {
   EXPECT_EQ(durability_of(ring_with("with: { replicas: 0 }\nlost_writes: forbid")), "fail");
 }
 
+TEST(Durability, IsUnknownIfTheLostServersOnlyMayHaveHadAllCopies) {
+  std::string ring = ring_with("with: { replicas: 1 }\nmutant: keeps-one-copy\n");
+  ring.replace(ring.find("n5"), 2, "[n2, n5]");
+  EXPECT_EQ(durability_of(ring), "unknown");
+  EXPECT_EQ(durability_of(ring + "lost_writes: forbid"), "fail");
+}
+
 TEST(Durability, DoesNotSpoilAnotherExpectation) {
   EXPECT_THAT(durability_of(ring_with("mutant: keeps-one-copy\nexpect: { violates: recovery }")),
               StartsWith("not checked: the scenario expects"));

@@ -39,6 +39,14 @@ struct FiveServers : FaultHistory {
   }
 };
 
+TEST(Exemptions, AreCertainOnlyIfNoConfigurationHasAMajority) {
+  FiveServers faults = FiveServers().request({{1}, {2}}).kill(2, 5);
+  EXPECT_FALSE(exemption_from_recovery({}, faults).is_certain);
+  EXPECT_THAT(exemption_from_recovery({.is_fragile = true}, faults).why, HasSubstr("settings"));
+  const Exemption exemption = exemption_from_recovery({}, faults.kill(3, 5).kill(4, 5));
+  EXPECT_TRUE(exemption.is_certain && !exemption.why.empty());
+}
+
 TEST(Exemptions, NeedAMajorityOfEveryRequestedConfiguration) {
   EXPECT_EQ(why_beyond_recovery({}, FiveServers().kill(1, 5).kill(2, 5)), "");
   EXPECT_EQ(why_beyond_recovery({}, FiveServers().kill(1, 5).kill(2, 5).kill(3, 9)),

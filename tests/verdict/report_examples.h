@@ -16,6 +16,18 @@ inline constexpr Example kExamplesOfReports[] = {
        w.evidence.invariant.why_off = reason_if(n);
      },
      "violation"},
+    {kDurability, "possible exemption", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.writes.counts.lost = 1;
+       w.evidence.possible_exemption = reason_if(n);
+     },
+     "lost write"},
+    {kInvariant, "possible exemption", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant.violations.resize(1);
+       w.evidence.possible_exemption = reason_if(n);
+     },
+     "violation"},
     {kInvariant, "violation", 1, 0,
      [](Written& w, int n) {
        w.evidence.invariant.why_omitted = "no leases";

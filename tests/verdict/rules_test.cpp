@@ -102,6 +102,12 @@ constexpr Example kExamples[] = {
      }},
     {kRecovery, "unanswered operation", 26, 25,
      [](Written& w, int n) { w.add(1, 1_s * n, "read", Reply::kNone); }},
+    {kRecovery, "possible exemption", 35, 34,
+     [](Written& w, int n) {
+       w.evidence.possible_exemption = "a reason";
+       w.pin_clients();
+       w.add(n, 29_s, "read", Reply::kRefused);
+     }},
     {kRecovery, "collapse", 35, 34,
      [](Written& w, int n) {
        w.pin_clients();

@@ -44,20 +44,23 @@ std::string why_writes_may_be_lost(const Run& run) {
 
 /// Returns why the protocol's tolerance excuses every loss. Otherwise the audit's example becomes a
 /// write that it does not excuse.
-std::string why_losses_are_tolerated(const Run& run, const std::vector<Operation>& operations,
-                                     AuditedWrites& audit) {
+verdict::Exemption exemption_of_losses(const Run& run, const std::vector<Operation>& operations,
+                                       AuditedWrites& audit) {
   const auto tolerance = audit.counts.lost > 0 ? detail::tolerance_of(run) : std::nullopt;
-  if (!tolerance) return "";
+  if (!tolerance) return {};
   const verdict::FaultHistory faults = detail::fault_history(run, *tolerance);
+  verdict::Exemption weakest = exemption_from_durability(*tolerance, faults, std::nullopt);
   for (const auto& [read, write, text] : audit.losses) {
     const Operation& lost = operations.at(write);
-    if (!why_write_may_be_lost(*tolerance, faults, {{lost.invoked_at, lost.returned_at}}).empty())
-      continue;
+    const auto own =
+        exemption_from_durability(*tolerance, faults, {{lost.invoked_at, lost.returned_at}});
+    if (!own.is_certain) weakest = own;
+    if (!own.why.empty()) continue;
     audit.example = {read, write};
     audit.example_text = text;
-    return "";
+    return {};
   }
-  return why_write_may_be_lost(*tolerance, faults, std::nullopt);
+  return weakest;
 }
 
 }  // namespace
@@ -81,9 +84,12 @@ void add_writes(const Run& run, const std::vector<Operation>& operations, verdic
   const Scenario& scenario = run.scenario();
   const bool forbids = scenario.promise.keeps_writes || asks_for_durability(scenario);
   AuditedWrites audit = write_evidence(run);
-  std::string excuse = why_writes_may_be_lost(run);
-  if (excuse.empty()) excuse = why_losses_are_tolerated(run, operations, audit);
-  verdict::Promise of_runtime{.writes = {std::move(excuse), forbids}};
+  verdict::Exemption excuse = {why_writes_may_be_lost(run)};
+  if (excuse.why.empty()) excuse = exemption_of_losses(run, operations, audit);
+  const bool is_open = !excuse.is_certain && !forbids && !detail::has_drawn_faults(scenario);
+  evidence.possible_exemption =
+      is_open ? excuse.why + ". If it must keep them, set `lost_writes: forbid`" : "";
+  verdict::Promise of_runtime{.writes = {is_open ? "" : excuse.why, forbids}};
   detail::runtime_of(scenario).complete_promise(run, of_runtime);
   promise.writes = std::move(of_runtime.writes);
   evidence.writes = static_cast<const verdict::WriteEvidence&>(audit);

@@ -138,6 +138,11 @@ std::optional<faults::Tolerance> tolerance_of(const Run& run) {
   return tolerance;
 }
 
+bool has_drawn_faults(const Scenario& scenario) {
+  const auto is_drawn = [](const ChaosEntry& entry) { return entry.id.starts_with("swarm-"); };
+  return scenario.adversary || scenario.schedule || std::ranges::any_of(scenario.chaos, is_drawn);
+}
+
 FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
   const World& world = run.world();
   const std::uint32_t members =

@@ -74,9 +74,9 @@ std::string objection_of_protocol(const Run& run, std::span<const NodeId> victim
   return cannot_recover(without);
 }
 
-/// Why the remaining servers are too few to promise a recovery, or "". `victims` count as killed.
-std::string too_many_lost(const Run& run, std::span<const NodeId> victims = {}) {
-  if (std::string why = detail::why_not_served(run); !why.empty()) return why;
+/// Why the remaining servers are too few to promise a recovery. `victims` count as killed.
+verdict::Exemption too_many_lost(const Run& run, std::span<const NodeId> victims = {}) {
+  if (std::string why = detail::why_not_served(run); !why.empty()) return {why};
   const Scenario& scenario = run.scenario();
   const std::uint32_t servers = run.world().initial_servers();
   const Protocol& protocol = *scenario.protocol;
@@ -85,36 +85,59 @@ std::string too_many_lost(const Run& run, std::span<const NodeId> victims = {}) 
     if (n.value <= servers) lost.insert(n);
   }
   if (const auto survives = scenario.promise.survives; survives && !lost.empty()) {
-    if (lost.size() <= *survives) return "";
-    return fmt::format("more servers are permanently lost than `survives: {}` allows", *survives);
+    if (lost.size() <= *survives) return {};
+    return {fmt::format("more servers are permanently lost than `survives: {}` allows", *survives)};
   }
   const bool has_tolerance = protocol.promise.tolerance != nullptr && !protocol.needs_every_server;
   if (!protocol.survives_losses() && !has_tolerance &&
       !std::ranges::includes(detail::impaired_servers(run), lost)) {
-    return "the protocol does not promise to recover once a server or its data is lost";
+    return {"the protocol does not promise to recover once a server or its data is lost"};
   }
-  if (protocol.cannot_recover != nullptr) return objection_of_protocol(run, victims);
+  if (protocol.cannot_recover != nullptr) return {objection_of_protocol(run, victims)};
   if (const auto tolerance = detail::tolerance_of(run)) {
     verdict::FaultHistory history = detail::fault_history(run, *tolerance);
     for (const NodeId n : victims) {
       history.losses.push_back({history.now, n});
       history.stops.push_back({history.now, n});
     }
-    return verdict::why_beyond_recovery(*tolerance, history);
+    return verdict::exemption_from_recovery(*tolerance, history);
   }
-  if (lost.empty()) return "";
+  if (lost.empty()) return {};
   if (protocol.members != nullptr && had_action(run) && has_calm_phase(run)) {
-    return "a server is permanently lost, and the membership may have changed";
+    return {"a server is permanently lost, and the membership may have changed", false};
   }
   const auto believes = protocol.believes;  // f + 1, where servers may lie
-  if (lost.size() < (believes != nullptr ? believes(servers) : (servers + 1) / 2)) return "";
-  return fmt::format("{} of {} servers or their data are permanently lost", lost.size(), servers);
+  if (lost.size() < (believes != nullptr ? believes(servers) : (servers + 1) / 2)) return {};
+  return {fmt::format("{} of {} servers or their data are permanently lost", lost.size(), servers)};
+}
+
+bool needs_certain_exemption(const Scenario& scenario) {
+  return scenario.promise.recovers && !detail::has_drawn_faults(scenario);
+}
+
+std::string accepted_exemption(const Run& run) {
+  const verdict::Exemption exemption = too_many_lost(run);
+  return exemption.is_certain || !needs_certain_exemption(run.scenario()) ? exemption.why : "";
 }
 
 }  // namespace
 
 bool detail::must_recover_without(const Run& run, std::span<const NodeId> victims) {
-  return too_many_lost(run, victims).empty() && recovery_time(run);
+  return too_many_lost(run, victims).why.empty() && recovery_time(run);
+}
+
+std::string detail::possible_exemption(const Run& run, std::string_view check) {
+  const Scenario& scenario = run.scenario();
+  if (!needs_certain_exemption(scenario) || scenario.names(check) ||
+      scenario.expects_violation_of(check))
+    return "";
+  const verdict::Exemption exemption = too_many_lost(run);
+  if (exemption.is_certain) return "";
+  const std::size_t lost = lost_servers(run).size();
+  return fmt::format("{}. If it must recover, {}; if not, set `promise: {{ recovery: none }}`",
+                     exemption.why,
+                     lost > 0 ? fmt::format("set `promise: {{ survives: {} }}`", lost)
+                              : fmt::format("list `{}` under `check:`", check));
 }
 
 NodeId stopped_essential_server(const Run& run) {
@@ -200,12 +223,12 @@ Time end_of_faults(const Run& run) {
 }
 
 std::string why_no_recovery(const Run& run) {
-  if (std::string why = too_many_lost(run); !why.empty()) return why;
+  if (std::string why = accepted_exemption(run); !why.empty()) return why;
   return recovery_time(run) ? "" : "the protocol guarantees no recovery time with these settings";
 }
 
 std::optional<Duration> recovery_time_if_relieved(const Run& run) {
-  if (!too_many_lost(run).empty()) return std::nullopt;
+  if (!accepted_exemption(run).empty()) return std::nullopt;
   const auto bound =
       recovery_time(run.scenario(), relieved(calmed(run.scenario().world)), had_action(run));
   return bound ? std::optional(*bound + detail::time_to_notice(run)) : std::nullopt;

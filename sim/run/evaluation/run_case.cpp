@@ -9,6 +9,7 @@
 #include "sim/base/list_text.h"
 #include "sim/base/text.h"
 #include "sim/run/evaluation/durability.h"
+#include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/idle_faults.h"
 #include "sim/run/evaluation/overload.h"
 #include "sim/run/evaluation/recovery.h"
@@ -171,6 +172,7 @@ CheckOutcome RunCase::outcome_of(std::string_view check) {
 
 CheckOutcome RunCase::recovery() {
   const auto planned = std::exchange(evidence_.operations, operations_);
+  evidence_.possible_exemption = possible_exemption(run_, verdict::kRecovery);
   verdict::Promise audited = promise_;
   audited.is_audited = is_audited_;
   const verdict::Case c(audited, evidence_);
@@ -202,6 +204,10 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
     if (!seen.why_not_settled.empty() && !may_restart)
       seen.stopped_server = stopped_essential_server(run_);
   }
+  // Only the hook `when_settled` depends on the promise to recover.
+  const bool has_not_settled = !seen.violations.empty() && (seen.is_liveness || !seen.is_at_end) &&
+                               seen.violations.front().liveness != Liveness::kNone;
+  evidence_.possible_exemption = has_not_settled ? possible_exemption(run_, invariant.name) : "";
   const auto& later = run_.extension().held_later;
   if (const auto held = later.find(invariant.name); held != later.end())
     seen.held_later = held->second - evidence_.now;
