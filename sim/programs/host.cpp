@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/external/environment.h"
+#include "sim/programs/replay_warning.h"
 #include "sim/protocol/protocol.h"
 
 namespace seedbed::programs {
@@ -133,16 +134,8 @@ void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
 
 std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
                                   std::string_view reachable) {
-  std::vector<std::string> all = {std::string(kReplaysExactly)};
-  if (!observations.untraced.empty()) {
-    all[0] = fmt::format(
-        "replay not possible: programs cannot be traced here ({}), so they use real time and "
-        "real randomness (see `explain {}`)",
-        observations.untraced, protocol);
-  } else if (!observations.nondeterminism.empty()) {
-    all[0] = fmt::format("replay may differ: a program {}; use --verify to check",
-                         fmt::join(observations.nondeterminism, "; "));
-  }
+  std::vector<std::string> all = {replay_warning(observations, protocol)};
+  if (all[0].empty()) all[0] = kReplaysExactly;
   if (!observations.inherited.empty()) {
     all.push_back(fmt::format("the programs inherit {} from this shell; a replay needs the same",
                               fmt::join(observations.inherited, ", ")));

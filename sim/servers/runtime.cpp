@@ -124,6 +124,7 @@ class ServerRuntime final : public ProgramRuntime {
     yield_names_to_assertions(run, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {
+    ProgramRuntime::add_results(run, result);
     result.servers = server_statuses(run);
     result.goals = goals_of(run);
     add_request_tallies(run, result);

@@ -319,6 +319,24 @@ bool ResultStore::add(const RunRow& row) {
   return added;
 }
 
+void ResultStore::replace(const RunRow& row) {
+  SEEDBED_ASSERT(!header_.compares, "the figures of a comparison are never replaced");
+  begin_writing();
+  for (const char* sql : {"DELETE FROM runs WHERE scenario = ? AND seed = ?",
+                          "DELETE FROM details WHERE scenario = ? AND seed = ?"}) {
+    Statement s(db_, sql);
+    s.bind(1, header_.scenarios[row.job.scenario].name).bind(2, as_signed(row.job.seed)).run();
+  }
+  add(row);
+}
+
+SweepSummary ResultStore::summary() {
+  SweepSummary all(header_.scenarios);
+  each([&](const RunRow& row) { all.add(row); });
+  for (const Straggler& straggler : stragglers()) all.add_straggler(straggler);
+  return all;
+}
+
 void ResultStore::add_exercised(std::string_view record) {
   if (exercised_.add(record)) set_value("exercised", exercised_.record());
 }
@@ -410,81 +428,6 @@ std::optional<RunRow> ResultStore::find(Job job) {
 void ResultStore::each(const std::function<void(const RunRow&)>& visit) {
   for (Statement s(db_, (select_runs() + "ORDER BY seed").c_str()); s.step();) {
     visit(row_at(s));
-  }
-}
-
-namespace {
-
-ResultStore open_part(const std::string& path) {
-  std::optional<ResultStore> store = ResultStore::open(path);
-  if (!store) throw StoreError(path + ": no sweep database found");
-  return std::move(*store);
-}
-
-void add_part(ResultStore& all, const std::string& path) {
-  ResultStore part = open_part(path);
-  for (const Straggler& straggler : part.stragglers()) all.add_straggler(straggler);
-  all.add_exercised(part.exercised().record());
-  part.each([&](const RunRow& row) {
-    if (all.add(row)) return;
-    const std::optional<RunRow> known = all.find(row.job);
-    if (!known || !known->digest || !row.digest || known->digest == row.digest) return;
-    if (known->details.dealt != row.details.dealt) {
-      throw StoreError(fmt::format(
-          "{}: seed {} has other experiments here than in another database; the parts of a search "
-          "must not share seeds", path, row.job.seed));
-    }
-    throw StoreError(fmt::format(
-        "{}: seed {} of {} has the digest {} here, but {} in another database", path, row.job.seed,
-        all.header().scenarios[row.job.scenario].name, hex(*row.digest), hex(*known->digest)));
-  });
-}
-
-/// The header of the whole sweep.
-SweepHeader joined_header(const std::vector<std::string>& inputs) {
-  SweepHeader header = open_part(inputs.front()).header();
-  for (const std::string& path : inputs) {
-    const SweepHeader other = open_part(path).header();
-    if (const std::string what = difference(header, other); !what.empty()) {
-      throw StoreError(fmt::format("{} and {} are from different sweeps: they differ in {}",
-                                   inputs.front(), path, what));
-    }
-    header.seeds.first = std::min(header.seeds.first, other.seeds.first);
-    header.seeds.last = std::max(header.seeds.last, other.seeds.last);
-    if (other.program != header.program) header.program = 0;  // no one build can resume it
-    if (header.plugins.empty()) header.plugins = other.plugins;
-    for (std::size_t i = 0; i < header.scenarios.size(); ++i) {
-      if (!header.scenarios[i].files) header.scenarios[i].files = other.scenarios[i].files;
-      if (header.scenarios[i].pilot.empty()) header.scenarios[i].pilot = other.scenarios[i].pilot;
-      header.scenarios[i].journal.add(other.scenarios[i].journal);
-    }
-  }
-  header.shard = {};
-  return header;
-}
-
-}  // namespace
-
-ResultStore merge_results(const std::string& out, const std::vector<std::string>& inputs) {
-  // SQLite takes the files with these names for its own, and removes them.
-  const std::string files[] = {out, out + "-wal", out + "-shm", out + "-journal"};
-  std::error_code none;
-  for (const std::string& file : files) {
-    const auto status = std::filesystem::symlink_status(file, none);
-    if (out.empty() || !std::filesystem::exists(status)) continue;
-    throw StoreError(file + ": already exists; the merged database must be a new file");
-  }
-  const SweepHeader header = joined_header(inputs);
-  try {
-    ResultStore all = ResultStore::create(out, header);
-    for (const std::string& path : inputs) add_part(all, path);
-    all.commit();
-    return all;
-  } catch (...) {
-    for (const std::string& file : files) {
-      if (!out.empty()) std::filesystem::remove(file, none);
-    }
-    throw;
   }
 }
 

@@ -53,6 +53,8 @@ class ResultStore {
 
   /// False where the run is there already, which stays as it is. Lasts from the next commit on.
   bool add(const RunRow& row);
+  /// Corrects a run that is there already. Lasts from the next commit on.
+  void replace(const RunRow& row);
   /// Lasts from the next commit on, and until the run is added.
   void add_straggler(const Straggler& straggler);
   /// Lasts from the next commit on. `add` calls it with the record of its run.
@@ -70,6 +72,7 @@ class ResultStore {
   void each(const std::function<void(const RunRow&)>& visit);
   /// By seed.
   std::vector<Straggler> stragglers();
+  SweepSummary summary();
   const Exercised& exercised() const { return exercised_; }
 
  private:

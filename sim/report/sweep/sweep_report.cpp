@@ -108,6 +108,8 @@ ScenarioOptions options_of(const SweepReport& report, const RunRow& row) {
   if (options.experiments.empty()) options.pilot = scenario.pilot;
   options.mutant = scenario.mutant;
   options.plugins = report.plugins;
+  options.timeout = report.timeout;
+  options.memory = report.memory;
   return options;
 }
 

@@ -25,6 +25,7 @@ struct SweepReport {
   std::string missing = {};  // of joined databases: which runs are in none of them
   std::vector<ProtocolGaps> gaps = {};  // What a swarm did not exercise; empty without a record.
   bool until_tried = false;             // A pass then needs every experiment.
+  std::string timeout = {}, memory = {};  // These options, which its commands need too.
 };
 
 /// Returns " of isolated-leader", or "" if the sweep has only one scenario.

@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/swarm_draws.h"
+#include "sim/programs/replay_warning.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/servers/programs/containment.h"
@@ -81,6 +82,14 @@ const RuntimeSearch* ProgramRuntime::search() const {
 void ProgramRuntime::add_checks(const Run& run, const std::vector<Operation>&,
                                 std::vector<CheckOutcome>& outcomes) const {
   if (const auto containment = check_containment(run)) outcomes.emplace_back(*containment);
+}
+
+void ProgramRuntime::add_results(const Run& run, Result& result) const {
+  const World& world = run.world();
+  const auto* const program = dynamic_cast<const ObservedProgram*>(&world.prototype(NodeId{1}));
+  if (program == nullptr) return;
+  std::string warning = programs::replay_warning(program->observations_in(world), result.protocol);
+  if (!warning.empty()) result.warnings.emplace_back(programs::kReplayWarning, std::move(warning));
 }
 
 const Runtime& program_runtime() {

@@ -32,6 +32,7 @@ class ProgramRuntime : public Runtime {
   bool is_within_fault_model(const Protocol&, const FaultInfo&) const override { return true; }
   void add_checks(const Run& run, const std::vector<Operation>&,
                   std::vector<CheckOutcome>& outcomes) const override;
+  void add_results(const Run& run, Result& result) const override;
   std::uint32_t program_nodes(const Scenario& scenario) const override {
     return scenario.servers();
   }

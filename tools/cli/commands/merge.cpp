@@ -97,9 +97,7 @@ static int merge(const MergeOptions& options) {
   const ResultFiles files = open_results(outputs, options);
   ResultStore store = merge_results(options.out, options.inputs);
   restore_pilots(store.header(), options.inputs);
-  SweepSummary summary(store.header().scenarios);
-  store.each([&](const RunRow& row) { summary.add(row); });
-  for (const Straggler& straggler : store.stragglers()) summary.add_straggler(straggler);
+  SweepSummary summary = store.summary();
   const SweepPlan plan(store.header().seeds, store.header().shard,
                        static_cast<std::uint32_t>(summary.scenarios().size()), {});
   const auto& plugins = options.plugins.empty() ? store.header().plugins : options.plugins;

@@ -8,6 +8,7 @@
 #include "sim/host/drivers/sweep.h"
 #include "sim/host/interrupts.h"
 #include "sim/report/sweep/sweep_page.h"
+#include "tools/cli/commands/sweep_replays.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
 #include "tools/cli/text/summaries/sweep_text.h"
 
@@ -65,6 +66,9 @@ int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
   report.bounded = store.header().seeds.last != kMostSeed;
   report.wall_s = completed.wall_s;
   report.here = completed.here;
+  report.timeout = options.scenario.timeout;
+  report.memory = options.scenario.memory;
+  confirm_failures(report, store, summary, jobs_of(options.jobs), console);
   report.interrupted = interrupted();
   report.budgeted = !options.budget.empty();
   report.until_tried = options.until_tried;

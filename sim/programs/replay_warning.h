@@ -1,0 +1,30 @@
+// Says why a run of real programs may not replay exactly.
+#pragma once
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <string>
+#include <string_view>
+
+#include "sim/protocol/observations.h"
+
+namespace seedbed::programs {
+
+/// Its shape among the warnings of a result.
+inline constexpr const char* kReplayWarning = "replay";
+
+/// Returns "" if the tracer has seen no reason.
+inline std::string replay_warning(const Observations& seen, std::string_view protocol) {
+  if (!seen.untraced.empty()) {
+    return fmt::format(
+        "replay not possible: programs cannot be traced here ({}), so they use real time and "
+        "real randomness (see `explain {}`)",
+        seen.untraced, protocol);
+  }
+  if (seen.nondeterminism.empty()) return "";
+  return fmt::format("replay may differ: a program {}; use `run --verify` to check",
+                     fmt::join(seen.nondeterminism, "; "));
+}
+
+}  // namespace seedbed::programs

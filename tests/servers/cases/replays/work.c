@@ -1,0 +1,1 @@
+../../programs/host_timing/work.c

@@ -1,0 +1,14 @@
+// Makes a sweep report only the failures that its printed commands repeat.
+#pragma once
+
+#include "sim/host/listener.h"
+#include "sim/report/sweep/sweep_report.h"
+
+namespace seedbed::cli {
+
+/// Runs the command of each group's shortest run, in up to `processes` processes. A failure that
+/// does not repeat becomes unknown, in the store and in the summary to which the report points.
+void confirm_failures(const host::SweepReport& report, ResultStore& store, SweepSummary& summary,
+                      unsigned processes, host::Listener& listener);
+
+}  // namespace seedbed::cli
