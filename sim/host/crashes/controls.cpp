@@ -98,6 +98,7 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
 CrashControls controls_on(const external::DiskImage& image, const CrashOptions& options,
                           CrashChecker& checker) {
   CrashControls controls = {.start = {checker.workbench().state_of(image)},
+                            .repeats_finished_run = !options.skipped.contains(CrashStage::kRerun),
                             .skipped = options.skipped};
   relate_copies(controls.start.disk, options.folder);
   checker.outside_paths.clear();

@@ -19,10 +19,11 @@ struct CrashControls {
   /// A second run without faults. It has no model if it gets into no other situation.
   RecordedRun second;
   std::size_t syncs = 0, allocations = 0;
-  std::string failure;             // That of the setup or the run, or "".
-  std::string no_verdict;          // Why the search is pointless, or "".
-  std::string no_pass;             // Why it can only fail, or "".
-  bool accepts_second_run = true;  // The check passes after one, even if that refuses to work.
+  std::string failure;               // That of the setup or the run, or "".
+  std::string no_verdict;            // Why the search is pointless, or "".
+  std::string no_pass;               // Why it can only fail, or "".
+  bool accepts_second_run = true;    // The check passes after one, even if that refuses to work.
+  bool repeats_finished_run = true;  // Otherwise the user has skipped `rerun`.
   std::set<CrashStage> skipped;
   std::vector<std::string> notes;
 };

@@ -61,6 +61,13 @@ std::vector<Plan> plans_after_stores(const crash::Model& model) {
   return plans;
 }
 
+/// A restart after this point is a second run. A silent program reports its work by ending.
+bool has_reported_all(const crash::Model& model, std::size_t point) {
+  const std::string& output = model.recording().output;
+  return output.empty() ? point == model.end()
+                        : model.recording().printed_at(point).size() == output.size();
+}
+
 }  // namespace
 
 void keep_sample(std::vector<Plan>& plans, std::size_t most, std::uint64_t salt) {
@@ -88,6 +95,7 @@ std::vector<CrashTask> plan_tasks(const CrashControls& controls, std::vector<Pla
       if (plan.point == 0 || plan.loss >= Loss::kTimes) continue;
       // These stages cost many checks, so each kind of damage gets only one.
       if (earlier == 0) add(4, {kRecovery, plan, {}, model}), add(4, {kRerun, plan, {}, model});
+      if (!controls.repeats_finished_run && has_reported_all(*model, plan.point)) continue;
       const bool has_synced = model->recording().calls[plan.point - 1].is_sync();
       if (plan.loss == (has_synced ? Loss::kNothing : Loss::kEverything) &&
           is_real_moment(*model, plan.point) && (++kills <= kKills || earlier == 0))
