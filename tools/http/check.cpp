@@ -14,6 +14,7 @@ namespace seedbed::http {
 namespace {
 
 constexpr std::chrono::seconds kPause{1};
+constexpr char kEndOfPath = '$';
 
 Identifiers sent_identifiers() {
   Identifiers sent;
@@ -38,6 +39,7 @@ bool names_a_resource(std::string_view segment) {
 bool has_route(const Call& call, std::string_view route) {
   if (route.empty()) return call.method != "GET" && call.method != "HEAD";
   if (call.method == kMail) return call.target.find(route) != std::string::npos;
+  if (route.ends_with(kEndOfPath)) route.remove_suffix(1);
   const std::string request = call.method + " " + call.target;
   if (route == call.method || (route.find('?') != route.npos && request.starts_with(route)))
     return true;
@@ -51,6 +53,12 @@ bool has_route(const Call& call, std::string_view route) {
   const std::size_t last = path.rfind('/');
   return traffic::fits_pattern(route, path) || (names_a_resource(path.substr(last + 1)) &&
                                                 traffic::fits_pattern(route, path.substr(0, last)));
+}
+
+/// A plain path may be meant as the start of longer ones, unless the route marks its end.
+bool is_below_route(const Call& call, const std::string& route) {
+  return call.method != kMail && route.find('/') != route.npos &&
+         (call.method + " " + call.target).starts_with(route + "/");
 }
 
 /// Calls with the same identity take effect once, unless it is empty.
@@ -72,7 +80,7 @@ struct Arrivals {
       anonymous += is_wanted && mentions.empty();
       for (auto [identifier, count] : mentions) {
         if (!is_wanted) {
-          elsewhere[identifier] =
+          (is_below_route(call, route) ? below : elsewhere)[identifier] =
               call.method + " " +
               (call.method == kMail ? call.target : std::string(traffic::path_in(call.target)));
           continue;
@@ -95,12 +103,20 @@ struct Arrivals {
   Mentions counts;
   Identifiers batched;  // One request has listed each of these several times.
   std::map<std::string, std::string> elsewhere;  // A request of another route, by identifier.
+  std::map<std::string, std::string> below;      // One whose path only begins like the route.
   int anonymous = 0;
 };
 
 struct Findings {
   std::string missing, surplus, doubt;
+  bool is_waiting = false;  // An accepted identifier may still arrive.
 };
+
+std::string doubt_about_path(const std::string& identifier, const std::string& call,
+                             const std::string& target) {
+  return identifier + " came only with " + call + "; write `" + target +
+         "/*` if that counts, or `" + target + kEndOfPath + "` if it does not";
+}
 
 Findings examine(Arguments targets, int most, std::string_view batches) {
   Findings found;
@@ -113,6 +129,11 @@ Findings examine(Arguments targets, int most, std::string_view batches) {
     const Arrivals arrivals(targets[0], targets[1], sent, batches);
     for (const std::string& identifier : accepted) {
       if (!found.missing.empty() || arrivals.counts.contains(identifier)) continue;
+      found.is_waiting = true;
+      if (const auto call = arrivals.below.find(identifier); call != arrivals.below.end()) {
+        found.doubt = doubt_about_path(identifier, call->second, name);
+        continue;
+      }
       found.missing = "lost: " + identifier;
       found.missing.append(" was accepted, but has not reached ").append(name);
       found.missing += arrivals.hint_about(identifier);
@@ -155,7 +176,7 @@ int check_arrivals(Arguments arguments) {
   };
   const auto end = Clock::now() + milliseconds_in(arguments[0]);
   Findings found = look();
-  for (auto pause = kPause; !found.missing.empty() && found.surplus.empty() && Clock::now() < end;
+  for (auto pause = kPause; found.is_waiting && found.surplus.empty() && Clock::now() < end;
        pause *= 2) {
     std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
     found = look();

@@ -10,8 +10,6 @@ namespace seedbed::http {
 
 namespace {
 
-using Json = nlohmann::json;
-
 using Counts = std::map<std::string, int>;
 
 /// A longer number, such as a time, may hold an identifier by chance, so those count last.
@@ -29,51 +27,6 @@ Identifiers identifiers_in(const std::string& escaped, const Identifiers& sent) 
     from = text.find_first_of(kDigits, from + number.size());
   }
   return whole.empty() ? embedded : whole;
-}
-
-Counts counts_in(const Json& value, const Identifiers& sent);
-
-/// Equal items add up. Values that stand among others without an identifier may be the arguments of
-/// one call, so they do not.
-Counts counts_in_list(const Json& list, const Identifiers& sent) {
-  const bool is_uniform = std::ranges::none_of(list, [&](const Json& item) {
-    return item.is_primitive() && identifiers_in(json_text(item), sent).empty();
-  });
-  Counts most;
-  std::map<std::pair<std::string, std::string>, int> equal;
-  for (const Json& item : list) {
-    for (const auto& [identifier, count] : counts_in(item, sent)) {
-      int& sum = equal[{identifier, json_text(item)}];
-      sum = item.is_primitive() && !is_uniform ? count : sum + count;
-      most[identifier] = std::max(most[identifier], sum);
-    }
-  }
-  return most;
-}
-
-Identifiers identifiers_outside_lists(const Json& value, const Identifiers& sent) {
-  if (value.is_primitive()) return identifiers_in(json_text(value), sent);
-  Identifiers found;
-  if (value.is_array()) return found;
-  for (const auto& [key, field] : value.items()) {
-    found.merge(identifiers_in(key, sent));
-    found.merge(identifiers_outside_lists(field, sent));
-  }
-  return found;
-}
-
-/// An object that has the identifier outside its lists is one order, and they hold its parts.
-Counts counts_in(const Json& value, const Identifiers& sent) {
-  if (value.is_array()) return counts_in_list(value, sent);
-  Counts counts;
-  for (const Json& field : value) {  // A primitive value is its own only field.
-    if (field.is_primitive()) continue;
-    for (const auto& [identifier, count] : counts_in(field, sent))
-      counts[identifier] = std::max(counts[identifier], count);
-  }
-  for (const std::string& identifier : identifiers_outside_lists(value, sent))
-    counts[identifier] = 1;
-  return counts;
 }
 
 /// Returns the word around the identifier, such as `order-17`.
@@ -114,8 +67,6 @@ Mentions mentions_in(const Call& call, const Identifiers& sent) {
   const Identifiers all =
       identifiers_in(call.target + " " + call.idempotency_key + " " + call.body, sent);
   if (all.empty()) return {};
-  const std::optional<Json> items = json_items_in(call.body);
-  Counts listed = items ? counts_in_list(*items, sent) : Counts{};
   Mentions repeats = repeats_in(call.body, sent);
   // A request about the order in its path may list that order's parts.
   const Identifiers in_path = identifiers_in(call.target, sent);
@@ -123,9 +74,7 @@ Mentions mentions_in(const Call& call, const Identifiers& sent) {
   for (const std::string& identifier : all) {
     Deliveries& deliveries =
         mentions[identifier] = {1, 1, std::max(1, repeats[identifier].repeats)};
-    if (in_path.contains(identifier)) continue;
-    deliveries.least = std::max(1, listed[identifier]);
-    deliveries.most = std::max(deliveries.least, repeats[identifier].most);
+    if (!in_path.contains(identifier)) deliveries.most = std::max(1, repeats[identifier].most);
   }
   return mentions;
 }

@@ -13,9 +13,8 @@ using Identifiers = std::set<std::string, std::less<>>;
 
 /// A body that repeats an identifier may be a batch, or may list the parts of one order.
 struct Deliveries {
-  int least = 0;  // It counts the repetitions that only a batch explains.
-  int most = 0;
-  int repeats = 0;  // It also counts the fields that seem to be the parts of one order.
+  int least = 0, most = 0;  // They differ unless `workload.batches` says what a repetition means.
+  int repeats = 0;          // It also counts the fields that seem to be the parts of one order.
 };
 using Mentions = std::map<std::string, Deliveries>;
 
