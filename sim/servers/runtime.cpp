@@ -121,6 +121,7 @@ class ServerRuntime final : public ProgramRuntime {
     add_everyday_outcomes(run, outcomes);
     races::add_outcomes(run, outcomes);
     doubt_lost_history(run, operations, outcomes);
+    enforce_strikes(run, outcomes);
     yield_names_to_assertions(run, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {

@@ -7,8 +7,12 @@
 #include <map>
 #include <set>
 
+#include "sim/base/text.h"
+#include "sim/chaos/touched.h"
 #include "sim/scenario/forms/aliases.h"
+#include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/verdict/rules.h"
 
 namespace seedbed::detail {
 
@@ -29,6 +33,44 @@ bool has_any_fault_struck(const Run& run) {
     if (has_struck(run, i)) return true;
   }
   return false;
+}
+
+std::string why_entry_missed(const Run& run, std::size_t entry) {
+  // A fault on a disk, for example, has no effect unless the server uses its disk in that time.
+  const auto has_had_effect = [entry](const FaultRecord& fault) {
+    return fault.entry == entry && !had_no_effect(fault);
+  };
+  if (has_struck(run, entry) && std::ranges::any_of(run.chaos().records(), has_had_effect))
+    return "";
+  const ChaosEntry& written = run.as_written()->chaos.at(entry);
+  if (written.episode > std::max(server_journal(run.world()).episodes.number, 1U))
+    return "the run could not go on after its first audit";
+  if (!run.chaos().has_fired(entry) && !written.after.empty())
+    return fmt::format("its trigger did not occur within {}", to_text(written.wait));
+  return fmt::format("{} had no effect", standard_fault_name(name_of(written.one_of.front())));
+}
+
+void enforce_strikes(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const auto objects = [](const CheckOutcome& outcome) {
+    const auto* const check = std::get_if<CheckResult>(&outcome);
+    return check != nullptr && check->verdict != Verdict::kPass;
+  };
+  if (!bind_parameters<servers::Parameters>(run.scenario().parameters).requires_strikes ||
+      std::ranges::any_of(outcomes, objects))
+    return;
+  const ChaosPlan& plan = run.as_written()->chaos;
+  for (std::size_t i = 0; i < plan.size(); ++i) {
+    const std::string why = plan[i].episode != 0 ? why_entry_missed(run, i) : "";
+    if (why.empty()) continue;
+    std::erase_if(outcomes, [](const CheckOutcome& outcome) {
+      return std::visit([](const auto& check) { return check.name == verdict::kProgress; },
+                        outcome);
+    });
+    const std::string note = fmt::format("episode {} did not strike: {}", plan[i].episode, why);
+    outcomes.emplace_back(
+        CheckResult{std::string(verdict::kProgress), "run", Verdict::kUnknown, note, {}});
+    return;
+  }
 }
 
 std::vector<std::string> notes_on_unstruck(const Run& run) {

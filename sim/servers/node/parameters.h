@@ -64,6 +64,7 @@ struct Parameters {
   Duration processing;
   bool ends_early = false, forks_python = false;
   bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
+  bool requires_strikes = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
   CommandLine routes, waive, expected_errors, latest_date, slow_start;
@@ -139,6 +140,9 @@ struct Parameters {
                   "duties that no run needs to meet, each named by the words after \"no run has\", "
                   "such as `completed anytime_watch.sh`");
     programs::declare_cpu_limit(p, cpu_limit);
+    p("requires_strikes", requires_strikes,
+      "whether a run is unknown unless each fault of its episodes strikes, as with --experiment",
+      kNotDrawn);
   }
 
   constexpr void setup_parameters(auto& p) {
@@ -199,9 +203,10 @@ struct Parameters {
     declare_words(p, "expected_errors", expected_errors, WordList::kTexts,
                   "statuses that `server_errors` accepts without a fault, each with an optional "
                   "route, such as `40P01` or `GET /ready 503`");
-    declare_words(p, "latest_date", latest_date, WordList::kTexts,
-                  "date that `skip_time`, `skip_to` and the experiments with clocks do not pass, "
-                  "such as the expiry of a certificate");
+    declare_words(
+        p, "latest_date", latest_date, WordList::kTexts,
+        "date until which nothing is meant to expire; a swarm changes the time only if it "
+        "is set, and `skip_time` and `skip_to` do not pass it");
     declare_words(p, "slow_start", slow_start, WordList::kTexts,
                   "services whose first start takes up to 5 s longer, while their health checks "
                   "run at every step; experiments set it");

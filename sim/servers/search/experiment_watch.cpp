@@ -1,14 +1,9 @@
 #include "sim/servers/search/experiment_watch.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 
-#include "sim/base/text.h"
-#include "sim/chaos/touched.h"
 #include "sim/programs/log.h"
-#include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/unstruck.h"
@@ -149,33 +144,21 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
                         ? result.first_violation->check
                         : std::ranges::find(result.checks, verdict, &CheckResult::verdict)->name};
     }
-    std::string reason = why_not_struck(watched, reached);
+    std::string reason = why_not_struck(watched);
     return {.outcome = reason.empty() ? Outcome::kPassed : Outcome::kNotStruck,
             .reason = std::move(reason)};
   }
 
-  std::string why_not_struck(const Watched& watched, std::uint32_t reached) const {
+  std::string why_not_struck(const Watched& watched) const {
     if (watched.entries.size() < watched.faults) return "the scenario rejects one of its faults";
     for (NodeId n{1}; n.value <= run_.scenario().nodes; ++n.value) {
       if (service_at(run_, n) == watched.slow_service && !journal().of(n).is_start_delayed)
         return "another setting of `with.slow_start` overrides it";
     }
     for (const std::size_t i : watched.entries) {
-      if (has_struck(run_, i) && has_had_effect(i)) continue;
-      const ChaosEntry& entry = plan_[i];
-      if (entry.episode > reached) return "the run could not go on after its first audit";
-      if (!run_.chaos().has_fired(i) && !entry.after.empty())
-        return fmt::format("its trigger did not occur within {}", to_text(entry.wait));
-      return fmt::format("{} had no effect", standard_fault_name(name_of(entry.one_of.front())));
+      if (std::string why = why_entry_missed(run_, i); !why.empty()) return why;
     }
     return "";
-  }
-
-  /// A fault on a disk, for example, has none unless the server uses its disk in that time.
-  bool has_had_effect(std::size_t entry) const {
-    return std::ranges::any_of(run_.chaos().records(), [entry](const FaultRecord& fault) {
-      return fault.entry == entry && !had_no_effect(fault);
-    });
   }
 
   Run& run_;

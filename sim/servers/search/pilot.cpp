@@ -209,15 +209,6 @@ void add_likely_errors(const Run& run, Pilot& pilot) {
   }
 }
 
-bool has_expiring_credentials(const Run& run) {
-  const auto traffic = server_journal(run.world()).shared_traffic;
-  const auto is_tls = [](const auto& entry) { return std::get<2>(entry.first) == "TLS"; };
-  return std::ranges::any_of(traffic->undecoded, is_tls) ||
-         std::ranges::any_of(traffic->exchanges(), [&](const traffic::Exchange& e) {
-           return e.has_credentials && e.caller.value > run.world().servers();
-         });
-}
-
 /// A user's final command may destroy what it examines, so this tries it twice, with load between.
 bool is_audit_repeatable(Run& run, Pilot& pilot) {
   std::string& failure = pilot.audit_failure;
@@ -306,17 +297,15 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   counter.begin({}, {});
   add_likely_errors(run, pilot);
   pilot.is_audit_repeatable = is_audit_repeatable(run, pilot);
-  pilot.has_expiring_credentials = has_expiring_credentials(run);
   pilot.catches_up = runs_commands(scenario.workload) && catches_up_on_timers(run.world());
   return pilot;
 }
 
 std::string encode_pilot(const Pilot& pilot) {
   std::string bytes =
-      fmt::format("{} {} {} {} {:d}{}{} {:d}{}\n", pilot.load.count(), pilot.failover.count(),
+      fmt::format("{} {} {} {} {:d}{} {:d}{}\n", pilot.load.count(), pilot.failover.count(),
                   pilot.boot.count(), pilot.timeout.count(), pilot.has_datagrams,
-                  pilot.has_expiring_credentials ? "!" : "", pilot.catches_up ? "~" : "",
-                  pilot.is_audit_repeatable, pilot.audit_failure);
+                  pilot.catches_up ? "~" : "", pilot.is_audit_repeatable, pilot.audit_failure);
   for (const Pilot::Point& p : pilot.points) {
     bytes += fmt::format("{} {} {} {} {}{}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
                          p.count, p.last.count(), p.longest_gap.count(),
@@ -342,7 +331,7 @@ Pilot decode_pilot(const std::string& bytes) {
   };
   Pilot pilot = {Duration(number()), Duration(number()), Duration(number()),
                  Duration(number()), number() != 0,      {}};
-  pilot.has_expiring_credentials = in.peek() == '!' && in.ignore();
+  if (in.peek() == '!') in.ignore();  // Recordings of 0.7.0 may have this flag.
   pilot.catches_up = in.peek() == '~' && in.ignore();
   pilot.is_audit_repeatable = in.peek() == ' ' && number() != 0;  // Older recordings lack it.
   std::getline(in, pilot.audit_failure);

@@ -54,8 +54,7 @@ struct Pilot {
   std::vector<Point> points;        // By context and name.
   bool is_audit_repeatable = true;  // The workload can go on after an audit.
   std::string audit_failure = {};   // What went wrong when the pilot run tried that, on one line.
-  bool has_expiring_credentials = false;  // It has seen TLS, or a test that authenticates itself.
-  bool catches_up = false;                // See catch_up.h.
+  bool catches_up = false;          // See catch_up.h.
   std::vector<Order> orders = {};
   std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
   std::string failed_check =

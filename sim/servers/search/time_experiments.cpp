@@ -25,10 +25,9 @@ class TimeRows {
   }
 
   void add() {
-    if (t_.pilot.has_expiring_credentials && !with_.latest_date) {
-      t_.omissions.insert(
-          "changes of the time (certificates or the credentials of the tests may expire, so they "
-          "need `with.latest_date`)");
+    // Only the scenario can say that nothing is meant to expire.
+    if (!with_.latest_date) {
+      t_.omissions.insert("changes of the time (they need `with.latest_date`)");
       return;
     }
     add_skip(Rank::kPromising, 2 * kHour);

@@ -1,6 +1,6 @@
 about: A read that fills the cache races with a write, and leaves a stale value.
 protocol: servers
-with: { env: { PYTHONPATH: /project, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+with: { env: { PYTHONPATH: /project, FIXED: "no" }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - { name: db, like: postgres, init: schema.sql }
   - { name: cache, like: redis }

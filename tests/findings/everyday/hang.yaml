@@ -1,6 +1,6 @@
 about: A background worker calls a service without a timeout.
 protocol: servers
-with: { env: { FIXED: "no" }, server_errors: forbid, leaks: forbid }
+with: { env: { FIXED: "no" }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - { name: mail, like: stub }
   - { name: api, command: python3 hang.py }

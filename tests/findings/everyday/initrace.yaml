@@ -1,6 +1,6 @@
 about: A health check passes against the temporary server that runs the init scripts.
 protocol: servers
-with: { env: { PGDATA: /data/pg, PGHOST: /run, PGUSER: postgres }, server_errors: forbid, leaks: forbid }
+with: { env: { PGDATA: /data/pg, PGHOST: /run, PGUSER: postgres }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - name: db
     install: "/usr/lib/postgresql/15/bin/initdb -U postgres -A trust --no-sync --wal-segsize 1 >/dev/null && echo 'host all all all trust' >>pg/pg_hba.conf && echo \"unix_socket_directories='/run'\" >>pg/postgresql.conf"

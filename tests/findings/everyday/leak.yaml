@@ -1,6 +1,6 @@
 about: A failed call keeps its socket.
 protocol: servers
-with: { env: { FLAW: leak, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+with: { env: { FLAW: leak, FIXED: "no" }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - { name: payments, like: stub }
   - { name: api, command: python3 caller.py }

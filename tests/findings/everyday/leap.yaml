@@ -1,6 +1,6 @@
 about: A renewal date does not exist if it is computed on a leap day.
 protocol: servers
-with: { env: { FLAW: leap, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+with: { env: { FLAW: leap, FIXED: "no" }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - { name: payments, like: stub }
   - { name: api, command: python3 caller.py }

@@ -1,6 +1,6 @@
 about: A caller retries without a pause.
 protocol: servers
-with: { env: { FLAW: storm, FIXED: "no" }, server_errors: forbid, leaks: forbid }
+with: { env: { FLAW: storm, FIXED: "no" }, server_errors: forbid, leaks: forbid, latest_date: 2031-01-01 }
 groups:
   - { name: payments, like: stub }
   - { name: api, command: python3 caller.py }

@@ -5,6 +5,7 @@ with:
   env: { TZ: Europe/Berlin }
   server_errors: forbid
   leaks: forbid
+  latest_date: 2031-01-01
 groups:
   - name: gateway
     command: prometheus-pushgateway --persistence.file=/data/metrics --persistence.interval=2s

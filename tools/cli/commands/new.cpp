@@ -99,8 +99,8 @@ static int new_node(const NewNodeOptions& options) {
 }
 
 /// A certificate that is made at any time today is valid when the next day begins.
-static std::string tomorrow() {
-  const auto then = std::chrono::system_clock::now() + std::chrono::days(1);
+static std::string date_in_days(int days) {
+  const auto then = std::chrono::system_clock::now() + std::chrono::days(days);
   return date_text(std::chrono::system_clock::to_time_t(then));
 }
 
@@ -138,7 +138,8 @@ static std::vector<NewFile> named_templates_in(std::string_view folder, const st
   std::vector<NewFile> files = templates_in(folder);
   for (NewFile& file : files) {
     fill_in(file.text, "@name@", text_to_line(name));
-    fill_in(file.text, "@start@", tomorrow());
+    fill_in(file.text, "@start@", date_in_days(1));
+    fill_in(file.text, "@latest@", date_in_days(7 * 366));  // It includes a year of 53 weeks.
   }
   return files;
 }

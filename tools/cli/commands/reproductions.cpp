@@ -98,6 +98,11 @@ Reproduction reproduction_of(const ScenarioOptions& options) {
   return {options.file, source.tree(drawn), scenario->world.seed, nullptr};
 }
 
+ScenarioOptions requiring_strikes(ScenarioOptions options) {
+  if (!options.experiments.empty()) options.settings.emplace_back("with.requires_strikes=true");
+  return options;
+}
+
 std::filesystem::path folder_of(const std::string& file) {
   return std::filesystem::absolute(file).parent_path();
 }

@@ -11,6 +11,8 @@ namespace seedbed::cli {
 
 /// The scenario with its seed, the options, and what a swarm has chosen.
 Reproduction reproduction_of(const host::ScenarioOptions& options);
+/// Puts what --experiment demands of a run into its scenario, so that its variations demand it too.
+host::ScenarioOptions requiring_strikes(host::ScenarioOptions options);
 
 /// Rewrites the paths in `r` for a document that is written to `out`. If that is empty, they become
 /// absolute. `origin` is the scenario as it was read.

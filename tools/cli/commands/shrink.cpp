@@ -136,6 +136,10 @@ static int shrink(const ShrinkOptions& options) {
                          .open("--out", options.out == "-" ? "" : options.out, FileKind::kScenario);
   const Pool pool{jobs_of(options.jobs), limits_of(options.scenario, jobs_of(options.jobs))};
   s.failure = outcome_of(origin, pool);
+  if (!s.failure.fingerprint && !options.scenario.experiments.empty()) {
+    s.start = reproduction_of(requiring_strikes(options.scenario));
+    s.failure = outcome_of(scenario_of(s.start), pool);
+  }
   if (!s.failure.fingerprint) {
     fmt::print(stderr, "{}: seed {} does not fail, so there is nothing to shrink\n",
                options.scenario.file, s.start.seed);

@@ -8,6 +8,7 @@
 #include "sim/host/limits.h"
 #include "sim/run/doubt.h"
 #include "sim/workload/workload.h"
+#include "tools/cli/commands/reproductions.h"
 #include "tools/cli/commands/why_faults.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/terminal.h"
@@ -71,7 +72,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   const RunRow failure = outcome_of(scenario, pool);
   if (!can_be_written_down(failure)) return {scenario, ""};
   if (!options.shrink && !is_worth_shrinking(*scenario, failure)) return {scenario, ""};
-  const ScenarioSource source(options.scenario);
+  const ScenarioSource source(requiring_strikes(options.scenario));
   const std::uint64_t seed = scenario->world.seed;
   std::vector<Setting> drawn;
   if (options.scenario.swarm) drawn = source.swarm(*source.read(), seed).draw.settings;
@@ -119,7 +120,7 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
 }  // namespace
 
 static int why(const WhyOptions& options) {
-  const auto scenario = load(options.scenario);
+  const auto scenario = load(requiring_strikes(options.scenario));
   const RunToExplain run = shrink_first(options, scenario);
   const std::uint64_t seed = scenario->world.seed;
   const std::string command =

@@ -9,6 +9,7 @@ with:
   needs: { python3: apt-get install python3 }
   server_errors: forbid
   leaks: forbid
+  latest_date: 2031-01-01
 groups:
   - { name: payments, like: stub, command: --status 204 }
   - { name: api, count: 2, command: python3 api.py, depends_on: [payments] }

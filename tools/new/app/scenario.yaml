@@ -12,6 +12,7 @@ with:
   repeat_audit: always    # The final commands change nothing, so they must pass every time.
   server_errors: forbid   # No 5xx and no database deadlock without a fault.
   leaks: forbid           # No socket, thread or transaction is kept for each failed call.
+  latest_date: @latest@   # Until then, no certificate, login or data is meant to expire.
 compose: compose.yaml
 groups:    # These lines replace the images with this machine's Python, so that no Docker is needed.
   - { name: payments, image: host }

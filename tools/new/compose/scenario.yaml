@@ -7,6 +7,7 @@ with:
   repeat_audit: always  # Use `never` if your final commands change what they check.
   server_errors: forbid   # No 5xx and no database deadlock without a fault.
   leaks: forbid           # No socket, thread or transaction is kept for each failed call.
+  latest_date: @latest@   # Until then, no certificate, login or data is meant to expire.
 groups: @groups@
 duration: 45s
 clocks: { start: @start@ }    # The date that programs see. Certificates must be valid on it.

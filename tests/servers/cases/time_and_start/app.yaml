@@ -1,4 +1,5 @@
 protocol: servers
+with: { latest_date: 2031-01-01 }
 groups:
   - { name: payments, like: stub }
   - { name: api, command: python3 -SBu api.py }
