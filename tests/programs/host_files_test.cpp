@@ -32,7 +32,7 @@ TEST_P(HostFiles, StayIntactWhileTheNodeSeesItsChange) {
   EXPECT_EQ(state_of_host(), before);
   EXPECT_THAT(result, HasSubstr("seen " + GetParam().seen + "."));
   EXPECT_THAT(result, HasSubstr("unknown containment n1 changed /scenario/d"));
-  EXPECT_THAT(result, HasSubstr("the host's files are intact"));
+  EXPECT_THAT(result, HasSubstr("the host's files are intact unless `with.writable` lists them"));
 }
 
 std::string in_python(const std::string& code) { return "python3 -S -c 'import os\n" + code + "'"; }

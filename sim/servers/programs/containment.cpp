@@ -44,7 +44,9 @@ std::optional<CheckResult> check_containment(const Run& run) {
     const std::string changes = describe_changes(world, seen, kind);
     if (!changes.empty()) notes.push_back(changes + std::string(remark));
   };
-  note(HostChange::kPrivate, ", but only in a private copy: the host's files are intact");
+  note(HostChange::kPrivate,
+       ", but only in a private copy: the host's files are intact unless `with.writable` lists "
+       "them");
   note(HostChange::kMade, "");
   note(HostChange::kAllowed, ", which `writable` allows");
   verdict::Evidence evidence;
