@@ -22,6 +22,7 @@ struct Observations {
   /// The first few paths of each kind that each node has changed outside itself.
   std::map<NodeId, std::map<std::string, external::HostChange>> host_changes;
   std::set<std::string> inherited;  // The names of the caller's variables that programs have.
+  std::set<std::string> secrets;    // The values of responses that reports must not show.
 
   /// Both return sorted gaps without duplicates.
   std::vector<external::Gap> gaps_of(NodeId node) const;

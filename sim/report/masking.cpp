@@ -8,6 +8,7 @@
 #include "sim/run/scenario.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
+#include "sim/servers/checks/run_secrets.h"
 #include "sim/servers/spec/application.h"
 
 namespace seedbed::host {
@@ -24,6 +25,11 @@ static std::string as_in_url(std::string_view text) {
   return escaped;
 }
 
+/// A page relies on strings such as "pass" and "unknown", even if one of them is also a password.
+static bool is_keyword(std::string_view text) {
+  return text.size() < 8 && text.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == text.npos;
+}
+
 void Masker::learn(std::string_view source) {
   constexpr std::size_t kShortest = 8, kLongWord = 16, kMost = 1'000;
   for (std::string_view secret : detail::credentials_in(source)) {
@@ -35,7 +41,13 @@ void Masker::learn(std::string_view source) {
   }
 }
 
+void Masker::learn(const Run& run) {
+  learn(run.scenario());
+  secrets_.add(detail::secrets_of(run));
+}
+
 void Masker::learn(const Scenario& scenario) {
+  secrets_.add(detail::secrets_of(scenario));
   if (scenario.file != "-") learn(read_text_file(scenario.file, kMostBytes).text);
   for (std::size_t i = 0; i < scenario.parameters.size(); ++i)
     learn(to_text(scenario.protocol->parameters[i], scenario.parameters[i]));
@@ -57,7 +69,11 @@ std::string Masker::text(std::string_view text) const {
     text.remove_prefix(std::min(text.find('"', at + kPayload.size()), text.size() - 1) + 1);
     if (text.starts_with("...")) text.remove_prefix(3);
   }
-  return without_known(detail::without_credentials(masked.append(text)));
+  return without_known(detail::without_credentials(secrets_.masked(masked.append(text))));
+}
+
+bool Masker::finds_any(const std::string& text) const {
+  return !detail::credentials_in(text).empty() || without_known(secrets_.masked(text)) != text;
 }
 
 std::string Masker::without_known(std::string text) const {
@@ -71,7 +87,8 @@ std::string Masker::without_known(std::string text) const {
 std::string Masker::json(std::string_view document) const {
   using Document = nlohmann::ordered_json;
   const auto mask = [this](const auto& again, Document& value) -> void {
-    if (value.is_string()) value = text(value.get_ref<const std::string&>());
+    if (value.is_string() && !is_keyword(value.get_ref<const std::string&>()))
+      value = text(value.get_ref<const std::string&>());
     if (!value.is_structured()) return;
     for (Document& child : value) again(again, child);
   };

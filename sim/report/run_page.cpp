@@ -307,7 +307,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   const bool may_have_credentials = scenario.protocol->real_programs;
   Masker masker;
   if (may_have_credentials) {
-    masker.learn(scenario);
+    masker.learn(about.run);
     masker.learn(about.command);
     data["result"]["notes"].push_back(kMaskingNotice);
   }

@@ -93,11 +93,18 @@ void SpanFile::write(const Trace& trace) {
     Json& scope = line["scopeSpans"][0];
     scope["scope"]["name"] = "seedbed";
     scope["spans"] = std::move(of_node);
-    sink_(empty_ ? "\n" : ",\n");
-    const std::string text = line.dump(-1, ' ', false, Json::error_handler_t::replace);
-    sink_(run_.scenario().protocol->real_programs ? masker_.json(text) : text);
-    empty_ = false;
+    held_.push_back(line.dump(-1, ' ', false, Json::error_handler_t::replace));
   }
+  // A server may log a token before the client has captured it.
+  if (run_.scenario().protocol->network_servers == nullptr) flush();
+}
+
+void SpanFile::flush() {
+  for (const std::string& text : held_) {
+    sink_(std::exchange(empty_, false) ? "\n" : ",\n");
+    sink_(run_.scenario().protocol->real_programs ? masker_.json(text) : text);
+  }
+  held_.clear();
 }
 
 bool SpanFile::is_complete() const {
@@ -109,6 +116,8 @@ bool SpanFile::is_complete() const {
 void SpanFile::close() {
   trace_.close();
   detail::runtime_of(run_.scenario()).trace_requests(run_, [this](const Trace& t) { write(t); });
+  if (!held_.empty()) masker_.learn(run_);
+  flush();
   sink_("\n]}\n");
 }
 

@@ -31,12 +31,14 @@ class SpanFile {
 
  private:
   void write(const Trace& trace);
+  void flush();
 
   const Run& run_;
   Sink sink_;
   MessageLog::Window window_;
   SpanTrace trace_;
   Masker masker_;
+  std::vector<std::string> held_;  // The lines that are not yet masked and written.
   bool empty_ = true;
 };
 

@@ -16,6 +16,7 @@
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
 #include "sim/servers/checks/retry_storms.h"
+#include "sim/servers/checks/run_secrets.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
@@ -123,6 +124,7 @@ class ServerRuntime final : public ProgramRuntime {
     doubt_lost_history(run, operations, outcomes);
     enforce_strikes(run, outcomes);
     yield_names_to_assertions(run, outcomes);
+    mask_messages(run, outcomes);
   }
   void add_results(const Run& run, Result& result) const override {
     ProgramRuntime::add_results(run, result);
@@ -131,6 +133,7 @@ class ServerRuntime final : public ProgramRuntime {
     add_request_tallies(run, result);
     add_everyday_warnings(run, result);
     races::add_warnings(run, result);
+    mask_notes(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
     if (std::string note = note_on_postponed_deadline(run); !note.empty())
       result.notes.push_back(std::move(note));

@@ -15,6 +15,7 @@
 #include "sim/scenario/files/samples.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 #include "sim/servers/conversation/script.h"
+#include "sim/servers/conversation/secret_values.h"
 #include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::fuzz {
@@ -174,7 +175,12 @@ bool try_traffic(std::string_view bytes) {
 bool try_requests(std::string_view bytes) try {
   conversation::Script script;
   script.read_file = [](const std::string& name) { return name; };
-  conversation::read_requests(bytes, conversation::Format::kUnknown, script);
+  script.stage = conversation::Stage::kLogin;
+  if (has_mark_of_format(bytes, script))
+    read_requests(bytes, conversation::Format::kUnknown, script);
+  else read_plain_request(std::string(bytes), script);
+  require(secrets_sent_by(script).masked(bytes).size() <= bytes.size(),
+          "a mask is shorter than its secret");
   const std::vector<std::string> words = conversation::to_words(script.requests);
   require(conversation::to_words(conversation::from_words(words)) == words,
           "the client gets the same requests");

@@ -19,7 +19,7 @@ std::string sent(const std::string& text) try {
     std::erase(r.headers, std::string("Content-Type: ") + kFormType);
     all += fmt::format("{}{} {}{} {}|{}|{}", all.empty() ? "" : "\n", r.method, r.url,
                        r.follows_redirects ? " ->" : "", r.user, fmt::join(r.headers, ","), r.body);
-    for (const auto& [name, value] : r.captures) all += fmt::format("|{}", fmt::join(value, " "));
+    for (const auto& capture : r.captures) all += fmt::format("|{}", fmt::join(capture.value, " "));
   }
   return as_written(all);
 } catch (const Refusal& refusal) {
@@ -58,6 +58,23 @@ TEST(RequestFormats, HttpFiles) {
 TEST(RequestFormats, ABodyOnTheLineOfItsUrlStaysAsItIs) {
   EXPECT_EQ(sent("post a/ Dear {{ name }},\n### Title\n\nA: b\n"),
             "POST http://a/ ||Dear {{ name }},\n### Title\n\nA: b\n");
+}
+
+TEST(RequestFormats, OnlyAMarkMakesATextMoreThanAUrlAndABody) {
+  for (const char* text : {"a.hurl", "curl a", "# c\nGET a/", "GET a/\nHTTP 200 # c",
+                           "GET a/ HTTP/1.1", "GET a/\n[Asserts]", "GET a/\nGET http://a/",
+                           "PUT a/\nA: b\nContent-Type: a/b\n\nc", "PUT a/{{$uuid}}"})
+    EXPECT_TRUE(has_mark_of_format(text, {})) << text;
+  for (const std::string body : {"colour: green\nsize: 1\n", "From: a\nTo: b\n\nHTTP is fine",
+                                 "job:rate 5", "Hello {{name}}", "'quoted'", "-d a=1",
+                                 "[core]\n### a\nGET /b", "${HOME} {user_id}", "?a"}) {
+    const std::string text = "put a/{user}/:b\n" + body;
+    Script script;
+    EXPECT_FALSE(has_mark_of_format(text, script)) << text;
+    EXPECT_THAT(read_plain_request(text, script), ::testing::HasSubstr("is sent as the body"));
+    EXPECT_EQ(script.requests.at(0).url, "http://a/{user}/:b");
+    EXPECT_EQ(script.requests[0].body, body);
+  }
 }
 
 TEST(RequestFormats, WhatCannotBeSentAsMeantIsRefused) {

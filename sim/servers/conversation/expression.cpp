@@ -1,6 +1,7 @@
 // The captures and assertions of Hurl. tools/http/expression.cpp evaluates them.
 #include <fmt/format.h>
 
+#include "sim/base/credentials.h"
 #include "sim/base/list_text.h"
 #include "sim/scenario/yaml/errors.h"
 #include "sim/servers/conversation/json_path.h"
@@ -40,11 +41,7 @@ bool is_literal(const std::string& word) {
           list_contains("true, false, null, {id}, {uuid}", word));
 }
 
-}  // namespace
-
-Expression read_expression(std::string_view line, bool is_assertion, Script& script) {
-  Expression words = words_of_expression(line, script);
-  if (!is_assertion && !words.empty() && words.back() == "redact") words.pop_back();
+Expression validated(Expression words, std::string_view line, bool is_assertion) {
   std::size_t at = 0;
   const auto word = [&] { return at < words.size() ? words[at] : ""; };
   const auto expect = [&](bool is_there, std::string_view what) {
@@ -74,6 +71,21 @@ Expression read_expression(std::string_view line, bool is_assertion, Script& scr
   expect(at == words.size(), is_assertion ? "nothing after the predicate"
                                           : fmt::format("one of the filters {}", kFilters));
   return words;
+}
+
+}  // namespace
+
+Expression read_assertion(std::string_view line, Script& script) {
+  return validated(words_of_expression(line, script), line, true);
+}
+
+Request::Capture read_capture(std::string_view name, std::string_view line, Stage stage,
+                              Script& script) {
+  Expression words = words_of_expression(line, script);
+  const bool is_redacted = !words.empty() && words.back() == "redact";
+  if (is_redacted) words.pop_back();
+  return {std::string(name), validated(std::move(words), line, false),
+          is_redacted || stage == Stage::kLogin || detail::is_secret_name(name)};
 }
 
 }  // namespace seedbed::conversation

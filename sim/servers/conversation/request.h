@@ -24,6 +24,7 @@ struct Request {
   struct Capture {
     std::string name;
     Expression value;
+    bool is_secret = false;
   };
 
   bool reads() const { return method == "GET" || method == "HEAD"; }
@@ -87,7 +88,8 @@ inline std::vector<std::string> to_words(std::span<const Request> requests) {
     words.insert(words.end(),
                  {'m' + r.method, 'u' + r.url, 'n' + r.user, 'b' + r.body, 's' + r.status});
     for (const std::string& header : r.headers) words.push_back('h' + header);
-    for (const auto& [name, value] : r.captures) add('c' + name, value);
+    for (const auto& [name, value, is_secret] : r.captures)
+      add((is_secret ? 'C' : 'c') + name, value);
     for (const Expression& assertion : r.assertions) add("a", assertion);
   }
   return words;
@@ -105,7 +107,8 @@ inline std::vector<Request> from_words(std::span<const std::string> words) {
       case 'b': r.body = std::move(rest); break;
       case 's': r.status = std::move(rest); break;
       case 'h': r.headers.push_back(std::move(rest)); break;
-      case 'c': r.captures.push_back({std::move(rest), {}}); break;
+      case 'c':
+      case 'C': r.captures.push_back({std::move(rest), {}, word[0] == 'C'}); break;
       case 'a': r.assertions.emplace_back(); break;
       case 'w':
         (r.assertions.empty() ? r.captures.back().value : r.assertions.back()).push_back(rest);

@@ -15,6 +15,10 @@ namespace {
 
 using Line = std::string_view;
 
+constexpr Line kSections =
+    "[Query], [QueryStringParams], [Form], [FormParams], [Multipart], [MultipartFormData], "
+    "[BasicAuth], [Cookies], [Options], [Captures], [Asserts]";
+
 /// Returns the trimmed texts before and after the first of the separators.
 std::pair<Line, Line> split_at(Line line, Line separators) {
   const std::size_t at = line.find_first_of(separators);
@@ -44,6 +48,14 @@ bool is_request_line(Line line) {
     return url.find_first_of("/{") < url.find(' ');
   return !method.empty() && trimmed(method, "ABCDEFGHIJKLMNOPQRSTUVWXYZ").empty() &&
          (url.starts_with("http") || url.starts_with("{{"));
+}
+
+/// Whether a line after the first is an expected status, a section, a script or a further request.
+bool is_mark(Line line) {
+  const auto [word, rest] = split_at(split_at(line, "#").first, " \t");
+  if (is_status_line(line)) return rest.size() <= 3 && trimmed(rest, "0123456789*").empty();
+  return (is_section(line) && list_contains(kSections, word)) || line.starts_with("> {%") ||
+         (is_request_line(line) && !rest.starts_with('/'));
 }
 
 class RequestText {
@@ -176,13 +188,6 @@ class RequestText {
     return {start.data(), lines_[at_ - 1].data() + lines_[at_ - 1].size()};
   }
 
-  std::string common_type() const {
-    for (const auto& [name, value] : script_.common_headers) {
-      if (in_lower_case(name) == "content-type") return value;
-    }
-    return "";
-  }
-
   void read_short_body(Line start) {
     std::string body = text_from(start);
     if (!is_at_end() || script_.requests.size() > earlier_requests_) body = trimmed(body);
@@ -194,9 +199,11 @@ class RequestText {
       throw Refusal("expected the body; the options of curl need a command that begins with curl");
     const std::string lower = in_lower_case(word);
     if (word.ends_with(':') && is_header_line(word) &&
-        (common_type().empty() || lower.starts_with("content-") || lower == "authorization:"))
+        (script_.common_type().empty() || lower.starts_with("content-") ||
+         lower == "authorization:"))
       throw Refusal("expected the body; headers belong under the line with the URL");
-    if (request_.method == "GET" && body.find_first_of("{[=") == body.npos && common_type().empty())
+    if (request_.method == "GET" && body.find_first_of("{[=") == body.npos &&
+        script_.common_type().empty())
       throw Refusal("a URL ends at a space; write %20 for one");
     if (is_hurl() && trimmed(body) != start && is_header_line(trimmed(lines_[last_read_])))
       throw Refusal("with headers, the body must follow them on a line of its own");
@@ -205,13 +212,14 @@ class RequestText {
   }
 
   void read_headers() {
-    const std::string type = common_type();  // A body of these types can look like headers.
+    const std::string type = script_.common_type();  // A body of these types can look like headers.
     if (format_ == Format::kUnknown && (type.starts_with("text/") || type.ends_with("yaml")))
       return;
     while (true) {
       if (is_hurl()) skip_comments();
       while (format_ == Format::kHttpFile && is_comment(line()) && !is_past_body()) ++at_;
       if (!is_header_line(line())) return;
+      script_.has_header_lines = true;
       const auto [name, written] = split_at(take(), ":");
       const std::string value = script_.resolve(value_in(written)), lower = in_lower_case(name);
       // An .http file may have the user and the password in plain text.
@@ -247,10 +255,6 @@ class RequestText {
     request_.body = script_.resolve_body(
         body.substr(0, has_type("multipart/") || has_type("ndjson") ? size + ending.size() : size));
   }
-
-  static constexpr Line kSections =
-      "[Query], [QueryStringParams], [Form], [FormParams], [Multipart], [MultipartFormData], "
-      "[BasicAuth], [Cookies], [Options], [Captures], [Asserts]";
 
   void read_sections() {
     for (skip_comments(); is_section(line()) && !is_of_response(line());) {
@@ -326,7 +330,7 @@ class RequestText {
     else if (first.starts_with('"') || first == "```json")
       default_header(request_, "Content-Type", "application/json");
     else if ((first[0] == '`' || first.starts_with("file,")) &&
-             !find_header(request_, "content-type") && common_type().empty())
+             !find_header(request_, "content-type") && script_.common_type().empty())
       request_.headers.emplace_back("Content-Type:");  // Hurl sends none.
   }
 
@@ -354,7 +358,7 @@ class RequestText {
       const auto [name, value] = split_at(text, ":");
       if (is_of_response(text)) section = text;
       else if (section.starts_with("[Asserts]"))
-        request_.assertions.push_back(read_expression(text, true, script_));
+        request_.assertions.push_back(read_assertion(text, script_));
       else if (!is_header_line(text))
         throw Refusal("expected a header, [Captures], [Asserts] or the next request, got " +
                       in_quotes(text));
@@ -368,7 +372,7 @@ class RequestText {
   }
 
   void capture(Line name, Line expression) {
-    request_.captures.push_back({std::string(name), read_expression(expression, false, script_)});
+    request_.captures.push_back(read_capture(name, expression, script_.stage, script_));
   }
 
   /// A script of JetBrains' client may only store values of the response.
@@ -403,6 +407,27 @@ class RequestText {
 };
 
 }  // namespace
+
+bool has_mark_of_format(std::string_view text, const Script& script) {
+  std::istringstream lines{std::string(trimmed(text))};
+  std::string first;
+  std::getline(lines, first);
+  const auto [method, target] = split_at(first, " \t");
+  const Line after_url = split_at(target, " \t").second;
+  if (!is_name(method) || method == "curl" || target.empty() || after_url.starts_with("HTTP/") ||
+      text.find("{{$") != text.npos || text.find("{{newUuid}}") != text.npos)
+    return true;
+  // A body that begins with these headers, such as a mail, needs a type of its own.
+  constexpr Line kHeaders = "accept, authorization, content-type, cookie, idempotency-key";
+  bool may_be_header = after_url.empty() && script.common_type().empty();
+  for (std::string line; std::getline(lines, line);) {
+    may_be_header &= is_header_line(line);
+    const Line name = split_at(line, ":").first;
+    const bool is_header = name.starts_with("X-") || list_contains(kHeaders, in_lower_case(name));
+    if (is_mark(trimmed(line)) || (may_be_header && is_header)) return true;
+  }
+  return false;
+}
 
 void read_requests(std::string_view text, Format format, Script& script) {
   RequestText(text, format, script).read();

@@ -26,9 +26,10 @@ void capture_reference(const std::string& name, Script& script) {
   if (part.starts_with("headers.")) query = fmt::format("header \"{}\"", path);
   if (path == "*") query = "body";
   if (path.starts_with('/')) query = fmt::format("xpath \"string({})\"", path);
-  Expression value = read_expression(query, false, script);
-  script.requests.at(source->second).captures.push_back({name, std::move(value)});
-  script.captured[name] = script.requests[source->second].stage;
+  const Stage stage = script.requests.at(source->second).stage;
+  Request::Capture capture = read_capture(name, query, stage, script);
+  script.requests[source->second].captures.push_back(std::move(capture));
+  script.captured[name] = stage;
 }
 
 std::optional<std::string> variable_text(std::string name, Escaping escaping, Script& script) {
@@ -40,6 +41,7 @@ std::optional<std::string> variable_text(std::string name, Escaping escaping, Sc
   // A constant is absent while its own value is resolved, so it cannot refer to itself.
   if (auto constant = script.constants.extract(name)) {
     std::string value = script.resolve(constant.mapped(), escaping);
+    if (script.stage == Stage::kLogin) script.constants_of_login.insert(constant.mapped());
     script.constants.insert(std::move(constant));
     return value;
   }
@@ -103,12 +105,12 @@ void refuse_foreign_placeholders(const Request& request, bool is_one_line) {
 }
 
 /// The login cannot have a header with the token that it is yet to capture.
-void add_common_headers(Request& request, Script& script) {
+void add_common_headers(Request& request, Script& script, bool is_literal) {
   for (const auto& [name, value] : script.common_headers) {
     if (list_contains("content-length, transfer-encoding", in_lower_case(name)))
       throw Refusal(in_quotes(name) + " cannot be sent as a header");
     try {
-      default_header(request, name, script.resolve(value));
+      default_header(request, name, is_literal ? value : script.resolve(value));
     } catch (const Refusal&) {
       if (request.stage == Stage::kVerify ||
           (request.stage == Stage::kRound && request.captures.empty()))
@@ -149,7 +151,14 @@ std::string Script::resolve_body(std::string_view text) {
   return resolved;
 }
 
-void Script::add(Request request) {
+std::string Script::common_type() const {
+  for (const auto& [name, value] : common_headers) {
+    if (in_lower_case(name) == "content-type") return value;
+  }
+  return "";
+}
+
+void Script::add(Request request, bool is_literal) {
   request.stage = stage;
   std::string& url = request.url;
   if (const std::string* host = find_header(request, "host"); host && url.starts_with('/'))
@@ -159,11 +168,12 @@ void Script::add(Request request) {
   else if (!url.starts_with(kVariableStart)) url.insert(0, "http://");
   if (scheme > 0 && !list_contains("http, https", url.substr(0, scheme)))
     throw Refusal("expected http:// or https://");
-  if (url.find('#') != url.npos) throw Refusal("a fragment is never sent; write %23 for a '#'");
+  if (!is_literal && url.find('#') != url.npos)
+    throw Refusal("a fragment is never sent; write %23 for a '#'");
   if (url.find_first_of(" \n") != url.npos)
     throw Refusal("a URL ends at a space; write %20 for one");
-  refuse_foreign_placeholders(request, keeps_unknown_braces);
-  add_common_headers(request, *this);
+  if (!is_literal) refuse_foreign_placeholders(request, keeps_unknown_braces);
+  add_common_headers(request, *this, is_literal);
   if (!request.body.empty()) {
     const bool is_json = request.body.starts_with('{') || request.body.starts_with('[');
     default_header(request, "Content-Type", is_json ? "application/json" : kFormType);

@@ -28,25 +28,36 @@ struct Script {
   std::string resolve(std::string_view text, Escaping escaping = Escaping::kNone);
   /// Does the same for a body. It escapes the variables within the strings of JSON.
   std::string resolve_body(std::string_view text);
-  /// Completes a request with the common headers, and appends it.
-  void add(Request request);
+  /// Completes a request with the common headers, and appends it. A literal one has no variables.
+  void add(Request request, bool is_literal = false);
+
+  /// The Content-Type among the common headers, or "".
+  std::string common_type() const;
 
   Stage stage = Stage::kRound;
   std::vector<Request> requests;
   std::map<std::string, std::string> constants;
-  std::set<std::string> fixed_constants;  // The scenario sets them, so no file can.
+  std::set<std::string> fixed_constants;     // The scenario sets them, so no file can.
+  std::set<std::string> constants_of_login;  // The values of those that `login` uses.
   std::vector<std::pair<std::string, std::string>> common_headers;
   std::map<std::string, Stage> captured;
   std::map<std::string, std::size_t> named_requests;
   std::function<std::string(const std::string& name)> read_file;
   bool keeps_unknown_braces = false;  // They may belong to a template that the body holds.
+  bool has_header_lines = false;      // A line under a URL has been read as a header.
 };
 
+/// Whether the text has something that marks it as more than METHOD URL BODY.
+bool has_mark_of_format(std::string_view text, const Script& script);
+/// Adds a text without such a mark. Returns a note if it has another reading, and otherwise "".
+std::string read_plain_request(const std::string& text, Script& script);
 /// Adds the requests of a text in any of the formats.
 void read_requests(std::string_view text, Format format, Script& script);
 Request read_curl_command(std::string_view text, Script& script);
-/// Returns the words of a capture, or of an assertion.
-Expression read_expression(std::string_view line, bool is_assertion, Script& script);
+Expression read_assertion(std::string_view line, Script& script);
+/// A capture is secret if it belongs to `login`, ends with `redact`, or is named like a credential.
+Request::Capture read_capture(std::string_view name, std::string_view line, Stage stage,
+                              Script& script);
 
 // --- For the readers
 

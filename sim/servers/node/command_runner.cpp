@@ -266,7 +266,8 @@ void CommandRunner::on_job(Context& ctx, const external::JobReport& report) {
   if (pair_job_ && report.number == pair_job_->number) return on_pair_job(ctx, report);
   Invocation& invocation = running_.at(report.number);
   const std::string label = fmt::format("{} #{}", invocation.command->name, report.number);
-  for (const std::string& line : invocation.output.add(report)) {
+  for (const std::string& line :
+       invocation.output.add(report, &server_journal(ctx).observations.secrets)) {
     const bool is_attempt =
         invocation.command->is_round() && line.starts_with(detail::kAttemptMark);
     if (is_attempt) on_attempt(ctx, invocation, line);

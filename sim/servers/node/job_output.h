@@ -1,12 +1,14 @@
 // Collects the output of a job as lines.
 #pragma once
 
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "sim/external/turn_cache.h"
 #include "sim/programs/log.h"
+#include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
 
@@ -15,11 +17,14 @@ class JobOutput {
   static constexpr std::size_t kMostLines = 100'000, kMostBytes = 256 << 20;
 
   /// Returns the lines that the report completes, up to kMostLines in all. The end of the job
-  /// completes the last one.
-  std::vector<std::string> add(const external::JobReport& report) {
+  /// completes the last one. The secrets that a client of `http` reports are no part of them.
+  std::vector<std::string> add(const external::JobReport& report,
+                               std::set<std::string>* secrets = nullptr) {
     constexpr std::size_t kLongestLine = 1 << 16;
     std::vector<std::string> lines, beyond;
     const auto end_line = [&] {
+      if (secrets != nullptr && partial_.starts_with(detail::kSecretMark))
+        secrets->insert(std::exchange(partial_, {}).substr(sizeof detail::kSecretMark - 1));
       if (partial_.empty()) return;
       if (++lines_ == kMostLines) lines.emplace_back("(the log omits its further output)");
       if (beyond.size() == kMostLines)

@@ -76,7 +76,7 @@ void CommandRunner::advance_pairs(Context& ctx) {
 void CommandRunner::on_pair_job(Context& ctx, const external::JobReport& report) {
   races::RaceRecord& record = server_journal(ctx).races;
   PairJob& job = pair_job_.value();
-  for (std::string& line : job.output.add(report)) {
+  for (std::string& line : job.output.add(report, &server_journal(ctx).observations.secrets)) {
     if (line != detail::kAttemptMark) job.last_line = programs::printable(line, kLongestLogLine);
     else if (record.interleaver) record.interleaver->expect_pair();
   }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/secrets.h"
 #include "sim/protocol/word_list.h"
 #include "sim/workload/workload.h"
 
@@ -69,6 +70,7 @@ struct TestSuite {
   bool audits_rounds = false;  // It has the user's commands, or checks of arrivals.
   /// With `http`, it is `within` unless the scenario states a recovery time.
   std::optional<Duration> patience = {};
+  Secrets secrets = {};  // Those that the requests of `http` hold.
 
   /// Returns the command that a history or a scenario calls `value`, or null.
   const TestCommand* find(std::string_view value) const;

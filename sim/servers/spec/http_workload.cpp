@@ -11,6 +11,7 @@
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/conversation/script.h"
+#include "sim/servers/conversation/secret_values.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/traffic/paths.h"
 #include "sim/servers/traffic/traffic.h"
@@ -139,6 +140,28 @@ void read_entry(const Cursor& at, const std::string& text, conversation::Script&
                               ending == "hurl" ? kHurl : kHttpFile, script);
 }
 
+/// Otherwise each text is METHOD URL BODY. It is decided once, because texts share their variables.
+bool is_conversation(const HttpSettings& settings, const conversation::Script& script) {
+  const auto is_marked = [&](const std::string& text) { return has_mark_of_format(text, script); };
+  const auto has_variable = [](const auto& header) {
+    return header.second.find("{{") != std::string::npos;
+  };
+  return settings.setup || settings.login || settings.verify || !script.constants.empty() ||
+         std::ranges::any_of(settings.requests.words(), is_marked) ||
+         std::ranges::any_of(script.common_headers, has_variable);
+}
+
+/// Returns a note if the text has two readings, and otherwise "".
+std::string read_text(const Cursor& at, const std::string& text, bool is_plain,
+                      conversation::Script& script) {
+  if (is_plain) return read_plain_request(text, script);
+  script.has_header_lines = false;
+  read_entry(at, text, script);
+  if (!script.has_header_lines || has_mark_of_format(text, script)) return "";
+  return "the lines under the URL are sent as headers; if they are the body, put a "
+         "Content-Type and an empty line before them";
+}
+
 /// Returns the requests of all stages, and adds those of a round to the suite.
 Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Scenario& scenario,
                            TestSuite& suite) {
@@ -151,6 +174,7 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
       scenario.warnings.push_back(
           fmt::format("workload.variables.{}: replace {} with a value", name, value));
   }
+  const bool is_plain = !is_conversation(settings, script);
   for (const auto& [key, stage, texts] : {std::tuple{"setup", kSetup, settings.setup},
                                           {"login", kLogin, settings.login},
                                           {"requests", kRound, settings.requests},
@@ -160,7 +184,10 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
       const Cursor at = entry_of(keys.nearest(key), i);
       try {
         std::size_t next = script.requests.size();
-        for (read_entry(at, texts.words()[i], script); next < script.requests.size(); ++next) {
+        if (const std::string note = read_text(at, texts.words()[i], is_plain, script);
+            !note.empty())
+          scenario.warnings.push_back(fmt::format("workload.{}[{}]: {}", key, i, note));
+        for (; next < script.requests.size(); ++next) {
           TestSuite::Request target = target_of(script.requests[next], scenario, suite);
           if (stage == kRound) suite.round.push_back(std::move(target));
         }
@@ -171,6 +198,7 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
       }
     }
   }
+  suite.secrets = secrets_sent_by(script);
   return std::move(script.requests);
 }
 

@@ -11,6 +11,9 @@ inline constexpr std::string_view kAttemptMark = "\x1e";
 /// These stand in for a status. After the first, the request goes to another address.
 inline constexpr unsigned kFailedOver = 0, kNotConnected = 1, kNoResponse = 2;
 
+/// The rest of a line that begins with this is a value that reports must not show.
+inline constexpr char kSecretMark[] = "\x1fsecret ";
+
 /// How the two requests of a pair relate. A line with only the mark announces that they follow.
 enum class PairIdentifiers : char {
   kSeparate = 's',  // They belong to two rounds.

@@ -6,7 +6,6 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/base/credentials.h"
 #include "sim/external/machine/host_paths.h"
 #include "sim/host/process.h"
 #include "sim/report/masking.h"
@@ -58,8 +57,9 @@ class Bundler {
         source_(fs::canonical(folder_of(origin.file))),
         target_(fs::absolute(options.out).lexically_normal()) {}
 
-  void write(const UsedFiles& used, const Violation& violation, const std::string& images) {
-    masker_.learn(origin_);
+  void write(const Run& run, const UsedFiles& used, const Violation& violation,
+             const std::string& images) {
+    masker_.learn(run);
     top_ = common_folder(source_, used.scripts);
     for (const fs::path& folder : used.folders) {
       const fs::path inside = folder.lexically_relative(top_);
@@ -109,7 +109,7 @@ class Bundler {
   void add_input(const fs::path& name, const std::string& text) {
     add(name, text);
     if (text.find('\0') != text.npos) return;
-    if (detail::credentials_in(text).empty() && masker_.without_known(text) == text) return;
+    if (!masker_.finds_any(text)) return;
     with_credentials_.insert(name.lexically_normal());
     // In source code, such a name is usually followed by an expression.
     if (name.filename().string().find(".env") != text.npos ||
@@ -229,7 +229,7 @@ int bundle(const BundleOptions& options) {
       throw BadInput(
           fmt::format("seed {} does not fail, so there is nothing to report", reproduction.seed));
     Bundler(options, reproduction, *origin)
-        .write(used, *violation, table_of_images(result.servers));
+        .write(run, used, *violation, table_of_images(result.servers));
     return kAsExpected;
   }));
 }

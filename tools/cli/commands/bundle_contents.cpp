@@ -186,6 +186,7 @@ UsedFiles files_used_by(Run& run) {
   std::set<fs::path> folders;
   std::vector<std::string> named = host::inputs_of(scenario);
   std::erase(named, scenario.file);
+  for (const std::string& file : scenario.data_files) named.push_back(fs::absolute(file));
   if (scenario.workload && scenario.workload->suite) {
     for (const auto& commands : scenario.workload->suite->templates) {
       for (const detail::TestCommand& command : commands) {

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "sim/servers/traffic/paths.h"
+#include "sim/servers/traffic/round_report.h"
 #include "tools/http/client/expression.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/fields.h"
@@ -29,6 +30,17 @@ std::string gist_of(const std::string& body) {
   std::string gist;
   for (std::string word; gist.size() <= kLongest && words >> word;) gist += " " + word;
   return gist.substr(0, kLongest + 1);
+}
+
+void report_secret(const std::string& value) {
+  std::istringstream lines(value);
+  for (std::string line; std::getline(lines, line);)
+    std::printf("%s%s\n", detail::kSecretMark, line.c_str());
+  std::fflush(stdout);
+}
+
+std::string captured_text(const nlohmann::json& value) {
+  return plain_text(value.is_array() && value.size() == 1 ? value.front() : value);
 }
 
 bool has_status(const Step& step, unsigned status) {
@@ -139,7 +151,7 @@ bool Session::can_evaluate(const Step& step) const {
     return std::ranges::all_of(words,
                                [&](const std::string& word) { return later.can_fill(word); });
   };
-  for (const auto& [name, expression] : step.captures) {
+  for (const auto& [name, expression, is_secret] : step.captures) {
     if (!has_values(expression)) return false;
     later.variables_[name];
   }
@@ -183,6 +195,21 @@ bool Session::leads_to_login(const Response& response) const {
   return false;
 }
 
+conversation::Expression Session::with_values(conversation::Expression words) const {
+  for (std::string& word : words) word = fill(word);
+  return words;
+}
+
+/// A message quotes a response that is not accepted, so its secrets must be known too.
+void Session::report_rejected_secrets(const Step& step, const Response& response) const {
+  const auto is_known = [this](const std::string& word) { return can_fill(word); };
+  for (const auto& [name, expression, is_secret] : step.captures) {
+    if (!is_secret || !std::ranges::all_of(expression, is_known)) continue;
+    if (const auto value = evaluate(with_values(expression), response))
+      report_secret(captured_text(*value));
+  }
+}
+
 std::string Session::mismatch(const Step& step, const Response& response) {
   if (step.stage != Stage::kSetup && !(step.stage == Stage::kLogin && step.reads()) &&
       leads_to_login(response))
@@ -194,15 +221,11 @@ std::string Session::mismatch(const Step& step, const Response& response) {
     return " and a redirect to " + response.redirect +
            "; if that is a success, add the line `HTTP " + std::to_string(response.status) + "`";
   }
-  const auto with_values = [this](conversation::Expression words) {
-    for (std::string& word : words) word = fill(word);
-    return words;
-  };
-  for (const auto& [name, expression] : step.captures) {
+  for (const auto& [name, expression, is_secret] : step.captures) {
     const auto value = evaluate(with_values(expression), response);
     if (!value) return " without a value for {{" + name + "}}:" + gist_of(response.body);
-    variables_[name] =
-        plain_text(value->is_array() && value->size() == 1 ? value->front() : *value);
+    variables_[name] = captured_text(*value);
+    if (is_secret) report_secret(variables_[name]);
   }
   for (const conversation::Expression& assertion : step.assertions) {
     if (const std::string why = refute(with_values(assertion), response); !why.empty())
@@ -213,8 +236,11 @@ std::string Session::mismatch(const Step& step, const Response& response) {
 
 std::string Session::accept(const Step& step, const Response& response) {
   cookies_ = response.cookies, last_url_ = response.url;
+  for (const std::string& cookie : step.stage == Stage::kLogin ? cookies_ : Cookies{})
+    report_secret(cookie.substr(cookie.rfind('\t') + 1));
   std::string why = mismatch(step, response);
   if (why.empty()) return "";
+  report_rejected_secrets(step, response);
   if (why.ends_with(' ')) why.pop_back();
   return name_of(step) + " got " + std::to_string(response.status) + why;
 }
@@ -240,7 +266,7 @@ std::vector<Session::Record> Session::records() const {
     if (!plan_->login.empty())
       own.cookies_.insert(own.cookies_.end(), cookies_.begin(), cookies_.end());
     for (const Step& step : plan_->round) {
-      for (const auto& [name, expression] : step.captures) {
+      for (const auto& [name, expression, is_secret] : step.captures) {
         if (fields[1].contains(name)) own.variables_[name] = fields[1][name];
       }
     }

@@ -58,6 +58,8 @@ class Session {
  private:
   Session(const Plan& plan, std::string own) : identifier(std::move(own)), plan_(&plan) {}
   std::string fill(const std::string& text) const;
+  conversation::Expression with_values(conversation::Expression words) const;
+  void report_rejected_secrets(const Step& step, const Response& response) const;
   std::string mismatch(const Step& step, const Response& response);
   bool leads_to_login(const Response& response) const;
   void converse(std::span<const Step> steps, Clock::time_point deadline);
