@@ -3,65 +3,30 @@
 #include <fmt/format.h>
 
 #include <boost/beast/core/detail/base64.hpp>
-#include <charconv>
 #include <sstream>
 
 #include "sim/base/credentials.h"
 #include "sim/base/list_text.h"
 #include "sim/host/errors.h"
+#include "sim/servers/conversation/forms.h"
 #include "sim/servers/conversation/script.h"
 #include "sim/servers/traffic/paths.h"
 #include "tools/cli/drafts/draft.h"
+#include "tools/cli/drafts/recorded_secrets.h"
 
 namespace seedbed::cli::drafts {
 
 namespace {
 
+using conversation::fields_of_form;
+using conversation::fields_of_multipart;
+using conversation::form_decoded;
+
 bool has_text(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
-bool is_password(const std::string& name) {
-  return has_text(conversation::in_lower_case(name), "pass") || name == "pwd";
-}
 
 std::string origin_of(const Json& entry) {
   const std::string url = text_in(member(entry, "request"), "url");
   return url.substr(0, url.find_first_of("/?", url.find("//") + 2));
-}
-
-std::string form_decoded(std::string_view text) {
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    unsigned code = 0;
-    const char* const digits = text.data() + i + 1;
-    if (text[i] == '%' && i + 2 < text.size() &&
-        std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2)
-      plain += static_cast<char>(code), i += 2;
-    else plain += text[i] == '+' ? ' ' : text[i];
-  }
-  return plain;
-}
-
-Fields fields_of_form(const std::string& text) {
-  Fields fields;
-  std::istringstream pairs(text);
-  for (std::string pair; std::getline(pairs, pair, '&');) {
-    if (!has_text(pair, "=")) pair += '=';
-    fields.emplace_back(form_decoded(pair.substr(0, pair.find('='))),
-                        form_decoded(pair.substr(pair.find('=') + 1)));
-  }
-  return fields;
-}
-
-Fields fields_of_multipart(const std::string& text) {
-  constexpr std::string_view kName = "form-data; name=\"";
-  const std::string boundary = "\r\n" + text.substr(0, text.find('\r'));
-  Fields fields;
-  for (std::size_t at = 0; (at = text.find(kName, at)) != text.npos;) {
-    at += kName.size();
-    const std::size_t body = text.find("\r\n\r\n", at) + 4;
-    fields.emplace_back(text.substr(at, text.find('"', at) - at),
-                        text.substr(body, text.find(boundary, body) - body));
-  }
-  return fields;
 }
 
 /// A page may have escaped the other characters of a text.
@@ -193,24 +158,6 @@ struct Visit {
 
 using Rewrite = std::function<std::string(const std::string& name, const std::string& value)>;
 
-void rewrite_json(Json& value, const std::string& name, const Rewrite& rewrite) {
-  if (value.is_structured()) {
-    for (const auto& item : value.items())
-      rewrite_json(item.value(), value.is_array() ? name : item.key(), rewrite);
-  } else if (value.is_string()) {
-    value = rewrite(name, value);
-  } else if (value.is_number() && conversation::in_lower_case(name).ends_with("id")) {
-    if (const std::string text = rewrite(name, text_of(value)); text != text_of(value))
-      value = std::string(kBare) + text;
-  }
-}
-
-void rewrite_body(Entry& entry, const Rewrite& rewrite) {
-  for (auto& [name, value] : entry.form) value = rewrite(name, value);
-  rewrite_json(entry.json, "", rewrite);
-  if (!entry.raw_body.empty()) entry.raw_body = rewrite("the body", entry.raw_body);
-}
-
 class Recording {
  public:
   explicit Recording(const Json& entries) {
@@ -238,7 +185,9 @@ class Recording {
   }
 
   Draft draft() {
+    for (const Visit& visit : visits_) password_fields_.merge(password_fields_in(visit.body));
     for (now_ = 0; now_ < visits_.size(); ++now_) generalize(visits_[now_]);
+    for (Visit& visit : visits_) hide_other_occurrences(visit.entry);
     distribute();
     if (draft_.requests.empty())
       throw host::BadInput("it has no request that changes something after the login");
@@ -249,6 +198,7 @@ class Recording {
     if (draft_.setup.empty() && !draft_.login.empty())
       draft_.notes.emplace_back(
           "The account must exist: create it with `setup`, or with the service's `install`.");
+    draft_.notes.push_back(copied_values_of(draft_));
     return std::move(draft_);
   }
 
@@ -291,15 +241,98 @@ class Recording {
     return value;
   }
 
-  /// No credential of the recording gets into the draft.
+  bool is_password(const std::string& name) const {
+    return password_fields_.contains(name) || name == "pwd" ||
+           has_text(conversation::in_lower_case(name), "pass");
+  }
+
+  /// All that lies within a password has its name.
+  void rewrite_json(Json& value, const std::string& name, const Rewrite& rewrite) const {
+    if (value.is_structured()) {
+      const bool keeps_name =
+          value.is_array() || (is_password(name) && detail::is_secret_name(name));
+      for (const auto& item : value.items())
+        rewrite_json(item.value(), keeps_name ? name : item.key(), rewrite);
+    } else if (value.is_string()) {
+      value = rewrite(name, value);
+    } else if (value.is_number() &&
+               (conversation::in_lower_case(name).ends_with("id") ||
+                password_fields_.contains(name) || detail::is_secret_name(name))) {
+      if (const std::string text = rewrite(name, text_of(value)); text != text_of(value))
+        value = std::string(kBare) + text;
+    }
+  }
+
+  void rewrite_body(Entry& entry, const Rewrite& rewrite) const {
+    for (auto& [name, value] : entry.form) value = rewrite(name, value);
+    rewrite_json(entry.json, "", rewrite);
+    if (!entry.raw_body.empty()) entry.raw_body = rewrite("the body", entry.raw_body);
+  }
+
+  /// Returns a variable that the user must fill in, unless a response supplies the value.
+  std::string secret(const std::string& name, const std::string& value) {
+    if (std::string text = known(name, value); text.starts_with("{{") || value.empty()) return text;
+    const Entry& entry = visits_[now_].entry;
+    // Reports mask the value of a variable with such a name.
+    std::string variable = variable_name(name) + (detail::is_secret_name(name) ? "" : "_secret");
+    if (draft_.unfilled.contains(variable)) variable += std::to_string(draft_.unfilled.size());
+    draft_.unfilled[variable] = fmt::format("the value of `{}` for {} {}", name, entry.method,
+                                            entry.target.substr(0, entry.target.find(';')));
+    return secrets_[value] = replacements_[value] = "{{" + variable + "}}";
+  }
+
+  /// A text such as XML or GraphQL may have credentials within it.
   std::string known_or_secret(const std::string& name, const std::string& value) {
+    if (detail::is_secret_name(name) || is_password(name)) return secret(name, value);
     std::string text = known(name, value);
-    if (text.starts_with("{{") || value.empty() ||
-        !(detail::is_secret_name(name) || is_password(name)))
+    if (text != value) return text;
+    const std::vector<std::string_view> parts = detail::credentials_in(value);
+    for (auto part = parts.rbegin(); part != parts.rend(); ++part) {
+      if (part->starts_with('$') || part->starts_with("String")) continue;  // GraphQL's variables.
+      text.replace(static_cast<std::size_t>(part->data() - value.data()), part->size(),
+                   secret(*part == value ? name : "secret", std::string(*part)));
+    }
+    return text;
+  }
+
+  /// A token that no recorded response has supplied was in the browser before, like a session.
+  std::string from_browser(const std::string& name, const std::string& value) {
+    return is_opaque(value) && !replacements_.contains(value) ? secret(name, value)
+                                                              : known_or_secret(name, value);
+  }
+
+  /// A segment may have parameters, as in `cart;jsessionid=1`.
+  std::string segment_of_path(const std::string& before, const std::string& segment) {
+    const std::size_t name = segment.rfind(';') + 1, value = segment.find('=', name) + 1;
+    if (name == 0 || value == 0) return known(before, segment);
+    return segment_of_path(before, segment.substr(0, name - 1)) +
+           segment.substr(name - 1, value - name + 1) +
+           from_browser(segment.substr(name, value - 1 - name), segment.substr(value));
+  }
+
+  /// A secret may also occur under another name, in an earlier request, or within a longer text.
+  void hide_other_occurrences(Entry& entry) const {
+    constexpr std::size_t kShortestPart = 6;
+    const Rewrite hide = [&](const std::string&, std::string text) {
+      for (const auto& [value, variable] : secrets_) {
+        if (value.size() < kShortestPart && text != value) continue;
+        for (const std::string& spelling : {value, conversation::percent_encoded(value)}) {
+          for (std::size_t at = 0; (at = text.find(spelling, at)) != text.npos; ++at) {
+            const bool is_in_variable =
+                text.find("}}", at) < text.find("{{", at) && text.rfind("{{", at) != text.npos;
+            if (is_in_variable) continue;
+            text.replace(at, spelling.size(),
+                         spelling == value ? variable : "{{%" + variable.substr(2));
+          }
+        }
+      }
       return text;
-    draft_.unfilled[variable_name(name)] = fmt::format(
-        "the {} for {} {}", name, visits_[now_].entry.method, visits_[now_].entry.target);
-    return replacements_[value] = "{{" + variable_name(name) + "}}";
+    };
+    entry.target = hide("", entry.target);
+    for (Fields* fields : {&entry.query, &entry.headers}) {
+      for (auto& [name, value] : *fields) value = hide(name, value);
+    }
+    rewrite_body(entry, hide);
   }
 
   bool is_typed(const std::string& value) const {
@@ -315,15 +348,18 @@ class Recording {
     Entry& entry = visit.entry;
     std::string path, before;
     for (const std::string_view segment : traffic::segments_of(entry.target))
-      path += known(std::exchange(before, segment), std::string(segment)) + "/";
+      path += segment_of_path(std::exchange(before, segment), std::string(segment)) + "/";
     entry.target = path.substr(0, path.size() - 1);
-    for (auto& [name, value] : entry.query) value = known_or_secret(name, value);
+    for (auto& [name, value] : entry.query) value = from_browser(name, value);
     for (auto& [name, value] : entry.headers) {
-      const std::size_t token = value.rfind(' ') + 1;  // It may follow a scheme.
-      value = value.substr(0, token) + known_or_secret(name, value.substr(token));
+      const bool has_scheme = value.starts_with("Bearer ") ||
+                              conversation::in_lower_case(name).ends_with("authorization");
+      const std::size_t token = has_scheme ? value.find(' ') + 1 : 0;
+      value = value.substr(0, token) + from_browser(name, value.substr(token));
     }
     rewrite_body(entry, [&](const std::string& name, const std::string& value) {
-      return visit.logs_in |= is_password(name) && !value.empty(), value;
+      const bool holds_password = is_password(value) && !detail::credentials_in(value).empty();
+      return visit.logs_in |= holds_password || (is_password(name) && !value.empty()), value;
     });
     rewrite_body(entry, [&](const std::string& name, const std::string& value) {
       if (std::string text = known_or_secret(name, value); text != value) return text;
@@ -389,8 +425,11 @@ class Recording {
   Draft draft_;
   std::vector<Visit> visits_;
   std::size_t now_ = 0;
-  std::set<std::string> sent_;  // The values of the login, such as the user's name.
+  std::set<std::string> sent_;             // The values of the login, such as the user's name.
+  std::set<std::string> password_fields_;  // Those of the recorded pages.
   std::map<std::string, std::string> replacements_;
+  std::map<std::string, std::string, std::greater<>>
+      secrets_;  // A value precedes its own beginning.
   std::map<std::pair<std::size_t, std::string>, std::string> variables_;  // By visit and query.
 };
 

@@ -1,0 +1,9 @@
+POST http://api/login
+[Form]
+password: S3CRT-form-8812
+p: S3CRT & "ü"
+do: login
+HTTP 200
+[Captures]
+sid: jsonpath "$.sid" redact
+token: jsonpath "$.token"
