@@ -83,7 +83,7 @@ void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step,
           failed.what(), own_gaps(ctx)));
     }
     check_setup(ctx, failed, is_launch);
-    throw AssertionFailed("program: does not come to rest",
+    throw AssertionFailed(kExceedsLimit,
                           fmt::format("the program {}{}", failed.what(), own_gaps(ctx)));
   } catch (...) {
     record_turn(ctx);  // The run ends here, and the log of this turn may say why.

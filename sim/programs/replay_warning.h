@@ -14,6 +14,9 @@ namespace seedbed::programs {
 /// Its shape among the warnings of a result.
 inline constexpr const char* kReplayWarning = "replay";
 
+/// The shape of the failure of a program that exceeds a limit. Its moment may depend on the host.
+inline constexpr const char* kExceedsLimit = "program: does not come to rest";
+
 /// Returns "" if the tracer has seen no reason.
 inline std::string replay_warning(const Observations& seen, std::string_view protocol) {
   if (!seen.untraced.empty()) {

@@ -60,7 +60,8 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       "tools/cli/text/node_logs",         "tools/cli/text/syscall_logs",
       "tools/cli/text/data_folders",      "sim/host/errors",
       "sim/host/drivers/stored_runs",     "sim/host/drivers/sweep",
-      "sim/explore/results/result_store", "sim/host/output/output_guard"};
+      "sim/explore/results/result_store", "sim/explore/results/result_merge",
+      "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
       // It fills a new folder, which Outputs has opened.
       {"sim/host/crashes/disk_folders.cpp",

@@ -43,8 +43,9 @@ class FailureReplay {
     if (result.contains("checks") ? std::ranges::none_of(result["checks"], is_same_failure)
                                   : !result.contains(row_.check))
       return "fails another check";
-    if (!row_.digest || result.value("digest", "") == fmt::format("{:016x}", *row_.digest))
-      return "";
+    const Violation at_limit = {row_.check, {}, 0, {}, "", programs::kExceedsLimit};
+    if (!row_.digest || row_.fingerprint == at_limit.fingerprint()) return "";
+    if (result.value("digest", "") == fmt::format("{:016x}", *row_.digest)) return "";
     return "fails with another digest";
   }
 
