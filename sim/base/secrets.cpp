@@ -60,6 +60,13 @@ void Secrets::add(std::string_view value) {
                      with_backslashes(value, "\"\\/"), with_backslashes(value, "#\\"),
                      with_backslashes(value, "'\\")});
   spellings_.insert(respelled(value, [](char c) { return c == '\'' ? "''" : ""; }));
+  for (const std::string& json : {in_json, with_unicode_escapes(in_json)})
+    spellings_.insert(with_backslashes(json, "\"\\"));
+  for (const char* special : {"\\", "'\\"}) {
+    spellings_.insert(respelled(with_backslashes(value, special), [](char c) {
+      return (c & 0x80) != 0 ? fmt::format("\\x{:02x}", c & 0xff) : "";
+    }));
+  }
   for (const std::string_view kept : {"-._~", "-._~/", "-._*", "-._~!*'()"}) {
     for (const char* space : {"%20", "+"}) {
       spellings_.insert(respelled(value, [&](char c) -> std::string {

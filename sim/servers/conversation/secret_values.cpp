@@ -71,6 +71,7 @@ class SecretValues {
   explicit SecretValues(const Script& script) {
     for (const Request& request : script.requests) {
       std::string path = request.url.substr(0, request.url.find('?'));
+      public_.insert(path.substr(std::min(path.find('/', path.find("//") + 2), path.size())));
       std::ranges::replace(path, ':', '/');
       std::istringstream segments(path);
       for (std::string segment; std::getline(segments, segment, '/');) public_.insert(segment);
@@ -100,8 +101,7 @@ class SecretValues {
   /// A login also sends addresses, and words such as those of `do=login&remember=true`.
   void add_unless_public(const std::string& text) {
     const std::string value(trimmed(text));
-    if (!public_.contains(value) && !value.starts_with('/') && value.find("://") == value.npos)
-      add(value);
+    if (!public_.contains(value) && value.find("://") == value.npos) add(value);
   }
 
   void add_request(const Request& request) {

@@ -50,10 +50,18 @@ bool shows_text(const std::string& body, const std::string& text) {
   return has_text(body, text) || (part.size() >= 4 && has_text(body, part));
 }
 
+std::string body_of(const Json& response) {
+  namespace base64 = boost::beast::detail::base64;
+  std::string body = text_in(member(response, "content"), "text");
+  if (text_in(member(response, "content"), "encoding") == "base64")
+    body.resize(base64::decode(body.data(), std::string(body).data(), body.size()).first);
+  return body;
+}
+
 /// A request with its response.
 struct Visit {
   explicit Visit(const Json& recorded)
-      : response(member(recorded, "response")), body(text_in(member(response, "content"), "text")) {
+      : response(member(recorded, "response")), body(body_of(response)) {
     const Json& request = member(recorded, "request");
     std::string url = text_in(request, "url").substr(origin_of(recorded).size());
     url = url.substr(0, url.find('#'));
@@ -71,10 +79,6 @@ struct Visit {
       if (lower == "idempotency-key") entry.headers.emplace_back(name, "{{newUuid}}");
     }
     read_body(member(request, "postData"));
-    if (text_in(member(response, "content"), "encoding") == "base64")
-      body.resize(
-          boost::beast::detail::base64::decode(body.data(), std::string(body).data(), body.size())
-              .first);
     if (const Json json = parse_json(body); json.is_structured())
       leaves = nlohmann::json(json).flatten();
   }
@@ -174,6 +178,7 @@ class Recording {
     if (weights[draft_.url] < 2)
       throw host::BadInput("it has no successful request that changes something");
     for (const Json& entry : entries) {
+      password_fields_.merge(password_fields_in(body_of(member(entry, "response"))));
       if (is_relevant(entry) && origin_of(entry) == draft_.url) visits_.emplace_back(entry);
       if (visits_.size() > kMostVisits)
         throw host::BadInput("it has more than 2,000 pages and calls; record one short task");
@@ -185,7 +190,6 @@ class Recording {
   }
 
   Draft draft() {
-    for (const Visit& visit : visits_) password_fields_.merge(password_fields_in(visit.body));
     for (now_ = 0; now_ < visits_.size(); ++now_) generalize(visits_[now_]);
     for (Visit& visit : visits_) hide_other_occurrences(visit.entry);
     distribute();

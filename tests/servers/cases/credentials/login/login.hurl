@@ -3,6 +3,7 @@ POST http://api/login
 password: S3CRT-form-8812
 p: S3CRT & "ü"
 do: login
+q: /S3CRT-slash
 HTTP 200
 [Captures]
 sid: jsonpath "$.sid" redact
