@@ -176,7 +176,7 @@ bool try_requests(std::string_view bytes) try {
   conversation::Script script;
   script.read_file = [](const std::string& name) { return name; };
   script.stage = conversation::Stage::kLogin;
-  if (has_mark_of_format(bytes, script))
+  if (mark_of_format(bytes, script) != conversation::Mark::kNone)
     read_requests(bytes, conversation::Format::kUnknown, script);
   else read_plain_request(std::string(bytes), script);
   require(secrets_sent_by(script).masked(bytes).size() <= bytes.size(),

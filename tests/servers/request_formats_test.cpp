@@ -64,13 +64,13 @@ TEST(RequestFormats, OnlyAMarkMakesATextMoreThanAUrlAndABody) {
   for (const char* text : {"a.hurl", "curl a", "# c\nGET a/", "GET a/\nHTTP 200 # c",
                            "GET a/ HTTP/1.1", "GET a/\n[Asserts]", "GET a/\nGET http://a/",
                            "PUT a/\nA: b\nContent-Type: a/b\n\nc", "PUT a/{{$uuid}}"})
-    EXPECT_TRUE(has_mark_of_format(text, {})) << text;
+    EXPECT_NE(mark_of_format(text, {}), Mark::kNone) << text;
   for (const std::string body : {"colour: green\nsize: 1\n", "From: a\nTo: b\n\nHTTP is fine",
                                  "job:rate 5", "Hello {{name}}", "'quoted'", "-d a=1",
                                  "[core]\n### a\nGET /b", "${HOME} {user_id}", "?a"}) {
     const std::string text = "put a/{user}/:b\n" + body;
     Script script;
-    EXPECT_FALSE(has_mark_of_format(text, script)) << text;
+    EXPECT_EQ(mark_of_format(text, script), Mark::kNone) << text;
     EXPECT_THAT(read_plain_request(text, script), ::testing::HasSubstr("is sent as the body"));
     EXPECT_EQ(script.requests.at(0).url, "http://a/{user}/:b");
     EXPECT_EQ(script.requests[0].body, body);

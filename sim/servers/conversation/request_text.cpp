@@ -50,12 +50,16 @@ bool is_request_line(Line line) {
          (url.starts_with("http") || url.starts_with("{{"));
 }
 
-/// Whether a line after the first is an expected status, a section, a script or a further request.
-bool is_mark(Line line) {
+/// Looks for an expected status, a script, a section or a further request.
+Mark mark_in(Line line) {
   const auto [word, rest] = split_at(split_at(line, "#").first, " \t");
-  if (is_status_line(line)) return rest.size() <= 3 && trimmed(rest, "0123456789*").empty();
-  return (is_section(line) && list_contains(kSections, word)) || line.starts_with("> {%") ||
-         (is_request_line(line) && !rest.starts_with('/'));
+  const bool is_status =
+      is_status_line(line) && rest.size() <= 3 && trimmed(rest, "0123456789*").empty();
+  if (is_status || line.starts_with("> {%") || list_contains("[Captures], [Asserts]", word))
+    return Mark::kStrong;
+  const bool is_request = is_request_line(line) && !rest.starts_with('/');
+  return is_request || (is_section(line) && list_contains(kSections, word)) ? Mark::kWeak
+                                                                            : Mark::kNone;
 }
 
 class RequestText {
@@ -408,7 +412,7 @@ class RequestText {
 
 }  // namespace
 
-bool has_mark_of_format(std::string_view text, const Script& script) {
+Mark mark_of_format(std::string_view text, const Script& script) {
   std::istringstream lines{std::string(trimmed(text))};
   std::string first;
   std::getline(lines, first);
@@ -416,17 +420,18 @@ bool has_mark_of_format(std::string_view text, const Script& script) {
   const Line after_url = split_at(target, " \t").second;
   if (!is_name(method) || method == "curl" || target.empty() || after_url.starts_with("HTTP/") ||
       text.find("{{$") != text.npos || text.find("{{newUuid}}") != text.npos)
-    return true;
+    return Mark::kStrong;
   // A body that begins with these headers, such as a mail, needs a type of its own.
   constexpr Line kHeaders = "accept, authorization, content-type, cookie, idempotency-key";
   bool may_be_header = after_url.empty() && script.common_type().empty();
+  Mark mark = Mark::kNone;
   for (std::string line; std::getline(lines, line);) {
     may_be_header &= is_header_line(line);
     const Line name = split_at(line, ":").first;
     const bool is_header = name.starts_with("X-") || list_contains(kHeaders, in_lower_case(name));
-    if (is_mark(trimmed(line)) || (may_be_header && is_header)) return true;
+    mark = std::max(mark, may_be_header && is_header ? Mark::kWeak : mark_in(trimmed(line)));
   }
-  return false;
+  return mark;
 }
 
 void read_requests(std::string_view text, Format format, Script& script) {

@@ -47,8 +47,9 @@ struct Script {
   bool has_header_lines = false;      // A line under a URL has been read as a header.
 };
 
-/// Whether the text has something that marks it as more than METHOD URL BODY.
-bool has_mark_of_format(std::string_view text, const Script& script);
+/// What marks a text as more than METHOD URL BODY. A weak mark could also be a line of a body.
+enum class Mark : char { kNone, kWeak, kStrong };
+Mark mark_of_format(std::string_view text, const Script& script);
 /// Adds a text without such a mark. Returns a note if it has another reading, and otherwise "".
 std::string read_plain_request(const std::string& text, Script& script);
 /// Adds the requests of a text in any of the formats.

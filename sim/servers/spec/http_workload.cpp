@@ -20,6 +20,7 @@ namespace seedbed::detail {
 
 namespace {
 
+using conversation::Mark;
 using Texts = std::vector<std::string>;
 using Requests = std::vector<conversation::Request>;
 
@@ -140,26 +141,34 @@ void read_entry(const Cursor& at, const std::string& text, conversation::Script&
                               ending == "hurl" ? kHurl : kHttpFile, script);
 }
 
-/// Otherwise each text is METHOD URL BODY. It is decided once, because texts share their variables.
-bool is_conversation(const HttpSettings& settings, const conversation::Script& script) {
-  const auto is_marked = [&](const std::string& text) { return has_mark_of_format(text, script); };
-  const auto has_variable = [](const auto& header) {
-    return header.second.find("{{") != std::string::npos;
-  };
-  return settings.setup || settings.login || settings.verify || !script.constants.empty() ||
-         std::ranges::any_of(settings.requests.words(), is_marked) ||
-         std::ranges::any_of(script.common_headers, has_variable);
+/// The format is decided once for the whole workload, because its texts share their variables.
+Mark mark_of_workload(const HttpSettings& settings, const conversation::Script& script) {
+  if (settings.setup || settings.login || settings.verify || !script.constants.empty())
+    return Mark::kStrong;
+  Mark mark = Mark::kNone;
+  for (const auto& [name, value] : script.common_headers) {
+    if (value.find("{{$") != value.npos || value.find("{{newUuid}}") != value.npos)
+      mark = Mark::kStrong;
+  }
+  for (const std::string& text : settings.requests.words())
+    mark = std::max(mark, mark_of_format(text, script));
+  return mark;
 }
 
 /// Returns a note if the text has two readings, and otherwise "".
-std::string read_text(const Cursor& at, const std::string& text, bool is_plain,
+std::string read_text(const Cursor& at, const std::string& text, Mark of_workload,
                       conversation::Script& script) {
-  if (is_plain) return read_plain_request(text, script);
+  if (of_workload == Mark::kNone) return read_plain_request(text, script);
   script.has_header_lines = false;
   read_entry(at, text, script);
-  if (!script.has_header_lines || has_mark_of_format(text, script)) return "";
-  return "the lines under the URL are sent as headers; if they are the body, put a "
-         "Content-Type and an empty line before them";
+  const bool is_ambiguous = mark_of_format(text, script) == Mark::kNone
+                                ? script.has_header_lines
+                                : of_workload == Mark::kWeak;
+  if (!is_ambiguous) return "";
+  return "the lines under the URL are sent as headers, sections or further requests. To confirm "
+         "that, "
+         "add a line such as `HTTP 200`; if they are the body, also put them between two lines of "
+         "```";
 }
 
 /// Returns the requests of all stages, and adds those of a round to the suite.
@@ -174,7 +183,7 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
       scenario.warnings.push_back(
           fmt::format("workload.variables.{}: replace {} with a value", name, value));
   }
-  const bool is_plain = !is_conversation(settings, script);
+  const Mark mark = mark_of_workload(settings, script);
   for (const auto& [key, stage, texts] : {std::tuple{"setup", kSetup, settings.setup},
                                           {"login", kLogin, settings.login},
                                           {"requests", kRound, settings.requests},
@@ -184,8 +193,7 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
       const Cursor at = entry_of(keys.nearest(key), i);
       try {
         std::size_t next = script.requests.size();
-        if (const std::string note = read_text(at, texts.words()[i], is_plain, script);
-            !note.empty())
+        if (const std::string note = read_text(at, texts.words()[i], mark, script); !note.empty())
           scenario.warnings.push_back(fmt::format("workload.{}[{}]: {}", key, i, note));
         for (; next < script.requests.size(); ++next) {
           TestSuite::Request target = target_of(script.requests[next], scenario, suite);
