@@ -44,9 +44,7 @@ std::string why_recovery_is_off(const Run& run) {
   if (scenario.protocol->recovery == nullptr)
     return scenario.always_checks_recovery ? kExpectsOther
                                            : "the protocol declares no recovery time";
-  // Only the audit has extended this run of a model, and it is not part of the verdict.
-  const bool is_extended = &run.as_planned() != &run && !scenario.protocol->traits().costly_runs;
-  return is_extended || has_unstated_loss(run) ? kExpectsOther : "";
+  return has_unstated_loss(run) ? kExpectsOther : "";
 }
 
 verdict::Selection selection_of(const Run& run) {
