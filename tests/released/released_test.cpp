@@ -123,7 +123,20 @@ TEST_P(ReleasedLong, AllScenariosEndAsInTheirRelease) {
   for (const auto& [file, code] : accepted) ADD_FAILURE() << release << " has no file " << file;
 }
 
-INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong, ::testing::ValuesIn(released_commits()),
+/// compare.py tests the others, and more strictly.
+std::vector<std::string> releases_without_results() {
+  std::vector<std::string> commits = released_commits();
+  std::erase_if(commits, [](const std::string& commit) {
+    return fs::exists(testdata() / "../results" / (commit + ".tsv"));
+  });
+  return commits;
+}
+
+TEST(Releases, EachNewOneHasItsResults) {
+  EXPECT_EQ(releases_without_results().back(), "e6bd864d");
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong, ::testing::ValuesIn(releases_without_results()),
                          [](const auto& tested) { return tested.param; });
 
 TEST(Releases, EachHasItsOwnNumberAndItsNotes) {
