@@ -54,6 +54,8 @@ void add_changes(CLI::App& command, ScenarioOptions& options) {
   command.add_option("--memory", options.memory,
                      "address space limit per process, such as 2GiB (default: the machine's memory "
                      "divided by the number of processes)");
+  // A printed command repeats these limits, and a script may append its own to that command.
+  for (const char* limit : {"--timeout", "--memory"}) command.get_option(limit)->take_last();
 }
 
 void Console::prepare(std::string_view stage) {
