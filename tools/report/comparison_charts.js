@@ -32,7 +32,7 @@ function overlay(plot, rows, curve) {
 }
 
 /** Draws all settings in one chart, against the throughput or around the fault. */
-export function decidingChart({ kind, title, series, fault_ms }) {
+export function decidingChart({ kind, title, series, faults }) {
   const [xs, ys] = [0, 1].map((i) => series.flatMap(({ points }) => points.map((point) => point[i])));
   const rates = (values) => ({ values: [0, ...values], show: shownIn["per s"] });
   const range = [Math.min(0, ...xs), Math.max(0, ...xs)];
@@ -40,7 +40,7 @@ export function decidingChart({ kind, title, series, fault_ms }) {
     kind === "load"
       ? new Plot(title, rates(xs), { values: ys, log: true, show: shownIn.ms })
       : new Plot(title, { values: xs, range, show: shownIn.ms }, rates(ys));
-  if (kind === "fault") plot.band(0, Math.min(fault_ms, range[1]));
+  for (const [from, until] of faults) plot.band(Math.min(from, range[1]), Math.min(until, range[1]));
   for (const { name, points, style } of series) {
     plot.line(points, style, "median");
     if (kind === "load") for (const [x, y] of points) plot.dot(x, y, style);

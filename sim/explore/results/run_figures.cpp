@@ -93,10 +93,11 @@ void add_incidents(const std::vector<Impact::Incident>& incidents, RunFigures& o
   out.add("failed", billionths(failed));
 }
 
-/// Counts acknowledgements in time slices that are aligned with the start of a fault.
-void add_around(const Run& run, const Impact::Incident& fault, const std::vector<Operation>& ok,
-                RunFigures& out) {
+/// Counts acknowledgements in time slices that are aligned with the start of the first fault.
+void add_around(const Run& run, const std::vector<Impact::Incident>& faults,
+                const std::vector<Operation>& ok, RunFigures& out) {
   constexpr std::int64_t kBefore = 10, kAfter = 50;
+  const Impact::Incident& fault = faults.front();
   const Duration duration = run.scenario().duration;
   const Duration slice = std::max(duration / 120, 1_ns);
   const Time end = std::min(run.world().now(), Time{} + duration);
@@ -110,7 +111,11 @@ void add_around(const Run& run, const Impact::Incident& fault, const std::vector
   }
   out.add("around.slice", slice);
   out.add("around.before", before);
-  out.add("around.lasts", fault.until - fault.from);
+  for (const Impact::Incident& each : faults) {
+    if (each.from > fault.from + slice * after) break;
+    out.add("around.begins", each.from - fault.from);
+    out.add("around.lasts", each.until - each.from);
+  }
   for (const std::int64_t n : counts) out.add("around.answered", n);
 }
 
@@ -326,7 +331,7 @@ MeasuredRun measure_to_end(Run& run, const std::vector<Measurable>& wanted) {
   if (impact.during_faults) add_during_faults(*impact.during_faults, samples, out);
   if (!impact.incidents.empty()) {
     add_incidents(impact.incidents, out);
-    add_around(run, impact.incidents.front(), ok, out);
+    add_around(run, impact.incidents, ok, out);
   }
   if (!impact.load.empty()) add_load_steps(impact, out);
   return measured;

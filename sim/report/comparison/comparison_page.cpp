@@ -133,7 +133,7 @@ Json answer_on_page(const std::vector<BenchRow>& rows) {
            {{"kind", kKinds[static_cast<int>(chart.kind)]},
             {"title", chart.title},
             {"column", chart.column.key},
-            {"fault_ms", chart.fault_ms},
+            {"faults", chart.faults},
             {"series", std::move(series)}}}};
 }
 

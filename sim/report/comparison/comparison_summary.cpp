@@ -143,8 +143,10 @@ std::string legend_of(const std::vector<BenchRow>& rows) {
         100 * rows.back().significance.min_effect, 100 * kFalseAlarms);
   }
   if (std::ranges::any_of(rows, &BenchRow::has_slo)) {
-    text += "✗  at least one seed misses the objective\n";
+    text += "✗  at least one seed misses the objective; values are rounded to the worse\n";
   }
+  if (rows.front().attainment(Objective::Metric::kOutage) && rows.front().estimate("unanswered"))
+    text += "The objective `outage` covers the whole load; the column begins at a fault.\n";
   if (const auto threshold = rows.front().outage_threshold) {
     text += fmt::format(
         "In all rows, an outage is a wait of more than {} with no successful operation.\n",

@@ -20,6 +20,12 @@ std::string slo_cell(const Attainment* a) {
   return fmt::format("{} / {}{}", median, a->objective.text_of(a->worst.value), mark);
 }
 
+/// A median over fewer runs may seem to contradict its neighbours.
+std::string subset_of(const BenchRow& row, const Estimate* e) {
+  if (e == nullptr || e->values.size() >= row.runs.size()) return "";
+  return fmt::format(" ({})", count_of(e->values.size(), "run"));
+}
+
 std::string markdown_table(const TableCells& lines) {
   std::string text;
   for (const std::vector<std::string>& line : lines) {
@@ -96,6 +102,7 @@ TableCells short_table(const Answer& answer) {
     for (const Column& column : answer.columns) {
       const Estimate* const e = row->estimate(column.key);
       lines.back().push_back(e == nullptr ? "-" : e->median_text() + mark_of(e));
+      lines.back().back() += subset_of(*row, e);
     }
   }
   return lines;
@@ -111,7 +118,7 @@ TableCells medians_table(const std::vector<BenchRow>& rows) {
     lines.push_back({shown(row->label), verdicts_of(*row)});
     for (const Column& column : columns) {
       const Estimate* e = row->estimate(column.key);
-      lines.back().push_back(cell_of(e));
+      lines.back().push_back(cell_of(e) + subset_of(*row, e));
       worst.push_back(e == nullptr ? "-" : column.text(e->worst.value));
     }
     if (row->runs.size() > 1 && !columns.empty()) lines.push_back(std::move(worst));

@@ -105,7 +105,9 @@ DecidingChart deciding_chart(const std::vector<BenchRow>& rows, const Recommenda
 
   chart = {kFault, "throughput around the first fault" + in_case};
   if (has_series(around_fault)) {
-    chart.fault_ms = in_ms(medians_of(*chart.series.front().row, "around.lasts")[0]);
+    auto begins = medians_of(*chart.series.front().row, "around.begins");
+    for (const auto& [i, lasts] : medians_of(*chart.series.front().row, "around.lasts"))
+      chart.faults.emplace_back(in_ms(begins[i]), in_ms(begins[i] + lasts));
     return chart;
   }
   chart = {};

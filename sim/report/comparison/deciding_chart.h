@@ -27,7 +27,7 @@ struct DecidingChart {
   std::string title;
   std::vector<Series> series;  // It is empty if nothing was measured.
   Column column;
-  double fault_ms = 0;  // How long the fault lasts.
+  std::vector<std::pair<double, double>> faults;  // The x at which each begins and ends.
 };
 
 /// Orders rows by their rate, their clients and their think time.

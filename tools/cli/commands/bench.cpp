@@ -156,6 +156,8 @@ double run_surveys(BenchOptions options, const std::vector<BenchRow*>& rows,
   header.plugins = options.scenario.plugins;
   Console console;
   ResultStore store = open_store(options, std::move(header), console);
+  if (store.header().shard.count > 1)
+    console.note("warning: this answer covers one shard; `merge` all of them, and use --resume");
   if (!options.until_decided) return survey_rows(store, options, rows), kFalseAlarms;
   return survey_until_decided(store, all, options.budget, [&](const std::string& budget) {
     options.budget = budget;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/explore/results/result_store.h"
+#include "sim/host/format.h"
 #include "sim/host/pilot_process.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/command.h"
@@ -107,7 +108,14 @@ static int merge(const MergeOptions& options) {
   report.missing = missing_of(store, options);
   report.gaps = store.exercised().gaps();
   if (!report.missing.empty()) summary.leave_open();
-  return write_results(options, files, report, store);
+  const int code = write_results(options, files, report, store);
+  if (store.header().compares) {
+    Console().note(fmt::format(
+        "This verdict covers the runs of all settings. For the answer of the comparison, repeat "
+        "its `bench` command with --out {} --resume.",
+        shell_quoted(options.out)));
+  }
+  return code;
 }
 
 void add_merge_command(CLI::App& app, int& exit_code) {

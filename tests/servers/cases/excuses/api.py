@@ -2,6 +2,7 @@
 import itertools
 import os
 import socket
+import time
 
 FLAW, server, kept = os.environ["FLAW"], socket.create_server(("", 80)), []
 is_stuck = False
@@ -13,6 +14,8 @@ for count in itertools.count(1):
     if count == 3 and FLAW == "hangs":
         kept.append(client)
         continue
+    if FLAW == "slow":
+        time.sleep(0.05)
     try:
         if "RATES" in os.environ:
             with socket.create_connection((b"rates", 80), timeout=1) as rates:

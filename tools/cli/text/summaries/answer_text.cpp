@@ -81,9 +81,11 @@ class TextChart {
       lines.push_back({shown(series.name), bars});
     }
     lines.front().push_back("█ ≥" + rate(top));
-    const std::size_t begin = x_.cell_of(0, cells), end = x_.cell_of(chart_.fault_ms, cells);
-    lines.push_back({"fault", std::string(begin, ' ') + std::string(end - begin + 1, '^'),
-                     "to +" + time(x_.high)});
+    std::string marks(cells, ' ');
+    for (const auto& [from, until] : chart_.faults) {
+      for (auto i = x_.cell_of(from, cells); i <= x_.cell_of(until, cells); ++i) marks[i] = '^';
+    }
+    lines.push_back({"fault", marks, "to +" + time(x_.high)});
     return table(lines);
   }
 
