@@ -47,8 +47,17 @@ Found missed_objective(const Case& c) {
                                  objective.is_minimum ? "least" : "most", objective.target));
   }
   if (misses.empty()) return std::nullopt;
-  return Finding{fmt::to_string(fmt::join(misses, "; ")),
-                 fmt::format("missed {}", fmt::join(names, ", "))};
+  Finding finding{fmt::to_string(fmt::join(misses, "; ")),
+                  fmt::format("missed {}", fmt::join(names, ", "))};
+  // `why` then explains the slowest operation.
+  const auto wait = [&](const Operation& op) {
+    const bool is_load = op.invoked_at < c.evidence.conditions.audit_begins;
+    return is_load && metrics::succeeded(op) ? op.returned_at - op.invoked_at : Duration{};
+  };
+  const auto slowest = std::ranges::max_element(c.evidence.operations, {}, wait);
+  if ((names[0] == "p50" || names[0] == "p99") && slowest != c.evidence.operations.end())
+    finding.node = slowest->client, finding.operations = {slowest->id};
+  return finding;
 }
 
 Found unmeasured_objective(const Case& c) {
