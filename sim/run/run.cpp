@@ -445,6 +445,7 @@ SEEDBED_HOT void Run::finish_exchange(const Step& step) {
 void Run::found_all(std::vector<Report::Finding> findings) {
   for (const InvariantInfo& info : scenario_->protocol->invariants) {
     if (info.kind != InvariantKind::kLiveness || reason_to_omit(*scenario_, info).empty()) continue;
+    if (detail::has_property(*scenario_, info.name)) continue;  // The findings are the property's.
     std::erase_if(findings, [&](const auto& finding) { return finding.invariant == info.name; });
   }
   const bool was_over = over_;
