@@ -7,7 +7,7 @@
 namespace seedbed {
 
 bool acts_on_messages(const FaultInfo& fault) {
-  return fault.weather || &fault == &faults::kHold || &fault == &faults::kReplay ||
+  return fault.weather || fault.cuts || &fault == &faults::kHold || &fault == &faults::kReplay ||
          &fault == &faults::kBandwidth;
 }
 

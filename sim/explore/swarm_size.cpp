@@ -22,7 +22,8 @@ bool may_resize(const Scenario& scenario) {
     return entry.one_of.empty() || std::ranges::any_of(entry.one_of, names_nodes);
   };
   const Range<std::uint32_t> sizes = runtime_search(scenario).sizes(scenario);
-  if (sizes.min == sizes.max) return false;
+  // A smaller cluster need not survive as many losses.
+  if (sizes.min == sizes.max || scenario.promise.survives > 0U) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);

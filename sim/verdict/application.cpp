@@ -38,7 +38,11 @@ bool must_run(const Service& service) { return !is_lost(service) && !service.has
 
 /// Whether a fault explains that it does not work. Nobody knows which of its peers it needs.
 bool is_excused(const Case& c, const Service& service) {
-  if (service.is_damaged || service.is_removed || !c.evidence.faults.persistent.empty())
+  const auto impairs_it = [&](const Disturbance& f) {
+    return f.persists && f.reach == Disturbance::Reach::kOwnNodes && f.hits(service.node);
+  };
+  if (service.is_damaged || service.is_removed || !c.evidence.faults.persistent.empty() ||
+      c.evidence.disturbances.any(impairs_it))
     return true;
   return service.has_peers && !c.evidence.application.survives_its_losses &&
          find_service(c, is_lost) != nullptr;

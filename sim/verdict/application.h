@@ -27,6 +27,7 @@ struct DeclaredPromise {
   std::string_view check;  // It has tested the promise if it was evaluated and the promise was due.
   std::string remedy;      // It completes "to test it, ...".
   bool is_due = true;      // A promise about a kind of fault is due only after such a fault.
+  bool needs_search = false;  // Only a swarm has to test it, and it has if it is due.
 };
 
 struct Service {

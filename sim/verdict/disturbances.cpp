@@ -8,7 +8,7 @@ bool Disturbances::explain(const Failure& failure, Duration recovery) const {
   const Time since =
       std::min(failure.began, (failure.is_hang ? failure.ended : failure.began) - recovery);
   const auto is_cause = [&](const Disturbance& fault) {
-    return fault.reach == Disturbance::Reach::kService && fault.from <= failure.ended &&
+    return reaches(fault, failure.node) && fault.from <= failure.ended &&
            (fault.is_open || fault.kind->harm != Harm::kNone ||
             fault.until + fault.aftermath >= since);
   };
@@ -21,6 +21,14 @@ bool Disturbances::explain(const Failure& failure, Duration recovery) const {
     held += std::max(std::min(until, failure.ended) - std::max(from, failure.began), Duration{});
   return any(is_cause) || held >= kShortestTimeout || std::ranges::any_of(misuses, is_misuse) ||
          lost_message(since, failure.ended);
+}
+
+bool Disturbances::reaches(const Disturbance& fault, NodeId node) const {
+  const auto is_connected = [&](NodeId n) {
+    return components.contains(n) && components.at(n) == components.at(node);
+  };
+  return fault.reach == Disturbance::Reach::kService &&
+         (!components.contains(node) || std::ranges::any_of(fault.nodes, is_connected));
 }
 
 bool Disturbances::lost_message(Time from, Time until) const {

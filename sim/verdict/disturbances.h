@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -17,6 +18,8 @@ namespace seedbed::verdict {
 
 /// A shorter delay is not expected to exceed any timeout.
 inline constexpr Duration kShortestTimeout = 90_ms;
+/// A delay of up to this is like an ordinary latency, even if a request meets it many times.
+inline constexpr Duration kSlightDelay = 5_ms;
 
 struct Disturbance {
   /// Each of these includes the ones before it.
@@ -51,12 +54,15 @@ struct Disturbance {
 struct Failure {
   Time began, ended;
   bool is_hang = false;
+  NodeId node = kNobody;  // Where it has failed, if that is known.
 };
 
 /// It refers to its run, and is valid until that continues.
 struct Disturbances {
   /// Decides whether anything may have caused the failure, given the time to recover from it.
   bool explain(const Failure& failure, Duration recovery) const;
+  /// Whether the fault may make requests fail at this node.
+  bool reaches(const Disturbance& fault, NodeId node) const;
   /// Whether the network lost a message in this period, or held one for as long as a timeout.
   bool lost_message(Time from, Time until) const;
 
@@ -72,6 +78,8 @@ struct Disturbances {
   bool any(auto matches) const { return std::ranges::any_of(faults, matches); }
 
   std::vector<Disturbance> faults = {};  // In the order in which they began.
+  /// Nodes with different numbers cannot have affected each other. It is empty if that is unknown.
+  std::map<NodeId, std::uint32_t> components = {};
   detail::Mishaps mishaps = {};
   bool is_lossy = false;  // The network has lost a message by itself.
   std::optional<Time> last_fault_point = {};

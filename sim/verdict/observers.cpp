@@ -19,14 +19,17 @@ Found observed_violation(const Case& c) {
 
 Found nothing_observed(const Case& c) { return because(c.evidence.observed.why_vacuous); }
 
-constexpr const char* kUnfinished = "It was not started, or was killed before it finished.";
+constexpr const char* kUnfinished =
+    "Its command was not started, or was killed before it finished.";
 
 ObservedCheck check_of_rounds(std::string_view name, const auto& rules,
                               std::string_view other_doubt) {
   ObservedCheck check = {name, "One of these holds for some round.", "One of these holds.",
                          kUnfinished};
-  for (const auto& rule : rules)
-    (rule.fails ? check.fails : check.is_unknown).append(" ").append(rule.text);
+  for (const auto& rule : rules) {
+    if (name != "at-least-once" || (rule.name != "duplicate" && rule.name != "batch"))
+      (rule.fails ? check.fails : check.is_unknown).append(" ").append(rule.text);
+  }
   check.is_unknown += other_doubt;
   return check;
 }

@@ -347,6 +347,8 @@ std::vector<Rule> rules_of_applications() {
       rule_of_intermittent_errors(kRecoveryOfCommands),
       {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
        "With `serving: all`, commands have reached a server only before the last fault."},
+      {kRecoveryOfCommands, "no promise", kNotChecked, no_recovery_promised,
+       "The promise does not cover a persistent fault, or the servers that are lost."},
       {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,
        "After the last fault, no health check or final command ran, and no command reached a "
        "service."},

@@ -5,25 +5,33 @@
 
 namespace seedbed::verdict {
 
-Found unexplained_errors(const Case& c) {
-  constexpr std::size_t kMostKinds = 5;
-  const Disturbances& record = c.evidence.disturbances;
-  // A pool may notice a broken connection only when it next uses it, however late that is.
+/// A pool may notice a broken connection only when it next uses it, however late that is. Returns
+/// when each connection may have broken, the earliest last.
+static std::vector<Time> broken_connections(const Evidence& evidence, NodeId node) {
+  const Disturbances& record = evidence.disturbances;
   std::vector<Time> broken;
-  for (const Range<Time>& open : c.evidence.responses.connections) {
+  for (const Range<Time>& open : evidence.responses.connections) {
     const auto fault = std::ranges::find_if(record.faults, [&](const Disturbance& f) {
-      return f.reach == Disturbance::Reach::kService && open.min < f.from && f.from <= open.max;
+      return open.min < f.from && f.from <= open.max && record.reaches(f, node);
     });
     if (fault != record.faults.end()) broken.push_back(fault->from);
   }
-  std::ranges::sort(broken);
-  std::map<NodeId, std::size_t> noticed;  // One error may pass through several services.
+  std::ranges::sort(broken, std::greater());
+  return broken;
+}
+
+Found unexplained_errors(const Case& c) {
+  constexpr std::size_t kMostKinds = 5;
+  const Disturbances& record = c.evidence.disturbances;
+  std::map<NodeId, std::vector<Time>> unnoticed;  // One error may pass through several services.
   Finding found;
   for (const auto& [request, violation, is_deadlock] : c.evidence.responses.errors) {
     // A fault can change only the timing of transactions, and not the order of their locks.
     if (!is_deadlock && record.explain(request, c.promise.recovery_time)) continue;
-    std::size_t& next = noticed[violation.nodes.at(0)];
-    if (!is_deadlock && next < broken.size() && broken[next] <= request.ended) ++next;
+    const NodeId node = violation.nodes.at(0);
+    if (!unnoticed.contains(node)) unnoticed[node] = broken_connections(c.evidence, node);
+    std::vector<Time>& broken = unnoticed[node];
+    if (!is_deadlock && !broken.empty() && broken.back() <= request.ended) broken.pop_back();
     else if (std::ranges::count(found.violations, violation.shape, &Violation::shape) == 0)
       found.violations.push_back(violation);
     if (found.violations.size() == kMostKinds) break;

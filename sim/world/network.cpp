@@ -124,7 +124,6 @@ const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, N
       happens(Question::kDuplicate, of_link(&LinkConfig::duplicate, config_.duplicate));
   for (const Overlay& overlay : overlays_) {
     if (!changes_fates(overlay) || !hits(overlay, key, name_hash)) continue;
-    ++touched_[overlay.id];
     apply_overlay(overlay, fold(message, overlay.stream), fate);
   }
   if (fate.duplicated) {
@@ -177,6 +176,8 @@ bool Network::decide_chance(std::uint64_t message, Question question, Probabilit
 void Network::apply_overlay(const Overlay& overlay, std::uint64_t bits, Fate& fate) const {
   const bool happens = seedbed::decide(answer(bits, 0), overlay.chance);
   const std::uint64_t how_much = answer(bits, 1);
+  // A fault with `only` counts each message of that type, so that a wrong name can be told apart.
+  touched_[overlay.id] += happens || overlay.kind == Overlay::Kind::kDelay || overlay.only != 0;
   switch (overlay.kind) {
     case Overlay::Kind::kLoss: fate.lost |= happens; break;
     case Overlay::Kind::kCorrupt: fate.corrupted |= happens; break;
@@ -263,12 +264,17 @@ bool Network::is_cut_now(NodeId from, NodeId to) const {
   if (from == to) return false;
   // On a routed network a cut removes edges, and only a lost route cuts servers off.
   if (routed_ && is_server(from) && is_server(to)) return topology_.hops(from, to) == 0;
-  return std::any_of(cuts_.begin(), cuts_.end(),
-                     [&](const Cut& cut) { return cut.blocks(from, to); });
+  bool is_blocked = false;
+  for (const Cut& cut : cuts_) {
+    if (cut.blocks(from, to)) is_blocked = true, ++touched_[cut.id];
+  }
+  return is_blocked;
 }
 
 std::uint32_t Network::add_cut(Cut cut) {
   cut.id = ++last_id_;
+  touched_.resize(std::size_t{last_id_} + 1);
+  touched_[cut.id] = routed_;  // There, it changes the routes even if it blocks nothing.
   cuts_.push_back(std::move(cut));
   weather_changed();
   reroute();

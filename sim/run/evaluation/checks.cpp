@@ -59,14 +59,7 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   if (properties.empty()) properties = run.as_planned().temporal_outcomes();
   for (const temporal::Outcome& outcome : properties) {
     const std::string& name = outcome.property->name;
-    verdict::Observed seen = {.note = outcome.note};
-    if (outcome.verdict == Verdict::kFail) {
-      seen.violations = detail::violations_of(run, name);
-      // A property fails even if the run has kept no violation under its name.
-      if (seen.violations.empty())
-        seen.violations.push_back(
-            {name, run.world().now(), run.world().events(), {}, "the property did not hold", ""});
-    }
+    verdict::Observed seen = {.violations = detail::violations_of(run, name), .note = outcome.note};
     if (outcome.verdict == Verdict::kUnknown) seen.why_undecided = outcome.note;
     outcomes.push_back(detail::outcome_of_observer(verdict::kTemporal, seen, name, "temporal"));
     SEEDBED_ASSERT(std::get<CheckResult>(outcomes.back()).verdict == outcome.verdict,
@@ -138,7 +131,11 @@ void add_checks(const Run& run, const std::vector<Operation>& operations, Result
   std::vector<verdict::DeclaredPromise> due;
   if (run.scenario().progress && !detail::has_drawn_faults(run.scenario()))
     due = detail::declared_promises(run);
-  std::erase_if(due, [](const auto& promise) { return !promise.is_due; });
+  std::erase_if(due, [&](const verdict::DeclaredPromise& promise) {
+    if (!promise.is_due && !promise.needs_search)
+      result.notes.push_back(fmt::format("`{}` was not tested: {}", promise.key, promise.remedy));
+    return !promise.is_due || promise.needs_search;
+  });
   for (CheckOutcome& outcome : outcomes_of(run, operations)) {
     detail::yield_name(run.scenario(), outcome);
     NotChecked* const skipped = std::get_if<NotChecked>(&outcome);

@@ -16,12 +16,21 @@ namespace {
 
 using verdict::Disturbance;
 
+/// It has no limit unless the fault only delays things.
+Duration longest_delay_of(const FaultRecord& fault) {
+  if (fault.info == &faults::kDelay || fault.info == &faults::kDiskSlow) return fault.exact->by.max;
+  if (fault.info == &faults::kReorder) return fault.exact->held.by.max;
+  if (fault.info == &faults::kPause && fault.until) return *fault.until - fault.at;
+  return Time::never() - Time{};
+}
+
 Disturbance::Reach reach_of(const FaultRecord& fault) {
   using enum Disturbance::Reach;
   constexpr std::int64_t kSlightDrift = 10'000'000;  // One percent changes no timeout much.
   if (had_no_effect(fault) || fault.info == &faults::kHeal) return kNothing;
-  if (fault.info != &faults::kClockDrift)
-    return fault.info == &faults::kDuplicate ? kOrder : kService;
+  if (fault.info == &faults::kDuplicate || longest_delay_of(fault) <= verdict::kSlightDelay)
+    return kOrder;
+  if (fault.info != &faults::kClockDrift) return kService;
   const Range<std::int64_t> drift = fault.exact->drift_ppb;
   return std::max(-drift.min, drift.max) > kSlightDrift ? kService : kOrder;
 }
@@ -45,7 +54,7 @@ Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s) {
           .until = is_loss ? fault.at : std::min(fault.until.value_or(fault.at), healed),
           .nodes = fault.on,
           .reach = reach_of(fault),
-          .has_struck = !had_no_effect(fault),
+          .has_struck = fault.info->cuts ? !fault.on.empty() : !had_no_effect(fault),
           .is_open = !fault.until && fault.info->end != nullptr,
           .persists = still_persists(fault),
           .aftermath = aftermath_of(fault, s.world) + retransmission_in(s.world),
@@ -107,13 +116,16 @@ verdict::Disturbances disturbances_of(const Run& run) {
   record.faults.reserve(run.chaos().records().size());
   for (const FaultRecord& fault : run.chaos().records()) {
     record.faults.push_back(disturbance_of(fault, run.scenario()));
-    if (still_persists(fault)) add_persistent(run, fault, record.persistent);
     if (fault.info->harm != Harm::kDamaged) continue;
     for (const NodeId n : fault.on) {
       if (!world.is_up(n)) record.stopped.emplace_back(n, Time::never());
     }
   }
   runtime_of(run.scenario()).complete_disturbances(run, record);
+  for (std::size_t i = 0; i < record.faults.size(); ++i) {
+    if (record.faults[i].persists && record.faults[i].reach == Disturbance::Reach::kService)
+      add_persistent(run, run.chaos().records()[i], record.persistent);
+  }
   return record;
 }
 

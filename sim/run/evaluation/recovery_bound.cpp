@@ -80,8 +80,12 @@ verdict::Exemption too_many_lost(const Run& run, std::span<const NodeId> victims
   const Protocol& protocol = *scenario.protocol;
   const std::set<NodeId> lost = lost_servers(run, record, victims);
   if (const auto survives = scenario.promise.survives; survives && !lost.empty()) {
-    if (lost.size() <= *survives) return {};
-    return {fmt::format("more servers are permanently lost than `survives: {}` allows", *survives)};
+    if (lost.size() > *survives)
+      return {
+          fmt::format("more servers are permanently lost than `survives: {}` allows", *survives)};
+    // The promise is about the cluster as it is written, whose members a search may have changed.
+    if (protocol.members == nullptr || !detail::has_drawn_faults(scenario)) return {};
+    if (!had_action(record) && protocol.members(run.world()).size() >= servers) return {};
   }
   const bool has_tolerance = protocol.promise.tolerance != nullptr && !protocol.needs_every_server;
   if (!protocol.survives_losses() && !has_tolerance && !std::ranges::includes(impaired, lost)) {

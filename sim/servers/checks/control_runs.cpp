@@ -4,6 +4,7 @@
 #include <exception>
 #include <memory>
 
+#include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/node/server_journal.h"
 
 namespace seedbed::detail {
@@ -60,6 +61,7 @@ bool passes_on_its_own(const Run& run, const std::string& command) {
   ServerJournal& journal = journal_in(control.world());
   journal.phases.is_control = true;
   const std::uint32_t episode = server_journal(run.world()).episodes.number;
+  journal.episodes.last = episode;
   while (journal.episodes.number != episode && control.step()) continue;
   journal.is_audit_repeatable = false;
   journal.tests.only_final_command = command;
@@ -68,6 +70,13 @@ bool passes_on_its_own(const Run& run, const std::string& command) {
   return journal.phases.digest_at_audit == server_journal(run.world()).phases.digest_at_audit &&
          journal.tests.has_passed_final_check &&
          control.violations().size() <= run.violations().size();
+}
+
+bool passes_without_later_episodes(const Run& run) {
+  Run control(run.as_written());
+  journal_in(control.world()).episodes.last = server_journal(run.world()).episodes.number;
+  control.to_end();
+  return verdict_of_audit(judge(control)) == Verdict::kPass;
 }
 
 }  // namespace seedbed::detail

@@ -1,4 +1,4 @@
-// Further runs that tell whether a failure is the application's fault. Each costs a boot, so they
+// Further runs that tell whether a failure is the application's fault. Each costs a boot, so most
 // are made only after a failure. Their results depend only on the scenario and its seed.
 #pragma once
 
@@ -15,5 +15,7 @@ bool starts_with_other_seeds(const Scenario& scenario);
 std::optional<Time> later_setup(const Run& run);
 /// Whether a final command that has failed succeeds if no other one runs before it.
 bool passes_on_its_own(const Run& run, const std::string& command);
+/// Whether the final audit would pass if no episode followed the current one.
+bool passes_without_later_episodes(const Run& run);
 
 }  // namespace seedbed::detail

@@ -8,6 +8,7 @@
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/race_checks.h"
+#include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/server_errors.h"
 #include "sim/servers/checks/waivers.h"
@@ -126,12 +127,28 @@ void add_server_promises(const Run& run, std::vector<verdict::DeclaredPromise>& 
   const auto& exchanges = journal.shared_traffic->exchanges();
   if (races::promises_serial_orders(s)) {
     all.push_back({"workload.serializable", verdict::kInterleavings,
-                   "add an `interleave` that `seedbed experiments` lists to `chaos`"});
+                   "add an `interleave` to `chaos` if `seedbed experiments` lists any"});
   }
   if (with.server_errors == servers::Exits::kForbid &&
       std::ranges::any_of(exchanges, could_show_error))
-    all.push_back(
-        {"with.server_errors", verdict::kServerErrors, "let the first fault begin later"});
+    all.push_back({"with.server_errors", verdict::kServerErrors,
+                   "let some requests precede all faults and `network.loss`"});
+  // Only a service that keeps calling another can leak or retry for each failed call.
+  std::map<std::string_view, std::size_t> calls;
+  const bool has_calls = (s.application || runs_commands(s.workload)) &&
+                         std::ranges::any_of(exchanges, [&](const auto& e) {
+                           return e.is_point && e.caller.value <= s.nodes &&
+                                  e.sent_at > journal.phases.faults_began_at &&
+                                  ++calls[e.route] >= verdict::kEnough;
+                         });
+  const auto add_of_calls = [&](const char* key, std::string_view check, bool is_tested) {
+    if (has_calls || is_tested)
+      all.push_back({key, check, "search for longer, with all faults", is_tested, true});
+  };
+  if (with.leaks == servers::Exits::kForbid)
+    add_of_calls("with.leaks", verdict::kLeaks, journal.leaks.has_examined);
+  if (std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) > 0)
+    add_of_calls("slo.amplification", verdict::kSlo, worst_outage(run).has_value());
   std::erase_if(all, [&](const auto& promise) { return with.waives("tested " + promise.key); });
 }
 

@@ -19,7 +19,7 @@ bool is_about_whole_run(const CheckResult& check) {
   constexpr std::string_view kOfWholeRun[] = {verdict::kProgress, verdict::kAvailability,
                                               verdict::kSlo,      verdict::kActions,
                                               verdict::kUpgrades, verdict::kRequests};
-  if (check.kind == "temporal" || check.name == verdict::kLeaks)
+  if (check.kind == "temporal" || check.is_untested || check.name == verdict::kLeaks)
     return check.verdict != Verdict::kFail;
   return check.kind == "run" && std::ranges::count(kOfWholeRun, check.name) > 0;
 }

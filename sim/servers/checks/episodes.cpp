@@ -4,8 +4,8 @@
 #include <span>
 
 #include "sim/run/evaluation/recovery.h"
-#include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/boot.h"
+#include "sim/servers/checks/control_runs.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/leaks.h"
 #include "sim/servers/spec/commands.h"
@@ -67,6 +67,10 @@ class Episodes {
       state_.step = i;
     }
     if (state_.stage == Stage::kOver) return;
+    // No audit would follow a fault that met its request only now.
+    for (traffic::RequestFault& armed : journal_.own_traffic().faults) {
+      if (state_.number > 0 && is_own(run_.chaos().records()[armed.record])) armed.left = 0;
+    }
     state_.number = plan_[state_.step].episode;
     state_.first_record = run_.chaos().records().size();
     begin_step(state_.step, std::exchange(state_.subjects, {}));
@@ -95,7 +99,16 @@ class Episodes {
     state_.stage = Stage::kEnding;
   }
 
+  bool awaits_request() const {
+    return std::ranges::any_of(journal_.shared_traffic->faults, [this](const auto& armed) {
+      const FaultRecord& record = run_.chaos().records()[armed.record];
+      if (armed.strikes > 0 || armed.left == 0 || !is_own(record)) return false;
+      return now_ + 1_ms < std::max(record.at + plan_[record.entry].wait, state_.least_end);
+    });
+  }
+
   bool have_faults_ended() const {
+    if (awaits_request()) return false;
     if (now_ < journal_.request_struck_at) return false;  // A request is yet to be repeated.
     return std::ranges::none_of(records(), [this](const FaultRecord& record) {
       const bool ends_with_duration = state_.least_end > Time{} && !record.info->ends_itself;
@@ -123,22 +136,19 @@ class Episodes {
       const auto op = history.completed(state_.completions);
       state_.successes += op.completion == Completion::kOk && op.invoked_at >= state_.since;
     }
-    const bool works = has_recovered() && (journal_.audits_episodes || load_shows_recovery());
+    const bool works = has_recovered();
     if (!works && !is_recovery_overdue()) return;
     if (journal_.audits_episodes) state_.stage = Stage::kAudit;
-    else if (works) begin_next_episode();
+    else if (works && may_go_on_without_audit()) begin_next_episode();
     else state_.stage = Stage::kOver;
   }
 
-  /// If the clients cannot stop for an audit, the rules of `recovery` examine their requests so
-  /// far.
-  bool load_shows_recovery() const {
-    if (!runs_commands(run_.scenario().workload)) return true;
-    if (now_ < state_.wakes_at) return false;
-    const ApplicationCase so_far(run_);
-    const verdict::Rule* const rule = so_far.rule_of(verdict::kRecoveryOfCommands);
-    return !so_far.awaits_drivers() &&
-           (rule == nullptr || rule->effect == verdict::Effect::kNotChecked);
+  /// If the clients cannot stop for an audit, a control run has it. Should that fail, this run
+  /// omits the later episodes too, and so fails in the same way.
+  bool may_go_on_without_audit() const {
+    if (state_.last != 0) return state_.number < state_.last;
+    return state_.number < std::ranges::max_element(plan_, {}, &ChaosEntry::episode)->episode &&
+           passes_without_later_episodes(run_);
   }
 
   bool is_recovery_overdue() const {

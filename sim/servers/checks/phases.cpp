@@ -124,7 +124,8 @@ class Phases {
   /// own.
   bool is_excused(const TestFailure& failure) {
     if (const std::optional<Time> since = failure.hangs_since) {
-      const verdict::Failure hang = {*since, *since + scenario_.workload->suite->timeout, true};
+      const verdict::Failure hang = {*since, *since + scenario_.workload->suite->timeout, true,
+                                     failure.node};
       if (!disturbances_of(run_).explain(hang, recovery_time(run_).value_or(Duration{})))
         return false;
       if (state_.phase == Phase::kFaults) journal_.tests.excused_hangs.push_back(failure);

@@ -50,9 +50,17 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
   }
 
   // Nodes affect each other only through packets and shared volumes.
-  if (journal.connected.empty() || !journal.shared_volumes.empty()) return;
+  if (journal.links.empty() || !journal.shared_volumes.empty()) return;
+  auto& components = record.components;
+  for (const auto& [from, to] : journal.links) {
+    const std::uint32_t kept = components.try_emplace(from, from.value).first->second;
+    const std::uint32_t merged = components.try_emplace(to, to.value).first->second;
+    if (kept != merged) {
+      for (auto& [node, number] : components) number = number == merged ? kept : number;
+    }
+  }
   for (verdict::Disturbance& fault : record.faults) {
-    if (std::ranges::none_of(fault.nodes, [&](NodeId n) { return journal.connected.contains(n); }))
+    if (std::ranges::none_of(fault.nodes, [&](NodeId n) { return components.contains(n); }))
       fault.reach = std::min(fault.reach, Reach::kOwnNodes);
   }
 }

@@ -90,11 +90,12 @@ verdict::Decision decide_server_errors(const Run& run) {
   verdict::Evidence evidence = {.disturbances = disturbances_of(run)};
   verdict::Responses& seen = evidence.responses;
   for (const traffic::Exchange* e : errors)
-    seen.errors.push_back(
-        {{e->sent_at, *e->answered_at}, violation_of_error(run, *e), e->is_deadlock()});
+    seen.errors.push_back({{e->sent_at, *e->answered_at, false, e->callee},
+                           violation_of_error(run, *e),
+                           e->is_deadlock()});
   for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
     if (could_show_error(e) && e.sent_at >= journal.phases.faults_began_at)
-      seen.decoded.push_back({e.sent_at, *e.answered_at});
+      seen.decoded.push_back({e.sent_at, *e.answered_at, false, e.callee});
   }
   for (const auto& [number, c] : journal.shared_traffic->connects) {
     if (c.is_accepted && c.caller.value <= run.world().servers())

@@ -123,7 +123,7 @@ void Host::send_traffic(Context& ctx) {
     else on_packet(ctx, packet);
     const std::optional<Address> peer = cluster_.find(ip::destination_of(packet).address);
     if (peer && peer->node != ctx.self())
-      server_journal(ctx).connected.insert({ctx.self(), peer->node});
+      server_journal(ctx).links.insert({ctx.self(), peer->node});
     Connections::Action action = peer ? kForward : kDiscard;
     if (segment != nullptr && peer) action = connections_.filter(*segment, peer->node, true);
     if (segment != nullptr && !peer && segment->kind == ip::Segment::Kind::kOpen) {

@@ -107,6 +107,7 @@ struct EpisodeState {
   std::vector<NodeId> subjects;  // Those of the last step, if the latest episode got that far.
   Time least_end;  // The load of a written scenario goes on until then, after its last episode.
   std::uint32_t passed = 0;  // The latest episode that has passed an audit of its own.
+  std::uint32_t last = 0;    // If it is set, this is a control run, which omits the later episodes.
 };
 
 /// Only the owner of the phases changes this.
@@ -143,7 +144,7 @@ struct ServerJournal {
   std::optional<Time> setup_completed_at;          // When a server first said so through an SDK.
   Time stops_ended_at;                             // When the latest graceful stop was over.
   Time request_struck_at;                          // When a fault last met its request.
-  std::set<NodeId> connected;                      // The nodes from or to which a packet was sent.
+  std::set<std::pair<NodeId, NodeId>> links;       // The first has sent a packet to the second.
   std::string shared_volumes;                      // Their real folder.
   bool has_spared_shared_volume = false;           // A node with one has lost its power.
   std::optional<std::uint64_t> authority;          // The seed of the run's certificate authority.

@@ -25,6 +25,18 @@ inline std::string explain_rules(std::string_view check) {
 
 /// Returns tools/guides/checks.md.
 inline std::string reference_of_checks() {
+  const std::map<std::string_view, std::string_view> kinds = {
+      {verdict::kSdkAssertion,
+       "These rules decide each assertion that a program makes through an SDK."},
+      {verdict::kHistory,
+       "These rules decide each check of the clients' history, such as `linearizable`."},
+      {verdict::kInvariant, "These rules decide each invariant of a protocol model."},
+      {verdict::kRecoveryOfCommands, "These rules decide `recovery` for the workload `commands`."},
+      {verdict::kSchedule, "Each step of a written `schedule` can be taken."},
+      {verdict::kSimulation, "Real programs do only what Seedbed simulates."},
+      {verdict::kTemporal, "These rules decide each entry of `properties`."},
+      {verdict::kTestCommand, "These rules decide each of your own test commands."},
+      {verdict::kUntested, "This rule applies to any check that would be listed as not checked."}};
   std::map<std::string_view, std::string> tables;
   for (const verdict::Rule& rule : verdict::rules())
     tables[rule.check] +=
@@ -37,6 +49,7 @@ inline std::string reference_of_checks() {
     page += fmt::format("\n## {}\n\n", check);
     const auto info = std::ranges::find(general_checks(), check, &CheckInfo::name);
     if (info != general_checks().end()) page += fmt::format("{}\n\n", info->about);
+    else page += fmt::format("{}\n\n", kinds.at(check));
     page += "| Rule | Result | When it matches |\n|---|---|---|\n" + rows;
   }
   return page;
