@@ -75,5 +75,7 @@ void add_interleavings(ExperimentTable& table);
 void add_thread_switches(ExperimentTable& table);
 void add_slow_starts(ExperimentTable& table);
 void add_repeated_requests(ExperimentTable& table);
+/// Call it last, because it also promotes other experiments.
+void add_promise_experiments(ExperimentTable& table);
 
 }  // namespace seedbed::detail

@@ -239,6 +239,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_repeated_requests(t);
   add_interleavings(t);
   add_thread_switches(t);
+  add_promise_experiments(t);
   return std::move(t.rows);
 }
 

@@ -47,6 +47,7 @@ struct Experiment {
   std::optional<std::int64_t> date = {};
   static constexpr std::int64_t kAfterAllDates = INT64_MAX;
 
+  bool is_series() const { return steps.back().has("confirm"); }
   bool looks_for_race() const {
     return family == Family::kInterleaving || family == Family::kThreads;
   }

@@ -38,6 +38,10 @@ void sort_hand(auto& rows) {
     return row->experiment.family == Experiment::Family::kFirstUse ||
            row->experiment.looks_for_race();
   });
+  // A series of failed calls takes long, so it should not delay what the others find.
+  std::stable_partition(rows.begin(), rows.end(), [](const auto* row) {
+    return !row->experiment.is_series() && row->experiment.family != Experiment::Family::kDamage;
+  });
   // Time cannot run backwards, so the rows with dates exchange their places.
   for (auto a = rows.begin(); a != rows.end(); ++a) {
     for (auto b = a + 1; b != rows.end(); ++b) {
@@ -360,6 +364,7 @@ class Journal final : public ExperimentJournal {
     };
     std::map<Family, Row*> cheapest;
     Row* urgent = nullptr;
+    const bool is_last_place = taken.size() + 1 >= size_of_hand(like.value_or(seed));
     // A second try waits longest for its trigger, so it must not use up the time for first tries.
     const auto is_fresh = [this](const Row& row) { return is_open(row) && row.own.misses == 0; };
     const bool defers_retries = !repeats_ && std::ranges::any_of(rows_, is_fresh);
@@ -376,7 +381,10 @@ class Journal final : public ExperimentJournal {
       if (row.failed_earlier && !taken.empty()) continue;
       Row*& best = cheapest[row.experiment.family];
       if (best == nullptr || order(&row) < order(best)) best = &row;
-      if (urgency_of(row) == 0) continue;
+      // A series leaves the first place to a first use, and damage would end the hand early.
+      const bool yields =
+          row.experiment.family == Family::kDamage || (taken.empty() && row.experiment.is_series());
+      if (urgency_of(row) == 0 || (yields && !is_last_place && !row.failed_earlier)) continue;
       if (urgent == nullptr ||
           std::pair(urgency_of(*urgent), order(&row)) < std::pair(urgency_of(row), order(urgent))) {
         urgent = &row;

@@ -79,6 +79,8 @@ inline std::int64_t price_of(const Row& row) {
 /// It is 0 for most rows.
 inline int urgency_of(const Row& row) {
   if (row.failed_earlier && row.own.pending == 0 && row.own.misses <= row.own.strikes + 2) return 3;
+  // An earlier sweep has tested no promise for this one.
+  if (row.experiment.rank == Experiment::Rank::kSuspect && row.deals == 0) return 2;
   if (row.is_tried()) return 0;
   if (row.is_new || row.experiment.rank == Experiment::Rank::kSuspect) return 2;
   return row.experiment.rank == Experiment::Rank::kBasic || row.is_overdue ? 1 : 0;

@@ -1,0 +1,34 @@
+// The experiments without which a sweep has not tested a promise of its scenario.
+#include "sim/servers/node/parameters.h"
+#include "sim/servers/search/experiment_table.h"
+
+namespace seedbed::detail {
+
+static void add_loss(ExperimentTable& t, const std::string& target, const std::string& who) {
+  t.rows.push_back({Experiment::Family::kDamage,
+                    Experiment::Rank::kSuspect,
+                    target,
+                    "kill",
+                    {ExperimentTable::step("kill", who)},
+                    t.failover});
+}
+
+void add_promise_experiments(ExperimentTable& t) {
+  const Scenario& s = t.scenario;
+  if (s.promise.survives > 0U) {
+    if (t.is_cluster()) add_loss(t, "any server", "random");
+    for (const NodeGroup& group : s.groups) {
+      if (group.count > 1 && !t.is_cluster())
+        add_loss(t, group.name, ExperimentTable::one_of(group.name, group.count));
+    }
+  }
+  // A series of failed calls shows both what the caller keeps, and how often it retries.
+  if (bind_parameters<servers::Parameters>(s.parameters).leaks != servers::Exits::kForbid &&
+      std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) == 0)
+    return;
+  const auto series = std::ranges::min_element(
+      t.rows, {}, [](const Experiment& e) { return std::tuple(!e.is_series(), e.rank, e.length); });
+  if (series != t.rows.end() && series->is_series()) series->rank = Experiment::Rank::kSuspect;
+}
+
+}  // namespace seedbed::detail
