@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import psutil
-from search_cases import CASES, Case
+from search_cases import CASES, PACKAGE, Case
 
 ROOT = Path(__file__).resolve().parent.parent
 FINDINGS = ROOT / "tests/findings"
@@ -55,6 +55,10 @@ def installed(source: str, package: str, packages: Path) -> str:
         else:
             unpack_debian(source, package, prefix, packages / source)
     return str(prefix)
+
+
+def with_packages(settings: list[str], packages: Path) -> list[str]:
+    return [PACKAGE.sub(lambda named: installed(named[1], named[2], packages), s) for s in settings]
 
 
 def scenario_of(case: Case, packages: Path) -> Path:
@@ -117,11 +121,7 @@ def search(program: str, scenario: Path, settings: list[str], first: int, budget
 def measure(case: Case, options: argparse.Namespace) -> bool:
     settings = case.control if options.controls else case.bug
     assert settings is not None
-
-    def folder_of(package: re.Match[str]) -> str:
-        return installed(package[1], package[2], options.packages)
-
-    settings = [re.sub(r"{(\w+) (\S+)}", folder_of, setting) for setting in settings]
+    settings = with_packages(settings, options.packages)
     budget = options.budget or case.budget
     scenario, checks = scenario_of(case, options.packages), set(case.checks.split())
     with tempfile.TemporaryDirectory() as folder:

@@ -2,8 +2,10 @@
 
 A setting may name a package in braces, which stands for the folder in which it is installed.
 """
+import re
 from dataclasses import dataclass
 
+PACKAGE = re.compile(r"{(\w+) (\S+)}")
 ETCD_3_4_16 = "with.env.ETCD={conda etcd=3.4.16}/bin/etcd"
 ETCD_3_5_16 = "with.env.ETCD={trixie etcd-server}/usr/bin/etcd"
 ETCD_LATEST = "with.env.ETCD={unstable etcd-server}/usr/bin/etcd"
@@ -52,6 +54,16 @@ OUR_OWN = [
     Case("ladybug", "stores/scenario.yaml", DAMAGE, [], None, 60),
     Case("turso", "stores/scenario.yaml", DAMAGE, ["with.env.STORE=turso"],
          ["with.env.STORE=turso", "with.env.MODE=PASSIVE"], 60),
+    *(Case(f"checkpoint-{bug}", "checkpoint/scenario.yaml", DAMAGE, [f"with.env.BUG={bug}"], [], 30)
+      for bug in ("snapshot", "repair", "latent")),
+    *(Case(f"depot-{bug}", "depot/one.yaml", DAMAGE, [f"with.env.BUG={bug}"], [], 30)
+      for bug in ("twice", "nap", "lazy", "last")),
+    Case("depot-stamp", "depot/three.yaml", DAMAGE, ["with.env.BUG=stamp"], [], 30),
+    Case("pysyncobj-snapshot", "pysyncobj/scenario.yaml", LOSS, [], None),
+    Case("pysyncobj-terms", "pysyncobj/scenario.yaml", "recovery serving", [], None),
+    Case("serf-tags", "serf/scenario.yaml", "running", [], None),
+    Case("valkey-identity", "valkey/scenario.yaml", "recovery running",
+         ["with.env.BIN={conda valkey-server=9.1.0}/bin/valkey"], None),
     Case("dbos-lost-commit", "dbos/scenario.yaml", "eventually_charged_once.mjs", [], None),
     Case("dbos-two-replicas", "dbos/scenario.yaml", "healthy", ["groups[2].count=2"], None),
 ]
@@ -75,6 +87,10 @@ EVERYDAY = [
         "download": "no_crash",
         "locks": "no_deadlock",
         "balance": "interleavings",
+        "votes": "interleavings",
+        "invoice": "interleavings",
+        "lazy": OUTAGE,
+        "quota": OUTAGE,
     }.items()
 ] + [
     Case("everyday-initrace", "everyday/initrace.yaml", "healthy", [],
