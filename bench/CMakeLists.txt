@@ -1,8 +1,18 @@
 # The benchmarks that tools/bench runs. The engine is built with the project's normal flags, and the
 # baselines with the same flags or better ones.
+
+# It runs real programs, so it must be beside the files that they need.
+seedbed_sources(order_sources order)
+add_executable(seedbed_order ${order_sources})
+set_target_properties(seedbed_order PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)
+seedbed_link(seedbed_order LINKS sweeps PROTOCOLS servers)
+target_link_libraries(seedbed_order PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_compile_definitions(seedbed_order PRIVATE SEEDBED_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+seedbed_use_mimalloc(seedbed_order)
+
 find_package(benchmark QUIET)
 if(NOT benchmark_FOUND)
-  message(STATUS "bench/ is left out: Google Benchmark (libbenchmark-dev) is not installed")
+  message(STATUS "seedbed_bench is left out: Google Benchmark (libbenchmark-dev) is not installed")
   return()
 endif()
 

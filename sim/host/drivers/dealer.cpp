@@ -51,11 +51,14 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
   store_.set_journal(scenario, std::move(stored));
 }
 
+std::size_t Dealer::window_after(std::size_t dealt) {
+  return std::clamp<std::size_t>(dealt / 3, 4, 128);
+}
+
 bool Dealer::deal(Job job) {
   Search& search = searches_[job.scenario];
   if (!search.journal) return true;
-  while (search.turns.size() >= std::clamp<std::size_t>(search.dealt / 3, 4, 128) ||
-         !search.journal->can_deal()) {
+  while (search.turns.size() >= window_after(search.dealt) || !search.journal->can_deal()) {
     if (search.turns.empty()) return false;
     const auto& results = search.turns.begin()->second.results;
     if (!results) return false;

@@ -25,6 +25,9 @@ class Dealer {
   /// none, they inherit the results of the `earlier` sweeps.
   Dealer(ResultStore& store, Journals journals, std::vector<ResultStore> earlier);
 
+  /// The most hands whose results a journal may lack once it has dealt this many.
+  static std::size_t window_after(std::size_t dealt);
+
   /// Returns false if the job must wait for the result of an earlier one, or if its scenario is
   /// exhausted.
   bool deal(Job job);
