@@ -263,6 +263,8 @@ constexpr Example kExamples[] = {
        w.promise.serving = PromisedServers::kAll;
        w.service().last_reached = Time{} + 1_s * n;
      }},
+    {kRecoveryOfCommands, "no promise", 1, 0,
+     [](Written& w, int n) { w.evidence.faults.beyond_recovery = n > 0 ? "two are lost" : ""; }},
     {kRecoveryOfCommands, "nothing audited", 0, 1,
      [](Written& w, int n) {
        w.service(0).last_reached = w.service(1).last_reached = Time{} + 19_s;

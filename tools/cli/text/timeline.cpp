@@ -29,12 +29,13 @@ void add_faults(const Result& result, const NodeNames& name, std::vector<Moment>
     text += fault.info == &faults::kPartition ? fault.detail : join_names(fault.on, name);
     if (fault.info != &faults::kPartition && !fault.detail.empty()) text += "  " + fault.detail;
     text = shown(text);
+    if (fault.until && !fault.on.empty())
+      text += fmt::format("  for {}", brief(*fault.until - fault.at));
     if (fault.on.empty()) {
       text = styled(Style::kDim, text + "  (skipped)");
     } else if (fault.touched == std::uint64_t{0}) {
       text = styled(Style::kDim, text + "  (no effect)");
     } else {
-      if (fault.until) text += fmt::format("  for {}", brief(*fault.until - fault.at));
       if (detail::still_persists(fault)) text += "  (persists)";
       text = styled(Style::kYellow, text);
     }
