@@ -22,9 +22,10 @@ class ExperimentJournal {
   /// The experiments of one run.
   struct Hand {
     std::vector<std::string> experiments;
-    std::vector<ExperimentRecord> records;  // One for each, with only the name of its row.
-    std::size_t known_points = 0;           // How many the journal knew at the time.
-    std::uint64_t like = 0;                 // The seed that chooses the settings of the run.
+    std::vector<ExperimentRecord> records;       // One for each, with only the name of its row.
+    std::size_t known_points = 0;                // How many the journal knew at the time.
+    std::uint64_t like = 0;                      // The seed that chooses the settings of the run.
+    std::vector<std::uint64_t> conditions = {};  // For each, what has chosen those of its try.
   };
   virtual ~ExperimentJournal() = default;
 

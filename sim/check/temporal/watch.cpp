@@ -90,6 +90,7 @@ void Watch::happened(const Happening& happening) {
       if (!is_wanted_line(atom.word, happening, is_up_.size())) continue;
     } else if (atom.happens == Happens::kReaches) {
       if (!matches_point(atom.word, happening.name)) continue;
+      if (atom.left != 0 && happening.nodes[0].value != atom.left) continue;  // `on server N`
     } else if (atom.word != happening.name && atom.word != kAnyOperation) {
       continue;
     }

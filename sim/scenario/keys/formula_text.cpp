@@ -263,14 +263,22 @@ class FormulaParser {
         .kind = Formula::Kind::kHappens, .happens = Happens::kLogs, .word = std::string(text.text)};
   }
 
-  Formula point(const Token& text) const {
+  Formula point(const Token& text) {
     if (!words_.has_points) Tokens::complain(text, "`reaches` requires `protocol: servers`");
     if (text.kind != Token::Kind::kText) {
       Tokens::complain(text, "expected a part of a point in quotes, as in reaches \"sync /data\"");
     }
-    return {.kind = Formula::Kind::kHappens,
-            .happens = Happens::kReaches,
-            .word = std::string(text.text)};
+    Formula formula{.kind = Formula::Kind::kHappens,
+                    .happens = Happens::kReaches,
+                    .word = std::string(text.text)};
+    if (tokens_.now().text != "on") return formula;
+    tokens_.take();
+    tokens_.expect("server");
+    const Token token = tokens_.now();
+    const std::int64_t server = number();
+    if (server < 1 || server > 65'535) Tokens::complain(token, "expected a server's number, from 1");
+    formula.left = static_cast<decltype(formula.left)>(server);
+    return formula;
   }
 
   std::pair<std::string, std::vector<std::string_view>> names_of(Happens happens) const {

@@ -9,7 +9,6 @@ namespace seedbed::detail {
 
 void add_slow_starts(ExperimentTable& table) {
   using enum Dependency::Condition;
-  using enum Experiment::Rank;
   const auto& application = table.scenario.application;
   if (!application || !application->is_awaited || application->services.size() < 2) return;
   for (const ServiceSpec& service : application->services) {
@@ -18,18 +17,16 @@ void add_slow_starts(ExperimentTable& table) {
     const bool is_likely =
         application->awaiting(service.name, kStarted) != nullptr ||
         (application->awaiting(service.name, kHealthy) != nullptr && service.like.empty());
-    table.rows.push_back({Experiment::Family::kFirstUse,
-                          is_likely ? kBasic : kPromising,
+    table.rows.push_back({ExperimentTable::main_path_if(is_likely),
                           "the boot of " + service.name,
                           "slow start",
                           {ExperimentStep(kSlowStartKey, service.name)},
-                          is_likely ? 2_s : 8_s});
+                          Experiment::Place::kFirst});
   }
 }
 
 void add_repeated_requests(ExperimentTable& table) {
-  using enum Experiment::Family;
-  using enum Experiment::Rank;
+  using enum Experiment::Place;
   if (!sends_rounds(table.scenario)) return;
   for (const TestSuite::Request& request : table.scenario.workload->suite->round) {
     const std::string& route = request.route;
@@ -39,30 +36,25 @@ void add_repeated_requests(ExperimentTable& table) {
             fmt::format("sending {} twice (it needs `workload.idempotent`)", route));
       continue;
     }
-    const auto add = [&](Experiment::Family family, Experiment::Rank rank, const char* name,
+    const auto add = [&](Experiment::Place place, const char* name,
                          std::vector<ExperimentStep> steps) {
-      table.rows.push_back({family,
-                            rank,
-                            (family == kFirstUse ? "without faults: " : "") + route,
-                            name,
-                            std::move(steps),
-                            {},
-                            route});
+      const std::string trigger = (place == kFirst ? "without faults: " : "") + route;
+      table.rows.push_back({Experiment::List::kMainPath, trigger, name, std::move(steps), place});
     };
     const ExperimentStep repeat("repeat_request", route);
     const ExperimentStep at_once = repeat.with("times", "20");
     const ExperimentStep later = repeat.with("times", "3").with("later", Range<Duration>{1_s, 3_s});
-    add(kRequest, kBasic, "twice at once", {at_once});
-    add(kRequest, kBasic, "again later", {later});
+    add(kEarly, "twice at once", {at_once});
+    add(kEarly, "again later", {later});
     // An earlier experiment of the boot would excuse a server error.
-    add(kFirstUse, kBasic, "twice at once and again later", {at_once, later});
+    add(kFirst, "twice at once and again later", {at_once, later});
     if (request.servers.empty()) continue;
     std::vector<std::string> servers;
     servers.reserve(request.servers.size());
     for (const NodeId n : request.servers) servers.push_back(table.scenario.node_names()(n));
-    if (!table.may_fail_together()) servers.resize(1);
+    if (!table.is_promised(std::vector{ExperimentStep("terminate", servers)})) servers.resize(1);
     const Duration first = table.scenario.workload->think * 2 + 1_s;
-    add(kRequest, kPromising, "again after a restart",
+    add(kAny, "again after a restart",
         {later.with("later", first + table.boot + 2_s),
          ExperimentTable::step("terminate", servers, ExperimentTable::kBlink).at(first)});
   }

@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/search/promise_filter.h"
 #include "sim/servers/spec/application.h"
 
 namespace seedbed::detail {
 
 struct ExperimentTable {
   using Step = ExperimentStep;
+  using List = Experiment::List;
   static constexpr Duration kBlink = 10_ms;
 
   ExperimentTable(const Scenario& of, const Pilot& measured)
@@ -23,18 +25,19 @@ struct ExperimentTable {
         failover(std::max({measured.failover, boot, 500_ms})) {}
 
   bool is_cluster() const { return scenario.nodes > 1 && !is_application(scenario); }
-  bool may_fail_together() const { return scenario.promise.faults == PromisedFaults::kAll; }
-  /// Whether any server may fail while another one has not yet recovered.
-  bool may_overlap_faults() const {
-    return scenario.nodes == 1 || (may_fail_together() && scenario.promise.repair.empty());
+  bool is_promised(std::span<const Step> steps) const {
+    return why_beyond_promise(scenario, steps).empty();
   }
-  bool may_damage_files() const {
-    return is_cluster() && scenario.nodes == 3 && scenario.promise.survives.value_or(0) > 0 &&
-           may_fail_together();
-  }
+  /// The declared actions other than the repair, each with the time that its effects may take.
+  std::vector<std::pair<std::string, Range<Duration>>> actions() const;
   /// Whether the service is a stock database or broker that the code under test uses.
   bool is_dependency(const ServiceSpec& service) const;
+  bool is_dependency(NodeId n) const {
+    const ServiceSpec* const service = scenario.application ? scenario.application->of(n) : nullptr;
+    return service != nullptr && is_dependency(*service);
+  }
 
+  static List main_path_if(bool holds) { return holds ? List::kMainPath : List::kOthers; }
   /// Lengths vary by the seed, from half to one and a half times this.
   static Range<Duration> around(Duration length) { return {length / 2, length * 3 / 2}; }
   static Step step(std::string_view fault, Step::Field who, Duration length = {}) {

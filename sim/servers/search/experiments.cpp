@@ -1,9 +1,6 @@
 // The experiments that need no point.
 #include "sim/servers/search/experiments.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "sim/base/list_text.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/servers/search/experiment_table.h"
@@ -14,18 +11,17 @@ namespace seedbed::detail {
 
 namespace {
 
-using enum Experiment::Rank;
 using Table = ExperimentTable;
 
-void add_untriggered(Table& t, Experiment::Rank rank, const std::string& target,
-                     std::string_view fault, std::vector<Table::Step> steps, Duration length = {}) {
-  t.rows.push_back(
-      {Experiment::Family::kOutage, rank, target, std::string(fault), std::move(steps), length});
+Experiment& add_untriggered(Table& t, const std::string& target, std::string_view fault,
+                            std::vector<Table::Step> steps) {
+  return t.rows.emplace_back(
+      Experiment{Table::List::kOutages, target, std::string(fault), std::move(steps)});
 }
 
-void add_outage(Table& t, Experiment::Rank rank, const std::string& target, std::string_view fault,
-                const std::string& who, Duration length) {
-  add_untriggered(t, rank, target, fault, {Table::step(fault, who, length)}, length);
+Experiment& add_outage(Table& t, const std::string& target, std::string_view fault,
+                       const std::string& who, Duration length) {
+  return add_untriggered(t, target, fault, {Table::step(fault, who, length)});
 }
 
 /// A service may have no connection at a random moment, so the rows of such points break them.
@@ -40,63 +36,43 @@ bool has_network_points(const Table& t, const std::string& service) {
 }
 
 void add_everyday_faults(Table& t, const std::string& target, const std::string& who,
-                         Experiment::Rank of_kill = kPromising) {
-  add_outage(t, of_kill, target, "terminate", who, Table::kBlink);
-  add_outage(t, kPromising, target, "stop", who, Table::kBlink);
+                         bool is_kill_severe = false) {
+  add_outage(t, target, "terminate", who, Table::kBlink).is_severe = is_kill_severe;
+  add_outage(t, target, "stop", who, Table::kBlink);
   if (!has_network_points(t, target)) {
-    add_outage(t, kPromising, target, "reset", who, {});
-    add_outage(t, kPromising, target, "drop", who, t.failover);
+    add_outage(t, target, "reset", who, {});
+    add_outage(t, target, "drop", who, t.failover);
   }
-  add_outage(t, t.scenario.nodes > 1 ? kBasic : kPromising, target, "pause", who, t.failover * 3);
-}
-
-void add_total_failures(Table& t) {
-  if (t.scenario.nodes > 1 && !t.may_fail_together()) return;
-  for (const char* fault : {"crash", "torn_write"})
-    add_untriggered(t, kBasic, "all servers", fault, t.total_failure(fault));
-  t.rows.back().second_restart = t.total_failure("crash", "it");
-}
-
-void add_deployment(Table& t, const std::string& target, const std::string& who,
-                    std::uint32_t count) {
-  add_untriggered(t, kPromising, target, "rolling_restart", {Table::step("rolling_restart", who)},
-                  (t.boot + 1_s) * count);
+  add_outage(t, target, "pause", who, t.failover * 3).is_severe = t.scenario.nodes > 1;
 }
 
 void add_service_faults(Table& t, const NodeGroup& group) {
   const std::string one = Table::one_of(group.name, group.count);
-  if (group.count > 1) add_deployment(t, group.name, group.name, group.count);
-  if (t.scenario.promise.faults == PromisedFaults::kDeployments) {
-    if (group.count > 1) add_outage(t, kPromising, group.name, "stop", one, 1_s);
-    return;
-  }
+  const auto add = [&](std::string_view name, const char* fault, Range<Duration> length) {
+    add_untriggered(t, group.name, name, {Table::step(fault, one).with("for", length)});
+  };
   // For a single instance, a deployment is a graceful stop that also replaces the container.
   const ServiceSpec& service = *t.scenario.application->find(group.name);
-  if (group.count == 1 && service.container && service.container->image != Container::kHost)
-    add_deployment(t, group.name, group.name, 1);
-  add_everyday_faults(t, group.name, one, t.is_dependency(service) ? kPromising : kBasic);
-  // Its machine stays up, and so refuses connections.
-  add_untriggered(t, kBasic, group.name, "outage", {Table::step("stop", one, 4_s)}, 4_s);
-  add_outage(t, kPromising, group.name, "crash", one, 1_s);
-  const auto add_pause = [&](std::string_view name, Range<Duration> length) {
-    add_untriggered(t, kPromising, group.name, name,
-                    {Table::step("pause", one).with("for", length)}, length.min);
-  };
+  if (group.count > 1 || (service.container && service.container->image != Container::kHost))
+    add_outage(t, group.name, "rolling_restart", group.name, {});
+  add_everyday_faults(t, group.name, one, !t.is_dependency(service));
+  add("outage", "stop", {2_s, 6_s});  // Its machine stays up, and so refuses connections.
+  t.rows.back().is_severe = true;
+  add_outage(t, group.name, "crash", one, 1_s);
   if (const Duration length = t.pilot.timeout + 1_s; length > t.failover * 3 / 2)
-    add_pause("pause beyond the timeouts", {length, length});
-  if (t.scenario.nodes > 1) add_outage(t, kPromising, group.name, "isolate", one, 3_s);
+    add("pause beyond the timeouts", "pause", {length, length});
+  if (t.scenario.nodes > 1) add_outage(t, group.name, "isolate", one, 3_s);
   if (group.count == 1) return;
   // Leases and visibility timeouts last from 10 s to a minute, and then another instance takes
   // over.
-  add_untriggered(t, kPromising, group.name, "long isolation", {Table::step("isolate", one, 30_s)},
-                  30_s);
-  add_pause("long pause", {12_s, 16_s});
-  add_pause("very long pause", {32_s, 70_s});
+  add("long isolation", "isolate", {15_s, 45_s});
+  add("long pause", "pause", {12_s, 16_s});
+  add("very long pause", "pause", {32_s, 70_s});
 }
 
 /// One server falls far behind. The others then restart, or run an action, and so forget what they
 /// would have sent it from memory.
-void add_lagging_server(Table& t, NodeId laggard, const std::vector<std::string>& actions) {
+void add_lagging_server(Table& t, NodeId laggard) {
   const NodeNames names = t.scenario.node_names();
   const Duration lag = std::max(t.failover * 3, 3_s);
   std::vector<std::string> others;
@@ -104,17 +80,16 @@ void add_lagging_server(Table& t, NodeId laggard, const std::vector<std::string>
     if (n != laggard) others.push_back(names(n));
   }
   const Table::Step cut = Table::step("isolate", names(laggard)).with("for", lag);
-  const Range<Duration> late = {lag * 2 / 3, lag};
-  const std::string target = "lagging: " + names(laggard);
-  if (t.may_overlap_faults()) {
-    add_untriggered(t, kBasic, target, "restart of the others",
-                    {cut, Table::step("terminate", others, Table::kBlink).at(late)}, lag);
-  }
-  for (const std::string& name : actions)
-    add_untriggered(t, kPromising, target, name, {cut, Table::action(name, others).at(late)}, lag);
+  const auto add = [&](std::string_view name, const Table::Step& step) {
+    const Range<Duration> late = {lag * 2 / 3, lag};
+    add_untriggered(t, "lagging: " + names(laggard), name, {cut, step.at(late)});
+  };
+  add("restart of the others", Table::step("terminate", others, Table::kBlink));
+  t.rows.back().is_severe = true;
+  for (const auto& [name, length] : t.actions()) add(name, Table::action(name, others));
 }
 
-void add_cluster_faults(Table& t, const std::vector<std::string>& actions) {
+void add_cluster_faults(Table& t) {
   const Protocol& protocol = *t.scenario.protocol;
   const std::string_view leader = protocol.roles[0].name;
   const bool has_leader = protocol.network_servers->knows_role(t.scenario.parameters, leader);
@@ -122,73 +97,74 @@ void add_cluster_faults(Table& t, const std::vector<std::string>& actions) {
       target = has_leader ? "the leader" : "any server";
   const Duration length = t.failover * 3;
   const auto add = [&](std::string_view name, const Table::Step& step) {
-    add_untriggered(t, kPromising, target, name, {step}, length);
+    add_untriggered(t, target, name, {step});
   };
-  add_outage(t, kBasic, target, "isolate", who, t.failover * 2);
-  add_outage(t, kBasic, target, "crash", who, t.failover);
+  add_outage(t, "all servers", "rolling_restart", "all", {});
+  add_outage(t, target, "isolate", who, t.failover * 2).is_severe = true;
+  add_outage(t, target, "crash", who, t.failover).is_severe = true;
   add_everyday_faults(t, target, who);
-  if (has_leader) add_outage(t, kPromising, "any server", "crash", "random", Table::kBlink);
+  if (has_leader) add_outage(t, "any server", "crash", "random", Table::kBlink);
   add("disk_slow", Table::step("disk_slow", who, length).with("by", Table::around(t.failover)));
   add("cannot send", Table::step("one_way", Table::Step::Field::link(who, "all"), length));
   add("cannot receive", Table::step("one_way", Table::Step::Field::link("all", who), length));
-  add_untriggered(t, kPromising, target, "long isolation",
-                  {Table::step("isolate", who, t.failover * 8)}, t.failover * 8);
+  add("long isolation", Table::step("isolate", who, t.failover * 8));
   if (t.scenario.nodes < 3) return;
-  add_outage(t, kPromising, "all servers", "partition", "bridge", length);
-  for (const NodeId n : {NodeId{1}, NodeId{t.scenario.nodes}}) add_lagging_server(t, n, actions);
+  add_outage(t, "all servers", "partition", "bridge", length);
+  for (const NodeId n : {NodeId{1}, NodeId{t.scenario.nodes}}) add_lagging_server(t, n);
 }
 
 /// Its transactions, leases and watches stay open while the others get ahead.
 void add_slow_client(Table& t) {
-  if (!t.scenario.workload || runs_commands(t.scenario.workload)) return;
-  add_outage(t, kPromising, "a client", "pause", "c1", t.failover * 3);
-  add_untriggered(t, kPromising, "a client", "delay",
-                  {Table::step("delay", Range<Duration>{10_ms, 100_ms}, 2_s).with("on", "c1")},
-                  2_s);
+  add_outage(t, "a client", "pause", "c1", t.failover * 3);
+  add_untriggered(t, "a client", "delay",
+                  {Table::step("delay", Range<Duration>{10_ms, 100_ms}, 2_s).with("on", "c1")});
 }
 
-/// The steps of the widest failure that the system promises to survive, after this time.
-std::vector<Table::Step> widest_failure(const Table& t, const char* fault, Range<Duration> delay) {
+/// Returns these steps, and after a delay the widest failure that the system promises to survive.
+std::vector<Table::Step> widest_failure(const Table& t, const char* fault, Range<Duration> delay,
+                                        const std::vector<Table::Step>& before = {}) {
   std::vector<Table::Step> steps = t.total_failure(fault);
-  if (t.scenario.nodes > 1 && !t.may_fail_together())
-    steps = {Table::step(fault, "random", Table::kBlink)};
+  if (!t.is_promised(steps)) steps = {Table::step(fault, "random", Table::kBlink)};
   steps[0] = steps[0].at(delay);
+  steps.insert(steps.begin(), before.begin(), before.end());
   return steps;
 }
 
-/// Servers flush, compact and expire in a silence, and no later write hides what they lose.
-void add_silence(Table& t) {
-  if (!t.scenario.workload || runs_commands(t.scenario.workload)) return;
-  for (const char* fault : {"crash", "terminate"}) {
-    std::vector<Table::Step> steps = widest_failure(t, fault, {100_ms, 2500_ms});
-    steps.insert(steps.begin(), Table::step("pause", "clients").with("for", 2500_ms));
-    add_untriggered(t, kPromising, "idle", fault, std::move(steps));
+void add_total_failures(Table& t) {
+  for (const char* fault : {"crash", "torn_write"})
+    add_untriggered(t, "all servers", fault, t.total_failure(fault)).is_severe = true;
+  t.rows.back().second_restart = t.total_failure("crash", "it");
+  for (const auto& [name, length] : t.actions()) {
+    for (const char* fault : {"terminate", "crash"}) {
+      add_untriggered(t, "the end of " + name, fault,
+                      widest_failure(t, fault, length, {Table::action(name, "all")}));
+    }
   }
+  // Rotations and checkpoints need more load than the pilot run has seen.
+  const Range<Duration> load = Table::around(std::clamp(t.scenario.duration, 10_s, 120_s));
+  add_untriggered(t, "after a long load", "terminate", widest_failure(t, "terminate", load)).place =
+      Experiment::Place::kLate;
 }
 
 /// An audit of the pilot run has failed. This control does what that run did, but has no earlier
 /// audit that could be to blame.
-void add_control_of_pilot(Table& t, const std::vector<std::string>& actions) {
+void add_control_of_pilot(Table& t) {
   std::vector<Table::Step> steps;
-  steps.reserve(actions.size());
-  for (const std::string& name : actions) steps.push_back(Table::action(name, "all").at(2_s));
-  std::ranges::copy(widest_failure(t, "crash", {2_s, 2_s}), std::back_inserter(steps));
+  for (const auto& [name, length] : t.actions())
+    steps.push_back(Table::action(name, "all").at(2_s));
+  steps = widest_failure(t, "crash", {2_s, 2_s}, steps);
   steps[0] = steps[0].at(t.pilot.load);
-  // The load goes on until the last step.
-  steps.push_back(Table::step("pause", "it").with("for", 1_ms).at(t.boot + 6_s));
-  add_untriggered(t, Experiment::Rank::kSuspect, "as in the pilot run", "crash", std::move(steps),
-                  t.pilot.load + 6_s);
+  steps.push_back(Table::end_of_load(t.boot + 6_s));
+  add_untriggered(t, "as in the pilot run", "crash", std::move(steps)).is_required = true;
 }
 
 /// A recent fault excuses any error, so this comes first in its boot.
 void add_plain_load(Table& t) {
-  if (!runs_commands(t.scenario.workload)) return;
-  t.rows.push_back({Experiment::Family::kFirstUse,
-                    kBasic,
+  t.rows.push_back({Table::List::kMainPath,
                     "after load without faults",
                     "pause",
                     {Table::end_of_load(15_s)},
-                    4_s});
+                    Experiment::Place::kFirst});
 }
 
 bool is_stock_server(const ServiceSpec& service) {
@@ -209,30 +185,32 @@ bool ExperimentTable::is_dependency(const ServiceSpec& service) const {
           !std::ranges::all_of(scenario.application->services, is_stock_server));
 }
 
-std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot) {
+std::vector<std::pair<std::string, Range<Duration>>> ExperimentTable::actions() const {
+  std::vector<std::pair<std::string, Range<Duration>>> all;
+  for (const std::string& name : action_names(scenario.protocol->parameters, scenario.parameters)) {
+    Duration length = 50_ms;
+    for (const Pilot::Point& point : pilot.points) {
+      if (point.action == name) length = std::max(length, point.last);
+    }
+    if (name != scenario.promise.repair) all.push_back({name, {length, length * 3 / 2 + 200_ms}});
+  }
+  return all;
+}
+
+std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot,
+                                       std::set<std::string>* omissions) {
   Table t(scenario, pilot);
-  std::vector<std::string> actions =
-      action_names(scenario.protocol->parameters, scenario.parameters);
-  std::erase(actions, scenario.promise.repair);
-  const bool only_deploys = scenario.promise.faults == PromisedFaults::kDeployments;
   if (scenario.application) {
     for (const NodeGroup& group : scenario.groups) add_service_faults(t, group);
   } else if (scenario.nodes > 1) {
-    add_deployment(t, "all servers", "all", scenario.nodes);
-    if (!only_deploys) add_cluster_faults(t, actions);
-  } else if (!only_deploys) {
+    add_cluster_faults(t);
+  } else {
     add_everyday_faults(t, "the server", "all");
   }
-  if (only_deploys) return std::move(t.rows);
-  if (!pilot.audit_failure.empty()) add_control_of_pilot(t, actions);
+  if (!pilot.audit_failure.empty()) add_control_of_pilot(t);
   add_total_failures(t);
-  add_plain_load(t);
-  add_slow_client(t);
-  add_silence(t);
-  // Rotations and checkpoints need more load than the pilot run has seen.
-  const Duration load = std::clamp(scenario.duration, 10_s, 120_s);
-  add_untriggered(t, kPromising, "after a long load", "terminate",
-                  widest_failure(t, "terminate", Table::around(load)), load / 2);
+  if (runs_commands(scenario.workload)) add_plain_load(t);
+  else if (scenario.workload) add_slow_client(t);
   add_point_experiments(t);
   add_time_experiments(t);
   add_slow_starts(t);
@@ -240,25 +218,8 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_interleavings(t);
   add_thread_switches(t);
   add_promise_experiments(t);
+  if (omissions != nullptr) omissions->merge(t.omissions);
   return std::move(t.rows);
-}
-
-std::string omitted_experiments(const Scenario& scenario, const Pilot& pilot) {
-  Table t(scenario, pilot);
-  if (scenario.promise.faults == PromisedFaults::kDeployments)
-    return "all but graceful restarts (they need `promise.faults: minority` or `all`)\n";
-  std::string lines;
-  if (scenario.nodes > 1 && !t.may_fail_together())
-    lines += "failures of several servers at once (they need `promise.faults: all`)\n";
-  else if (!t.may_overlap_faults())
-    lines += "faults during a recovery (`promise.repair` rules them out)\n";
-  if (t.is_cluster() && !t.may_damage_files() && t.may_fail_together())
-    lines += "damaged files (they need `nodes: 3` and `promise.survives: 1`)\n";
-  add_time_experiments(t);
-  add_repeated_requests(t);
-  add_interleavings(t);
-  for (const std::string& omission : t.omissions) lines += omission + '\n';
-  return lines;
 }
 
 bool has_any_fault(const Scenario& scenario, std::span<const ExperimentStep> steps,

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,29 +16,30 @@
 namespace seedbed::detail {
 
 struct Experiment {
-  /// Each family has a fixed share of the time of a search, however many rows it has.
-  enum class Family : std::uint8_t {
-    kOutage,    // It needs no trigger.
-    kRequest,   // It is a fault on a single request.
-    kFirstUse,  // It must be the first experiment of its run.
-    kLoad,
-    kAction,
-    kRecovery,
-    kDiscovered,
-    kTime,
-    kInterleaving,
-    kThreads,
-    kDamage,  // The server may never return, so it is the last experiment of its run.
+  /// Each list gets a third of the tries, however many rows it has.
+  enum class List : std::uint8_t {
+    kOutages,   // They need no trigger.
+    kMainPath,  // They strike at the files and calls of ordinary requests.
+    kOthers,
   };
-  enum class Rank : std::uint8_t { kSuspect, kBasic, kPromising, kOther, kLeast };
+  /// Where it stands among the experiments of one boot.
+  enum class Place : std::uint8_t {
+    kFirst,  // It needs servers that have only just booted.
+    kEarly,  // It looks for a race, whose errors an earlier fault would excuse.
+    kAny,
+    kLate,  // It takes long or is likely to fail, and should not keep the others from running.
+    kLast,  // A server may never return.
+  };
 
-  Family family = Family::kOutage;
-  Rank rank = Rank::kPromising;
+  List list = List::kOthers;
   std::string trigger;  // With its context, for people: "recovering: sync /data/wal".
   std::string fault;    // For people: "failed sync".
   std::vector<ExperimentStep> steps;
-  Duration length = {};      // An estimate of how long it waits for its trigger and its faults.
-  std::string subject = {};  // The file or route that it shares with the rows of other triggers.
+  Place place = Place::kAny;
+  std::string kind = {};          // It is the same for similar rows. By default, it is the fault.
+  bool is_severe = false;         // It has the effects of several milder outages.
+  bool is_required = false;       // A sweep cannot pass without it.
+  std::uint64_t occurrences = 0;  // Those of its point, unless that recurs without end.
   /// The restart that follows the audit of a fault on a disk, because such damage can be latent.
   std::vector<ExperimentStep> second_restart = {};
   Duration patience = {};  // If set, it replaces `wait` once the trigger has been missed.
@@ -48,9 +50,6 @@ struct Experiment {
   static constexpr std::int64_t kAfterAllDates = INT64_MAX;
 
   bool is_series() const { return steps.back().has("confirm"); }
-  bool looks_for_race() const {
-    return family == Family::kInterleaving || family == Family::kThreads;
-  }
 };
 
 /// A point that an experiment has led to.
@@ -64,18 +63,19 @@ struct Discovery {
   Duration load = {};          // How long the clients had been at work since the boot.
   std::uint64_t build = 0;     // Identifies the program in which the addresses of its stack hold.
   std::optional<std::uint64_t> like = {};  // The seed that has chosen the settings of its run.
+  std::uint64_t conditions = 0;            // Those of the try; see conditions.h.
 
   std::string encode() const;
   static std::optional<Discovery> decode(const std::string& text);
 };
 
-std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot);
+/// The promise may yet exclude some of these rows. `omissions` gets those that lack another key.
+std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pilot,
+                                       std::set<std::string>* omissions = nullptr);
 /// `context` is the experiment that has made the discovery, with all the steps that it has run.
 std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pilot,
                                        const Experiment& context, const Discovery& discovery,
-                                       const KnownPoints::Novelty& novelty);
-/// Names the kinds of rows that the scenario rules out, on a line each.
-std::string omitted_experiments(const Scenario& scenario, const Pilot& pilot);
+                                       const std::string& name);
 
 /// Whether a step has one of these faults, which `without` has named.
 bool has_any_fault(const Scenario& scenario, std::span<const ExperimentStep> steps,

@@ -14,8 +14,7 @@
 #include "sim/external/base/libdw.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
-#include "sim/servers/search/experiments.h"
-#include "sim/servers/search/journal_row.h"
+#include "sim/servers/search/conditions.h"
 #include "sim/servers/search/point.h"
 #include "sim/servers/search/schedule_rows.h"
 #include "sim/servers/search/swarm_clients.h"
@@ -32,23 +31,13 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
          seed % kSeedsPerRandomSchedule == 0;
 }
 
-void sort_hand(auto& rows) {
-  // An earlier fault would excuse the server errors that a race causes.
-  std::stable_partition(rows.begin(), rows.end(), [](const auto* row) {
-    return row->experiment.family == Experiment::Family::kFirstUse ||
-           row->experiment.looks_for_race();
-  });
-  // A series of failed calls takes long, so it should not delay what the others find.
-  std::stable_partition(rows.begin(), rows.end(), [](const auto* row) {
-    return !row->experiment.is_series() && row->experiment.family != Experiment::Family::kDamage;
-  });
-  // Time cannot run backwards, so the rows with dates exchange their places.
-  for (auto a = rows.begin(); a != rows.end(); ++a) {
-    for (auto b = a + 1; b != rows.end(); ++b) {
-      if ((*b)->experiment.date && (*b)->experiment.date < (*a)->experiment.date)
-        std::iter_swap(a, b);
-    }
+/// Earlier releases had a row for each of up to three occurrences, such as "sync /data/log #2".
+ExperimentRecord without_occurrences(ExperimentRecord record) {
+  std::string& name = record.trigger;
+  for (std::size_t at = 0; (at = name.find(" #", at)) != name.npos; ++at) {
+    if (at + 3 == name.size() || name.find("): ", at) == at + 3) name.erase(at, 3);
   }
+  return record;
 }
 
 class Journal final : public ExperimentJournal {
@@ -65,7 +54,7 @@ class Journal final : public ExperimentJournal {
       if (PointName(point.name).has_address()) build_ = hash_of(build_, hash_text(point.name));
     }
     if (std::ranges::count(excluded_, "faults") > 0) return;
-    for (Experiment& experiment : experiments_of(scenario_, pilot_))
+    for (Experiment& experiment : experiments_of(scenario_, pilot_, &omissions_))
       add(std::move(experiment), true);
     const auto is_of_shard = [&](const Row& row) { return shard.has(row.key); };
     if (std::ranges::none_of(rows_, is_of_shard)) return;  // There are more shards than rows.
@@ -73,15 +62,16 @@ class Journal final : public ExperimentJournal {
   }
 
   void inherit(std::span<const ExperimentRecord> records) override {
-    for (Row& row : rows_) row.is_new = !records.empty();
-    for (const ExperimentRecord& record : records) {
+    for (const ExperimentRecord& stored : records) {
+      const ExperimentRecord record = without_occurrences(stored);
       adopt(record, shard_.has(key_of(record)));
       learn(record);
-      if (Row* const row = find(record)) row->is_new = false;
+      if (Row* const row = find(record)) row->earlier_strikes = row->record.strikes;
     }
-    for (Row& row : rows_) row.failed_earlier = row.record.outcome == Outcome::kFailed;
-    // Each sweep begins with new shares, so short ones would never get to the costly rows.
-    for (Row& row : rows_) row.is_overdue = !records.empty();
+    for (Row& row : rows_) {
+      row.failed_earlier = row.record.outcome == Outcome::kFailed;
+      row.own = *row.of_kind = {};
+    }
   }
 
   void deal_each_row_once() override { repeats_ = false; }
@@ -91,12 +81,13 @@ class Journal final : public ExperimentJournal {
 
   Hand deal(std::uint64_t seed) override {
     Hand hand = {{}, {}, points_.size(), seed};
-    // All seeds of a shard may be of the kind that would have a random schedule.
-    if (repeats_ && has_random_schedule(scenario_, seed) && !std::exchange(was_random_, true))
+    // A sweep begins with the table, and all seeds of a shard may be multiples of four.
+    if (repeats_ && ++seeds_since_schedule_ >= kSeedsPerRandomSchedule &&
+        has_random_schedule(scenario_, seed)) {
+      seeds_since_schedule_ = 0;
       return hand;
-    was_random_ = false;
-    std::vector<Row*> taken;
-    std::map<std::uint64_t, std::vector<ExperimentStep>> experiments;
+    }
+    std::vector<Try> taken;
     // At least every second hand has the settings of its own seed, so that they keep varying.
     std::optional<std::uint64_t> like =
         has_borrowed_ && repeats_ ? std::optional(seed) : std::nullopt;
@@ -104,45 +95,20 @@ class Journal final : public ExperimentJournal {
       Row* const row = choose(taken, seed, like);
       if (row == nullptr) break;
       if (row->like()) like = row->like();
-      taken.push_back(row);
-      experiments[row->key] = steps_of(*row);
-      charge(*row);
-      if (row->experiment.family == Family::kDamage) break;
+      taken.push_back(next_try(*row, seed));
+      row->count({.pending = 1});
+      ++row->deals, ++dealt_;
     }
     hand.like = like.value_or(seed);
     has_borrowed_ = hand.like != seed;
-    sort_hand(taken);
-    for (const Row* row : taken) {
-      std::vector<ExperimentStep>& steps = experiments[row->key];
-      hand.records.push_back({row->record.trigger, row->record.fault});
-      if (has_borrowed_) steps[0] = steps[0].led_by(kLikeKey, std::to_string(hand.like));
-      hand.experiments.push_back(ExperimentStep::text_of(steps));
+    arrange(taken);
+    for (auto& [row, conditions, e] : taken) {
+      if (has_actions_) e.steps[0] = e.steps[0].led_by(kBackgroundKey, "none");
+      if (has_borrowed_) e.steps[0] = e.steps[0].led_by(kLikeKey, std::to_string(hand.like));
+      hand.experiments.push_back(ExperimentStep::text_of(e.steps));
+      hand.records.push_back({e.trigger, e.fault});
+      hand.conditions.push_back(conditions);
     }
-    return hand;
-  }
-
-  /// Cuts the table into hands, and returns the one whose turn it is.
-  std::vector<std::string> slice(std::uint64_t turn) const {
-    constexpr std::size_t kBasicRows = 2;
-    std::vector<const Row*> first, basic, others, last, taken;
-    for (const auto& [key, row] : by_key_) {
-      const Experiment& e = row->experiment;
-      if (!pilot_.is_audit_repeatable || e.family == Family::kFirstUse) first.push_back(row);
-      else if (e.family == Family::kDamage) last.push_back(row);
-      else (e.rank == Experiment::Rank::kBasic ? basic : others).push_back(row);
-    }
-    const auto take = [&](const std::vector<const Row*>& ring, std::size_t count) {
-      for (std::size_t i = 0; i < std::min(count, ring.size()); ++i)
-        taken.push_back(ring[(turn * count + i) % ring.size()]);
-    };
-    take(first, 1);
-    take(basic, kBasicRows);
-    take(others, kExperimentsPerBoot - kBasicRows - 2);
-    take(last, 1);
-    sort_hand(taken);
-    std::vector<std::string> hand;
-    hand.reserve(taken.size());
-    for (const Row* row : taken) hand.push_back(ExperimentStep::text_of(steps_of(*row)));
     return hand;
   }
 
@@ -156,6 +122,7 @@ class Journal final : public ExperimentJournal {
         Discovery found = Discovery::decode(text).value();
         found.build = build_;
         found.like = hand.like;
+        found.conditions = is_schedule ? 0 : hand.conditions[i];
         if (points_.novelty_of(found.name, found.is_recovering, hand.known_points))
           records[i].discoveries.push_back(found.encode());
       }
@@ -185,7 +152,8 @@ class Journal final : public ExperimentJournal {
   }
 
   std::string omissions() const override {
-    std::string lines = omitted_experiments(scenario_, pilot_);
+    std::string lines;
+    for (const std::string& omission : omissions_) lines += omission + '\n';
     if (!dropped_.empty())
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
@@ -210,11 +178,54 @@ class Journal final : public ExperimentJournal {
   }
 
  private:
-  using Family = Experiment::Family;
   using Outcome = ExperimentRecord::Outcome;
-  using Origin = journal::Origin;
-  using Row = journal::Row;
-  using Tries = journal::Tries;
+  using Place = Experiment::Place;
+  struct Tries {
+    std::int64_t pending = 0, strikes = 0, misses = 0;
+    std::int64_t total() const { return pending + strikes + misses; }
+  };
+  /// A discovery that has led to rows.
+  struct Origin {
+    std::string point;
+    bool is_recovering = false;
+    std::optional<std::uint64_t> like;      // As in Discovery.
+    std::uint64_t context = 0;              // The key of the row that has led to it.
+    bool needs_settings = false;            // Its rows have missed it with those of other seeds.
+    std::uint64_t strikes = 0, misses = 0;  // Those of its rows.
+  };
+  struct Row {
+    Experiment experiment;
+    ExperimentRecord record;
+    std::uint64_t key = 0;
+    Tries own, *of_kind, *of_trigger;  // Only the last includes earlier sweeps.
+    bool is_ours = true, failed_earlier = false;
+    std::int64_t earlier_strikes = -1;  // It is negative if no earlier sweep had the row.
+    Origin* origin = nullptr;
+    std::uint32_t deals = 0;
+
+    bool is_due() const {
+      return (experiment.is_required || failed_earlier) && own.total() == own.misses && deals < 3;
+    }
+    /// One miss is free, so that the row is dealt again in the same round.
+    std::int64_t round() const {
+      const std::int64_t futile = std::max(own.misses, of_trigger->misses - of_trigger->strikes);
+      return (own.pending + own.strikes) * (record.outcome > Outcome::kPassed ? 4 : 1) +
+             std::max<std::int64_t>(futile - 1, 0);
+    }
+    /// The seed whose settings it needs.
+    std::optional<std::uint64_t> like() const {
+      return origin != nullptr && origin->needs_settings ? origin->like : std::nullopt;
+    }
+    void count(const Tries& more) {
+      for (Tries* t : {&own, of_kind, of_trigger})
+        *t = {t->pending + more.pending, t->strikes + more.strikes, t->misses + more.misses};
+    }
+  };
+  struct Try {
+    const Row* row = nullptr;
+    std::uint64_t conditions = 0;
+    Experiment experiment;
+  };
   static constexpr std::size_t kExperimentsPerBoot = 8, kExperimentsOfBusyBoot = 3,
                                kMostRows = 10'000;
 
@@ -229,8 +240,8 @@ class Journal final : public ExperimentJournal {
   /// A row stays untried if its run ends before its turn, which may happen with every seed.
   bool is_open(const Row& row) const {
     constexpr std::uint32_t kMostDeals = kExperimentsPerBoot;
-    const bool is_due = !row.is_tried() || (row.failed_earlier && row.own.pending == 0);
-    return row.is_ours && (repeats_ || (is_due && row.deals < kMostDeals));
+    const bool is_tried = row.own.pending + row.record.strikes > 0 || row.record.misses > 1;
+    return row.is_ours && (repeats_ || row.is_due() || (!is_tried && row.deals < kMostDeals));
   }
 
   std::size_t size_of_hand(std::uint64_t like) const {
@@ -238,23 +249,9 @@ class Journal final : public ExperimentJournal {
     return draws_many_clients(scenario_, like) ? kExperimentsOfBusyBoot : kExperimentsPerBoot;
   }
 
-  /// An audit, a restart and four seconds of load cost about the same.
-  std::int64_t cost_of(const Experiment& e) const {
-    static const std::string kRestarts[] = {"crash", "terminate", "torn_write", "stop",
-                                            "rolling_restart"};
-    // The clients go on during a boot. A pilot run that has not seen its end has measured none.
-    const Duration restart = 4_s + (pilot_.boot > Duration{} ? pilot_.boot : 12_s);
-    Duration cost = 4_s + e.length + (e.second_restart.empty() ? 0_s : restart);
-    for (const ExperimentStep& step : e.steps)
-      cost += has_any_fault(scenario_, {&step, 1}, kRestarts) ? restart : 0_s;
-    // Code that runs rarely is tested least, so it gets a larger share.
-    if (e.family == Family::kDiscovered) return cost.count() / (3_s).count();
-    const bool is_at_work = e.family == Family::kLoad || e.family == Family::kAction ||
-                            e.family == Family::kInterleaving;
-    return cost.count() / (is_at_work ? 2_s : 1_s).count();
-  }
-
   void add(Experiment e, bool is_ours) {
+    if (const std::string_view why = why_beyond_promise(scenario_, e.steps); !why.empty())
+      return void(omissions_.emplace(why));
     for (const std::string& fault : excluded_) {
       if (has_any_fault(scenario_, e.steps, {&fault, 1}))
         return void(dropped_.insert(standard_fault_name(fault)));
@@ -262,16 +259,9 @@ class Journal final : public ExperimentJournal {
     if (has_any_fault(scenario_, e.second_restart, excluded_)) e.second_restart.clear();
     const ExperimentRecord record = {e.trigger, e.fault};
     if (find(record) != nullptr) return;
-    const std::int64_t cost = cost_of(e);
-    Tries* const of_subject = &subjects_[{e.family, e.subject.empty() ? e.fault : e.subject}];
-    rows_.push_back({std::move(e),
-                     record,
-                     key_of(record),
-                     cost,
-                     {},
-                     &triggers_[record.trigger],
-                     of_subject,
-                     is_ours});
+    Tries &kind = kinds_[{e.list, e.depth > 0, e.kind.empty() ? e.fault : e.kind}],
+          &trigger = triggers_[e.trigger];
+    rows_.push_back({std::move(e), record, key_of(record), {}, &kind, &trigger, is_ours});
     by_key_[key_of(record)] = &rows_.back();
   }
 
@@ -282,7 +272,7 @@ class Journal final : public ExperimentJournal {
              const Discovery found = Discovery::decode(text).value();
              const auto novelty =
                  points_.novelty_of(found.name, found.is_recovering, hand.known_points);
-             return novelty && !novelty->name.empty() &&
+             return novelty && !novelty->empty() &&
                     !experiments_at(scenario_, pilot_, *context, found, *novelty).empty();
            });
   }
@@ -313,126 +303,109 @@ class Journal final : public ExperimentJournal {
     const auto novelty =
         found ? points_.novelty_of(found->name, found->is_recovering) : std::nullopt;
     if (!novelty || rows_.size() >= kMostRows) return;
-    if (found->build != build_ && PointName(novelty->name).has_address()) return;
+    if (found->build != build_ && PointName(*novelty).has_address()) return;
     const std::string call(split_at_caller(found->name).first);
     if (call != found->name && points_.novelty_of(call, found->is_recovering)) return;
-    std::vector<Experiment> more;
-    if (!novelty->name.empty()) {
-      Experiment context = row.experiment;
-      add_second_restart(row, context.steps);
-      more = experiments_at(scenario_, pilot_, context, *found, *novelty);
-      std::erase_if(more, [&](const Experiment& e) {
-        return find({e.trigger, e.fault}) != nullptr;
-      });
-      if (more.empty()) return;  // Another context may yield some.
+    const std::size_t first = rows_.size();
+    if (!novelty->empty()) {
+      const Experiment context = finished(row, found->conditions);
+      for (Experiment& e : experiments_at(scenario_, pilot_, context, *found, *novelty))
+        add(std::move(e), row.is_ours);
+      if (rows_.size() == first) return;  // Another context may yield some.
     }
     points_.add(found->name, found->is_recovering);
     row.record.discoveries.push_back(text);
-    const std::size_t first = rows_.size();
-    for (Experiment& experiment : more) add(std::move(experiment), row.is_ours);
-    origins_.push_back({novelty->name, found->is_recovering, found->like, row.key});
+    origins_.push_back({*novelty, found->is_recovering, found->like, row.key});
     for (std::size_t i = first; i < rows_.size(); ++i) rows_[i].origin = &origins_.back();
   }
 
-  void add_second_restart(const Row& row, std::vector<ExperimentStep>& steps) const {
-    std::vector<ExperimentStep> more = row.experiment.second_restart;
-    if (more.empty()) return;
-    if (pilot_.is_audit_repeatable) steps.push_back(ExperimentStep::audit());
-    else more[0] = more[0].at(pilot_.boot * 2 + 2_s);
-    steps.insert(steps.end(), more.begin(), more.end());
-  }
-
-  std::vector<ExperimentStep> steps_of(const Row& row) const {
-    std::vector<ExperimentStep> steps = row.experiment.steps;
+  /// Returns the row's experiment with all the steps of one try.
+  Experiment finished(const Row& row, std::uint64_t conditions) const {
+    Experiment e = row.experiment;
     const auto waits = [](const ExperimentStep& step) { return step.has("wait"); };
-    const auto trigger = std::find_if(steps.rbegin(), steps.rend(), waits);
-    const bool needs_load = row.experiment.patience > Duration{} && row.of_trigger->misses > 0;
-    if (needs_load && trigger != steps.rend())
-      *trigger = trigger->with("wait", row.experiment.patience);
+    const auto trigger = std::find_if(e.steps.rbegin(), e.steps.rend(), waits);
+    if (e.patience > Duration{} && row.of_trigger->misses > 0 && trigger != e.steps.rend())
+      *trigger = trigger->with("wait", e.patience);
     // Without an audit between them, the second restart might heal what the first fault has done.
-    if (pilot_.is_audit_repeatable || row.own.hits() % 2 == 1) add_second_restart(row, steps);
-    return steps;
+    if (!e.second_restart.empty() && (pilot_.is_audit_repeatable || conditions % 2 == 1)) {
+      if (pilot_.is_audit_repeatable) e.steps.push_back(ExperimentStep::audit());
+      else e.second_restart[0] = e.second_restart[0].at(pilot_.boot * 2 + 2_s);
+      e.steps.insert(e.steps.end(), e.second_restart.begin(), e.second_restart.end());
+    }
+    return with_conditions({scenario_, pilot_}, std::move(e), conditions);
   }
 
-  /// Returns null if no row can follow those that are taken. `like` is set once the settings of
-  /// the hand are decided.
-  Row* choose(const std::vector<Row*>& taken, std::uint64_t seed,
+  /// A try that must strike has no conditions, because they can make it miss.
+  Try next_try(const Row& row, std::uint64_t seed) const {
+    const bool must_strike = !repeats_ || row.is_due() || row.own.misses > row.own.strikes;
+    const std::uint64_t conditions = must_strike ? 0 : hash_of(seed, row.key);
+    Try next = {&row, conditions, finished(row, conditions)};
+    Experiment& e = next.experiment;
+    if (!why_beyond_promise(scenario_, e.steps).empty() ||
+        has_any_fault(scenario_, e.steps, excluded_))
+      next = {&row, 0, finished(row, 0)};
+    if (row.record.outcome > Outcome::kPassed && e.place == Place::kAny) e.place = Place::kLate;
+    return next;
+  }
+
+  static bool can_share_boot(const Row& a, const Row& b) {
+    const Experiment &x = a.experiment, &y = b.experiment;
+    return &a != &b && !(a.failed_earlier && b.failed_earlier) &&
+           (x.place != y.place || (x.place != Place::kFirst && x.place != Place::kLast)) &&
+           (!x.date || x.date != y.date || x.date == Experiment::kAfterAllDates);
+  }
+
+  /// Returns null if no row can join those that are taken. `like` is set once the settings of the
+  /// hand are decided.
+  Row* choose(const std::vector<Try>& taken, std::uint64_t seed,
               std::optional<std::uint64_t> like) {
-    // Equal rows are ordered by the seed, so sweeps from different seeds try different ones.
-    const auto order = [&](const Row* row) {
-      return std::tuple(row->is_tried(), price_of(*row), hash_of(row->key, seed));
+    const auto order = [&](const Row& row) {
+      constexpr std::uint64_t kLists = 3;
+      const auto turn =
+          (static_cast<std::uint64_t>(row.experiment.list) + kLists - dealt_ % kLists) % kLists;
+      // A second try waits longest for its trigger, so it must not use up the time for first tries.
+      const bool is_deferred = !repeats_ && row.own.misses > 0;
+      return std::tuple(!row.is_due(), is_deferred, turn, row.round(), row.earlier_strikes,
+                        !row.experiment.is_severe, row.of_kind->total(), hash_of(row.key, seed));
     };
-    std::map<Family, Row*> cheapest;
-    Row* urgent = nullptr;
-    const bool is_last_place = taken.size() + 1 >= size_of_hand(like.value_or(seed));
-    // A second try waits longest for its trigger, so it must not use up the time for first tries.
-    const auto is_fresh = [this](const Row& row) { return is_open(row) && row.own.misses == 0; };
-    const bool defers_retries = !repeats_ && std::ranges::any_of(rows_, is_fresh);
+    Row* best = nullptr;
+    std::invoke_result_t<decltype(order), Row> least;
     for (Row& row : rows_) {
-      const auto excludes_it = [&row, date = row.experiment.date](const Row* other) {
-        return other == &row ||
-               (date && date != Experiment::kAfterAllDates && date == other->experiment.date);
-      };
-      if (!is_open(row) || std::ranges::any_of(taken, excludes_it)) continue;
-      if (defers_retries && !is_fresh(row) && !row.failed_earlier) continue;
-      if (row.experiment.family == Family::kFirstUse && !taken.empty()) continue;
+      const auto own = order(row);
+      if ((best != nullptr && own >= least) || !is_open(row)) continue;
       if (like && row.like() && row.like() != like) continue;
-      // It will probably fail again, which ends its boot.
-      if (row.failed_earlier && !taken.empty()) continue;
-      Row*& best = cheapest[row.experiment.family];
-      if (best == nullptr || order(&row) < order(best)) best = &row;
-      // A series leaves the first place to a first use, and damage would end the hand early.
-      const bool yields =
-          row.experiment.family == Family::kDamage || (taken.empty() && row.experiment.is_series());
-      if (urgency_of(row) == 0 || (yields && !is_last_place && !row.failed_earlier)) continue;
-      if (urgent == nullptr ||
-          std::pair(urgency_of(*urgent), order(&row)) < std::pair(urgency_of(row), order(urgent))) {
-        urgent = &row;
+      if (std::ranges::all_of(taken, [&](const Try& t) { return can_share_boot(row, *t.row); }))
+        best = &row, least = own;
+    }
+    return best;
+  }
+
+  static void arrange(std::vector<Try>& tries) {
+    std::ranges::stable_sort(tries, {}, [](const Try& t) { return t.experiment.place; });
+    // Time cannot run backwards, so the rows with dates exchange their places.
+    for (auto a = tries.begin(); a != tries.end(); ++a) {
+      for (auto b = a + 1; b != tries.end(); ++b) {
+        if (b->experiment.date && b->experiment.date < a->experiment.date) std::iter_swap(a, b);
       }
     }
-    if (urgent != nullptr && (dealt_ % 2 == 1 || urgency_of(*urgent) > 1)) return urgent;
-    if (cheapest.empty()) return nullptr;
-    const auto total = [&](const std::pair<const Family, Row*>& entry) {
-      const auto [family, row] = entry;
-      // A first use has only this one chance in its hand.
-      const std::int64_t discount = family == Family::kFirstUse && row->own.hits() == 0 ? 4 : 1;
-      return std::pair(spent_by(family) + charge_for(*row) / discount, hash_of(row->key, seed));
-    };
-    return std::ranges::min_element(cheapest, {}, total)->second;
-  }
-
-  /// A family that has had no rows for a long time must not crowd out the others once it has some.
-  std::int64_t spent_by(Family family) {
-    return spent_.try_emplace(family, latest_spent_).first->second;
-  }
-
-  void charge(Row& row) {
-    if (urgency_of(row) == 0) {
-      const Family family = row.experiment.family;
-      latest_spent_ = spent_by(family);
-      spent_[family] += charge_for(row);
-    }
-    row.count({.pending = 1});
-    ++row.deals, ++dealt_;
   }
 
   Scenario scenario_;
   Pilot pilot_;
   Shard shard_;
+  bool has_actions_ = !ExperimentTable(scenario_, pilot_).actions().empty();
+  std::set<std::string> omissions_;
   std::vector<std::string> excluded_;
   std::set<std::string_view> dropped_;  // Those of them that have cost a row.
   std::deque<Row> rows_;                // Their addresses do not change.
   std::deque<Origin> origins_;
   std::map<std::uint64_t, Row*> by_key_;
   std::map<std::string, Tries> triggers_;
-  std::map<std::pair<Family, std::string>, Tries> subjects_;
+  std::map<std::tuple<Experiment::List, bool, std::string>, Tries> kinds_;
   KnownPoints points_;       // Those that have rows.
   std::uint64_t build_ = 0;  // A hash of the stacks of the pilot run.
-  std::map<Family, std::int64_t> spent_;
-  std::int64_t latest_spent_ = 0;
-  std::uint64_t dealt_ = 0;
+  std::uint64_t dealt_ = 0, seeds_since_schedule_ = 0;
   bool repeats_ = true;
-  bool was_random_ = false;    // Whether the previous seed has had a random schedule.
   bool has_borrowed_ = false;  // Whether the previous hand has had another seed's settings.
 };
 
@@ -447,9 +420,11 @@ std::optional<std::vector<std::string>> experiments_of_seed(const Scenario& scen
                                                             const Pilot& pilot,
                                                             std::uint64_t seed) {
   if (has_random_schedule(scenario, seed)) return std::nullopt;
-  const std::uint64_t random =
-      has_random_schedule(scenario, 0) ? seed / kSeedsPerRandomSchedule : 0;
-  return Journal(scenario, pilot, {}).slice(seed - random);
+  // It takes one of the first hands of a sweep, so that not every seed has the severe outages.
+  Journal journal(scenario, pilot, {});
+  for (std::uint64_t earlier = seed / kSeedsPerRandomSchedule % 8; earlier > 0; --earlier)
+    journal.deal(seed);
+  return journal.deal(seed).experiments;
 }
 
 }  // namespace seedbed::detail

@@ -1,10 +1,10 @@
 // Decides which experiments come next.
 //
-// Each row has a price. It is an estimate of its cost, and rises with each try of the row itself,
-// of its trigger and of its file. So the search goes broad before deep, and then repeats rows, each
-// time with another seed. The next row is the cheapest one of the family that has spent the least.
-// Every second place of a hand is reserved for urgent rows while there are any: those that failed
-// in an earlier sweep, those that are new since then, and the basic faults.
+// The three lists of experiments.h take turns. Each goes through its rows in rounds, so the two
+// short ones repeat theirs. A round begins with the severe outages, and otherwise takes a random
+// row of the kind that has had the fewest tries. Rows that fail or keep missing skip rounds. Before
+// all of these come the rows that test a promise, and in each boot one that failed in an earlier
+// sweep.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,6 @@ std::unique_ptr<ExperimentJournal> make_journal(const Scenario& scenario, const 
                                                 Shard shard);
 
 /// Returns the experiments of a seed that runs outside a sweep, or nothing for a random schedule.
-/// Consecutive seeds take consecutive rows of the pilot's table, and each takes some basic ones.
 std::optional<std::vector<std::string>> experiments_of_seed(const Scenario& scenario,
                                                             const Pilot& pilot, std::uint64_t seed);
 

@@ -27,17 +27,14 @@ std::vector<std::string> names_of_point(const std::string& point) {
 
 }  // namespace
 
-std::optional<KnownPoints::Novelty> KnownPoints::novelty_of(const std::string& point,
-                                                            bool is_recovering,
-                                                            std::size_t size) const {
+std::optional<std::string> KnownPoints::novelty_of(const std::string& point, bool is_recovering,
+                                                   std::size_t size) const {
   for (const std::string& name : names_of_point(point)) {
     const auto known = names_.find({name, is_recovering});
     const auto is_earlier = [size](std::size_t change) { return change < size; };
     if (known != names_.end() && std::ranges::count_if(known->second, is_earlier) % 2 == 1)
       continue;
-    if (name.ends_with(kCallerMark)) return Novelty{};
-    const auto stacks = stacks_.find({std::string(split_at_caller(point).first), is_recovering});
-    return Novelty{name, stacks == stacks_.end() ? 0 : stacks->second};
+    return name.ends_with(kCallerMark) ? "" : name;
   }
   return std::nullopt;
 }
@@ -52,10 +49,7 @@ void KnownPoints::forget(const std::string& name, bool is_recovering) {
 }
 
 void KnownPoints::add(const std::string& point, bool is_recovering) {
-  const std::size_t before = size();
   for (const std::string& name : names_of_point(point)) set_known({name, is_recovering}, true);
-  const auto [call, stack] = split_at_caller(point);
-  if (!stack.empty() && size() > before) ++stacks_[{std::string(call), is_recovering}];
 }
 
 void KnownPoints::add(const Pilot::Point& point) {

@@ -20,19 +20,14 @@ namespace seedbed::detail {
 
 class KnownPoints {
  public:
-  struct Novelty {
-    std::string name;                // It is empty for the first stack of a call.
-    std::size_t earlier_stacks = 0;  // Those of the same call.
-  };
-
-  /// Returns nothing if the point was known when size() had this value. The points of a recovery
-  /// are kept apart from the others.
-  std::optional<Novelty> novelty_of(
+  /// Returns the name of a new point, which is empty for the first stack of a call, or nothing if
+  /// it was known when size() had this value. The points of a recovery are kept apart.
+  std::optional<std::string> novelty_of(
       const std::string& point, bool is_recovering,
       std::size_t size = std::numeric_limits<std::size_t>::max()) const;
   void add(const std::string& point, bool is_recovering);
   void add(const Pilot::Point& point);
-  /// Makes the name of a Novelty new again.
+  /// Makes such a name new again.
   void forget(const std::string& name, bool is_recovering);
   /// It counts all changes, and so never falls.
   std::size_t size() const { return changes_; }
@@ -44,7 +39,6 @@ class KnownPoints {
   /// The numbers of the changes that have added and forgotten each name, in turn.
   std::map<Key, std::vector<std::size_t>> names_;
   std::size_t changes_ = 0;
-  std::map<Key, std::size_t> stacks_;  // Their number for each call.
 };
 
 }  // namespace seedbed::detail

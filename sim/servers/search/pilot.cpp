@@ -43,6 +43,7 @@ class PointCounter final : public Observer {
     if (payload->type != &kPayloadType<programs::Reached> || (only_ && event.node != only_)) return;
     const auto& [call, name] = static_cast<const programs::Reached*>(payload->object())->point;
     const PointName parsed(call);
+    if (!(parsed.call == PointName::Call::kRequest ? counts_requests : counts_others)) return;
     const bool has_stack = name != call;
     if (!under_load_.contains(call)) last_unusual_ = at;
     // An action may rewrite the very files that the load appends to. Only a stack can tell.
@@ -50,7 +51,7 @@ class PointCounter final : public Observer {
     // The many lines of a log must not crowd out the other points.
     const std::size_t most = parsed.call == PointName::Call::kLog ? 60 : 300;
     if (may_be_new || context_ != Context::kAction) count(points_, most, call, event.node, at);
-    if (has_stack && count(stacks_, most, name, event.node, at) == 1 && !under_load_.contains(name))
+    if (has_stack && count(stacks_, most, name, event.node, at) > 0 && !under_load_.contains(name))
       last_unusual_ = at;
     follow_syncs(parsed, event.node);
   }
@@ -69,6 +70,8 @@ class PointCounter final : public Observer {
     }
     context_ = context, since_ = now, action_ = std::move(action), only_ = only;
   }
+
+  bool counts_requests = true, counts_others = true;
 
  private:
   using Points = std::map<std::string, Pilot::Point>;
@@ -117,9 +120,11 @@ Duration time_until(Run& run, const auto& holds) {
 }
 
 /// A first boot may outlast the warm-up, and no fault begins before the set-up is over.
-void await_faults(Run& run) {
+/// The calls of the set-up are not those of the boot, although they may follow each start.
+void await_faults(Run& run, PointCounter& counter) {
   const ServerJournal& journal = run.world().history().shared<ServerJournal>();
-  while (journal.phases.phase < Phase::kFaults && run.step()) continue;
+  while (journal.phases.phase < Phase::kFaults && run.step())
+    counter.counts_requests = journal.phases.phase != Phase::kSetUp;
 }
 
 /// A cluster may need longer than the warm-up to elect its first leader.
@@ -167,6 +172,9 @@ void measure_restart_of_services(Run& run, Pilot& pilot, PointCounter& counter) 
   pilot.boot = time_until(run, [&] {
     return std::ranges::all_of(all, [&](NodeId n) { return is_available(run.world(), n); });
   });
+  counter.counts_others = false;  // A service may put off a call until its first request.
+  const auto successes = [&] { return run.world().history().count(Completion::kOk); };
+  time_until(run, [&, before = successes()] { return successes() > before; });
 }
 
 void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
@@ -265,7 +273,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   PointCounter counter(pilot);
   run.observers().add(counter);
   on_stage("the boot");
-  await_faults(run);
+  await_faults(run, counter);
   on_stage("the load");
   const Time began = run.world().now();
   counter.begin(Pilot::Context::kLoad, began);

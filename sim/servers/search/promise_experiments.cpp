@@ -5,12 +5,9 @@
 namespace seedbed::detail {
 
 static void add_loss(ExperimentTable& t, const std::string& target, const std::string& who) {
-  t.rows.push_back({Experiment::Family::kDamage,
-                    Experiment::Rank::kSuspect,
-                    target,
-                    "kill",
-                    {ExperimentTable::step("kill", who)},
-                    t.failover});
+  const ExperimentStep loss("kill", who);
+  t.rows.push_back({Experiment::List::kOutages, target, "kill", {loss}, Experiment::Place::kLast});
+  t.rows.back().is_required = true;
 }
 
 void add_promise_experiments(ExperimentTable& t) {
@@ -27,8 +24,8 @@ void add_promise_experiments(ExperimentTable& t) {
       std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) == 0)
     return;
   const auto series = std::ranges::min_element(
-      t.rows, {}, [](const Experiment& e) { return std::tuple(!e.is_series(), e.rank, e.length); });
-  if (series != t.rows.end() && series->is_series()) series->rank = Experiment::Rank::kSuspect;
+      t.rows, {}, [](const Experiment& e) { return std::pair(!e.is_series(), e.list); });
+  if (series != t.rows.end() && series->is_series()) series->is_required = true;
 }
 
 }  // namespace seedbed::detail

@@ -27,15 +27,13 @@ const char* pairs_for(ExperimentTable& table, const Pilot::Order& order) {
 }  // namespace
 
 void add_interleavings(ExperimentTable& table) {
-  using enum Experiment::Rank;
-  constexpr std::size_t kMostUrgent = 8;
+  constexpr std::size_t kMostLikely = 8;
   if (!runs_commands(table.scenario.workload)) return;
   if (table.pilot.orders.size() >= Pilot::kMostOrders)
     table.omissions.insert(fmt::format("interleavings beyond {}", Pilot::kMostOrders));
   // A scenario that promises serial orders has asked for these rows.
   const bool is_promised = std::ranges::any_of(table.scenario.workload->suite->round,
                                                &TestSuite::Request::is_serializable);
-  const Experiment::Rank urgent = is_promised ? kSuspect : kBasic;
   std::size_t count = 0;
   for (const Pilot::Order& order : table.pilot.orders) {
     ExperimentStep step("interleave", order.first);
@@ -45,23 +43,21 @@ void add_interleavings(ExperimentTable& table) {
     if (order.within > 1_s) step = step.with("within", order.within);
     if (const std::string times = pairs_for(table, order); times != "1")
       step = step.with("times", times);
-    Experiment::Rank rank = order.chance == Pilot::Order::Chance::kLow ? kLeast : kOther;
-    if (order.chance == Pilot::Order::Chance::kHigh)
-      rank = ++count <= kMostUrgent ? urgent : kPromising;
+    const bool is_likely = order.chance == Pilot::Order::Chance::kHigh && ++count <= kMostLikely;
     table.rows.push_back(
-        {Experiment::Family::kInterleaving,
-         rank,
+        {ExperimentTable::main_path_if(is_likely),
          fmt::format("{} before {}{} to {}", order.first, order.call,
                      order.nth > 1 ? fmt::format(" #{}", order.nth) : "", order.callee),
          "interleave with " + order.second,
          {step},
-         {},
-         order.first + order.second});
+         Experiment::Place::kEarly,
+         fmt::format("interleave {}", static_cast<int>(order.chance))});
+    table.rows.back().is_required =
+        is_promised && (is_likely || &order == table.pilot.orders.data());
   }
 }
 
 void add_thread_switches(ExperimentTable& table) {
-  using enum Experiment::Rank;
   const auto& application = table.scenario.application;
   std::set<std::string> services;
   for (const NodeId n : table.pilot.threaded) {
@@ -70,18 +66,16 @@ void add_thread_switches(ExperimentTable& table) {
     else if (!table.is_dependency(*application->of(n))) services.insert(application->of(n)->name);
   }
   for (const std::string& service : services) {
-    const auto add = [&](Experiment::Rank rank, const char* name, const ExperimentStep& step,
-                         Duration length) {
+    const auto add = [&](Experiment::List list, const char* name, const ExperimentStep& step) {
       const std::string trigger = "the locks of " + (application ? service : "all servers");
-      table.rows.push_back({Experiment::Family::kThreads, rank, trigger, name, {step}, length});
+      table.rows.push_back({list, trigger, name, {step}, Experiment::Place::kEarly, "switch"});
     };
     // The load of adapters is heavy, so each second of it costs much.
-    const ExperimentStep step("switch_threads", service);
-    add(application ? kBasic : kLeast, "switch threads", step.with("for", 3_s),
-        application ? 0_s : 3_s);
+    const ExperimentStep step = ExperimentStep("switch_threads", service).with("for", 3_s);
+    add(ExperimentTable::main_path_if(application != nullptr), "switch threads", step);
     // The other thread may wait for a timer, or for a slow network.
-    add(application ? kOther : kLeast, "switch threads for long",
-        step.with("for", 8_s).with("by", 300_ms), 8_s);
+    add(Experiment::List::kOthers, "switch threads for long",
+        step.with("for", 8_s).with("by", 300_ms));
   }
 }
 

@@ -74,12 +74,10 @@ std::vector<ExperimentRecord> records_of_schedule(const Run& run, std::vector<Di
 
 std::optional<Experiment> experiment_of_schedule(const ExperimentRecord& record) try {
   if (record.trigger != kScheduleTrigger) return std::nullopt;
-  return Experiment{.family = Experiment::Family::kDiscovered,
-                    .rank = Experiment::Rank::kOther,
-                    .trigger = record.trigger,
+  return Experiment{.trigger = record.trigger,
                     .fault = record.fault,
                     .steps = ExperimentStep::parse(record.fault),
-                    .length = 4_s};
+                    .kind = record.trigger};
 } catch (const CannotRun&) {
   return std::nullopt;  // The database is damaged.
 }

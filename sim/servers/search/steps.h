@@ -4,6 +4,7 @@
 //
 // Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode. The
 // first one may also have the key `like`, which names the seed whose settings the run is to have.
+// With `background: none`, that seed adds no repeating actions.
 // The step `{ slow_start: SERVICE }` stands for `with.slow_start` and some load after that boot.
 #pragma once
 
@@ -46,6 +47,7 @@ class ExperimentStep {
 
   bool is_audit() const { return !node_.is_map(); }
   bool has(std::string_view key) const { return node_.find(key) != nullptr; }
+  std::string text(std::string_view key) const { return has(key) ? node_.find(key)->text : ""; }
   const YamlNode& node() const { return node_; }
 
   static std::string text_of(std::span<const ExperimentStep> steps);
@@ -58,7 +60,8 @@ class ExperimentStep {
   YamlNode node_;
 };
 
-inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start";
+inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start",
+                                  kBackgroundKey = "background";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.
 std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments);
 

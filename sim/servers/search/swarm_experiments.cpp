@@ -46,6 +46,7 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
   for (const std::string& text : experiments) {
     std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
     steps[0] = steps[0].without(kLikeKey);
+    if (steps[0].text(kBackgroundKey) == "none") steps[0] = steps[0].without(kBackgroundKey);
     const std::uint64_t key = hash_text(ExperimentStep::text_of(steps)) >> 32;
     const bool is_excluded = has_any_fault(scenario, steps, without);
     bool begins_episode = true;
@@ -79,7 +80,11 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
 }  // namespace
 
 void require_faults(const Scenario& scenario) {
-  if (!experiments_of(scenario, {}).empty() || has_other_faults(scenario)) return;
+  const auto is_promised = [&](const Experiment& e) {
+    return why_beyond_promise(scenario, e.steps).empty();
+  };
+  if (std::ranges::any_of(experiments_of(scenario, {}), is_promised) || has_other_faults(scenario))
+    return;
   throw CannotRun(
       "the swarm has no fault to inject: `promise: { faults: deployments }` restarts only services "
       "that have several instances");
@@ -98,12 +103,14 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
                             std::max(scenario.duration, clients_start(scenario) - Time{} + 10_s),
                             {{"with.audits_episodes", "true"}}};
   add_entries(scenario, experiments, without, drawn);
-  // Actions age the servers' state, also in the background of other experiments. They come first,
+  // The commands that earlier releases have printed rely on repeating actions. These come first,
   // so that a run's digest does not depend on the experiments that it never reaches.
   const SwarmDraws draws(seed);
-  for (const std::string& name : draw_action_names(scenario, without, draws))
+  for (const std::string& name : draw_action_names(scenario, without, draws)) {
+    if (!experiments.empty() && ExperimentStep::parse(experiments[0])[0].has(kBackgroundKey)) break;
     drawn.entries.insert(drawn.entries.begin(),
                          draw_action_entry(scenario, drawn.duration, name, draws));
+  }
   if (scenario.workload && scenario.workload->kind == &kKvWorkload &&
       scenario.workload->listed.empty())
     drawn.settings.emplace_back("workload.rereads", "true");

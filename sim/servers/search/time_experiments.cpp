@@ -30,9 +30,9 @@ class TimeRows {
       t_.omissions.insert("changes of the time (they need `with.latest_date`)");
       return;
     }
-    add_skip(Rank::kPromising, 2 * kHour);
-    add_skip(Rank::kBasic, 2 * kDay);
-    add_skip(Rank::kPromising, 400 * kDay);
+    add_skip(List::kOthers, 2 * kHour);
+    add_skip(List::kMainPath, 2 * kDay);
+    add_skip(List::kOthers, 400 * kDay);
     std::set<std::string> zones;
     if (const auto& application = t_.scenario.application) {
       for (const ServiceSpec& service : application->services) {
@@ -54,7 +54,7 @@ class TimeRows {
   }
 
  private:
-  using Rank = Experiment::Rank;
+  using List = Experiment::List;
   using Step = ExperimentStep;
   using Day = std::chrono::year_month_day;
   static constexpr std::int64_t kHour = Calendar::kHour, kDay = Calendar::kDay;
@@ -74,15 +74,14 @@ class TimeRows {
     return calendar_.allows(date);
   }
 
-  Experiment& add_row(Rank rank, std::string trigger, std::string fault, std::vector<Step> steps,
-                      Duration length) {
-    return t_.rows.emplace_back(Experiment{Experiment::Family::kTime, rank, std::move(trigger),
-                                           std::move(fault), std::move(steps), length});
+  Experiment& add_row(List list, std::string trigger, std::string fault, std::vector<Step> steps) {
+    return t_.rows.emplace_back(
+        Experiment{list, std::move(trigger), std::move(fault), std::move(steps)});
   }
 
   /// Services that would catch up on their timers are down during the skip.
-  void add_long_skip(Rank rank, std::string trigger, std::string fault, std::vector<Step> steps,
-                     Duration length, std::int64_t date) {
+  void add_long_skip(List list, std::string trigger, std::string fault, std::vector<Step> steps,
+                     std::int64_t date) {
     if (t_.pilot.catches_up) {
       t_.omissions.insert("long skips while the services run (one catches up on its timers)");
       const auto& application = t_.scenario.application;
@@ -91,20 +90,19 @@ class TimeRows {
         if (!application || application->of(n)->like.empty())
           servers.push_back(t_.scenario.node_names()(n));
       }
-      if (servers.empty() || (servers.size() > 1 && !t_.may_overlap_faults())) return;
+      if (servers.empty()) return;
       steps[0] = steps[0].at(1_ms);
       steps.insert(steps.begin(), Step("terminate", servers).with("for", ExperimentTable::kBlink));
     }
-    add_row(rank, std::move(trigger), std::move(fault), std::move(steps), length).date = date;
+    add_row(list, std::move(trigger), std::move(fault), std::move(steps)).date = date;
   }
 
-  void add_skip(Rank rank, std::int64_t seconds) {
+  void add_skip(List list, std::int64_t seconds) {
     if (!is_allowed(start_ + seconds)) return;
     const Step skip("skip_time", fmt::format("{}h", seconds / kHour));
     const std::string name = "ahead by " + calendar_text(1_s * seconds);
-    if (seconds < kDay)
-      add_row(rank, "all clocks", name, {skip}, {}).date = Experiment::kAfterAllDates;
-    else add_long_skip(rank, "all clocks", name, {skip}, {}, Experiment::kAfterAllDates);
+    if (seconds < kDay) add_row(list, "all clocks", name, {skip}).date = Experiment::kAfterAllDates;
+    else add_long_skip(list, "all clocks", name, {skip}, Experiment::kAfterAllDates);
   }
 
   /// A time daemon corrects a clock that is fast. No service could work with one that stays wrong.
@@ -113,10 +111,10 @@ class TimeRows {
     const Step ahead = Step("clock_jump", who).with("by", "1h");
     const Step back = Step("clock_jump", "it").with("by", "-1h");
     const Step end = ExperimentTable::end_of_load(3_s);
-    add_row(Rank::kBasic, target, "clock set back", {ahead, back.at(3_s), end}, 3_s);
+    add_row(List::kMainPath, target, "clock set back", {ahead, back.at(3_s), end});
     const Step restart = Step("terminate", "it").with("for", ExperimentTable::kBlink);
-    add_row(Rank::kPromising, target, "clock set back to before its start",
-            {ahead, restart, back.at(t_.boot + 3_s), end}, 6_s);
+    add_row(List::kOthers, target, "clock set back to before its start",
+            {ahead, restart, back.at(t_.boot + 3_s), end});
   }
 
   static std::string local_text(const std::string& zone, std::int64_t date) {
@@ -128,43 +126,43 @@ class TimeRows {
                        offset == 0 ? "Z" : (offset < 0 ? "-" : "+") + clock(std::abs(offset)));
   }
 
-  void add_crossing(Rank rank, std::string_view name, const std::string& zone, std::int64_t date) {
+  void add_crossing(List list, std::string_view name, const std::string& zone, std::int64_t date) {
     if (!is_allowed(date) || !dates_.insert(date).second) return;
-    const auto add = [&](Rank its_rank, const char* fault, Duration lead) {
+    const auto add = [&](List its_list, const char* fault, Duration lead) {
       if (t_.pilot.catches_up) lead += t_.boot;
       const Step skip("skip_to", local_text(zone, date - lead.count() / (1_s).count()));
-      add_long_skip(its_rank, fmt::format("{} in {}", name, zone), fault,
-                    {skip, ExperimentTable::end_of_load(lead + 10_s)}, 3_s, date);
+      add_long_skip(its_list, fmt::format("{} in {}", name, zone), fault,
+                    {skip, ExperimentTable::end_of_load(lead + 10_s)}, date);
     };
-    add(rank, "crossing", 3_s);
+    add(list, "crossing", 3_s);
     // The skip no longer excuses an error by then.
     const Duration recovery = t_.scenario.promise.recovery_time.value_or(
         std::max(with_.recovery, t_.scenario.workload->suite->patience.value_or(Duration{})));
-    add(Rank::kLeast, "undisturbed crossing", std::min(recovery, 600_s) + 3_s);
+    add(List::kOthers, "undisturbed crossing", std::min(recovery, 600_s) + 3_s);
   }
 
   void add_days(const std::string& zone) {
     using namespace std::chrono;
-    const auto add = [&](Rank rank, std::string_view name, bool (*is_wanted)(Day)) {
+    const auto add = [&](List list, std::string_view name, bool (*is_wanted)(Day)) {
       const std::int64_t earliest = start_ + kLeastDistance;
       std::int64_t number = (earliest + external::utc_offset(zone, earliest)) / kDay + 1;
       while (!is_wanted(sys_days(days(number)))) ++number;
       const std::int64_t guess = number * kDay - external::utc_offset(zone, number * kDay);
-      add_crossing(rank, name, zone, number * kDay - external::utc_offset(zone, guess - 1));
+      add_crossing(list, name, zone, number * kDay - external::utc_offset(zone, guess - 1));
     };
-    add(Rank::kBasic, "a leap day", [](Day d) { return d.month() / d.day() == February / 29; });
-    add(Rank::kPromising, "a new year", [](Day d) { return d.month() / d.day() == January / 1; });
-    add(Rank::kPromising, "the 366th day of a year",
+    add(List::kMainPath, "a leap day", [](Day d) { return d.month() / d.day() == February / 29; });
+    add(List::kOthers, "a new year", [](Day d) { return d.month() / d.day() == January / 1; });
+    add(List::kOthers, "the 366th day of a year",
         [](Day d) { return d.month() / d.day() == December / 31 && d.year().is_leap(); });
-    add(Rank::kPromising, "week 53 of a year", [](Day d) {
+    add(List::kOthers, "week 53 of a year", [](Day d) {
       const Day thursday = sys_days(d) + days(3);  // It decides to which year a week belongs.
       return weekday(d) == Monday &&
              sys_days(thursday) - sys_days(thursday.year() / January / 1) >= weeks(52);
     });
-    add(Rank::kPromising, "a day that the next month lacks",
+    add(List::kOthers, "a day that the next month lacks",
         [](Day d) { return d.day() == day(31) && !(d + months(1)).ok(); });
-    add(Rank::kPromising, "the end of a month", [](Day d) { return d.day() == day(1); });
-    add(Rank::kPromising, "midnight", [](Day) { return true; });
+    add(List::kOthers, "the end of a month", [](Day d) { return d.day() == day(1); });
+    add(List::kOthers, "midnight", [](Day) { return true; });
   }
 
   /// No zone changes its offset twice within a week.
@@ -179,12 +177,12 @@ class TimeRows {
         const std::int64_t middle = (before + after) / 2;
         (external::utc_offset(zone, middle) == offset ? before : after) = middle;
       }
-      add_crossing(Rank::kBasic,
+      add_crossing(List::kMainPath,
                    change > 0 ? "the start of daylight saving" : "the end of daylight saving", zone,
                    after);
       if (change > 0) continue;
       const std::int64_t midnight = ((after + offset + change) / kDay + 1) * kDay - offset - change;
-      add_crossing(Rank::kPromising, "the 25th hour of a day", zone, midnight + change);
+      add_crossing(List::kOthers, "the 25th hour of a day", zone, midnight + change);
     }
   }
 

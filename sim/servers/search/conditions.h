@@ -1,0 +1,13 @@
+// The conditions that vary between the tries of one experiment, whichever that is.
+#pragma once
+
+#include "sim/servers/search/experiment_table.h"
+
+namespace seedbed::detail {
+
+/// `number` chooses the occurrence of the point, whether the clients are silent, a preceding action
+/// or restart, and a long load afterwards. They all become steps. The number 0 chooses none.
+Experiment with_conditions(const ExperimentTable& table, Experiment experiment,
+                           std::uint64_t number);
+
+}  // namespace seedbed::detail
