@@ -21,6 +21,27 @@ constexpr std::string_view function_of_frame(std::string_view frame) {
   return frame.substr(0, frame.find('+'));
 }
 
+/// In a pattern, this stands for the rest of a word.
+inline constexpr std::string_view kAnyWord = "**";
+
+constexpr bool is_in_word(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '*';
+}
+
+/// Returns where the pattern ends if the text has it at this place, or else npos.
+constexpr std::size_t end_of_match(std::string_view pattern, std::string_view text,
+                                   std::size_t at) {
+  while (true) {
+    const std::string_view literal = pattern.substr(0, pattern.find(kAnyWord));
+    if (!text.substr(at).starts_with(literal)) return text.npos;
+    at += literal.size();
+    if (literal.size() == pattern.size()) return at;
+    if (at == text.size() || !is_in_word(text[at])) return text.npos;
+    while (at < text.size() && is_in_word(text[at])) ++at;
+    pattern.remove_prefix(literal.size() + kAnyWord.size());
+  }
+}
+
 /// A pattern is a part of the name, which `^` and `$` tie to its ends. The point after a call,
 /// whose name is "after " and that of the call, matches only a pattern that begins likewise. So
 /// does that of a request.
@@ -29,8 +50,11 @@ constexpr bool matches_call(std::string_view pattern, std::string_view name) {
   pattern = pattern.substr(begins, pattern.size() - begins - ends);
   if (name.starts_with("after ") && !pattern.starts_with("after ")) return false;
   if (name.starts_with("request ") && !pattern.starts_with("request ")) return false;
-  if (begins) return ends ? name == pattern : name.starts_with(pattern);
-  return ends ? name.ends_with(pattern) : name.find(pattern) != name.npos;
+  for (std::size_t at = 0; at <= (begins ? 0 : name.size()); ++at) {
+    const std::size_t end = end_of_match(pattern, name, at);
+    if (ends ? end == name.size() : end != name.npos) return true;
+  }
+  return false;
 }
 
 /// A pattern may end with a function or a frame that must be on the stack: "sync /data @ append".

@@ -18,6 +18,7 @@
 #include "sim/servers/search/point.h"
 #include "sim/servers/search/schedule_rows.h"
 #include "sim/servers/search/swarm_clients.h"
+#include "sim/servers/search/variable_words.h"
 
 namespace seedbed::detail {
 
@@ -120,6 +121,7 @@ class Journal final : public ExperimentJournal {
       if (!is_schedule) records[i].add(hand.records[i]);
       for (const std::string& text : std::exchange(records[i].discoveries, {})) {
         Discovery found = Discovery::decode(text).value();
+        found.name = generalized(found.name, pilot_.variable_parts);
         found.build = build_;
         found.like = hand.like;
         found.conditions = is_schedule ? 0 : hand.conditions[i];

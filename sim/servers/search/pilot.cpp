@@ -8,7 +8,6 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/interfaces/packets.h"
 #include "sim/programs/log.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
@@ -19,7 +18,9 @@
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/search/catch_up.h"
 #include "sim/servers/search/conflicts.h"
-#include "sim/servers/search/point.h"
+#include "sim/servers/search/experiment_table.h"
+#include "sim/servers/search/point_counter.h"
+#include "sim/servers/search/variable_words.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 
@@ -29,91 +30,13 @@ namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
 /// In a recording, these stand where the line of a point has its context.
-constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102;
-
-class PointCounter final : public Observer {
- public:
-  using Context = Pilot::Context;
-  explicit PointCounter(Pilot& pilot) : pilot_(pilot) {}
-
-  void on_event(std::uint64_t, Time at, const Event& event, const PayloadHeader* payload,
-                std::uint64_t) override {
-    if (payload == nullptr) return;
-    pilot_.has_datagrams |= payload->type == &kPayloadType<ip::Datagram>;
-    if (payload->type != &kPayloadType<programs::Reached> || (only_ && event.node != only_)) return;
-    const auto& [call, name] = static_cast<const programs::Reached*>(payload->object())->point;
-    const PointName parsed(call);
-    if (!(parsed.call == PointName::Call::kRequest ? counts_requests : counts_others)) return;
-    const bool has_stack = name != call;
-    if (!under_load_.contains(call)) last_unusual_ = at;
-    // An action may rewrite the very files that the load appends to. Only a stack can tell.
-    const bool may_be_new = !under_load_.contains(call) || (parsed.is_on_disk() && !has_stack);
-    // The many lines of a log must not crowd out the other points.
-    const std::size_t most = parsed.call == PointName::Call::kLog ? 60 : 300;
-    if (may_be_new || context_ != Context::kAction) count(points_, most, call, event.node, at);
-    if (has_stack && count(stacks_, most, name, event.node, at) > 0 && !under_load_.contains(name))
-      last_unusual_ = at;
-    follow_syncs(parsed, event.node);
-  }
-
-  /// When a point last occurred that the load alone does not reach.
-  Time last_unusual() const { return last_unusual_; }
-
-  /// Ends the present context. With `only`, the next one ignores the other nodes.
-  void begin(Context context, Time now, std::string action = "", NodeId only = {}) {
-    points_.merge(stacks_);
-    for (auto& [name, point] : std::exchange(points_, {})) {
-      if (context_ == Context::kLoad && point.last < pilot_.load / 3)
-        point.context = Context::kFirstUse;
-      if (point.context == Context::kLoad) under_load_.insert(name);
-      pilot_.points.push_back(std::move(point));
-    }
-    context_ = context, since_ = now, action_ = std::move(action), only_ = only;
-  }
-
-  bool counts_requests = true, counts_others = true;
-
- private:
-  using Points = std::map<std::string, Pilot::Point>;
-
-  /// A file that is never synced, such as a log for people, cannot be overtaken.
-  void follow_syncs(const PointName& point, NodeId node) {
-    std::map<std::string, std::set<std::string>>& unsynced = unsynced_[node];
-    if (point.call == PointName::Call::kWrite) unsynced.try_emplace(point.subject);
-    if (point.call != PointName::Call::kReturn) return;
-    for (const std::string& name : unsynced[point.subject]) {
-      if (points_.contains(name)) points_.at(name).overtakes_write = true;
-    }
-    unsynced.erase(point.subject);
-    for (auto& [file, overtakers] : unsynced) overtakers.insert(point.text);
-  }
-
-  std::uint64_t count(Points& points, std::size_t most, const std::string& name, NodeId node,
-                      Time at) const {
-    if (points.size() >= most && !points.contains(name)) return 0;
-    Pilot::Point& point =
-        points.try_emplace(name, Pilot::Point{context_, action_, name, node}).first->second;
-    point.longest_gap = std::max(point.longest_gap, at - since_ - point.last);
-    point.last = at - since_;
-    return ++point.count;
-  }
-
-  Pilot& pilot_;
-  Context context_ = Context::kBoot;
-  Time since_, last_unusual_;
-  std::string action_;
-  NodeId only_;
-  Points points_, stacks_;
-  /// For each file with writes that are not durable, the syncs and renames that have ended since.
-  std::map<NodeId, std::map<std::string, std::set<std::string>>> unsynced_;
-  std::set<std::string> under_load_;
-};
+constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102, kLineOfVariable = 103;
 
 /// Returns how long it takes until the condition holds, or zero if it does not within the limit.
-Duration time_until(Run& run, const auto& holds) {
+Duration time_until(Run& run, const auto& holds, Duration limit = kLongestWait) {
   constexpr Duration kStep = 10_ms;  // A longer one would add ordinary requests to a recovery.
   const Time start = run.world().now();
-  for (Duration waited = kStep; waited <= kLongestWait && run.to(start + waited); waited += kStep) {
+  for (Duration waited = kStep; waited <= limit && run.to(start + waited); waited += kStep) {
     if (holds()) return waited;
   }
   return {};
@@ -144,13 +67,16 @@ std::optional<std::size_t> crash_one(Run& run) {
   return run.begin_fault(crash);
 }
 
+void start_action(Run& run, const std::string& name) {
+  Fault action = {.info = &kRunAction};
+  action.own.edit(&ActionOptions::name) = name;
+  run.begin_fault(action);
+}
+
 /// Runs until the action has ended and its effects have ceased. Returns false if the run is over.
 bool try_action(Run& run, const std::string& name, const PointCounter& counter) {
   constexpr Duration kQuiet = 500_ms;
-  Fault action;
-  action.info = &kRunAction;
-  action.own.edit(&ActionOptions::name) = name;
-  run.begin_fault(action);
+  start_action(run, name);
   Time busy_at = run.world().now();
   time_until(run, [&] {
     if (server_journal(run.world()).tests.actions[name].last_end.empty())
@@ -246,6 +172,68 @@ bool is_audit_repeatable(Run& run, Pilot& pilot) {
   return true;
 }
 
+/// Records the servers with another seed, but only until it has seen all words of their files that
+/// are long enough to be random.
+std::set<std::string> calls_with_other_seed(const Scenario& scenario, const Pilot& first) try {
+  using enum Pilot::Context;
+  constexpr std::size_t kShortestRandomWord = 6;  // That of mkstemp.
+  std::map<std::pair<Pilot::Context, std::string>, std::set<std::string>> words;
+  for (const Pilot::Point& p : first.points) {
+    const PointName name(p.name);
+    if (p.context == kBoot || !name.is_on_disk() ||
+        ExperimentTable(scenario, first).is_dependency(p.node))
+      continue;
+    for (const std::string& word : tokens_of(name.subject)) {
+      if (word.size() >= kShortestRandomWord)
+        words[{std::max(p.context, kLoad), p.action}].insert(word);
+    }
+  }
+  if (words.empty()) return {};
+  Pilot second;
+  PointCounter counter(second);
+  const auto other = std::make_shared<Scenario>(scenario);
+  ++other->world.seed;
+  Run run(other);
+  run.observers().add(counter);
+  await_faults(run, counter);
+  for (auto& [stage, unseen] : words) {
+    const auto has_seen_all = [&, &left = unseen] {
+      for (const std::string& call : counter.calls)
+        std::erase_if(left, [&](const std::string& word) { return call.find(word) != call.npos; });
+      return left.empty() || run.over();
+    };
+    if (has_seen_all()) continue;
+    await_service(run);
+    if (stage.first == kAction && !run.over()) start_action(run, stage.second);
+    if (stage.first == kRecovery && !run.over()) measure_outage(run, second, counter);
+    else time_until(run, has_seen_all, kLoadTime);
+  }
+  return counter.calls;
+} catch (const std::exception&) {
+  return {};  // An experiment will meet this failure too, and can report it.
+}
+
+/// Each random name occurs only briefly, so none of them is taken for a first use if another
+/// recurs.
+void merge_variable_points(Pilot& pilot) {
+  using enum Pilot::Context;
+  for (Pilot::Point point : std::exchange(pilot.points, {})) {
+    point.name = generalized(point.name, pilot.variable_parts);
+    const auto same = std::ranges::find_if(pilot.points, [&](const Pilot::Point& p) {
+      const auto [a, b] = std::minmax(p.context, point.context);
+      return p.name == point.name && p.action == point.action &&
+             (a == b || (a == kFirstUse && b == kLoad));
+    });
+    if (same == pilot.points.end()) {
+      pilot.points.push_back(std::move(point));
+      continue;
+    }
+    same->context = std::max(same->context, point.context), same->count += point.count;
+    same->last = std::max(same->last, point.last);
+    same->has_successor &= point.has_successor, same->is_synced &= point.is_synced;
+  }
+}
+
 }  // namespace
 
 bool is_application(const Scenario& scenario) {
@@ -301,6 +289,9 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   add_likely_errors(run, pilot);
   pilot.is_audit_repeatable = is_audit_repeatable(run, pilot);
   pilot.catches_up = runs_commands(scenario.workload) && catches_up_on_timers(run.world());
+  on_stage("the names of files with another seed");
+  pilot.variable_parts = variable_parts(counter.calls, calls_with_other_seed(scenario, pilot));
+  merge_variable_points(pilot);
   return pilot;
 }
 
@@ -310,16 +301,18 @@ std::string encode_pilot(const Pilot& pilot) {
                   pilot.boot.count(), pilot.timeout.count(), pilot.has_datagrams,
                   pilot.catches_up ? "~" : "", pilot.is_audit_repeatable, pilot.audit_failure);
   for (const Pilot::Point& p : pilot.points) {
-    bytes += fmt::format("{} {} {} {} {}{}{}{}:{}\n", static_cast<int>(p.context), p.node.value,
-                         p.count, p.last.count(), p.longest_gap.count(),
-                         p.error.empty() ? "" : '=' + p.error + '=', p.overtakes_write ? '!' : ' ',
-                         p.action, p.name);
+    bytes += fmt::format(
+        "{} {} {} {} {}{}{}{}:{}\n", static_cast<int>(p.context), p.node.value, p.count,
+        p.last.count(), p.longest_gap.count(), p.error.empty() ? "" : '=' + p.error + '=',
+        " sdb"[(p.has_successor ? 1 : 0) + (p.is_synced ? 2 : 0)], p.action, p.name);
   }
   for (const Pilot::Order& o : pilot.orders) {
     bytes += fmt::format("{} {} {} {} {}\t{}\t{}\t{}\n", kLineOfOrder, static_cast<int>(o.chance),
                          o.nth, o.within.count(), o.first, o.second, o.call, o.callee);
   }
   for (const NodeId n : pilot.threaded) bytes += fmt::format("{} {}\n", kLineOfThreads, n.value);
+  for (const std::string& part : pilot.variable_parts)
+    bytes += fmt::format("{} {}\n", kLineOfVariable, part);
   if (!pilot.failed_check.empty())
     bytes += fmt::format("{} {}\n", kLineOfFailure, pilot.failed_check);
   return bytes;
@@ -343,6 +336,10 @@ Pilot decode_pilot(const std::string& bytes) {
       std::getline(in.ignore(), pilot.failed_check);
       continue;
     }
+    if (std::string part; context == kLineOfVariable && std::getline(in.ignore(), part)) {
+      pilot.variable_parts.insert(part);
+      continue;
+    }
     if (context == kLineOfThreads) {
       in >> pilot.threaded.emplace_back().value;
       continue;
@@ -363,7 +360,9 @@ Pilot decode_pilot(const std::string& bytes) {
     p.last = Duration(number());
     p.longest_gap = Duration(number());
     if (in.peek() == '=') std::getline(in.ignore(), p.error, '=');
-    p.overtakes_write = in.get() == '!';
+    const int flags = in.get();
+    p.has_successor = flags == 's' || flags == 'b';
+    p.is_synced = flags == 'd' || flags == 'b';
     std::getline(std::getline(in, p.action, ':'), p.name);
   }
   return pilot;

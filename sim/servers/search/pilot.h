@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,8 +32,10 @@ struct Pilot {
     std::uint64_t count = 0;
     Duration last = {};         // From the beginning of the context to its last occurrence.
     Duration longest_gap = {};  // Before any occurrence.
-    /// It has made a change durable while an earlier write to another file still awaited its sync.
-    bool overtakes_write = false;
+    /// Its server always went on to one other point on the disk, which nothing else led to.
+    bool has_successor = false;
+    bool is_synced =
+        false;  // Whenever it occurred, all earlier changes of its server were durable.
     /// For a request, an error that its callee could well give besides its usual one, or "".
     std::string error = {};
   };
@@ -59,6 +62,7 @@ struct Pilot {
   std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
   std::string failed_check =
       {};  // It has failed in the first audit, which no other can have upset.
+  std::set<std::string> variable_parts = {};  // See variable_words.h.
 };
 
 /// Whether the scenario has services or test commands.

@@ -23,6 +23,7 @@ struct Approach {
   Duration wait = {};
   std::uint64_t occurrences = 1;  // Each try takes one of them.
   bool is_main_path = false;
+  std::set<std::string_view> redundant = {};  // Faults that leave the same disk as another row.
 };
 
 /// Adds the rows of one approach to one point.
@@ -192,6 +193,7 @@ class PointRows {
   }
 
   void add_kill(std::string_view fault) {
+    if (approach_.redundant.contains(fault)) return;
     Experiment& row = add_row(fault, {kill(fault)});
     if (point_.is_on_disk()) row.second_restart = {kill(fault == "terminate" ? fault : "crash")};
   }
@@ -273,6 +275,23 @@ bool is_on_main_path(const ExperimentTable& t, const Pilot::Point& point) {
   return own * 4 >= most;
 }
 
+/// A kill leaves the same files until the next change, and a power failure until the next sync. Of
+/// such points, the last one gets the row. Only unsynced data can be torn.
+std::set<std::string_view> redundant_faults(const Pilot& pilot, const Pilot::Point& point) {
+  using enum PointName::Call;
+  const PointName name(split_at_caller(point.name).first);
+  const std::string wanted = (name.call == kSync ? "after " : "") + name.text;
+  std::set<std::string_view> faults;
+  for (const Pilot::Point& p : pilot.points) {
+    if (p.name != wanted || p.context != point.context || p.action != point.action) continue;
+    if (p.has_successor && (name.call == kSync || name.call == kTruncated))
+      faults.insert("terminate");
+    if (p.has_successor && (name.call == kWrite || name.call == kReturn)) faults.insert("crash");
+    if (p.is_synced && name.call != kSync) faults.insert("torn_write");
+  }
+  return faults;
+}
+
 Approach approach_to(const ExperimentTable& t, const Pilot::Point& point) {
   using enum Approach::Way;
   Approach approach = {kFirstUse, "first use: ", {}, Duration{}};
@@ -321,6 +340,7 @@ void add_point_experiments(ExperimentTable& table) {
     if (!name || name->empty()) continue;
     Approach approach = approach_to(table, point);
     approach.is_main_path = is_on_main_path(table, point);
+    approach.redundant = redundant_faults(table.pilot, point);
     PointRows(table, *name, point.node, std::move(approach)).add();
   }
 }
