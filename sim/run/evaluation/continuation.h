@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/verdict/findings.h"
 
@@ -13,6 +14,8 @@ namespace seedbed::detail {
 class Continuation {
  public:
   static bool is_possible(const Run& run);
+  /// Returns the result that the run would have now if its `settle` had this length.
+  static Result judge_with_settle(Run& run, Duration settle);
   /// Implements sim/run/deadline.h.
   static void watch_deadline(Run& run);
   /// Call this when the audit would let the clients stop. Returns the run's extension with a

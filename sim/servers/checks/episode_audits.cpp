@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/servers/checks/early_audit.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_checks.h"
@@ -69,6 +70,11 @@ bool can_go_on(const Run& run, const ServerJournal& journal) {
          history.completions() == history.invocations();
 }
 
+bool has_unread_rounds(const Scenario& s, const ServerJournal& journal) {
+  return journal.reads_recent_rounds() && runs_commands(s.workload) &&
+         std::ranges::any_of(s.workload->suite->templates.front(), &TestCommand::is_read_back);
+}
+
 }  // namespace
 
 void advance_episode_audits(Run& run) {
@@ -76,12 +82,19 @@ void advance_episode_audits(Run& run) {
   EpisodeState& state = journal.episodes;
   if (!journal.audits_episodes || state.number == 0) return;
   if (journal.phases.phase == Phase::kFaults) return follow_episode(run, journal);
-  if (!is_in_episode_audit(journal) || !is_audit_over(run, journal)) return;
-  if (!can_go_on(run, journal) || verdict_of_audit(judge(run)) != Verdict::kPass) {
+  if (!is_in_episode_audit(journal)) return;
+  const auto passes = [&] { return verdict_of_audit(judge(run)) == Verdict::kPass; };
+  if (passes_early_audit(run, journal) && can_go_on(run, journal)) {
+    journal.phases.phase = Phase::kDone;
+  } else if (!is_audit_over(run, journal)) {
+    return;
+  } else if (!can_go_on(run, journal) || !passes()) {
+    if (has_unread_rounds(run.scenario(), journal) && passes()) return read_all_rounds(run);
     state.stage = EpisodeState::Stage::kOver;
     return run.end_at(run.world().now());
   }
   state.passed = state.number;
+  state.early = {};
   state.stage = EpisodeState::Stage::kNotBegun;
   move_end_of_faults(run, run.world().now() + kUsualLead);
 }

@@ -108,6 +108,12 @@ struct EpisodeState {
   Time least_end;  // The load of a written scenario goes on until then, after its last episode.
   std::uint32_t passed = 0;  // The latest episode that has passed an audit of its own.
   std::uint32_t last = 0;    // If it is set, this is a control run, which omits the later episodes.
+  /// See sim/servers/checks/early_audit.h.
+  struct EarlyAudit {
+    std::optional<Time> reads_at = {};
+    bool is_over = false;
+  } early;
+  bool reads_all_rounds = false;  // The last audit is making up for those that read only a sample.
 };
 
 /// Only the owner of the phases changes this.
@@ -158,6 +164,11 @@ struct ServerJournal {
     if (shared_traffic.use_count() > 1)
       shared_traffic = std::make_shared<traffic::Traffic>(*shared_traffic);
     return *shared_traffic;
+  }
+  /// Whether the present audit reads back only a sample of the rounds that earlier ones have read.
+  bool reads_recent_rounds() const {
+    return ends_early && episodes.stage == EpisodeState::Stage::kAudit && episodes.passed > 0 &&
+           !episodes.reads_all_rounds;
   }
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }

@@ -34,6 +34,7 @@ struct TestCommand {
   bool is_built_in = false;  // It belongs to the workload `http`, and destroys nothing.
 
   bool is_round() const { return is_built_in && is_driver(); }
+  bool is_read_back() const { return is_built_in && name == "read-back"; }
   bool is_driver() const { return kind >= Kind::kParallelDriver && kind <= Kind::kSingletonDriver; }
   /// Whether it runs while faults are injected. A scenario can list the starts of only these.
   bool runs_under_faults() const { return is_driver() || kind == Kind::kAnytime; }

@@ -18,7 +18,8 @@ void fork_for_each_job();
 /// indexes. It exits with 1 if an interleaving matches none; its last line says how.
 int judge_pair(Arguments arguments);
 /// TIMEOUT PATIENCE REQUESTS: checks that each accepted round can be read back, and no refused one.
-int read_back(Arguments arguments, Audit audit);
+/// With `samples`, it reads only some of the rounds that an earlier audit has confirmed.
+int read_back(Arguments arguments, Audit audit, bool samples = false);
 
 /// It is called after each accepted request of a round.
 using Interlude = std::function<void(const Session& session)>;

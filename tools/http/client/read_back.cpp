@@ -1,6 +1,7 @@
 // The check `read-back`. A successful status proves little by itself: a list, a search or a reused
 // number has one too. So each request is first tried with an identifier that no round has sent.
 #include <algorithm>
+#include <bit>
 #include <cstdio>
 #include <thread>
 
@@ -10,6 +11,7 @@
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/probe.h"
 #include "tools/http/client/session.h"
+#include "tools/http/records.h"
 
 namespace seedbed::http {
 
@@ -58,9 +60,11 @@ Response fetch_from(const std::string& address, const Session& session, const St
 
 class ReadBack {
  public:
-  ReadBack(const Plan& plan, Audit audit)
+  /// Of the first `audited` rounds, it reads only a sample.
+  ReadBack(const Plan& plan, Audit audit, std::size_t audited)
       : plan_(plan),
         audit_(audit),
+        audited_(audited),
         needs_identifier_(plan.verify.size()),
         is_blind_(plan.verify.size()),
         echoes_(plan.verify.size()) {}
@@ -71,20 +75,22 @@ class ReadBack {
     Session::expire(plan_);
     const std::string stranger = fresh_identifier(/*is_audited=*/false);
     const std::vector<Session::Record> records = Session::open(plan_, stranger).records();
+    rounds_ = records.size();
     const auto latest = std::find_if(records.rbegin(), records.rend(), [](const auto& r) {
       return r.ending == Session::Ending::kAccepted;
     });
     if (latest == records.rend()) return "no identifier was accepted";
     calibrate(latest->session, stranger);
-    const bool needs_probe = std::ranges::any_of(records, [this](const Session::Record& record) {
-      return is_unfinished(record) || follows_write(record);
+    const bool needs_probe = std::ranges::any_of(records, [&](const Session::Record& record) {
+      return is_due(static_cast<std::size_t>(&record - records.data())) &&
+             (is_unfinished(record) || follows_write(record));
     });
     if (audit_ != Audit::kFirst && probe_.before.empty() && (needs_probe || unproven_deletion()) &&
         send_probe())
       return look();  // The probe may have used up the session.
     const std::size_t before = confirmed_.size();
     for (std::size_t i = 0; i < records.size(); ++i) {
-      if (confirmed_.contains(i)) continue;
+      if (confirmed_.contains(i) || !is_due(i)) continue;
       const auto [failure, is_certain] = examine(records[i]);
       const bool has_missed = failure.empty() == (records[i].ending == Session::Ending::kRefused);
       if (has_missed && confirmed_.size() > before && has_session_ended(latest->session))
@@ -98,6 +104,7 @@ class ReadBack {
     return std::string("unreadable: ") + error.what();
   }
 
+  std::size_t rounds() const { return rounds_; }
   /// A later look may still dispel it.
   bool has_suspicion() const { return !suspicion_.empty(); }
 
@@ -118,6 +125,11 @@ class ReadBack {
     std::string text = {};  // It is empty if the round is in order.
     bool is_certain = true;
   };
+
+  /// A fault mostly loses the latest writes or all of them, so the sample thins out with age.
+  bool is_due(std::size_t round) const {
+    return round == 0 || round >= audited_ || std::has_single_bit(audited_ - round);
+  }
 
   bool follows_write(const Session::Record& record) const {
     return std::ranges::any_of(std::span(plan_.round).first(record.request), writes_identifier);
@@ -328,6 +340,7 @@ class ReadBack {
 
   const Plan& plan_;
   Audit audit_;
+  std::size_t audited_, rounds_ = 0;
   Probe probe_;
   std::vector<bool> needs_identifier_, is_blind_;  // For each step.
   std::vector<bool> echoes_;         // Its response repeats even an identifier that was never sent.
@@ -340,9 +353,11 @@ class ReadBack {
 
 }  // namespace
 
-int read_back(Arguments arguments, Audit audit) {
+int read_back(Arguments arguments, Audit audit, bool samples) {
+  constexpr const char* kAudits = "/data/audits";  // For each, the number of rounds until then.
+  const std::vector<std::string> audits = lines_of(kAudits);
   const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(2));
-  ReadBack check(plan, audit);
+  ReadBack check(plan, audit, samples && !audits.empty() ? std::stoul(audits.back()) : 0);
   std::string failure = check.look();
   const auto end = Clock::now() + milliseconds_in(arguments[1]);
   for (std::chrono::seconds pause(1); Clock::now() < end; pause *= 2) {
@@ -351,6 +366,7 @@ int read_back(Arguments arguments, Audit audit) {
     failure = check.look();
   }
   if (!failure.empty()) return std::puts(failure.c_str()), 1;
+  if (audit != Audit::kFirst) append_line(kAudits, std::to_string(check.rounds()));
   return check.doubt().empty() ? 0 : (std::puts(check.doubt().c_str()), detail::kUndecidedExitCode);
 }
 

@@ -187,8 +187,11 @@ int run_client(const std::string& command, Arguments arguments) {
   if (command == "repeat")
     return run_round(arguments.subspan(2), arguments[0], milliseconds_in(arguments[1]));
   if (command == "pair") return judge_pair(arguments);
-  if (command == "verify") return read_back(arguments, Audit::kAlone);
-  if (command == "verify-with-stubs") return read_back(arguments, Audit::kWithStubs);
+  if (command.starts_with("verify")) {
+    const Audit audit =
+        command.starts_with("verify-with-stubs") ? Audit::kWithStubs : Audit::kAlone;
+    return read_back(arguments, audit, command.ends_with("-recent"));
+  }
   throw std::runtime_error("only Seedbed runs this program");
 }
 

@@ -1,0 +1,62 @@
+#include "sim/servers/checks/early_audit.h"
+
+#include "sim/run/evaluation/continuation.h"
+#include "sim/run/evaluation/workload_checks.h"
+#include "sim/servers/checks/boot.h"
+#include "sim/servers/checks/episode_audits.h"
+#include "sim/servers/spec/commands.h"
+#include "sim/workload/client_timers.h"
+
+namespace seedbed::detail {
+
+/// The load is over, so this starts none. Clients that have read will read again.
+static void move_final_reads(Run& run, Duration by) {
+  SEEDBED_ASSERT(run.world().now() > run.scenario().clients_stop(), "the clients have stopped");
+  for (std::uint32_t i = 1; i <= run.scenario().workload->clients; ++i) {
+    const NodeId client{run.world().servers() + i};
+    if (run.world().is_up(client)) run.world().tell(client, Extend{.by = by, .moves_faults = true});
+  }
+}
+
+static bool passes_early_reads(Run& run, EpisodeState& state) {
+  // The margin allows for the clocks of the clients, and for their pauses between two reads.
+  constexpr Duration kMargin = 50_ms, kInterval = 20_ms;
+  const Scenario& s = run.scenario();
+  const Time now = run.world().now();
+  const History& history = run.world().history();
+  std::optional<Time>& reads_at = state.early.reads_at;
+  if (now >= state.wakes_at) run.wake_at(state.wakes_at = now + kInterval);
+  if (now <= s.clients_stop() || history.completions() == 0) return false;
+  const bool is_late = now + kMargin * (reads_at ? 2 : 8) >= s.final_reads_at();
+  const bool is_idle = history.completions() == history.invocations() &&
+                       are_servers_available(run.world(), kTimeToStart);
+  if (!reads_at) {
+    // The reads for eventual consistency come in two rounds with a long pause.
+    state.early.is_over = is_late || s.workload->all_read_back || judges_clients_by(s, "eventual");
+    if (is_idle && !state.early.is_over)
+      move_final_reads(run, reads_at.emplace(now + kMargin * 2) - s.final_reads_at());
+    return false;
+  }
+  const auto last = history.completed(history.completions() - 1);
+  const bool has_read = is_idle && now >= std::max(*reads_at, last.returned_at) + kMargin;
+  if (!has_read && !is_late) return false;
+  state.early.is_over = true;
+  move_final_reads(run, s.final_reads_at() - *reads_at);
+  if (!has_read || last.completion == Completion::kInfo) return false;
+  const Duration settle = (*reads_at - kMargin - s.clients_stop()) * 2;
+  return verdict_of_audit(Continuation::judge_with_settle(run, settle)) == Verdict::kPass;
+}
+
+bool passes_early_audit(Run& run, ServerJournal& journal) {
+  const Scenario& s = run.scenario();
+  EpisodeState& state = journal.episodes;
+  if (state.early.is_over || !journal.ends_early || !s.workload || !s.properties.empty() ||
+      !can_repeat_workload(s))
+    return false;
+  if (!runs_commands(s.workload))
+    return journal.phases.phase == Phase::kAudit && passes_early_reads(run, state);
+  state.early.is_over = journal.phases.phase == Phase::kDone;
+  return state.early.is_over && verdict_of_audit(judge(run)) == Verdict::kPass;
+}
+
+}  // namespace seedbed::detail
