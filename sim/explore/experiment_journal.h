@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <span>
 #include <string>
 #include <vector>
@@ -56,6 +57,9 @@ class ExperimentWatch {
   /// Returns a record without a name for each of the run's experiments. A run without any
   /// returns named records for the rows that it proposes.
   virtual std::vector<ExperimentRecord> records(const Result& result) const = 0;
+
+  /// If it is set, it gets those records whenever the run goes on after an audit.
+  std::function<void(std::vector<ExperimentRecord>)> on_audit;
 };
 
 }  // namespace seedbed::detail

@@ -42,7 +42,7 @@ std::vector<ExperimentRecord> decode_experiments(std::string_view text);
 struct StoredJournal {
   std::string pilot = {};                        // The recording.
   std::vector<ExperimentRecord> inherited = {};  // The results of earlier sweeps.
-  std::vector<ExperimentRecord> table = {};      // All known rows, without their results.
+  std::vector<ExperimentRecord> table = {};      // All rows, with the results of unfinished runs.
   std::string omissions = {};                    // The kinds of rows that it lacks, a line each.
   std::string pilot_failure =
       {};  // A check that the pilot run has failed, so the sweep cannot pass.

@@ -20,6 +20,12 @@ Dealer::Dealer(ResultStore& store, Journals journals, std::vector<ResultStore> e
     count(row.job.scenario, row.details.outcomes);
     for (const ExperimentRecord& record : row.details.outcomes) search.journal->learn(record);
   });
+  for (std::uint32_t i = 0; i < searches_.size(); ++i) {
+    for (const ExperimentRecord& record : store.header().scenarios[i].journal.table) {
+      if (searches_[i].journal && record.strikes + record.misses > 0)
+        searches_[i].journal->learn(record);
+    }
+  }
   finish();
 }
 
@@ -58,7 +64,8 @@ std::size_t Dealer::window_after(std::size_t dealt) {
 bool Dealer::deal(Job job) {
   Search& search = searches_[job.scenario];
   if (!search.journal) return true;
-  while (search.turns.size() >= window_after(search.dealt) || !search.journal->can_deal()) {
+  while (search.turns.size() >= std::max(least_window_, window_after(search.dealt)) ||
+         !search.journal->can_deal()) {
     if (search.turns.empty()) return false;
     const auto& results = search.turns.begin()->second.results;
     if (!results) return false;
@@ -101,6 +108,25 @@ void Dealer::collect(RunRow& row) {
   turn.results = outcomes;
   count(row.job.scenario, outcomes);
   count(row.job.scenario, table_of(row.job.scenario));
+}
+
+/// The store has no row for such a run, so its table holds these results.
+void Dealer::collect_unfinished(Job job, std::vector<ExperimentRecord> outcomes) {
+  Search& search = searches_[job.scenario];
+  if (!search.journal || outcomes.empty()) return;
+  Turn& turn = search.turns.at(job.seed);
+  search.journal->complete(turn.hand, outcomes);
+  StoredJournal stored = store_.header().scenarios[job.scenario].journal;
+  stored.add({.table = table_of(job.scenario)});
+  for (const ExperimentRecord& outcome : outcomes) {
+    for (ExperimentRecord& row : stored.table) {
+      if (row.trigger != outcome.trigger || row.fault != outcome.fault) continue;
+      row.add(outcome);
+      std::ranges::copy(outcome.discoveries, std::back_inserter(row.discoveries));
+    }
+  }
+  store_.set_journal(job.scenario, std::move(stored));
+  turn.results = std::move(outcomes);
 }
 
 void Dealer::count(std::uint32_t scenario, std::span<const ExperimentRecord> records) {

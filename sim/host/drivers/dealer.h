@@ -27,6 +27,8 @@ class Dealer {
 
   /// The most hands whose results a journal may lack once it has dealt this many.
   static std::size_t window_after(std::size_t dealt);
+  /// Lets at least this many runs be active from the start.
+  void widen_window(std::size_t runs) { least_window_ = runs; }
 
   /// Returns false if the job must wait for the result of an earlier one, or if its scenario is
   /// exhausted.
@@ -38,6 +40,8 @@ class Dealer {
   std::vector<std::string> experiments_of(Job job) const;
   /// Takes a worker's result, and completes it for the store.
   void collect(RunRow& row);
+  /// Keeps the experiments that a run has completed before the sweep stopped it.
+  void collect_unfinished(Job job, std::vector<ExperimentRecord> outcomes);
   /// Learns from all results so far, and stores the tables.
   void finish();
   /// Counts the experiments of all scenarios by their outcomes, or returns "" if there are none.
@@ -58,6 +62,7 @@ class Dealer {
   std::vector<ExperimentRecord> table_of(std::uint32_t scenario);
 
   ExperimentRecords outcomes_;
+  std::size_t least_window_ = 0;
   ResultStore& store_;
   std::vector<Search> searches_;
 };

@@ -213,6 +213,7 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
       },
       dealt);
   for (const Workers::Unfinished& run : unfinished) {
+    if (dealer != nullptr) dealer->collect_unfinished(run.job, run.outcomes);
     std::optional<Straggler> slow = durations[run.job.scenario].straggler(run);
     if (!slow) continue;
     slow->dealt = dealt(run.job);

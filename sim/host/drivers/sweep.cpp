@@ -165,6 +165,13 @@ class Loaded {
     const bool is_search = swarm_ || !experiments.empty();
     const auto watch =
         is_search ? detail::runtime_search(*scenario).watch(run, experiments) : nullptr;
+    if (watch && experiments == place.experiments) {
+      watch->on_audit = [&](std::vector<ExperimentRecord> records) {
+        RunRow so_far{.job = job};
+        so_far.details.outcomes = std::move(records);
+        place.send_provisional(so_far);
+      };
+    }
     try {
       run.to_end();
     } catch (const CannotRun& refused) {
@@ -243,7 +250,14 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
   ResultStore store = open_store(options, std::move(header), listener);
   Dealer dealer(store, loaded.journals(store.header().shard, options.until_tried),
                 std::move(earlier));
-  SweepSummary summary(store.header().scenarios);
+  // With a budget, the machine decides anyway which experiments run. With the whole table, it does
+  // not matter how soon a result adds rows.
+  constexpr std::size_t kWindowOfWholeTable = 128;
+  if (!options.budget.empty()) dealer.widen_window(std::size_t{2} * jobs);
+  if (options.until_tried) dealer.widen_window(kWindowOfWholeTable);
+  std::vector<SweptScenario> scenarios = store.header().scenarios;
+  for (SweptScenario& scenario : scenarios) scenario.journal.table.clear();  // It is added below.
+  SweepSummary summary(std::move(scenarios));
   std::vector<Job> lacking;
   const auto add = [&](const RunRow& row) {
     if (row.check == kCannotRun) {

@@ -44,6 +44,7 @@ struct Workers::Worker {
   std::optional<RunRow> doubtful;  // another process had this
   std::optional<Death> repeats;    // another process ended so
 
+  bool has_provisional_failure() const { return provisional && is_failure(provisional->ending); }
   void close_ends() {
     if (jobs >= 0) close(jobs);
     if (rows >= 0) close(rows);
@@ -231,7 +232,7 @@ void Workers::bury(Worker& dead, const Found& found) {
   const Death death =
       worker.overdue ? overdue(limits_, *worker.place) : death_of(status, limits_, *worker.place);
   const Job job = worker.asked.front();
-  if (worker.provisional) {
+  if (worker.has_provisional_failure()) {
     found(std::move(*worker.provisional));
   } else if (worker.repeats) {
     found(compared(row_of(job, *worker.repeats), worker.doubtful));
@@ -276,7 +277,7 @@ std::vector<Workers::Unfinished> Workers::give_up(const Found& found) {
     while (receive(*worker, found)) {
     }
     const bool busy = !worker->asked.empty();
-    if (worker->provisional) {
+    if (worker->has_provisional_failure()) {
       found(std::move(*worker->provisional));
     } else if (busy && worker->repeats) {
       found(row_of(worker->asked.front(), *worker->repeats));
@@ -285,6 +286,7 @@ std::vector<Workers::Unfinished> Workers::give_up(const Found& found) {
     } else if (busy && worker->since < now) {
       const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now - worker->since);
       unfinished.push_back({worker->asked.front(), took, worker->place->cpu_time()});
+      if (worker->provisional) unfinished.back().outcomes = worker->provisional->details.outcomes;
     }
     end(*worker);
   }

@@ -34,6 +34,8 @@ class Workers {
   struct Unfinished {
     Job job;
     std::chrono::microseconds wall_time, cpu_time;
+    /// Those of its latest provisional pass, which is no verdict on the whole run.
+    std::vector<ExperimentRecord> outcomes = {};
   };
 
   /// `doubts`: the runs have code in them that may leave something behind, such as a static

@@ -42,6 +42,8 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
   void on_event(std::uint64_t, Time at, const Event& event, const PayloadHeader* payload,
                 std::uint64_t) override {
     const Duration passed = at - std::exchange(latest_event_, at);
+    if (on_audit && !is_schedule_ && reported_ != journal().episodes.passed)
+      reported_ = journal().episodes.passed, on_audit(records_until(nullptr));
     // No fault can strike during the set-up or the final reads.
     if (journal().phases.phase < Phase::kFaults || at > run_.scenario().clients_stop()) return;
     load_ += passed;
@@ -55,13 +57,19 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
   }
 
   std::vector<ExperimentRecord> records(const Result& result) const override {
+    if (!is_schedule_) return records_until(&result);
+    if (result.verdict == Verdict::kFail) return {};
+    return records_of_schedule(run_, all_[0].discoveries());
+  }
+
+ private:
+  /// Without the result of the run, the experiments after the latest audit are untried.
+  std::vector<ExperimentRecord> records_until(const Result* result) const {
     std::vector<ExperimentRecord> records;
-    if (is_schedule_) {
-      return result.verdict == Verdict::kFail ? records
-                                              : records_of_schedule(run_, all_[0].discoveries());
-    }
     for (const Watched& watched : all_) {
-      ExperimentRecord& record = records.emplace_back(outcome_of(watched, result));
+      ExperimentRecord& record = records.emplace_back();
+      if (result == nullptr && watched.episodes.max > reported_) continue;
+      record = result != nullptr ? outcome_of(watched, *result) : outcome_after_audit(watched);
       record.strikes = record.outcome > Outcome::kNotStruck ? 1 : 0;
       record.misses = record.outcome == Outcome::kNotStruck ? 1 : 0;
       if (record.outcome > Outcome::kPassed) continue;  // Its sequels would only fail again.
@@ -71,7 +79,6 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
     return records;
   }
 
- private:
   using Outcome = ExperimentRecord::Outcome;
   using Points = std::map<std::pair<std::string, bool>, Discovery>;
   struct Watched {
@@ -144,6 +151,10 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
                         ? result.first_violation->check
                         : std::ranges::find(result.checks, verdict, &CheckResult::verdict)->name};
     }
+    return outcome_after_audit(watched);
+  }
+
+  ExperimentRecord outcome_after_audit(const Watched& watched) const {
     std::string reason = why_not_struck(watched);
     return {.outcome = reason.empty() ? Outcome::kPassed : Outcome::kNotStruck,
             .reason = std::move(reason)};
@@ -166,6 +177,7 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
   bool is_schedule_;  // The whole run then counts as one experiment.
   std::vector<Watched> all_;
   std::map<NodeId, bool> was_logging_;  // Whether its previous point was a line of its log.
+  std::uint32_t reported_ = 0;          // The latest episode that `on_audit` knows of.
   Time latest_event_;
   Duration load_;  // How long the clients have been at work.
 };
