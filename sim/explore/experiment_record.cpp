@@ -92,6 +92,8 @@ void StoredJournal::add(const StoredJournal& other) {
   if (pilot.empty()) pilot = other.pilot;
   if (omissions.empty()) omissions = other.omissions;
   if (pilot_failure.empty()) pilot_failure = other.pilot_failure;
+  known.insert(other.known.begin(), other.known.end());
+  accepted.insert(other.accepted.begin(), other.accepted.end());
   unite(inherited, other.inherited);
   unite(table, other.table);
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,6 +47,8 @@ struct StoredJournal {
   std::string omissions = {};                    // The kinds of rows that it lacks, a line each.
   std::string pilot_failure =
       {};  // A check that the pilot run has failed, so the sweep cannot pass.
+  /// The fingerprints of the failures of earlier sweeps, and of those that --accept has named.
+  std::set<std::uint64_t> known = {}, accepted = {};
 
   /// Adds the rows of another shard.
   void add(const StoredJournal& other);

@@ -9,6 +9,12 @@ import { headline } from "./verdict.js";
 const data = JSON.parse(document.querySelector("#data").textContent);
 const { result } = data;
 
+function statusOf(group) {
+  if (group.accepted) return ", accepted";
+  if (group.expected) return ", as expected";
+  return group.known ? ", known" : "";
+}
+
 function summary() {
   const signatures = result.failures.length;
   const expected = result.failures.every((group) => group.expected);
@@ -166,7 +172,7 @@ function failure(group, i) {
       element(
         "span",
         { class: "dim" },
-        ` ${plural(group.count, "seed")}${group.expected ? ", as expected" : ""}, fingerprint ${group.fingerprint}`,
+        ` ${plural(group.count, "seed")}${statusOf(group)}, fingerprint ${group.fingerprint}`,
       ),
     ),
     element("p", { class: "message" }, more.run ? readMessage(more.run, group) : cheapest.message),

@@ -45,7 +45,14 @@ void SweepSummary::add_experiments(std::uint32_t scenario,
   }
 }
 
+bool SweptScenario::accepts(const RunRow& row) const {
+  const auto is_named = [this](std::uint64_t print) { return journal.accepted.contains(print); };
+  return row.ending == Ending::kFail && row.fingerprint && is_named(*row.fingerprint) &&
+         std::ranges::all_of(row.details.later_failures, is_named, &LaterFailure::fingerprint);
+}
+
 bool SweepSummary::is_expected(const RunRow& row) const {
+  if (scenarios_[row.job.scenario].accepts(row)) return true;
   const std::string& wanted = scenarios_[row.job.scenario].expect_violates;
   return row.ending == Ending::kFail && !wanted.empty() && row.check == wanted;
 }
@@ -136,7 +143,11 @@ void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
     group.cheapest = row;
   }
   group.is_later &= is_later;
-  group.unexpected += !is_expected(row);
+  const StoredJournal& journal = scenarios_[row.job.scenario].journal;
+  const std::uint64_t fingerprint = row.fingerprint.value_or(0);
+  group.is_known &= journal.known.contains(fingerprint);
+  group.is_accepted = row.ending == Ending::kFail && journal.accepted.contains(fingerprint);
+  group.unexpected += !is_expected(row) && !group.is_accepted;
   FailureGroup::Part& part = group.parts[row.job.scenario];
   if (++part.count == 1 ||
       std::pair(is_later, row.job) < std::pair(part.is_later, part.first.job)) {
@@ -175,8 +186,8 @@ std::vector<const FailureGroup*> SweepSummary::groups() const {
   std::vector<const FailureGroup*> groups;
   for (const auto& [fingerprint, group] : groups_) groups.push_back(&group);
   std::stable_sort(groups.begin(), groups.end(), [](const auto* a, const auto* b) {
-    return std::tuple(a->unexpected == 0, a->is_later, b->count) <
-           std::tuple(b->unexpected == 0, b->is_later, a->count);
+    return std::tuple(a->unexpected == 0, a->is_known, a->is_later, b->count) <
+           std::tuple(b->unexpected == 0, b->is_known, b->is_later, a->count);
   });
   return groups;
 }

@@ -37,6 +37,8 @@ struct SweptScenario {
   std::optional<std::vector<NamedFile>> files = {};
   std::string pilot = {};  // The id of its pilot run, if any.
   StoredJournal journal = {};
+  /// Whether the run has failed, but only in ways that the user has accepted.
+  bool accepts(const RunRow& row) const;
   bool operator==(const SweptScenario&) const = default;
 };
 
@@ -60,6 +62,8 @@ struct FailureGroup {
   std::uint64_t count = 0;
   std::uint64_t unexpected = 0;
   bool is_later = true;  // As in Part.
+  bool is_known = true;  // An earlier sweep of each of its scenarios has had it.
+  bool is_accepted = false;
 
   const RunRow& first() const { return parts.begin()->second.first; }
 };
@@ -118,9 +122,9 @@ class SweepSummary {
   }
   /// The scenario's undecided run with the lowest seed, or null.
   const RunRow* first_undecided(std::uint32_t scenario) const;
-  /// A violation of exactly what the scenario should violate.
+  /// A violation of exactly what the scenario should violate, or an accepted one.
   bool is_expected(const RunRow& row) const;
-  /// Those that should not be first, then by how many.
+  /// Those that should not be first, the new ones before the known ones, then by how many.
   std::vector<const FailureGroup*> groups() const;
 
   /// Every seed ended as expected; for `expect: { violates: X }`, at least one violates X, and none

@@ -40,6 +40,9 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
     all.add(same->journal);
     other.each([&](const RunRow& row) {
       if (row.job.scenario != same - scenarios.begin()) return;
+      if (row.fingerprint && is_failure(row.ending)) all.known.insert(*row.fingerprint);
+      for (const LaterFailure& later : row.details.later_failures)
+        all.known.insert(later.fingerprint);
       outcomes.insert(outcomes.end(), row.details.outcomes.begin(), row.details.outcomes.end());
     });
   }
@@ -53,6 +56,7 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
   if (all.inherited.empty()) return;
   searches_[scenario].journal->inherit(all.inherited);
   StoredJournal stored = ours.journal;
+  stored.known.merge(all.known);
   stored.inherited = searches_[scenario].journal->records();
   store_.set_journal(scenario, std::move(stored));
 }

@@ -168,7 +168,7 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
     found(row);
     durations[row.job.scenario].add(row);
     ++done;
-    failures += is_failure(row.ending);
+    failures += is_failure(row.ending) && !store.header().scenarios[row.job.scenario].accepts(row);
   };
   store.each(count);
   const std::uint64_t done_before = done;

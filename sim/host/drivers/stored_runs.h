@@ -32,6 +32,7 @@ struct SweepOptions {
   bool skips_unavailable = false;
   std::vector<std::string> journals = {};  // The databases of earlier sweeps to go on from.
   bool until_tried = false;                // Tries each experiment once, and then ends.
+  std::vector<std::string> accepted = {};  // The fingerprints of failures that do not count.
 };
 
 SeedRange seeds_of(const SweepOptions& options);

@@ -59,6 +59,18 @@ std::vector<ResultStore> open_journals(const SweepOptions& options, Listener& li
   return stores;
 }
 
+std::set<std::uint64_t> accepted_fingerprints(const SweepOptions& options) {
+  std::set<std::uint64_t> all;
+  for (const std::string& text : options.accepted) {
+    if (text.size() != 16 || text.find_first_not_of("0123456789abcdefABCDEF") != text.npos) {
+      throw BadInput(fmt::format(
+          "--accept {}: expected the 16 hexadecimal digits that follow a failure's check", text));
+    }
+    all.insert(std::stoull(text, nullptr, 16));
+  }
+  return all;
+}
+
 /// All scenarios of a sweep, loaded: what a worker runs.
 class Loaded {
  public:
@@ -237,10 +249,15 @@ class Loaded {
 
 Swept run_sweep(const SweepOptions& options, Listener& listener,
                 const std::function<void(const SweepHeader&)>& on_loaded) {
+  const std::set<std::uint64_t> accepted = accepted_fingerprints(options);
   const Loaded loaded(options, listener);
   SweepHeader header{kVersion, 0, options.swarm, seeds_of(options), {}, loaded.described()};
   header.plugins = options.scenario.plugins;
   header.like = options.scenario.like;
+  for (const SweptScenario& scenario : header.scenarios) {
+    if (!accepted.empty() && !scenario.expect_violates.empty())
+      throw BadInput("--accept: cannot be combined with `expect.violates`, in " + scenario.file);
+  }
   if (on_loaded) on_loaded(header);
   const unsigned jobs = jobs_of(options.jobs);
   Workers workers(
@@ -248,6 +265,11 @@ Swept run_sweep(const SweepOptions& options, Listener& listener,
       [&](Job job, Workplace& place) { return loaded.run(job, place); }, !loaded_plugins().empty());
   std::vector<ResultStore> earlier = open_journals(options, listener);
   ResultStore store = open_store(options, std::move(header), listener);
+  for (std::uint32_t i = 0; i < store.header().scenarios.size() && !accepted.empty(); ++i) {
+    StoredJournal journal = store.header().scenarios[i].journal;
+    journal.accepted = accepted;
+    store.set_journal(i, std::move(journal));
+  }
   Dealer dealer(store, loaded.journals(store.header().shard, options.until_tried),
                 std::move(earlier));
   // With a budget, the machine decides anyway which experiments run. With the whole table, it does

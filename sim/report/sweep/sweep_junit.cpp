@@ -55,6 +55,7 @@ void add_failures(const SweepReport& report, std::uint32_t scenario, Suite& suit
   for (const FailureGroup* group : summary.groups()) {
     const auto part = group->parts.find(scenario);
     if (part == group->parts.end() || summary.is_expected(part->second.first)) continue;
+    if (group->is_accepted) continue;
     const RunRow& row = part->second.first;
     const bool judged = row.ending == Ending::kFail;
     ++(judged ? suite.failures : suite.errors);

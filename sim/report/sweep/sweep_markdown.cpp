@@ -154,11 +154,11 @@ std::string page(const SweepReport& report, std::size_t most) {
   std::vector<std::string> commands;
   for (const FailureGroup* group : summary.groups()) {
     const RunRow& first = group->first();
-    groups.push_back(
-        fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
-                    group->unexpected == 0 ? " (as expected)" : "", first.fingerprint.value_or(0),
-                    grouped(group->count), first.job.seed, group->cheapest.job.seed,
-                    markdown_cell(masked_for(report, group->cheapest.message))));
+    groups.push_back(fmt::format(
+        "| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
+        status_of(*group).empty() ? "" : fmt::format(" ({})", status_of(*group)),
+        first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
+        group->cheapest.job.seed, markdown_cell(masked_for(report, group->cheapest.message))));
     commands.push_back(masked_for(report, command_of(report, group->cheapest)) + "\n");
   }
   if (!groups.empty()) {

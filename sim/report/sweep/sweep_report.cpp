@@ -97,6 +97,11 @@ std::string of_scenario(const SweepReport& report, const RunRow& row) {
   return " of " + scenario_of(report, row).name;
 }
 
+std::string_view status_of(const FailureGroup& group) {
+  if (group.is_accepted) return "accepted";
+  return group.unexpected == 0 ? "as expected" : group.is_known ? "known" : "";
+}
+
 ScenarioOptions options_of(const SweepReport& report, const RunRow& row) {
   const SweptScenario& scenario = scenario_of(report, row);
   ScenarioOptions options;
@@ -171,7 +176,19 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
         !summary.scenarios()[i].expect_violates.empty()) {
       continue;
     }
-    if (const std::string& check = summary.scenarios()[i].journal.pilot_failure; !check.empty()) {
+    const auto has_passed = [](const auto& row) {
+      return row.second.outcome == ExperimentRecord::Outcome::kPassed;
+    };
+    if (const Tally& tally = summary.tallies()[i]; tally.expected > 0 && tally.pass == 0 &&
+        std::ranges::none_of(summary.outcomes(i), has_passed)) {
+      lines.push_back(fmt::format("no run{} has got past the accepted failures (try more seeds)",
+                                  of_scenario(report, RunRow{.job = {0, i}})));
+    }
+    const std::string& check = summary.scenarios()[i].journal.pilot_failure;
+    const auto is_of_pilot = [&](const FailureGroup* group) {
+      return group->parts.contains(i) && group->first().check == check;
+    };
+    if (!check.empty() && std::ranges::none_of(summary.groups(), is_of_pilot)) {
       lines.push_back(fmt::format(
           "no run{} has reproduced the failure of `{}` in the pilot run (try more seeds)",
           of_scenario(report, RunRow{.job = {0, i}}), check));
@@ -358,6 +375,8 @@ std::string sweep_json(const SweepReport& report) {
                                 {"count", group->count},
                                 {"verdict", name_of(first.ending)},
                                 {"expected", group->unexpected == 0},
+                                {"known", group->is_known},
+                                {"accepted", group->is_accepted},
                                 {"settings", lines_of(first.settings)},
                                 {"cheapest",
                                  {{"scenario", scenario_of(report, group->cheapest).name},

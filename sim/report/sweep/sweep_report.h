@@ -30,6 +30,8 @@ struct SweepReport {
 
 /// Returns " of isolated-leader", or "" if the sweep has only one scenario.
 std::string of_scenario(const SweepReport& report, const RunRow& row);
+/// Returns "accepted", "as expected" or "known", or "" for a new failure.
+std::string_view status_of(const FailureGroup& group);
 /// What makes the scenario of one of its runs, but for the seed.
 ScenarioOptions options_of(const SweepReport& report, const RunRow& row);
 /// The command that repeats one of its runs.

@@ -30,6 +30,12 @@ void add_sweep_command(CLI::App& app, int& exit_code) {
   add_like(*command, options.scenario.like, options.swarm);
   add_experiment(*command, options.scenario, options.swarm);
   add_journal(*command, options);
+  command
+      ->add_option("--accept", options.accepted,
+                   "list this failure, but do not let it fail or end the sweep; repeatable")
+      ->type_name("FINGERPRINT")
+      ->allow_extra_args(false)
+      ->take_all();
   add_results(*command, options);
 }
 

@@ -117,7 +117,7 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
       "{}  {:016x}  {}", first.check, first.fingerprint.value_or(0), count_of(group.count, "seed"));
   return fmt::format("{}{}\n  {}\n{}\n  {}\n",
                      styled(group.unexpected > 0 ? Style::kRed : Style::kGreen, title),
-                     group.unexpected > 0 ? "" : "  (as expected)", where,
+                     status_of(group).empty() ? "" : fmt::format("  ({})", status_of(group)), where,
                      wrapped("  " + group.cheapest.message, screen_width(stdout)),
                      styled(Style::kDim, command_of(report, group.cheapest)));
 }
