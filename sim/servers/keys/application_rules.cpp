@@ -14,6 +14,7 @@
 #include "sim/servers/keys/commands_in_image.h"
 #include "sim/servers/node/calendar.h"
 #include "sim/servers/node/parameters.h"
+#include "sim/servers/races/interleaver.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
 #include "sim/servers/traffic/forgery.h"
@@ -125,6 +126,9 @@ void settle_interleavings(const Cursor& root, Scenario& s) {
         return at.nearest("interleave").key_error("requires the workload `http` or `commands`");
       const auto& options = fault.own.get<InterleaveOptions>();
       const std::vector<NodeId> held = nodes_of_activity(at.nearest("interleave"), s, options.held);
+      s.watches_points |= races::is_file_operation(options.before);
+      if (races::is_file_operation(options.before) && !held.empty())
+        at.nearest("before").error("only a request can be held before a file operation");
       fault.own.edit(&InterleaveOptions::nodes_of_held) = held;
       fault.own.edit(&InterleaveOptions::nodes_of_other) =
           options.with.empty() ? held : nodes_of_activity(at.nearest("with"), s, options.with);

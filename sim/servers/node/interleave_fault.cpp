@@ -17,8 +17,8 @@ constexpr FaultField kInterleaveFields[] = {
     {"with", kOwnOption<&InterleaveOptions::with>, false,
      "route or service that runs in the meantime (default: the same one)"},
     {"before", kOwnOption<&InterleaveOptions::before>, true,
-     "route of the call that is held, such as `UPDATE accounts`"},
-    {"on", &Fault::who, false, "servers that receive that call (default: all)"},
+     "call or file operation that is held, such as `UPDATE accounts` or `write /data/log`"},
+    {"on", &Fault::who, false, "servers that receive that call, or have that file (default: all)"},
     {"nth", kOwnOption<&InterleaveOptions::nth>, false,
      "which of the request's calls of that route is meant (default: 1)", "", 1, 1'000},
     {"times", kOwnOption<&InterleaveOptions::times>, false,
@@ -59,6 +59,8 @@ void carry_out(World& world, races::RaceRecord& record, std::optional<races::Int
     if (world.is_up(held.receiver))
       world.inject(held.receiver, ServiceId{}, std::move(held.segment));
   }
+  if (const NodeId n = record.interleaver.value().take_released_thread(); n && world.is_up(n))
+    world.inject(n, ServiceId{}, EndOfStall{});
   if (!order) return;
   record.delays.push_back({order->held_at, order->released_at});
   // Background work may never have come.
@@ -101,7 +103,8 @@ constinit const FaultInfo kInterleave = {
     .name = "interleave",
     .about =
         "A request of the tests is held before one of its calls to a database, a cache or a "
-        "service, until another request has finished or is blocked. Either may also be the "
+        "service, or before a change of a file, until another request has finished or is blocked. "
+        "Either may also be the "
         "background work of a service.",
     .source = "Warszawski and Bailis, SIGMOD 2017, ACIDRain",
     .fields = kInterleaveFields,

@@ -20,6 +20,9 @@ void Server::record_threads(Context& ctx, const external::Incidents& incidents) 
   races::RaceRecord& record = journal.races;
   journal.of(ctx.self()).has_threads |= incidents.has_threads;
   const Time now = ctx.true_now();
+  if (record.interleaver && races::is_file_operation(incidents.point) &&
+      record.interleaver->holds_thread(*journal.shared_traffic, ctx.self(), incidents.point, now))
+    ctx.after({}, detail::StallThread{});
   if (const auto own = record.switched.find(ctx.self()); own != record.switched.end()) {
     const auto& [fault, options] = own->second;
     for (const external::ThreadSwitch& made : incidents.switches) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/check/temporal/point_pattern.h"
 #include "sim/servers/traffic/access.h"
 
 namespace seedbed::races {
@@ -29,6 +30,13 @@ ip::Segment order_for_gate(ip::Segment call, std::uint32_t stream) {
 }
 
 }  // namespace
+
+bool is_file_operation(std::string_view call) {
+  const std::size_t path = call.find(" /");
+  return path != call.npos &&
+         list_contains("write, sync, truncate, rename, mkdir, link, allocate, unlink",
+                       call.substr(0, path));
+}
 
 Interleaver::Interleaver(Plan plan, const traffic::Traffic& traffic, Time now)
     : plan_(std::move(plan)), since_(now), order_{plan_.fault}, seen_(traffic.exchanges().size()) {
@@ -181,6 +189,19 @@ bool Interleaver::holds(const traffic::Traffic& traffic, HeldSegment arrival,
   return false;
 }
 
+bool Interleaver::holds_thread(const traffic::Traffic& traffic, NodeId server,
+                               const std::string& point, Time now) {
+  if (stage_ != Stage::kFirst || !order_.requests[0] || !includes(plan_.callees, server) ||
+      !matches_call('^' + plan_.call + '$', point) || ++matches_ < plan_.nth)
+    return false;
+  SEEDBED_ASSERT(!stalled_, "the thread of the previous order has been released");
+  attribute_calls(traffic.exchanges());
+  order_.held = *order_.requests[0], order_.held_at = now, order_.file_operation = point;
+  stalled_ = server;
+  begin(Stage::kSecond, now);
+  return true;
+}
+
 // --- The stages
 
 void Interleaver::release(std::optional<std::size_t> exchange) {
@@ -192,7 +213,8 @@ void Interleaver::release(std::optional<std::size_t> exchange) {
 
 void Interleaver::begin(Stage stage, Time now) {
   stage_ = stage, since_ = now;
-  if (stage == Stage::kFinish) release(order_.held), order_.released_at = now;
+  if (stage == Stage::kFinish) order_.released_at = now;
+  if (stage == Stage::kFinish && !stalled_) release(order_.held);
   if (stage != Stage::kFirst && stage != Stage::kSecond) return;
   const std::size_t side = stage == Stage::kFirst ? 0 : 1;
   if (const auto request = order_.requests[side]) {
@@ -221,7 +243,7 @@ bool Interleaver::has_finished(const Exchanges& all, std::size_t side, Time now)
 /// connection can explain a silence. `within` ends every other wait.
 bool Interleaver::is_second_blocked(const Exchanges& all, Time now) {
   const Exchange &held = all[order_.held], &last = all[order_.steps.back().exchange];
-  if (order_.steps.back().side == 0 || now - last.sent_at < kSilence) return false;
+  if (stalled_ || order_.steps.back().side == 0 || now - last.sent_at < kSilence) return false;
   if (is_grpc(held) && !has_gate_failed_) {
     // The headers of the held call may occupy the only worker of its server.
     if (last.answered_at || last.callee != held.callee || now - last.sent_at < plan_.within / 2)

@@ -31,8 +31,12 @@ struct Interleaving {
   std::vector<Step> steps = {};                             // The requests and their calls.
   std::size_t held = 0;
   bool holds_reply = false;
+  std::string file_operation = {};  // If a thread was held before one, `held` is its request.
   Time held_at = {}, released_at = {};
 };
+
+/// Whether this call is a point on the disk, such as "write /data/log", and not a route.
+bool is_file_operation(std::string_view call);
 
 struct HeldSegment {
   NodeId receiver;
@@ -63,6 +67,13 @@ class Interleaver {
   /// Sees a segment arrive with these requests or responses, and returns whether it keeps it.
   bool holds(const traffic::Traffic& traffic, HeldSegment arrival,
              std::span<traffic::Exchange* const> carried, Time now);
+  /// Sees a thread of the server reach a point, and returns whether that thread must stall.
+  bool holds_thread(const traffic::Traffic& traffic, NodeId server, const std::string& point,
+                    Time now);
+  /// Returns the server whose stall must end, if there is one.
+  NodeId take_released_thread() {
+    return stage_ == Stage::kSecond ? kNobody : std::exchange(stalled_, kNobody);
+  }
   /// The receiver must get this before the segment that `holds` has just let pass.
   std::optional<ip::Segment> take_order_for_gate() { return std::exchange(order_for_gate_, {}); }
   /// Returns an interleaving once both of its activities have ended.
@@ -105,6 +116,7 @@ class Interleaver {
   Interleaving order_;
   std::vector<HeldSegment> held_, released_;
   std::optional<ip::Segment> order_for_gate_;
+  NodeId stalled_;
   bool has_gate_failed_ = false;
   std::size_t seen_ = 0;                  // The exchanges that it has attributed.
   std::set<std::size_t> other_requests_;  // Those that the servers may still be working on.

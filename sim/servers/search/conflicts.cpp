@@ -26,6 +26,7 @@ struct Profile {
     std::size_t samples = 0;
   };
   std::vector<Call> calls;  // In the order in which they first occurred.
+  std::vector<std::pair<std::string, std::string>> changes;  // Of files, each with its service.
   std::size_t samples = 0;
   Duration length;  // That of the longest request, or the longest pause of background work.
   bool is_request = true, overlaps_itself = true;
@@ -46,7 +47,8 @@ struct Sample {
 
 class Profiler {
  public:
-  explicit Profiler(const Run& run) : run_(run), journal_(server_journal(run.world())) {}
+  Profiler(const Run& run, std::span<const detail::Pilot::Change> changes)
+      : run_(run), changes_(changes), journal_(server_journal(run.world())) {}
 
   std::map<std::string, Profile> profiles() && {
     for (const Exchange& e : journal_.shared_traffic->exchanges()) {
@@ -122,10 +124,23 @@ class Profiler {
     ++call.samples;
   }
 
+  /// Other requests may overlap this one, so the sample with the fewest changes is the likeliest.
+  void add_changes(const Exchange& request, Profile& profile) const {
+    decltype(profile.changes) own;
+    for (const auto& [at, node, name] : changes_) {
+      if (at < request.arrived_at || at > request.answered_at || !is_file_operation(name)) continue;
+      const std::pair change(name, detail::service_at(run_, node));
+      if (std::ranges::count(own, change) == 0) own.push_back(change);
+    }
+    if (!own.empty() && (profile.changes.empty() || own.size() <= profile.changes.size()))
+      profile.changes = std::move(own);
+  }
+
   /// A request that overlaps another one counts only if none of its route was alone.
   void add_sample(const Sample& sample) {
     const Exchange& request = *sample.exchanges[0];
     if (!routes_of_load_.contains(request.route)) return;
+    add_changes(request, profiles_[request.route]);
     if (sample.is_alone && request.answered_at) has_clean_sample_.insert(request.route);
     else if (!sample.is_alone && has_clean_sample_.contains(request.route)) return;
     Profile& profile = profiles_[request.route];
@@ -142,6 +157,7 @@ class Profiler {
   }
 
   const Run& run_;
+  std::span<const detail::Pilot::Change> changes_;
   ServerJournal journal_;
   std::vector<Sample> samples_;
   std::vector<std::size_t> open_;  // The samples whose request has no response yet.
@@ -167,6 +183,16 @@ void add_orders(const NamedProfile& first, const NamedProfile& second, std::vect
   const bool is_other_unsafe =
       other.is_request &&
       !list_contains("GET, HEAD", second.first.substr(0, second.first.find(' ')));
+  // No point shows what a request reads, but it has mostly done so by its first change of a file.
+  for (const auto& change : held.changes) {
+    if (!other.is_request) break;
+    const bool is_likely =
+        is_other_unsafe && &change == held.changes.data() && !first.first.starts_with("GET ");
+    const auto chance = !is_likely        ? Order::Chance::kLow
+                        : &held == &other ? Order::Chance::kHigh
+                                          : Order::Chance::kFair;
+    orders.push_back({first.first, second.first, change.first, change.second, 1, 1_s, chance});
+  }
   const bool may_write_memory = &held == &other && is_other_unsafe;
   const auto is_conflict = [&](const Profile::Call& call) { return conflicts(call, other); };
   if (!may_write_memory && std::ranges::none_of(held.calls, is_conflict)) return;
@@ -198,9 +224,9 @@ void add_orders(const NamedProfile& first, const NamedProfile& second, std::vect
 
 }  // namespace
 
-std::vector<Order> orders_to_try(const Run& run) {
+std::vector<Order> orders_to_try(const Run& run, std::span<const detail::Pilot::Change> changes) {
   if (!detail::runs_commands(run.scenario().workload)) return {};
-  const std::map<std::string, Profile> profiles = Profiler(run).profiles();
+  const std::map<std::string, Profile> profiles = Profiler(run, changes).profiles();
   std::vector<Order> orders;
   for (const NamedProfile& first : profiles) {
     for (const NamedProfile& second : profiles) add_orders(first, second, orders);

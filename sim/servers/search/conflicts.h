@@ -9,6 +9,7 @@ namespace seedbed::races {
 
 /// Returns an order for each call of each pair that touches the same data, and does not only read.
 /// The likeliest ones come first.
-std::vector<detail::Pilot::Order> orders_to_try(const Run& run);
+std::vector<detail::Pilot::Order> orders_to_try(const Run& run,
+                                                std::span<const detail::Pilot::Change> changes);
 
 }  // namespace seedbed::races

@@ -268,7 +268,10 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   await_service(run);
   bool goes_on = run.to(run.world().now() + kLoadTime);
   pilot.load = run.world().now() - began;
-  pilot.orders = races::orders_to_try(run);
+  std::erase_if(counter.changes, [&](const Pilot::Change& change) {
+    return ExperimentTable(scenario, pilot).is_dependency(change.node);
+  });
+  pilot.orders = races::orders_to_try(run, counter.changes);
   // A database's longest waits are those of its housekeeping.
   const ServerJournal journal = server_journal(run.world());
   for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
@@ -292,6 +295,10 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   on_stage("the names of files with another seed");
   pilot.variable_parts = variable_parts(counter.calls, calls_with_other_seed(scenario, pilot));
   merge_variable_points(pilot);
+  for (Pilot::Order& order : pilot.orders) {
+    if (races::is_file_operation(order.call))
+      order.call = generalized(order.call, pilot.variable_parts);
+  }
   return pilot;
 }
 

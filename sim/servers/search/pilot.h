@@ -39,6 +39,12 @@ struct Pilot {
     /// For a request, an error that its callee could well give besides its usual one, or "".
     std::string error = {};
   };
+  /// One occurrence of a point on the disk.
+  struct Change {
+    Time at;
+    NodeId node;
+    std::string name;
+  };
   /// Two activities that may race, and the call before which the first one is held.
   struct Order {
     enum class Chance : std::uint8_t { kHigh, kFair, kLow };

@@ -36,6 +36,8 @@ class PointCounter final : public Observer {
       last_unusual_ = at;
     if (parsed.call != PointName::Call::kLog) follow_disk(parsed, event.node);
     if (parsed.is_on_disk() || points_.contains(call)) calls.insert(call);
+    if (context_ == Context::kLoad && parsed.is_on_disk())
+      changes.push_back({at, event.node, call});
   }
 
   /// When a point last occurred that the load alone does not reach.
@@ -62,7 +64,8 @@ class PointCounter final : public Observer {
     context_ = context, since_ = now, action_ = std::move(action), only_ = only;
   }
 
-  std::set<std::string> calls;  // Those of all contexts.
+  std::vector<Pilot::Change> changes;  // Those of the load.
+  std::set<std::string> calls;         // Those of all contexts.
   bool counts_requests = true, counts_others = true;
 
  private:

@@ -70,6 +70,8 @@ SideBySide side_by_side(const Run& run, const traffic::Traffic& traffic,
       table.steps.push_back({side, e.sent_at, "waits in " + e.route, "", true});
     }
   }
+  if (!order.file_operation.empty())
+    table.steps.push_back({0, order.held_at, "held before " + order.file_operation, "", true});
   std::ranges::stable_sort(table.steps, {}, &SideBySide::Step::at);
   return table;
 }

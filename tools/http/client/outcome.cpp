@@ -11,6 +11,7 @@ namespace seedbed::http {
 namespace {
 
 constexpr const char* kMissing = "missing";
+constexpr const char* kInBoth = " in the two rounds";
 constexpr const char* kSeparators = " \t\r\n<>=,;&\"'$()[]";
 
 std::optional<double> quantity_in(const std::string& name, const std::string& text) {
@@ -58,7 +59,8 @@ void add_values(const nlohmann::json& value, const std::string& path, const std:
 
 std::string value_of(const Outcome& outcome, const std::string& name) {
   const auto found = outcome.find(name);
-  return found == outcome.end() ? kMissing : found->second;
+  if (found != outcome.end()) return found->second;
+  return name.ends_with(kInBoth) ? "the same" : kMissing;
 }
 
 std::vector<std::string> differing_values(const SerialOutcomes& orders, const Outcome& serial,
@@ -93,6 +95,19 @@ Outcome changes_between(const Outcome& before, const Outcome& after) {
     changes["the change in " + name] = text;
   }
   return changes;
+}
+
+Outcome distinct_values(const Outcome& one, const Outcome& other) {
+  Outcome distinct;
+  for (const auto& [name, value] : one) {
+    // A clock has a colon, a fraction or at least ten digits, and two requests may read it at once.
+    const bool may_be_time =
+        value.find_first_of(":.") != value.npos ||
+        (value.size() >= 10 && value.find_first_not_of("0123456789") == value.npos);
+    if (value != value_of(other, name) && !may_be_time)
+      distinct[name + kInBoth] = "different values";
+  }
+  return distinct;
 }
 
 bool varies(const SerialOutcomes& orders, const std::string& name) {

@@ -15,6 +15,9 @@ Outcome values_in(const std::string& body, const std::string& request);
 /// Returns by how much each quantity has changed. That is the same in each trial, even if the
 /// quantity itself is not. Times and generated identifiers are no quantities.
 Outcome changes_between(const Outcome& before, const Outcome& after);
+/// Names the values that differ between two responses of one route, other than times. If such a
+/// value differs in all serial trials, it is meant to be unique.
+Outcome distinct_values(const Outcome& one, const Outcome& other);
 
 /// The outcomes of several trials of each serial order.
 using SerialOutcomes = std::vector<std::vector<Outcome>>;

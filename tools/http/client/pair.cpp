@@ -74,6 +74,8 @@ class Trial {
         note(i, request_line(round_[i]) + " afterwards", call(i, 0));
     }
     for (std::size_t side = 0; side < rounds(); ++side) complete(side);
+    if (rounds() == 2 && is_accepted_[0] && is_accepted_[1] && pair_.index[0] == pair_.index[1])
+      outcome_.merge(distinct_values(values_[0], values_[1]));
     return std::move(outcome_);
   }
 
@@ -100,8 +102,10 @@ class Trial {
     for (std::size_t i = place_in(side) + 1; i < round_.size(); ++i) {
       if (round_[i].reads() && round_[i].captures.empty() && is_shared()) continue;
       const Reply response = call(i, side);
-      if (round_[i].reads() && round_[i].has_identifier)
+      if (round_[i].reads() && round_[i].has_identifier) {
         note(i, request_line(round_[i]) + " after " + pair_.name_of(side), response);
+        values_[side].merge(values_in(response.body, request_line(round_[i])));
+      }
       if (!response.error.empty()) return;
     }
     if (!is_shared()) sessions_[side].record();
@@ -123,6 +127,7 @@ class Trial {
 
   void note_response(std::size_t side, const Reply& response) {
     is_accepted_[side] = response.error.empty();
+    values_[side] = values_in(response.body, request_line(round_[pair_.index[side]]));
     note(pair_.index[side], pair_.name_of(side), response);
   }
 
@@ -144,6 +149,7 @@ class Trial {
   std::array<std::string, 2> ids_;
   std::array<bool, 2> is_accepted_ = {};
   std::map<std::size_t, std::string> before_;  // The bodies of the reads that all rounds share.
+  std::array<Outcome, 2> values_;              // What each round has been told about itself.
   Outcome outcome_;
 };
 
