@@ -27,6 +27,7 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"hang_request", "drop, delay_reply, lose_request"},
     {"truncate_reply", "lose_reply"},
     {"repeat_request", ""},
+    {"abandon_request", "lose_request"},
     {"skip_time", "clock_jump, pause"},
     {"skip_to", "skip_time"},
     {"interleave", "delay_reply"},

@@ -7,7 +7,7 @@ namespace seedbed::detail {
 
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkipTo;
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
-    kDelayReply, kRepeatRequest;
+    kDelayReply, kRepeatRequest, kAbandonRequest;
 extern const FaultInfo kInterleave, kSwitchThreads;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
@@ -25,6 +25,7 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kHangRequest,
                                                      &kTruncateReply,
                                                      &kRepeatRequest,
+                                                     &kAbandonRequest,
                                                      &kSkipTime,
                                                      &kSkipTo,
                                                      &kInterleave,

@@ -76,8 +76,8 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
         at.nearest("confirm").key_error("requires `episode`, and at least `times: 10`");
       if (fault.info == &kSkipTo && !parse_date(date).value)
         at.nearest("skip_to").error(parse_date(date).error);
-      if (fault.info == &kRepeatRequest && !sends_rounds(s))
-        at.nearest("repeat_request").key_error("requires the workload `http`");
+      if ((fault.info == &kRepeatRequest || fault.info == &kAbandonRequest) && !sends_rounds(s))
+        at.nearest(fault.info->name).key_error("requires the workload `http`");
       if ((fault.info == &kCorruptFile || fault.info == &kTruncateFile) &&
           !fault.own.get<DamageOptions>().file.starts_with('/')) {
         at.nearest("file").error("expected an absolute path, such as /data/wal/*.log");
@@ -93,7 +93,14 @@ void check_repeated_requests(const Cursor& root, const Scenario& s) {
       const auto is_meant = [&](const auto& r) {
         return has_route(r, fault.own.get<RequestOptions>().route);
       };
-      if (fault.info != &kRepeatRequest || std::ranges::any_of(round, is_meant)) continue;
+      const auto first = std::ranges::find_if(round, is_meant);
+      if (fault.info == &kAbandonRequest && (first == round.end() || !first->has_body)) {
+        root.nearest("chaos")
+            .item(i)
+            .nearest("abandon_request")
+            .error("expected a route of `workload.requests` that has a body");
+      }
+      if (fault.info != &kRepeatRequest || first != round.end()) continue;
       root.nearest("chaos")
           .item(i)
           .nearest("repeat_request")

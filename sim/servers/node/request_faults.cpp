@@ -65,6 +65,11 @@ constexpr FaultField kRepeatRequestFields[] = {
     {"later", kOwnOption<&RequestOptions::delay>, false,
      "time from the first response to the second request (default: both are sent at once)", "", 0,
      (60_s).count()}};
+constexpr FaultField kAbandonRequestFields[] = {
+    {"abandon_request", kOwnOption<&RequestOptions::route>, true,
+     "route of one of `workload.requests` that has a body"},
+    kTimes,
+    kConfirm};
 
 template <RequestFault::Kind kKind>
 void arm(World& world, Firing& firing) {
@@ -161,6 +166,16 @@ constinit const FaultInfo kRepeatRequest = {
     .source = "RFC 9110, idempotent methods",
     .fields = kRepeatRequestFields,
     .begin = arm<RequestFault::Kind::kRepeatRequest>,
+    .needs_servers = true,
+};
+constinit const FaultInfo kAbandonRequest = {
+    .name = "abandon_request",
+    .about =
+        "The workload `http` sends half of the body of the next request of a route, and then "
+        "closes the connection, as when a user cancels an upload.",
+    .source = "RFC 9112, handling incomplete messages",
+    .fields = kAbandonRequestFields,
+    .begin = arm<RequestFault::Kind::kAbandonRequest>,
     .needs_servers = true,
 };
 constinit const FaultInfo kDelayReply = {

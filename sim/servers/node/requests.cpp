@@ -20,8 +20,7 @@ std::string service_name(const Cluster& cluster, NodeId node) {
 }
 
 bool applies_to(const RequestFault& fault, const traffic::Exchange& exchange) {
-  return fault.kind != RequestFault::Kind::kRepeatRequest &&
-         std::ranges::count(fault.callees, exchange.callee) > 0 &&
+  return !fault.is_of_client() && std::ranges::count(fault.callees, exchange.callee) > 0 &&
          (fault.status.empty() || traffic::can_have_error(exchange, fault.status)) &&
          traffic::matches_route(fault.pattern, exchange.route);
 }

@@ -14,10 +14,11 @@ std::vector<std::string> CommandRunner::words_of_round(Context& ctx, Invocation&
   std::vector<std::string> words = round.command->words;
   if (journal.phases.phase > Phase::kFaults) return words;
   for (traffic::RequestFault& fault : journal.own_traffic().faults) {
-    if (fault.kind != traffic::RequestFault::Kind::kRepeatRequest || fault.left == 0) continue;
+    if (!fault.is_of_client() || fault.left == 0) continue;
     std::string copies;
+    const char digit = fault.kind == traffic::RequestFault::Kind::kRepeatRequest ? '2' : '0';
     for (const detail::TestSuite::Request& request : config_->suite->round)
-      copies += detail::has_route(request, fault.pattern) ? '2' : '1';
+      copies += detail::has_route(request, fault.pattern) ? digit : '1';
     --fault.left;
     round.fault = fault.record;
     fault.struck_at = ctx.true_now();

@@ -1,4 +1,4 @@
-// The experiments with a slow start, and with requests that are sent twice.
+// The experiments with a slow start, and with requests that are abandoned or sent twice.
 #include <fmt/format.h>
 
 #include "sim/base/list_text.h"
@@ -30,6 +30,14 @@ void add_repeated_requests(ExperimentTable& table) {
   if (!sends_rounds(table.scenario)) return;
   for (const TestSuite::Request& request : table.scenario.workload->suite->round) {
     const std::string& route = request.route;
+    if (request.has_body) {
+      const auto step = ExperimentStep("abandon_request", route).with("times", "20");
+      table.rows.push_back({Experiment::List::kMainPath,
+                            route,
+                            "repeated abandon_request",
+                            {step.with("confirm", "160")},
+                            kLate});
+    }
     if (!request.is_idempotent) {
       if (!list_contains("GET, HEAD", route.substr(0, route.find(' '))))
         table.omissions.insert(

@@ -66,6 +66,7 @@ struct TestSuite {
     bool is_idempotent = false, is_serializable = false, has_identifier = false;
     bool is_refusable = false;
     bool has_captures = false;  // Later requests may need values of its response.
+    bool has_body = false;
   };
   std::vector<Request> round = {};
   bool audits_rounds = false;  // It has the user's commands, or checks of arrivals.

@@ -103,7 +103,8 @@ TestSuite::Request target_of(const conversation::Request& request, const Scenari
   TestSuite::Request target = {.route = request.method + " /*",
                                .servers = {},
                                .has_identifier = request.has_identifier,
-                               .has_captures = !request.captures.empty()};
+                               .has_captures = !request.captures.empty(),
+                               .has_body = !request.body.empty()};
   if (url.starts_with('*')) {
     if (!suite.round.empty()) target.servers = suite.round.back().servers;
     return target;

@@ -84,7 +84,8 @@ struct Attempt {
 /// A fault that waits for the next requests of a route.
 struct RequestFault {
   enum class Kind : std::uint8_t {
-    kRepeatRequest,  // The client of the workload `http` carries it out.
+    kRepeatRequest,
+    kAbandonRequest,
     kLoseRequest,
     kFailRequest,
     kHangRequest,
@@ -92,6 +93,8 @@ struct RequestFault {
     kTruncateReply,
     kDelayReply
   };
+  /// Whether the client of the workload `http` carries it out.
+  bool is_of_client() const { return kind <= Kind::kAbandonRequest; }
   bool is_on_reply() const { return kind >= Kind::kLoseReply; }
 
   Kind kind = Kind::kLoseRequest;

@@ -16,7 +16,8 @@ namespace {
 class Round {
  public:
   /// `copies` has the digit 1 or 2 for each request. The second copy follows the first response
-  /// after `later`, or with 0, is sent together with the first.
+  /// after `later`, or with 0, is sent together with the first. A request with the digit 0 is
+  /// abandoned.
   Round(const Plan& plan, bool reports, std::string copies = "", Clock::duration later = {})
       : plan_(plan), reports_(reports), copies_(std::move(copies)), later_(later) {}
 
@@ -126,7 +127,8 @@ class Round {
       a.transfer->connect(on_try, /*skips_silent=*/!reports_);
       a.status = detail::kNoResponse;
     });
-    for_each([&](Attempt& a) { a.transfer->send(); });
+    const bool abandons = index_ < copies_.size() && copies_[index_] == '0';
+    for_each([&](Attempt& a) { abandons ? a.transfer->abandon() : a.transfer->send(); });
     for_each([&](Attempt& a) {
       const Response response = a.transfer->receive();
       a.status = response.status, a.is_redirected = !response.redirect.empty();

@@ -176,6 +176,21 @@ void Transfer::send() {
   advance();
 }
 
+void Transfer::abandon() {
+  const std::string length = "Content-Length: " + std::to_string(step_.body.size());
+  headers_ = SEEDBED_CURL(slist_append)(headers_, length.c_str());
+  set_option(easy_, CURLOPT_POSTFIELDSIZE, std::ssize(step_.body) / 2);
+  deadline_ = Clock::now() + std::chrono::milliseconds(500);
+  send();
+  wait();
+  throw std::runtime_error("the client abandoned it");
+}
+
+void Transfer::wait() {
+  for (; !result_; advance())
+    SEEDBED_CURL(multi_poll)(all_transfers(), nullptr, 0, INT32_MAX, nullptr);
+}
+
 void Transfer::advance() {
   int count = 0;
   SEEDBED_CURL(multi_perform)(all_transfers(), &count);
@@ -184,9 +199,8 @@ void Transfer::advance() {
 }
 
 Response Transfer::receive() {
-  for (; !result_; advance())
-    SEEDBED_CURL(multi_poll)(all_transfers(), nullptr, 0, INT32_MAX, nullptr);
-  if (*result_ != CURLE_OK) fail_with(easy_, static_cast<CURLcode>(*result_));
+  wait();
+  if (result_.value() != CURLE_OK) fail_with(easy_, static_cast<CURLcode>(result_.value()));
   response_.status = static_cast<unsigned>(info_of<long>(easy_, CURLINFO_RESPONSE_CODE));
   response_.url = info_of<char*>(easy_, CURLINFO_EFFECTIVE_URL);
   if (info_of<long>(easy_, CURLINFO_REDIRECT_COUNT) > 0) response_.redirect = response_.url;

@@ -46,10 +46,13 @@ class Transfer {
   /// It does not wait. All transfers make progress while any of them receives.
   void send();
   Response receive();
+  /// Sends half of the body, and gives the server a moment to read it. It always throws.
+  [[noreturn]] void abandon();
 
  private:
   void set_request();
   void set_callbacks();
+  void wait();
   static void advance();
 
   Step step_;
