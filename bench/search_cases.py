@@ -91,6 +91,7 @@ EVERYDAY = [
         "invoice": "interleavings",
         "lazy": OUTAGE,
         "quota": OUTAGE,
+        "upload": "leaks",
     }.items()
 ] + [
     Case("everyday-initrace", "everyday/initrace.yaml", "healthy", [],

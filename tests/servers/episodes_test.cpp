@@ -19,6 +19,8 @@ TEST(PointPatterns, AreAnchoredOnRequest) {
   EXPECT_FALSE(matches_point("^link /a", "unlink /a"));
   EXPECT_FALSE(matches_point("sync /a", "after sync /a"));
   EXPECT_TRUE(matches_point("^after sync /a$", "after sync /a"));
+  EXPECT_TRUE(matches_point("^sync /a/t**.db$", "sync /a/tmp_*.db"));
+  EXPECT_FALSE(matches_point("^sync /a/**$", "sync /a/b/c"));
 }
 
 TEST(Episodes, APauseOutlastsTheTimeoutThatAServiceSets) {

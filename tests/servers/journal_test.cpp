@@ -10,7 +10,9 @@
 
 #include "sim/scenario/scenario_reader.h"
 #include "sim/servers/search/experiments.h"
+#include "sim/servers/search/promise_filter.h"
 #include "sim/servers/search/swarm_experiments.h"
+#include "sim/servers/search/variable_words.h"
 
 namespace seedbed::testing {
 namespace {
@@ -73,14 +75,15 @@ class Journals : public ::testing::Test {
   Names dealt_;
 };
 
-TEST_F(Journals, AnyRangeOfSeedsBeginsWithTheBasicFaultsAndCoversAllRows) {
+TEST_F(Journals, AnyRangeOfSeedsBeginsWithTheSevereOutagesAndCoversAllRows) {
   for (const std::uint64_t first : {0U, 3U, 987'654U}) {
     seed_ = first;
     EXPECT_THAT(entries("nodes: 3\npromise: { survives: 1 }", 4),
                 AllOf(HasSubstr("isolate: random"), HasSubstr("crash: random"),
                       HasSubstr("s, crash: all"), HasSubstr("torn_write: all")));
-    EXPECT_EQ(distinct(), dealt_.size()) << "it goes broad before deep";
     play(96);
+    EXPECT_GE(dealt_.count("any server | cannot send"), 5U) << "outages are repeated";
+    EXPECT_GE(dealt_.count("sync /data/a | torn_write"), 5U) << "and so is the main path";
     EXPECT_EQ(distinct(), journal_->records().size());
   }
 }
@@ -172,6 +175,7 @@ TEST_F(Journals, APointWhoseRowsMissGetsRowsInAnotherContext) {
 
 TEST_F(Journals, ARandomScheduleBecomesARowOnlyIfItLeadsToOthers) {
   open("nodes: 1");
+  play(3);
   const auto hand = journal_->deal(4);
   for (const auto& [point, kept] : {std::pair{"request GET / to n1", 0U}, {"mkdir /data/b", 1U}}) {
     std::vector<ExperimentRecord> records = {{"random schedule", "[{ pause: n1, for: 1s }]"}};
@@ -188,36 +192,60 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
       detail::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
   journal_->learn({"all servers", "torn_write", Ending::kPassed, 1, 0, "", {repair}});
   journal_->learn({"log x", "terminate", Ending::kFailed, 1});
-  const Names before = dealt_;
   const std::string stored = encode_experiments(journal_->records());
 
   pilot_.points.push_back({detail::Pilot::Context::kLoad, "", "log new", {1}, 2, 1_s, 500_ms});
   open("nodes: 1");
   journal_->inherit(decode_experiments(stored));
-  const auto hand = journal_->deal(1).records;
-  EXPECT_EQ(hand.at(0).trigger, "log x");
-  EXPECT_EQ(hand.at(1).trigger, "log new");
-  for (const ExperimentRecord& r : hand) dealt_.insert(r.trigger + " | " + r.fault);
-  play(5);
-  EXPECT_EQ(dealt_.count("after torn_write (all servers): rename /data/b | terminate"), 1U);
-  const auto is_old = [&](const std::string& name) { return before.contains(name); };
-  EXPECT_LT(std::ranges::count_if(dealt_, is_old) * 4, std::ssize(dealt_));
+  play(1);
+  EXPECT_THAT(dealt_, ::testing::IsSupersetOf({"log x | terminate", "log new | terminate"}));
+  play(30);
+  EXPECT_GE(dealt_.count("after torn_write (all servers): rename /data/b | terminate"), 1U);
 }
 
-TEST_F(Journals, ASyncThatOvertakesAWriteComesEarlyAlsoFromAStoredPilot) {
-  for (char file = 'b'; file <= 'z'; ++file) {
-    pilot_.points.push_back({detail::Pilot::Context::kLoad,
-                             "",
-                             fmt::format("after sync /data/{}", file),
-                             {1},
-                             2,
-                             1_s,
-                             500_ms,
-                             file == 'q'});
-  }
-  pilot_ = detail::decode_pilot(detail::encode_pilot(pilot_));
+TEST_F(Journals, AFailureAtOneOccurrenceInAnOlderJournalComesFirst) {
   open("nodes: 1");
-  EXPECT_THAT(play(1), HasSubstr("after sync /data/q"));
+  const ExperimentRecord old = {"during backup: sync /data/a #2", "crash", Ending::kFailed, 1};
+  journal_->inherit({&old, 1});
+  play(1);
+  EXPECT_EQ(dealt_.count("during backup: sync /data/a | crash"), 1U);
+}
+
+TEST_F(Journals, EachTryChoosesItsConditions) {
+  pilot_.points = {{detail::Pilot::Context::kAction, "backup", "write /data/a", {1}, 41, 1_s, 1_s}};
+  EXPECT_THAT(entries("nodes: 1", 30),
+              AllOf(HasSubstr("occurrence: 1,"), HasSubstr("occurrence: 41,"),
+                    HasSubstr("occurrence: 1..41,"), HasSubstr("pause: clients"),
+                    HasSubstr("stop: random"), HasSubstr("at: 15s"), Not(HasSubstr("every"))));
+}
+
+TEST_F(Journals, ThePromiseCountsTheServersThatFailTogether) {
+  const auto allows = [](const std::string& promise, const char* steps) {
+    const Scenario s = read("nodes: 3\npromise: { " + promise + " }").scenario.value();
+    return detail::why_beyond_promise(s, detail::ExperimentStep::parse(steps)).empty();
+  };
+  for (const char* steps : {"[{crash: n1}, {pause: n1}]", "[{crash: random}, {stop: it}]",
+                            "[{crash: n1}, audit, {crash: n2}]", "[{pause: clients}, {stop: n2}]",
+                            R"([{crash: n2}, {after: reaches "x" on server 2, crash: it}])"})
+    EXPECT_TRUE(allows("faults: minority", steps)) << steps;
+  for (const char* steps : {"{crash: all}", "{stop: [n1, n2]}", "[{crash: n1}, {isolate: leader}]",
+                            "[{crash: random}, {crash: random}]",
+                            R"([{crash: n2}, {after: reaches "x", crash: it}])"}) {
+    EXPECT_FALSE(allows("faults: minority", steps)) << steps;
+    EXPECT_FALSE(allows("repair: mend", steps)) << steps;
+    EXPECT_TRUE(allows("faults: all", steps)) << steps;
+  }
+  EXPECT_TRUE(allows("repair: mend", "[{crash: all}, {action: mend}]"));
+  EXPECT_FALSE(allows("repair: mend", "[{crash: all}, {action: mend}, {crash: n1}]"));
+}
+
+TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
+  const auto parts = detail::variable_parts(
+      {"write /data/log", "write /data/tmpqwertz", "sync /data/a/.tmp-ab_*/x", "sync /data/b/late"},
+      {"write /data/log", "write /data/tmpasdfgh", "sync /data/a/.tmp-couvoyxn/x"});
+  EXPECT_THAT(parts, ::testing::UnorderedElementsAre("/tmp**", "/.tmp-**"));
+  EXPECT_EQ(detail::generalized("unlink /data/c/.tmp-*/y @ f", parts),
+            "unlink /data/c/.tmp-**/y @ f");
 }
 
 TEST_F(Journals, ADamagedRecordIsSkippedOrStaysValid) {
