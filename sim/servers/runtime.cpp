@@ -104,6 +104,7 @@ class ServerRuntime final : public ProgramRuntime {
   void complete_evidence(const Run& run, verdict::Evidence& evidence) const override {
     const ServerJournal journal = server_journal(run.world());
     evidence.conditions.ends_early = journal.ends_early || sends_rounds(run.scenario());
+    evidence.conditions.is_brief = journal.episodes.is_brief;
     if (journal.audits_episodes && evidence.still_loses_messages())
       evidence.extension.reliable_at = run.world().calm_since();
     if (!sends_rounds(run.scenario())) return;

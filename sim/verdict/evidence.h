@@ -59,6 +59,7 @@ struct Conditions {
   Duration longest_drain = {};  // How long a backlog may take to drain.
   /// The recovery time on fast hardware, if the scenario's hardware is too slow for any.
   std::optional<Duration> recovery_time_if_relieved = {};
+  bool is_brief = false;  // If this audit passes, a thorough one follows before the run ends.
 };
 
 /// A time in which operations were pending and none was acknowledged.

@@ -97,7 +97,10 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   const bool may_end_early =
       (!evidence.conditions.has_recovery_phase || evidence.conditions.ends_early) &&
       next.examined_from == Time{};
-  const std::size_t sample = next.calm > Duration{} ? kMany : kEnough;
+  const bool is_brief = evidence.conditions.is_brief &&
+                        std::ranges::all_of(c.since(evidence.conditions.audit_begins),
+                                            [](const Operation* op) { return is_answered(*op); });
+  const std::size_t sample = next.calm > Duration{} && !is_brief ? kMany : kEnough;
   const bool is_shown =
       (!is_lossy && c.late.size() >= sample) || (may_end_early && works_again(c, sample));
   // If an operation timed out after the clients had stopped, no overload could be diagnosed.
@@ -110,7 +113,9 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   }
   next.tried.insert(next.tried.end(), servers.begin(), servers.end());
   // The steps grow, because each one reads the whole history.
-  next.calm += 1_s * std::max<std::int64_t>(1, next.calm.count() / (4_s).count());
+  next.calm += is_brief && next.calm < 3_s
+                   ? 250_ms
+                   : 1_s * std::max<std::int64_t>(1, next.calm.count() / (4_s).count());
   return next;
 }
 

@@ -1,7 +1,6 @@
 #include "sim/servers/checks/early_audit.h"
 
 #include "sim/run/evaluation/continuation.h"
-#include "sim/run/evaluation/workload_checks.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/spec/commands.h"
@@ -50,11 +49,10 @@ static bool passes_early_reads(Run& run, EpisodeState& state) {
 bool passes_early_audit(Run& run, ServerJournal& journal) {
   const Scenario& s = run.scenario();
   EpisodeState& state = journal.episodes;
-  if (state.early.is_over || !journal.ends_early || !s.workload || !s.properties.empty() ||
-      !can_repeat_workload(s))
-    return false;
-  if (!runs_commands(s.workload))
-    return journal.phases.phase == Phase::kAudit && passes_early_reads(run, state);
+  if (!state.is_brief || state.early.is_over) return false;
+  // Only the services of an application have health checks to wait for.
+  const bool may_read = !s.application || journal.phases.phase == Phase::kAudit;
+  if (!runs_commands(s.workload)) return may_read && passes_early_reads(run, state);
   state.early.is_over = journal.phases.phase == Phase::kDone;
   return state.early.is_over && verdict_of_audit(judge(run)) == Verdict::kPass;
 }

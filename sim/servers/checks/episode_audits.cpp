@@ -57,6 +57,11 @@ bool is_audit_over(const Run& run, const ServerJournal& journal) {
 }
 
 /// Clients that have reduced their load, or that still wait for a response, cannot begin again.
+bool can_resume_clients(const Run& run) {
+  const History& history = run.world().history();
+  return !run.extension().unloaded_at && history.completions() == history.invocations();
+}
+
 bool can_go_on(const Run& run, const ServerJournal& journal) {
   const Scenario& s = run.scenario();
   if (has_targets(s)) return false;
@@ -64,15 +69,8 @@ bool can_go_on(const Run& run, const ServerJournal& journal) {
     if (!objective.is_met_by(worst_outage(run).value_or(CalleeOutage{}).amplification()))
       return false;
   }
-  const History& history = run.world().history();
   return has_later_episode(s, journal.episodes) && journal.is_audit_repeatable &&
-         can_repeat_workload(s) && !run.extension().unloaded_at &&
-         history.completions() == history.invocations();
-}
-
-bool has_unread_rounds(const Scenario& s, const ServerJournal& journal) {
-  return journal.reads_recent_rounds() && runs_commands(s.workload) &&
-         std::ranges::any_of(s.workload->suite->templates.front(), &TestCommand::is_read_back);
+         can_repeat_workload(s) && can_resume_clients(run);
 }
 
 }  // namespace
@@ -83,20 +81,32 @@ void advance_episode_audits(Run& run) {
   if (!journal.audits_episodes || state.number == 0) return;
   if (journal.phases.phase == Phase::kFaults) return follow_episode(run, journal);
   if (!is_in_episode_audit(journal)) return;
-  const auto passes = [&] { return verdict_of_audit(judge(run)) == Verdict::kPass; };
-  if (passes_early_audit(run, journal) && can_go_on(run, journal)) {
-    journal.phases.phase = Phase::kDone;
-  } else if (!is_audit_over(run, journal)) {
-    return;
-  } else if (!can_go_on(run, journal) || !passes()) {
-    if (has_unread_rounds(run.scenario(), journal) && passes()) return read_all_rounds(run);
+  const bool has_passed = passes_early_audit(run, journal);
+  if (!has_passed && !is_audit_over(run, journal)) return;
+  const bool goes_on = can_go_on(run, journal);
+  if (!(goes_on || (state.is_brief && can_resume_clients(run))) ||
+      !(has_passed || verdict_of_audit(judge(run)) == Verdict::kPass)) {
     state.stage = EpisodeState::Stage::kOver;
     return run.end_at(run.world().now());
   }
-  state.passed = state.number;
+  journal.phases.phase = Phase::kDone;
   state.early = {};
+  state.is_brief = false;
+  if (!goes_on) return move_end_of_faults(run, run.world().now() + 1_ms);
+  state.passed = state.number;
   state.stage = EpisodeState::Stage::kNotBegun;
   move_end_of_faults(run, run.world().now() + kUsualLead);
+}
+
+void begin_episode_audit(const Scenario& s, ServerJournal& journal) {
+  EpisodeState& state = journal.episodes;
+  state.stage = EpisodeState::Stage::kAudit;
+  // Only a run that has gone on after the user's final commands shows that they can be repeated.
+  const bool may_destroy = runs_commands(s.workload) &&
+                           s.workload->suite->has_own_final_command() &&
+                           !journal.is_audit_harmless && state.passed == 0;
+  state.is_brief = journal.ends_early && s.workload && s.properties.empty() && !has_targets(s) &&
+                   can_repeat_workload(s) && journal.is_audit_repeatable && !may_destroy;
 }
 
 Verdict verdict_of_audit(const Result& result) {

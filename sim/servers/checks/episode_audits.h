@@ -6,6 +6,9 @@
 //
 // Any other verdict ends the run, so no later restart can heal what an episode has broken, and no
 // later write can hide a loss. The run's result is then that of this audit.
+//
+// In a swarm, that audit is brief: it needs fewer operations if none fails, reads a sample of the
+// earlier rounds, and may pass early (early_audit.h). A thorough audit then follows the last one.
 #pragma once
 
 #include "sim/run/result.h"
@@ -17,6 +20,7 @@ namespace seedbed::detail {
 /// Call it after each event. References to the run's scenario become invalid.
 void advance_episode_audits(Run& run);
 
+void begin_episode_audit(const Scenario& scenario, ServerJournal& journal);
 inline bool is_in_episode_audit(const ServerJournal& journal) {
   return journal.episodes.stage == EpisodeState::Stage::kAudit;
 }

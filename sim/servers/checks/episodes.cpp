@@ -138,7 +138,7 @@ class Episodes {
     }
     const bool works = has_recovered();
     if (!works && !is_recovery_overdue()) return;
-    if (journal_.audits_episodes) state_.stage = Stage::kAudit;
+    if (journal_.audits_episodes) begin_episode_audit(run_.scenario(), journal_);
     else if (works && may_go_on_without_audit()) begin_next_episode();
     else state_.stage = Stage::kOver;
   }

@@ -267,15 +267,6 @@ bool has_open_phase(const Run& run) {
   return run.scenario().application && phase < Phase::kAudit;
 }
 
-void read_all_rounds(Run& run) {
-  ServerJournal& journal = run.world().history().shared<ServerJournal>();
-  SEEDBED_ASSERT(journal.phases.phase == Phase::kDone, "the other final commands have ended");
-  journal.episodes.reads_all_rounds = true;
-  journal.phases.phase = Phase::kAudit;
-  journal.tests.finished = Phase::kRecover;
-  run.world().tell({run.world().servers() + 1}, BeginPhase{Phase::kAudit, run.world().now()});
-}
-
 void move_end_of_faults(Run& run, Time end) {
   ServerJournal& journal = run.world().history().shared<ServerJournal>();
   PhaseState& state = journal.phases;

@@ -19,7 +19,5 @@ bool has_open_phase(const Run& run);
 /// Lets the phase `faults` end at this time. After an audit, that phase begins again. References to
 /// the run's scenario become invalid.
 void move_end_of_faults(Run& run, Time end);
-/// Opens the finished audit again, for a complete `read-back`.
-void read_all_rounds(Run& run);
 
 }  // namespace seedbed::detail

@@ -201,8 +201,6 @@ void CommandRunner::begin_checking(Context& ctx) {
       tests.missing_final_check = fmt::format("{} did not run, because {}", command->name, why);
     }
   }
-  if (server_journal(ctx).episodes.reads_all_rounds)
-    std::erase_if(queued_, [](const Invocation& i) { return !i.command->is_read_back(); });
   if (tests.only_final_command.empty()) return;
   std::erase_if(queued_, [&](const Invocation& i) {
     return !i.command->is_built_in && i.command->name != tests.only_final_command;
@@ -229,7 +227,7 @@ void CommandRunner::invoke(Context& ctx, Invocation invocation) {
   const Command& command = *invocation.command;
   const Time now = ctx.true_now();
   auto words = command.is_round() ? words_of_round(ctx, invocation) : command.words;
-  if (command.is_read_back() && server_journal(ctx).reads_recent_rounds()) words.at(1) += "-recent";
+  if (command.is_read_back() && server_journal(ctx).episodes.is_brief) words.at(1) += "-recent";
   external::JobOptions job = job_of(launch_, words);
   job.number = ++last_job_;
   // An invocation keeps its random bytes when a scenario lists it, and when others are removed.

@@ -113,7 +113,7 @@ struct EpisodeState {
     std::optional<Time> reads_at = {};
     bool is_over = false;
   } early;
-  bool reads_all_rounds = false;  // The last audit is making up for those that read only a sample.
+  bool is_brief = false;  // See sim/servers/checks/episode_audits.h.
 };
 
 /// Only the owner of the phases changes this.
@@ -164,11 +164,6 @@ struct ServerJournal {
     if (shared_traffic.use_count() > 1)
       shared_traffic = std::make_shared<traffic::Traffic>(*shared_traffic);
     return *shared_traffic;
-  }
-  /// Whether the present audit reads back only a sample of the rounds that earlier ones have read.
-  bool reads_recent_rounds() const {
-    return ends_early && episodes.stage == EpisodeState::Stage::kAudit && episodes.passed > 0 &&
-           !episodes.reads_all_rounds;
   }
   ServerRecord& of(NodeId server) { return servers.at(server.value - 1); }
   const ServerRecord& of(NodeId server) const { return servers.at(server.value - 1); }

@@ -32,7 +32,8 @@ class SearchOfServers final : public ProgramSearch {
       return "";
     if (path == kClientsPath) return swarm_values_of_clients(s);
     // The run extends this phase until the servers have recovered.
-    if (path == "calm" && s.workload && !s.workload->operations && s.promise.recovers) return "1s";
+    if (path == "calm" && s.workload && !s.workload->operations && s.promise.recovers)
+      return "250ms";
     return ProgramSearch::swarm_values(s, path, usual);
   }
   Words draw_faults(const Scenario& s, const SwarmShape& shape, Words without,
