@@ -139,6 +139,7 @@ void add_total_failures(Table& t) {
       add_untriggered(t, "the end of " + name, fault,
                       widest_failure(t, fault, length, {Table::action(name, "all")}));
     }
+    t.rows.back().is_required = true;  // Each action must succeed in some run.
   }
   // Rotations and checkpoints need more load than the pilot run has seen.
   const Range<Duration> load = Table::around(std::clamp(t.scenario.duration, 10_s, 120_s));

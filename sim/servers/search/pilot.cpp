@@ -74,15 +74,19 @@ void start_action(Run& run, const std::string& name) {
 }
 
 /// Runs until the action has ended and its effects have ceased. Returns false if the run is over.
-bool try_action(Run& run, const std::string& name, const PointCounter& counter) {
+bool try_action(Run& run, const std::string& name, const PointCounter& counter, Pilot& pilot) {
   constexpr Duration kQuiet = 500_ms;
   start_action(run, name);
-  Time busy_at = run.world().now();
+  const Time began = run.world().now();
+  Time busy_at = began;
   time_until(run, [&] {
     if (server_journal(run.world()).tests.actions[name].last_end.empty())
       busy_at = run.world().now();
     return run.world().now() >= std::max(busy_at, counter.last_unusual()) + kQuiet;
   });
+  // No fault strikes in this context, so the point only tells how long the command has taken.
+  pilot.points.push_back(
+      {Pilot::Context::kBoot, name, "log exit", {1}, 1, busy_at - began + 10_ms});
   return !run.over();
 }
 
@@ -283,7 +287,7 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
     if (name == scenario.promise.repair) continue;
     on_stage("the action " + name);
     counter.begin(Pilot::Context::kAction, run.world().now(), name);
-    goes_on = goes_on && try_action(run, name, counter);
+    goes_on = goes_on && try_action(run, name, counter, pilot);
   }
   on_stage("a crash and the recovery");
   if (goes_on) measure_outage(run, pilot, counter);
