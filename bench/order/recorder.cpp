@@ -43,8 +43,11 @@ std::vector<std::int64_t> run_to_end(Run& run, const std::vector<std::string>& e
   }
   std::vector<std::int64_t> spent(experiments.size() + 1);
   std::int64_t since = cpu_us_of(RUSAGE_SELF);
-  const auto episode = [&] {
-    return run.world().history().shared<ServerJournal>().episodes.number;
+  // The thorough audit at the end is a cost of the boot.
+  auto episode = [&, brief = 0U]() mutable {
+    const EpisodeState& state = run.world().history().shared<ServerJournal>().episodes;
+    if (state.is_brief) brief = state.number;
+    return brief == state.number && !state.is_brief ? 0 : state.number;
   };
   while (!run.over()) {
     const std::uint32_t current = episode();
@@ -108,14 +111,24 @@ class Recorder {
     std::ranges::sort(table, {}, [&](const ExperimentRecord& e) {
       return std::tuple(tries[name_of(e)], tries[e.fault], hash_of(seed, hash_text(name_of(e))));
     });
-    constexpr std::size_t kPerBoot = 4;
-    std::size_t taken = 0;
+    constexpr std::size_t kPerBoot = 6;
+    std::set<std::string> taken;
     for (const ExperimentRecord& e : table) {
-      if (taken < kPerBoot && stratum_of(e) == stratum) ++taken;
-      else journal->learn({e.trigger, e.fault, Outcome::kPassed, 1});
+      if (taken.size() < kPerBoot && stratum_of(e) == stratum) taken.insert(name_of(e));
+      else journal->learn({e.trigger, e.fault, Outcome::kPassed, 1'000});
     }
-    journal->deal_each_row_once();
-    return taken > 0 ? std::optional(journal->deal(seed)) : std::nullopt;
+    while (!taken.empty()) {
+      const Hand dealt = journal->deal(seed);
+      Hand hand = {.like = dealt.like};
+      for (std::size_t i = 0; i < dealt.records.size(); ++i) {
+        if (!taken.contains(name_of(dealt.records[i]))) continue;
+        hand.experiments.push_back(dealt.experiments[i]);
+        hand.records.push_back(dealt.records[i]);
+        hand.conditions.push_back(dealt.conditions[i]);
+      }
+      if (!hand.records.empty()) return hand;
+    }
+    return std::nullopt;
   }
 
   void run(Hand hand) const {

@@ -81,7 +81,7 @@ void advance_episode_audits(Run& run) {
   if (!journal.audits_episodes || state.number == 0) return;
   if (journal.phases.phase == Phase::kFaults) return follow_episode(run, journal);
   if (!is_in_episode_audit(journal)) return;
-  const bool has_passed = passes_early_audit(run, journal);
+  const bool has_passed = passes_early_audit(run, journal) && can_resume_clients(run);
   if (!has_passed && !is_audit_over(run, journal)) return;
   const bool goes_on = can_go_on(run, journal);
   if (!(goes_on || (state.is_brief && can_resume_clients(run))) ||
