@@ -249,6 +249,9 @@ void Injector::heal_now(World& world, Firing& firing) {
 }
 
 void Injector::move(World& world, UnderWay& under_way) {
+  // Each move replaces the cut, and so its count.
+  if (cuts_links(*under_way.fault->info) && count_touched(world, under_way) > 0U)
+    add_touched(world, under_way, records_[under_way.record]);
   const std::optional<Duration> next = under_way.fault->info->move(world, under_way);
   if (!next && under_way.fault->info->ends_itself) end_fault(world, under_way.record);
   if (!next) return;
@@ -263,7 +266,7 @@ void Injector::redraw(std::uint64_t salt) {
 
 void Injector::end(World& world, const UnderWay& under_way) {
   records_[under_way.record].until = world.now();
-  records_[under_way.record].touched = count_touched(world, under_way);
+  add_touched(world, under_way, records_[under_way.record]);
   if (const auto undo = under_way.fault->info->end) undo(world, under_way);
 }
 

@@ -54,7 +54,7 @@ Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s) {
           .until = is_loss ? fault.at : std::min(fault.until.value_or(fault.at), healed),
           .nodes = fault.on,
           .reach = reach_of(fault),
-          .has_struck = fault.info->cuts ? !fault.on.empty() : !had_no_effect(fault),
+          .has_struck = cuts_links(*fault.info) ? !fault.on.empty() : !had_no_effect(fault),
           .is_open = !fault.until && fault.info->end != nullptr,
           .persists = still_persists(fault),
           .aftermath = aftermath_of(fault, s.world) + retransmission_in(s.world),

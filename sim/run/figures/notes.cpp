@@ -101,8 +101,8 @@ void add_untouched(const Run& run, std::vector<std::string>& notes) {
   for (std::size_t i = 0; i < plan.size(); ++i) {
     if (plan[i].is_generated || effects[i].is_real || effects[i].untouched == nullptr) continue;
     const FaultInfo& fault = *effects[i].untouched;
-    const bool spares_clients = run.scenario().workload && acts_on_messages(fault) && !fault.cuts &&
-                                &fault != &faults::kBandwidth;
+    const bool spares_clients = run.scenario().workload && acts_on_messages(fault) &&
+                                !cuts_links(fault) && &fault != &faults::kBandwidth;
     notes.push_back(fmt::format(
         "the fault {} applied to no {}{}", plan[i].text,
         acts_on_messages(fault) ? "message" : "disk operation",
