@@ -38,5 +38,22 @@ TEST(ProvisionalRow, CountsOnlyIfNoFinalOneFollows) {
             "provisional");
 }
 
+TEST(ProvisionalRow, APassKeepsItsExperimentsButIsNoVerdict) {
+  const testing::TemporaryFolder folder;
+  Workers workers(1, {}, [&](Job job, Workplace& place) -> RunRow {
+    RunRow so_far{.job = job};
+    so_far.details.outcomes = {{.outcome = ExperimentRecord::Outcome::kPassed, .strikes = 1}};
+    place.send_provisional(so_far);
+    std::filesystem::create_directory(folder / "sent");
+    for (;;) pause();
+  });
+  std::optional<Job> job = Job{};
+  const auto unfinished =
+      workers.run([&] { return std::exchange(job, std::nullopt); },
+                  [](const RunRow&) { ADD_FAILURE() << "the run has not ended"; },
+                  [&] { return std::filesystem::exists(folder / "sent"); });
+  EXPECT_EQ(unfinished.at(0).outcomes.at(0).strikes, 1U);
+}
+
 }  // namespace
 }  // namespace seedbed::host
