@@ -2,7 +2,7 @@
 name: election-timeout
 about: >-
   Which election timeout suits a round trip of 50 ms with a long tail?
-  Ten round trips do, as etcd's tuning guide advises. Five recover no sooner and cause more elections, two make the
+  Ten round trips do, as etcd's tuning guide advises. Five recover no sooner, two make the
   cluster unstable, and each longer timeout prolongs the outage after a crash.
 protocol: raft
 variant: stable

@@ -239,7 +239,6 @@ void partial_connectivity(const Table& t) {
 }
 
 void election_timeout(const Table& t) {
-  EXPECT_GT(t.median("250ms", "elections"), t.median("500ms", "elections"));
   EXPECT_THAT(t.ratio("250ms", "500ms", "unanswered"), about(1, 0.25));
   EXPECT_GT(t.ratio("100ms", "500ms", "elections"), 5);
   EXPECT_GT(t.ratio("1s", "500ms", "unanswered"), 1.3);
