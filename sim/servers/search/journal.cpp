@@ -361,12 +361,14 @@ class Journal final : public ExperimentJournal {
   /// hand are decided.
   Row* choose(const std::vector<Try>& taken, std::uint64_t seed,
               std::optional<std::uint64_t> like) {
+    // A very short list would otherwise repeat its rows many times before the others had one try.
+    const auto latest_round = static_cast<std::int64_t>(1 + dealt_ / 100);
     const auto order = [&](const Row& row) {
       constexpr std::uint64_t kLists = 3;
       const auto turn =
           (static_cast<std::uint64_t>(row.experiment.list) + kLists - dealt_ % kLists) % kLists;
       // A second try waits longest for its trigger, so it must not use up the time for first tries.
-      const bool is_deferred = !repeats_ && row.own.misses > 0;
+      const bool is_deferred = repeats_ ? row.round() > latest_round : row.own.misses > 0;
       return std::tuple(!row.is_due(), is_deferred, turn, row.round(), row.earlier_strikes,
                         !row.experiment.is_severe, row.of_kind->total(), hash_of(row.key, seed));
     };

@@ -69,6 +69,8 @@ std::vector<std::string> differing_values(const SerialOutcomes& orders, const Ou
   for (const auto& [name, value] : serial) {
     if (value != value_of(outcome, name) && !varies(orders, name)) names.push_back(name);
   }
+  std::stable_partition(names.begin(), names.end(),
+                        [](const auto& n) { return !n.ends_with(kInBoth); });
   // A status says more than the body that it comes with.
   std::stable_partition(names.begin(), names.end(),
                         [](const auto& n) { return n.starts_with("the status"); });
