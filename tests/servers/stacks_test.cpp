@@ -22,7 +22,7 @@ TEST(KnownStacks, AreNamedByANewFunctionOrElseByANewFrame) {
   const auto learn = [&](const std::string& point) {
     const auto novelty = known.novelty_of(point, false);
     known.add(point, false);
-    return novelty ? novelty->name : "known";
+    return novelty.value_or("known");
   };
   EXPECT_EQ(learn("sync f"), "sync f");
   EXPECT_EQ(learn("sync f @ put+0x1 @ main+0x1"), "");

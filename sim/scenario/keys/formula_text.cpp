@@ -276,7 +276,8 @@ class FormulaParser {
     tokens_.expect("server");
     const Token token = tokens_.now();
     const std::int64_t server = number();
-    if (server < 1 || server > 65'535) Tokens::complain(token, "expected a server's number, from 1");
+    if (server < 1 || server > 65'535)
+      Tokens::complain(token, "expected a server's number, from 1");
     formula.left = static_cast<decltype(formula.left)>(server);
     return formula;
   }
