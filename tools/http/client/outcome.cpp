@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 
 namespace seedbed::http {
 
@@ -59,15 +60,32 @@ void add_values(const nlohmann::json& value, const std::string& path, const std:
 
 std::string value_of(const Outcome& outcome, const std::string& name) {
   const auto found = outcome.find(name);
-  if (found != outcome.end()) return found->second;
-  return name.ends_with(kInBoth) ? "the same" : kMissing;
+  if (name.ends_with(kInBoth)) return found == outcome.end() ? "the same" : "different values";
+  return found == outcome.end() ? kMissing : found->second;
+}
+
+/// A value that cycles differs between any two rounds in a row, but is not meant to be unique.
+bool recurs(const SerialOutcomes& orders, const std::string& name) {
+  std::set<std::string> seen;
+  for (const std::vector<Outcome>& trials : orders) {
+    for (const Outcome& trial : trials) {
+      if (!trial.contains(name)) continue;
+      const std::string& both = trial.at(name);
+      const std::size_t colon = both.find(':');
+      if (!seen.insert(both.substr(0, colon)).second || !seen.insert(both.substr(colon + 1)).second)
+        return true;
+    }
+  }
+  return false;
 }
 
 std::vector<std::string> differing_values(const SerialOutcomes& orders, const Outcome& serial,
                                           const Outcome& outcome) {
   std::vector<std::string> names;
   for (const auto& [name, value] : serial) {
-    if (value != value_of(outcome, name) && !varies(orders, name)) names.push_back(name);
+    if (name.ends_with(kInBoth) && recurs(orders, name)) continue;
+    if (value_of(serial, name) != value_of(outcome, name) && !varies(orders, name))
+      names.push_back(name);
   }
   std::stable_partition(names.begin(), names.end(),
                         [](const auto& n) { return !n.ends_with(kInBoth); });
@@ -107,7 +125,7 @@ Outcome distinct_values(const Outcome& one, const Outcome& other) {
         value.find_first_of(":.") != value.npos ||
         (value.size() >= 10 && value.find_first_not_of("0123456789") == value.npos);
     if (value != value_of(other, name) && !may_be_time)
-      distinct[name + kInBoth] = "different values";
+      distinct[name + kInBoth] = value + ':' + value_of(other, name);
   }
   return distinct;
 }

@@ -16,7 +16,7 @@ Outcome values_in(const std::string& body, const std::string& request);
 /// quantity itself is not. Times and generated identifiers are no quantities.
 Outcome changes_between(const Outcome& before, const Outcome& after);
 /// Names the values that differ between two responses of one route, other than times. If such a
-/// value differs in all serial trials, it is meant to be unique.
+/// value never recurs in serial trials, it is meant to be unique.
 Outcome distinct_values(const Outcome& one, const Outcome& other);
 
 /// The outcomes of several trials of each serial order.
