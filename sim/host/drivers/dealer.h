@@ -3,7 +3,7 @@
 // Runs end in any order, but a journal learns their results in the order of their seeds, and only
 // after a fixed number of later hands. So what a seed is dealt does not depend on --jobs or on
 // timing. That number also limits how many runs of a scenario are active, so it grows from 4 to
-// 128 as the search gets older and a single result matters less.
+// 128 as the search gets older and a single result matters less. `widen_window` overrides it.
 #pragma once
 
 #include <map>

@@ -102,7 +102,7 @@ void measure_restart_of_services(Run& run, Pilot& pilot, PointCounter& counter) 
   pilot.boot = time_until(run, [&] {
     return std::ranges::all_of(all, [&](NodeId n) { return is_available(run.world(), n); });
   });
-  counter.counts_others = false;  // A service may put off a call until its first request.
+  counter.counts_others = false;  // A service may defer a call until its first request.
   const auto successes = [&] { return run.world().history().count(Completion::kOk); };
   time_until(run, [&, before = successes()] { return successes() > before; });
 }
