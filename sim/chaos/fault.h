@@ -78,8 +78,9 @@ struct FaultRecord {
   /// ring, the pairs that it cuts. What is drawn while it is under way (flap, bit_rot, ...) is not
   /// in it.
   std::shared_ptr<const Fault> exact;
-  /// For a fault that acts on messages or on disk operations: how many it applied to.
+  /// For a fault that acts on messages or on disk operations: how many it has changed.
   std::optional<std::uint64_t> touched = {};
+  bool matched_nothing = false;  // It has ended, and its `only` has matched no message.
 };
 
 /// A fault that has begun, and what it takes to end it.
@@ -127,8 +128,8 @@ struct FaultInfo {
   std::optional<Duration> (*move)(World& world, UnderWay& under_way) = nullptr;
   bool once = false;  // a swarm lets it happen once in a run
   Harm harm = Harm::kNone;
-  bool weather = false;  // each message draws what becomes of it
-  bool cuts = false;     // links, for as long as it lasts
+  bool weather = false;        // each message draws what becomes of it
+  bool cuts = false;           // links, for as long as it lasts
   bool needs_servers = false;  // It applies only to real network servers.
   bool ends_itself = false;    // It is over when `move` returns no time.
 };

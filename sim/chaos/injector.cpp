@@ -149,12 +149,13 @@ void Injector::act(World& world, std::uint32_t action) {
 }
 
 /// Returns null if the fault is over, for example because it was healed before its time.
-UnderWay* Injector::find_under_way(std::size_t record) {
-  const auto found = std::ranges::lower_bound(under_way_, record, {}, &UnderWay::record);
-  const bool lasts =
-      found != under_way_.end() && found->record == record && found->fault != nullptr;
+static auto* find_in(auto& under_way, std::size_t record) {
+  const auto found = std::ranges::lower_bound(under_way, record, {}, &UnderWay::record);
+  const bool lasts = found != under_way.end() && found->record == record && found->fault != nullptr;
   return lasts ? &*found : nullptr;
 }
+
+UnderWay* Injector::find_under_way(std::size_t record) { return find_in(under_way_, record); }
 
 void Injector::end_fault(World& world, std::size_t record) {
   UnderWay* const found = find_under_way(record);
@@ -167,8 +168,8 @@ void Injector::end_fault(World& world, std::size_t record) {
 std::optional<std::size_t> Injector::begin_fault(World& world, const Fault& fault,
                                                  bool keeps_majority) {
   SEEDBED_ASSERT(!healed_, "a fault cannot begin after the end of the fault phase");
-  Firing firing{.fault = fault, .rng = Rng(hash_of(seed_, records_.size())), .record = {},
-                .under_way = {}};
+  Firing firing{
+      .fault = fault, .rng = Rng(hash_of(seed_, records_.size())), .record = {}, .under_way = {}};
   firing.record.entry = kUnplanned;
   firing.keeps_majority = keeps_majority;
   carry_out(world, firing, firing.rng.next());
@@ -265,9 +266,21 @@ void Injector::redraw(std::uint64_t salt) {
 }
 
 void Injector::end(World& world, const UnderWay& under_way) {
-  records_[under_way.record].until = world.now();
-  add_touched(world, under_way, records_[under_way.record]);
+  FaultRecord& record = records_[under_way.record];
+  record.until = world.now();
+  add_touched(world, under_way, record);
+  record.matched_nothing = !under_way.fault->only.empty() && record.touched == std::uint64_t{0} &&
+                           !world.network().has_met_message(under_way.id);
   if (const auto undo = under_way.fault->info->end) undo(world, under_way);
+}
+
+bool Injector::has_had_effect(const World& world, std::size_t index) const {
+  const FaultRecord& record = records_.at(index);
+  const UnderWay* const active = find_in(under_way_, index);
+  if (active == nullptr) return !had_no_effect(record);
+  // A search asks what a fault will excuse as soon as it has begun that fault.
+  return record.at == world.now() || record.touched > 0U ||
+         count_touched(world, *active) != std::uint64_t{0};
 }
 
 void Injector::end_all(World& world) {
@@ -299,7 +312,7 @@ void Injector::heal(World& world) {
   for (std::size_t i = 0; i < records_.size(); ++i) {
     const FaultRecord& record = records_[i];
     if (record.entry == kUnplanned) continue;
-    const bool missed = record.exact->only.empty() ? record.on.empty() : had_no_effect(record);
+    const bool missed = record.on.empty() || record.matched_nothing;
     const bool is_omitted = i == left_out_ || !(*plan_)[record.entry].skip.empty();
     if (!missed || is_omitted) effective_[record.entry] = true;
   }

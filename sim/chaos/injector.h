@@ -66,6 +66,8 @@ class Injector {
   void leave_out(std::size_t record) { left_out_ = record; }
 
   const std::vector<FaultRecord>& records() const { return records_; }
+  /// Whether the fault with this record has changed anything so far, even if it is still active.
+  bool has_had_effect(const World& world, std::size_t index) const;
   /// Whether some firing of this entry of the plan took effect on somebody.
   bool took_effect(std::size_t entry) const { return effective_[entry]; }
 

@@ -142,7 +142,9 @@ void begin_keeping(World& world, Firing& firing) {
   if (world.network().streams()) return;
   const Fault& fault = firing.fault;
   const std::string_view what = fault.entries == 1 ? "message" : "messages";
-  begin_weather(world, firing, {.kind = kind, .left = fault.entries},
+  // After a longer hold, the sender has long taken the message for lost.
+  const Duration longest = fault.lasts && fault.lasts->max < 1_s ? fault.lasts->max : Duration{};
+  begin_weather(world, firing, {.kind = kind, .by = {longest, longest}, .left = fault.entries},
                 fmt::format("{} {}", fault.entries, fault.only.empty() ? what : fault.only));
 }
 

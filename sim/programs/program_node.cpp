@@ -101,7 +101,7 @@ external::RealNode::Moment ProgramNode::moment() const {
   const std::int64_t skipped = skipped_.until(ctx_.true_now()).count();
   return {{ctx_.now().count() - skipped, ctx_.wall().count() - skipped},
           ctx_.true_now().count(),
-          ctx_.disk_condition().full};
+          ctx_.is_disk_full()};
 }
 
 void ProgramNode::take_turn(const std::function<void()>& turn) {
@@ -112,6 +112,7 @@ void ProgramNode::take_turn(const std::function<void()>& turn) {
     throw;
   }
   report_syscalls();
+  if (node().incidents().has_met_disk_fault) ctx_.count_disk_fault(DiskFault::Kind::kFull);
   begin_syncs();
 }
 

@@ -223,7 +223,15 @@ class Context {
   template <class M>
   friend class Signed;
   static constexpr Duration kHalts{std::int64_t{1} << 62};
-  DiskCondition disk_condition() const { return world_.disks_.condition(world_, site_); }
+  bool is_disk_full() const { return world_.disks_.condition(world_, site_).full; }
+  void count_disk_fault(DiskFault::Kind kind) const { world_.disks_.count_operation(site_, kind); }
+  /// A model's next operation on a file may meet this condition, so it counts as one.
+  DiskCondition disk_condition() const {
+    const DiskCondition condition = world_.disks_.condition(world_, site_);
+    if (condition.full) count_disk_fault(DiskFault::Kind::kFull);
+    if (condition.read_error.ppb > 0) count_disk_fault(DiskFault::Kind::kError);
+    return condition;
+  }
   Storage& storage() {
     if (!site_.service.storage) DiskController::open_storage(world_, site_);
     return *site_.service.storage;

@@ -78,6 +78,8 @@ const Overlay* Network::keeper_of(const MessageKey& key, std::uint64_t name_hash
     if (overlay.left == 0 || !hits(overlay, key, name_hash)) continue;
     --overlay.left;
     ++touched_[overlay.id];
+    if (overlay.kind == Overlay::Kind::kHold)
+      picked_.add({key.sent, key.from, key.to, overlay.by.max});
     return &overlay;
   }
   return nullptr;
@@ -124,7 +126,7 @@ const T& Network::setting(std::optional<T> LinkConfig::*own, const T& general, N
       happens(Question::kDuplicate, of_link(&LinkConfig::duplicate, config_.duplicate));
   for (const Overlay& overlay : overlays_) {
     if (!changes_fates(overlay) || !hits(overlay, key, name_hash)) continue;
-    apply_overlay(overlay, fold(message, overlay.stream), fate);
+    apply_overlay(overlay, key, fold(message, overlay.stream), fate);
   }
   if (fate.duplicated) {
     fate.duplicate_delay =
@@ -173,20 +175,28 @@ bool Network::decide_chance(std::uint64_t message, Question question, Probabilit
   return seedbed::decide(answer(message, question), p);
 }
 
-void Network::apply_overlay(const Overlay& overlay, std::uint64_t bits, Fate& fate) const {
+void Network::apply_overlay(const Overlay& overlay, const MessageKey& key, std::uint64_t bits,
+                            Fate& fate) const {
   const bool happens = seedbed::decide(answer(bits, 0), overlay.chance);
   const std::uint64_t how_much = answer(bits, 1);
-  // A fault with `only` counts each message of that type, so that a wrong name can be told apart.
-  touched_[overlay.id] += happens || overlay.kind == Overlay::Kind::kDelay || overlay.only != 0;
+  touched_[overlay.id] += happens || overlay.kind == Overlay::Kind::kDelay;
+  has_met_[overlay.id] = true;
   switch (overlay.kind) {
-    case Overlay::Kind::kLoss: fate.lost |= happens; break;
-    case Overlay::Kind::kCorrupt: fate.corrupted |= happens; break;
+    case Overlay::Kind::kLoss:
+    case Overlay::Kind::kCorrupt:
+      if (!happens) break;
+      (overlay.kind == Overlay::Kind::kLoss ? fate.lost : fate.corrupted) = true;
+      picked_.add({key.sent, key.from, key.to});
+      break;
     case Overlay::Kind::kHold:
     case Overlay::Kind::kReplay:            // see keeper_of
     case Overlay::Kind::kBandwidth: break;  // no matter of one message: see rate_of
     case Overlay::Kind::kDuplicate: fate.duplicated |= happens; break;
     case Overlay::Kind::kReorder:
-      if (happens) fate.delay += pick(how_much, overlay.by);
+      if (const Duration by = pick(how_much, overlay.by); happens && by > Duration{}) {
+        fate.delay += by;
+        picked_.add({key.sent, key.from, key.to, by});
+      }
       break;
     case Overlay::Kind::kDelay: fate.delay += pick(how_much, overlay.by); break;
   }
@@ -283,6 +293,7 @@ std::uint32_t Network::add_cut(Cut cut) {
 
 std::uint32_t Network::add_overlay(Overlay overlay) {
   overlay.id = ++last_id_;
+  has_met_.resize(std::size_t{last_id_} + 1);
   touched_.resize(std::size_t{last_id_} + 1);
   if (squeezes(overlay)) unlimited_ = false;
   overlays_.push_back(std::move(overlay));
@@ -307,8 +318,8 @@ void Network::remove(std::uint32_t id) {
   const bool healed = take_out(cuts_, id, Cut{.class_of = {}, .blocked = {false}}).has_value();
   clear_out(cuts_, [](const Cut& cut) { return cut.class_of.empty(); });
   if (overlay && squeezes(*overlay)) {
-    unlimited_ = !has_queues(config_) &&
-                 std::none_of(overlays_.rbegin(), overlays_.rend(), squeezes);
+    unlimited_ =
+        !has_queues(config_) && std::none_of(overlays_.rbegin(), overlays_.rend(), squeezes);
   }
   weather_changed();
   if (healed) reroute();

@@ -91,10 +91,13 @@ class Network {
   bool is_calm() const { return calm_; }
   Duration latency(const MessageKey& key) const {
     const std::uint64_t bits = answer(draw(key), Question::kLatency);
-    if (bits > tail_from_) [[unlikely]] note_tail(key, config_.latency, bits);
+    if (bits > tail_from_) [[unlikely]]
+      note_tail(key, config_.latency, bits);
     return config_.latency.draw(bits);
   }
   const detail::Mishaps& mishaps() const { return mishaps_; }
+  /// The messages that faults have picked by chance or by their number, to lose or to delay them.
+  const detail::Mishaps& picked_messages() const { return picked_; }
   /// For `tie_break: random`.
   std::uint32_t tie(const MessageKey& key) const {
     return static_cast<std::uint32_t>(answer(draw(key), Question::kTie));
@@ -121,6 +124,10 @@ class Network {
   /// How many messages the overlay with this id has applied to, also after its removal.
   std::uint64_t touched_by(std::uint32_t id) const {
     return id < touched_.size() ? touched_[id] : 0;
+  }
+  /// Whether it has met a message, even one that it then spared by chance.
+  bool has_met_message(std::uint32_t id) const {
+    return touched_by(id) > 0 || (id < has_met_.size() && has_met_[id]);
   }
   /// Some nodes deceive others: no message is merely one that arrives.
   void expect_traitors() { handle_each_message(); }
@@ -173,7 +180,8 @@ class Network {
   Duration travel_far(std::uint64_t bits, NodeId from, NodeId to, std::uint64_t name_hash) const;
   std::optional<std::uint32_t> place_of(NodeId n) const;
   std::uint64_t rate_of(NodeId from) const;
-  void apply_overlay(const Overlay& overlay, std::uint64_t bits, Fate& fate) const;
+  void apply_overlay(const Overlay& overlay, const MessageKey& key, std::uint64_t bits,
+                     Fate& fate) const;
   void apply_decisions(const MessageKey& key, std::uint64_t name_hash, Fate& fate) const;
   void note_tail(const MessageKey& key, const Latency& latency, std::uint64_t bits) const;
   void note_mishap(const MessageKey& key, Duration delay) const;
@@ -187,13 +195,14 @@ class Network {
   bool routed_;  // not complete: messages travel hop by hop
   std::vector<Cut> cuts_;
   std::vector<Overlay> overlays_;
-  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of an overlay.
+  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of an overlay, like the next.
+  mutable std::vector<bool> has_met_;
   std::vector<std::uint16_t> place_of_;  // by server, from 0: in which region it is
-  mutable detail::Mishaps mishaps_;
+  mutable detail::Mishaps mishaps_, picked_;
   std::uint64_t tail_from_ = 0;  // No draw up to this one is in the tail of any latency.
   std::uint32_t last_id_ = 0;
   bool unlimited_ = true;
-  bool even_ = true;   // latency is all that the weather is
+  bool even_ = true;  // latency is all that the weather is
   bool trusts_ = true;
   bool calm_ = true;   // that, no link is cut nor uplink limited, and nobody is a traitor
   bool whole_ = true;  // no link can be cut

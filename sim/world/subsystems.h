@@ -113,9 +113,10 @@ class DiskController {
   void remove_fault(World& w, std::uint32_t id);
   static DiskMoment moment(const World& w, const Site& at);
   DiskCondition condition(const World& w, const Site& at) const {
-    faults_.touch(at.id);
     return condition_of(faults_, moment(w, at));
   }
+  /// Counts an operation that the node's faults of this kind have affected through `condition`.
+  void count_operation(const Site& at, DiskFault::Kind kind) const;
   static void open_storage(const World& w, const Site& at);
   /// Crashes the node and returns true if its records and logs cannot be read at boot.
   bool fails_to_boot(World& w, const Site& at) const;

@@ -19,10 +19,17 @@ void DiskController::open_storage(const World& w, const Site& at) {
       w.pool_.value_padding());
 }
 
+void DiskController::count_operation(const Site& at, DiskFault::Kind kind) const {
+  faults_.each_on(at.id, [&](const DiskFault& fault) {
+    if (fault.kind == kind) faults_.touch(fault);
+  });
+}
+
 bool DiskController::fails_to_boot(World& w, const Site& at) const {
   if (faults_.empty() || !at.service.storage) return false;
   const DiskCondition disk = condition(w, at);
   if (!decide(disk.bits, disk.read_error)) return false;
+  count_operation(at, DiskFault::Kind::kError);
   crash_for_a_while(w, at);
   return true;
 }
@@ -32,12 +39,6 @@ bool DiskController::fails_to_boot(World& w, const Site& at) const {
 void DiskController::sync_under_faults(const World& w, const Site& at) const {
   Storage& storage = *at.service.storage;
   if (storage.syncing_writes() == 0) return;  // it was done before the news came
-  // A fault that began during this sync has not counted it, although it may have an effect.
-  bool is_uncounted = false;
-  faults_.each_on(at.id, [&](const DiskFault& f) {
-    is_uncounted |= f.kind != DiskFault::Kind::kSlow && faults_.touched_by(f.id) == 0;
-  });
-  if (is_uncounted) faults_.touch(at.id);
   const DiskMoment now = moment(w, at);
   if (strikes(faults_, DiskFault::Kind::kError, now)) return storage.fail(SyncOutcome::kFailed);
   if (storage.syncs_records() && strikes(faults_, DiskFault::Kind::kFull, now)) {

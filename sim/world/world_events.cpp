@@ -435,11 +435,11 @@ void DiskController::begin_sync(World& w, const Site& at) const {
   Duration takes = pick(hash_on(storage.sync_key(), when), w.config_.disk.sync);
   if (w.config_.disk.bandwidth != 0) takes += writing_time(storage.syncing_bytes(), w.config_.disk);
   if (!faults_.empty()) {
-    faults_.touch(at.id);
-    takes += slowness(faults_, moment(w, at));
+    const Duration longer = slowness(faults_, moment(w, at));
+    takes += longer;
     bool persists = false;
     faults_.each_on(at.id, [&](const DiskFault& fault) { persists |= fault.persists; });
-    if (!persists) w.note_backlog(w.now() + takes);
+    if (longer > Duration{} && !persists) w.note_backlog(w.now() + takes);
   }
   storage.note_sync_time(takes);
   w.scheduler_.at(w.now() + takes, 0,

@@ -29,7 +29,7 @@ Duration LinkLayer::transmit(World& w, const Site& from, NodeId to, const Payloa
     const Uint128 done = static_cast<Uint128>(std::max(sent, link).count()) + ns;
     sent = link = Time{} + Duration(static_cast<std::int64_t>(std::min(done, kLatest)));
   }
-  if (w.network_.has_overlays()) w.note_backlog(sent);
+  if (w.network_.has_overlays() && sent > w.now()) w.note_backlog(sent);
   return sent - w.now();
 }
 

@@ -61,6 +61,14 @@ TEST_F(UntouchedFaults, AnOnlyThatMatchesNothingPreventsAPass) {
   EXPECT_TRUE(has_note("applied to no message"));
 }
 
+TEST_F(UntouchedFaults, AFaultThatSparesAllByChanceHasMatchedButChangedNothing) {
+  run("at: 2s, loss: 0.0000001%, only: AppendEntries");
+  EXPECT_EQ(result_.faults.at(0).touched, 0U);
+  EXPECT_TRUE(took_effect_);
+  run("at: 0s, disk_error: all, chance: 0.0000001%");
+  EXPECT_EQ(result_.faults.at(0).touched, 0U);
+}
+
 TEST_F(UntouchedFaults, OneFiringWithAMatchIsEnough) {
   run("from: 0s, gap: 1s, delay: 1ms, only: RequestVote, for: 1s");
   EXPECT_EQ(result_.faults.back().touched, 0U);

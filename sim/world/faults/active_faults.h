@@ -43,10 +43,8 @@ class ActiveFaults {
       if (std::ranges::find(fault.nodes, n) != fault.nodes.end()) visit(fault);
     }
   }
-  /// Counts one operation of this node for each fault on it.
-  void touch(NodeId n) const {
-    each_on(n, [&](const Fault& fault) { ++touched_[fault.id]; });
-  }
+  /// Counts one operation that the fault has affected.
+  void touch(const Fault& fault) const { ++touched_[fault.id]; }
   /// How many operations were counted for this fault, also after its removal.
   std::uint64_t touched_by(std::uint32_t id) const { return touched_.at(id); }
   bool any_on(NodeId n) const {

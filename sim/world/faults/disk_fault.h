@@ -54,10 +54,11 @@ struct DiskCondition {
   std::uint64_t bits = 0;  // for the draws: a function of when
 };
 
-/// One of the faults of this kind takes effect.
+/// Whether one of the faults of this kind takes effect. Each that does counts the operation.
 bool strikes(const ActiveFaults<DiskFault>& faults, DiskFault::Kind kind, const DiskMoment& moment);
 /// How much longer a sync takes that begins then.
 Duration slowness(const ActiveFaults<DiskFault>& faults, const DiskMoment& moment);
+/// It counts no operation, because asking for the condition is none.
 DiskCondition condition_of(const ActiveFaults<DiskFault>& faults, const DiskMoment& moment);
 
 }  // namespace seedbed

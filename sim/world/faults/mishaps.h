@@ -1,4 +1,4 @@
-// The messages that a network has lost or delayed by itself, without any injected fault.
+// Single messages that were lost or delayed.
 #pragma once
 
 #include <algorithm>
