@@ -41,12 +41,16 @@ std::vector<verdict::DeclaredDuty> promise_duties(const Run& run, const Result& 
   std::vector<verdict::DeclaredDuty> duties;
   if (searched == nullptr && has_drawn_faults(run.scenario())) return duties;
   for (const verdict::DeclaredPromise& promise : declared_promises(run)) {
-    if ((!promise.is_due || promise.needs_search) && searched == nullptr) continue;
-    const auto check = std::ranges::find(result.checks, promise.check, &CheckResult::name);
+    const auto check = std::ranges::find(
+        result.checks, promise.is_due ? promise.check : promise.key, &CheckResult::name);
+    // A plain sweep owes no more faults than its runs do.
+    if (searched == nullptr &&
+        (promise.needs_search || (!promise.is_due && check == result.checks.end())))
+      continue;
     const bool is_open =
         !promise.needs_search && (check == result.checks.end() || check->is_untested);
     duties.push_back({"tested " + promise.key, promise.is_due && !is_open ? "" : advice_on(promise),
-                      is_open ? std::string(promise.check) : ""});
+                      is_open && check != result.checks.end() ? check->name : ""});
   }
   if (searched != nullptr) add_upgrades(*searched, result, duties);
   return duties;

@@ -184,7 +184,9 @@ class FaultDrawer {
         scenario_.promise.survives.value_or(by_default) > 0 ? if_tolerated : 2;
     rng_ = draws_.of("gone");
     if (const FaultInfo* kind = pick_allowed({&kKill, &kKill, &kLeave}); kind && percent(chance)) {
-      add(*kind, once(), {{kind->name, nodes_ >= 3 && percent(50) ? "minority" : one_victim()}});
+      const std::uint32_t promised = scenario_.promise.survives.value_or(0);
+      const std::string most = promised > 0 ? fmt::format("random({})", promised) : "minority";
+      add(*kind, once(), {{kind->name, nodes_ >= 3 && percent(50) ? most : one_victim()}});
     }
     rng_ = draws_.of("damage");
     const FaultInfo* kind = pick_allowed({&kLoseTail, &kLoseTail, &kBitRot, &kMisdirect});

@@ -128,14 +128,9 @@ bool is_as_expected(const Run& run, const Result& result) {
 
 void add_checks(const Run& run, const std::vector<Operation>& operations, Result& result) {
   // A run of a search is one of many, so its sweep answers for the promises.
-  std::vector<verdict::DeclaredPromise> due;
+  std::vector<verdict::DeclaredPromise> promises;
   if (run.scenario().progress && !detail::has_drawn_faults(run.scenario()))
-    due = detail::declared_promises(run);
-  std::erase_if(due, [&](const verdict::DeclaredPromise& promise) {
-    if (!promise.is_due && !promise.needs_search)
-      result.notes.push_back(fmt::format("`{}` was not tested: {}", promise.key, promise.remedy));
-    return !promise.is_due || promise.needs_search;
-  });
+    promises = detail::declared_promises(run);
   for (CheckOutcome& outcome : outcomes_of(run, operations)) {
     detail::yield_name(run.scenario(), outcome);
     NotChecked* const skipped = std::get_if<NotChecked>(&outcome);
@@ -143,13 +138,22 @@ void add_checks(const Run& run, const std::vector<Operation>& operations, Result
       result.checks.push_back(std::get<CheckResult>(std::move(outcome)));
       continue;
     }
-    const auto promise = std::ranges::find(due, skipped->name, &verdict::DeclaredPromise::check);
-    if (promise != due.end()) skipped->reason += "; " + detail::advice_on(*promise);
-    if (promise != due.end() || run.scenario().names(skipped->name)) {
+    const auto promise = std::ranges::find_if(promises, [&](const auto& p) {
+      return p.check == skipped->name && p.is_due && !p.needs_search;
+    });
+    if (promise != promises.end()) skipped->reason += "; " + detail::advice_on(*promise);
+    if (promise != promises.end() || run.scenario().names(skipped->name)) {
       result.checks.push_back(detail::as_untested(*skipped));
     } else {
       result.not_checked.push_back(std::move(*skipped));
     }
+  }
+  for (const verdict::DeclaredPromise& promise : promises) {
+    if (promise.is_due) continue;
+    const NotChecked untested = {promise.key, "run",
+                                 "no fault has tested it; " + detail::advice_on(promise)};
+    if (!promise.needs_search) result.checks.push_back(detail::as_untested(untested));
+    else result.notes.push_back(fmt::format("only a swarm has to test `{}`", promise.key));
   }
   // These have no entry of their own: crashes, timeouts, and invariants that the table omits.
   for (const Violation& v : run.violations()) {

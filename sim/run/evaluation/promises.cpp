@@ -1,9 +1,46 @@
 #include "sim/run/evaluation/promises.h"
 
-#include "sim/run/evaluation/disturbances.h"
+#include <fmt/format.h>
+
 #include "sim/run/evaluation/evidence.h"
+#include "sim/run/evaluation/fault_history.h"
 
 namespace seedbed::detail {
+
+void add_promises_to_recover(const Run& run, std::vector<verdict::DeclaredPromise>& all) {
+  const ScenarioPromise& promise = run.scenario().promise;
+  if (!promise.recovery_time && !promise.survives && !promise.serves_through) return;
+  const verdict::Evidence evidence = evidence_of(run, {});
+  const char* const where =
+      has_drawn_faults(run.scenario()) ? "the `chaos` of an item of `swarm`" : "`chaos`";
+  const auto add = [&](std::string key, const std::string& fault, bool has_occurred) {
+    const std::string& exemption = evidence.faults.beyond_recovery;
+    std::string remedy = "let the clients continue after the last fault";
+    if (!has_occurred) remedy = fmt::format("add {} to {}", fault, where);
+    else if (!exemption.empty()) remedy = fmt::format("stay within the promise ({})", exemption);
+    all.push_back(
+        {std::move(key), verdict::kRecovery, std::move(remedy), has_occurred && exemption.empty()});
+  };
+  const auto disturbs = [](const verdict::Disturbance& fault) {
+    return fault.reach == verdict::Disturbance::Reach::kService;
+  };
+  if (promise.recovery_time)
+    add("promise.recovery", "a fault that disturbs the service",
+        evidence.disturbances.any(disturbs));
+  if (const std::uint32_t most = promise.survives.value_or(0); most > 0) {
+    add("promise.survives", fmt::format("a `fail_permanently` of {} of the active servers", most),
+        count_lost_servers(run) >= most);
+  }
+  if (!promise.serves_through) return;
+  for (const FaultInfo* kind : *promise.serves_through) {
+    const bool has_occurred = evidence.disturbances.any(
+        [&](const auto& fault) { return fault.kind == kind && fault.persists && fault.counts(); });
+    add(fmt::format("promise.serves_through: {}", kind->name),
+        fmt::format("`{}` with `persists: true` at an active server", kind->name), has_occurred);
+    // One run cannot have them all, so any of them is enough for it.
+    all.back().needs_search = !has_occurred && !evidence.faults.persistent.empty();
+  }
+}
 
 std::vector<verdict::DeclaredPromise> declared_promises(const Run& run) {
   const Scenario& s = run.scenario();
@@ -15,22 +52,7 @@ std::vector<verdict::DeclaredPromise> declared_promises(const Run& run) {
     all.push_back(
         {"lost_writes", verdict::kDurability,
          "use a workload whose writes are recorded, and let it write before the last crash"});
-  const bool names_faults = promise.serves_through && !promise.serves_through->empty();
-  if (promise.recovers && (promise.recovery_time || promise.survives > 0U || names_faults)) {
-    const verdict::Faults faults = evidence_of(run, {}).faults;
-    const char* const where = has_drawn_faults(s) ? "the `chaos` of an item of `swarm`" : "`chaos`";
-    const auto add = [&](const char* key, const std::string& fault, bool has_occurred) {
-      const bool is_due = has_occurred && faults.beyond_recovery.empty();
-      all.push_back({key, verdict::kRecovery,
-                     is_due ? "let the clients continue after the last fault"
-                            : "add " + fault + " that it covers to " + where,
-                     is_due});
-    };
-    if (promise.recovery_time) add("promise.recovery", "a fault", faults.first.has_value());
-    if (promise.survives > 0U) add("promise.survives", "a `fail_permanently`", faults.lost_a_node);
-    if (names_faults)
-      add("promise.serves_through", "a fault with `persists: true`", !faults.persistent.empty());
-  }
+  if (promise.recovers) add_promises_to_recover(run, all);
   runtime_of(s).add_promises(run, all);
   return all;
 }

@@ -43,7 +43,6 @@ bool had_action(const Disturbances& record) {
   return record.any([](const Disturbance& f) { return f.kind == &faults::kAction && f.counts(); });
 }
 
-/// Those of the initial servers that are gone or impaired, or have lost what they had written.
 std::set<NodeId> lost_servers(const Run& run, const Disturbances& record,
                               std::span<const NodeId> victims = {}) {
   std::set<NodeId> lost = record.persistent.impaired;
@@ -120,6 +119,10 @@ std::string accepted_exemption(const Run& run) {
 
 }  // namespace
 
+std::size_t detail::count_lost_servers(const Run& run) {
+  return lost_servers(run, disturbances_of(run)).size();
+}
+
 bool detail::must_recover_without(const Run& run, std::span<const NodeId> victims) {
   return too_many_lost(run, victims).why.empty() && recovery_time(run);
 }
@@ -131,7 +134,7 @@ std::string detail::possible_exemption(const Run& run, std::string_view check) {
     return "";
   const verdict::Exemption exemption = too_many_lost(run);
   if (exemption.is_certain) return "";
-  const std::size_t lost = lost_servers(run, disturbances_of(run)).size();
+  const std::size_t lost = count_lost_servers(run);
   return fmt::format("{}. If it must recover, {}; if not, set `promise: {{ recovery: none }}`",
                      exemption.why,
                      lost > 0 ? fmt::format("set `promise: {{ survives: {} }}`", lost)
@@ -186,7 +189,8 @@ Time end_of_faults(const Run& run) {
   const Time healed = Time{} + s.duration;
   Time last = run.world().backlog_until();
   // A stream over a link that stays cut retransmits for ever.
-  if (record.persistent.exist()) last = std::min(last, healed + detail::longest_backlog(s.world));
+  if (record.any(&Disturbance::persists))
+    last = std::min(last, healed + detail::longest_backlog(s.world));
   last = std::max(last, record.end());
   // The loss of a node is over at once only if the protocol claims to survive it.
   const bool has_lasting_loss = record.any([&](const Disturbance& fault) {

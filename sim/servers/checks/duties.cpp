@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/protocol/declared_actions.h"
+#include "sim/run/evaluation/promises.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/race_checks.h"
@@ -125,6 +126,9 @@ void add_server_promises(const Run& run, std::vector<verdict::DeclaredPromise>& 
   const ServerJournal journal = server_journal(run.world());
   const auto with = bind_parameters<servers::Parameters>(s.parameters);
   const auto& exchanges = journal.shared_traffic->exchanges();
+  // Test commands have a `recovery` of their own, and turn the engine's off.
+  if (runs_commands(s.workload) && s.workload->suite->must_recover && !s.promise.recovers)
+    add_promises_to_recover(run, all);
   if (races::promises_serial_orders(s)) {
     all.push_back({"workload.serializable", verdict::kInterleavings,
                    "add an `interleave` to `chaos` if `seedbed experiments` lists any"});

@@ -1,4 +1,6 @@
 // The experiments without which a sweep has not tested a promise of its scenario.
+#include <fmt/format.h>
+
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/search/experiment_table.h"
 
@@ -12,11 +14,13 @@ static void add_loss(ExperimentTable& t, const std::string& target, const std::s
 
 void add_promise_experiments(ExperimentTable& t) {
   const Scenario& s = t.scenario;
-  if (s.promise.survives > 0U) {
-    if (t.is_cluster()) add_loss(t, "any server", "random");
+  if (const std::uint32_t most = s.promise.survives.value_or(0); most > 0) {
+    if (t.is_cluster())
+      add_loss(t, "any server", most == 1 ? "random" : fmt::format("random({})", most));
     for (const NodeGroup& group : s.groups) {
-      if (group.count > 1 && !t.is_cluster())
-        add_loss(t, group.name, ExperimentTable::one_of(group.name, group.count));
+      if (group.count == 1 || t.is_cluster()) continue;
+      const std::uint32_t lost = std::min(most, group.count - 1);
+      add_loss(t, group.name, fmt::format("random({} {})", lost, group.name));
     }
   }
   // A series of failed calls shows both what the caller keeps, and how often it retries.
