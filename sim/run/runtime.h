@@ -63,6 +63,10 @@ class Runtime {
   }
   /// Adds what its own faults have done. The record has one entry for each fault of the run.
   virtual void complete_disturbances(const Run&, verdict::Disturbances&) const {}
+  /// Says why this entry of `chaos` had to strike and has not, if only the runtime can tell.
+  virtual std::string why_entry_is_incomplete(const Run&, std::size_t /*entry*/) const {
+    return "";
+  }
   /// Removes the entries of a history that are no operations of the workload.
   virtual void keep_workload_operations(const Scenario&, std::vector<Operation>&) const {}
   virtual void complete_promise(const Run&, verdict::Promise&) const {}

@@ -78,6 +78,9 @@ class ServerRuntime final : public ProgramRuntime {
   void complete_disturbances(const Run& run, verdict::Disturbances& record) const override {
     add_server_disturbances(run, record);
   }
+  std::string why_entry_is_incomplete(const Run& run, std::size_t entry) const override {
+    return why_episode_is_incomplete(run, entry);
+  }
   void keep_workload_operations(const Scenario& s, std::vector<Operation>& all) const override {
     if (!sends_rounds(s)) return;
     std::erase_if(
@@ -121,7 +124,6 @@ class ServerRuntime final : public ProgramRuntime {
     add_server_outcomes(run, application, operations, outcomes);
     add_everyday_outcomes(run, outcomes);
     races::add_outcomes(run, outcomes);
-    enforce_strikes(run, outcomes);
     yield_names_to_assertions(run, outcomes);
     mask_messages(run, outcomes);
   }

@@ -7,11 +7,6 @@
 
 namespace seedbed::verdict {
 
-Found metastable_overload(const Case& c) {
-  const bool is_metastable = c.evidence.extension.recovery.liveness == Liveness::kMetastable;
-  return is_metastable ? failure_to_recover(c) : std::nullopt;
-}
-
 void add_diagnosis(const Case& c, Finding& finding) {
   detail::Diagnosis diagnosis = c.evidence.extension.recovery;
   if (diagnosis.liveness == Liveness::kUndiagnosed) {

@@ -5,12 +5,13 @@ namespace seedbed::verdict {
 bool Disturbances::explain(const Failure& failure, Duration recovery) const {
   SEEDBED_ASSERT(failure.began <= failure.ended, "a failure ends before it begins");
   // A request of the recovery time may fail, but it may not hang beyond that time.
-  const Time since =
-      std::min(failure.began, (failure.is_hang ? failure.ended : failure.began) - recovery);
+  const Time latest = (failure.is_hang ? failure.ended : failure.began) - recovery;
+  const Time since = std::min(failure.began, latest);
   const auto is_cause = [&](const Disturbance& fault) {
-    return reaches(fault, failure.node) && fault.from <= failure.ended &&
+    return reaches(fault, failure.node) &&
+           std::max(fault.from, fault.first_effect) <= failure.ended &&
            (fault.is_open || fault.kind->harm != Harm::kNone ||
-            fault.until + fault.aftermath >= since);
+            fault.until + fault.aftermath >= (fault.only_delays ? latest : since));
   };
   const auto is_misuse = [&](const Range<Time>& period) {
     return period.min <= failure.began && failure.began <= period.max;
@@ -20,25 +21,33 @@ bool Disturbances::explain(const Failure& failure, Duration recovery) const {
   for (const auto& [from, until] : holds)
     held += std::max(std::min(until, failure.ended) - std::max(from, failure.began), Duration{});
   return any(is_cause) || held >= kShortestTimeout || std::ranges::any_of(misuses, is_misuse) ||
-         lost_message(since, failure.ended);
+         lost_message(since, failure.ended, failure.node);
+}
+
+bool Disturbances::are_connected(NodeId source, NodeId node) const {
+  return !components.contains(node) ||
+         (components.contains(source) && components.at(source) == components.at(node));
 }
 
 bool Disturbances::reaches(const Disturbance& fault, NodeId node) const {
-  const auto is_connected = [&](NodeId n) {
-    return components.contains(n) && components.at(n) == components.at(node);
-  };
   return fault.reach == Disturbance::Reach::kService &&
-         (!components.contains(node) || std::ranges::any_of(fault.nodes, is_connected));
+         std::ranges::any_of(fault.nodes, [&](NodeId n) { return are_connected(n, node); });
 }
 
-bool Disturbances::lost_message(Time from, Time until) const {
-  const SharedLog<detail::Mishap>& listed = mishaps.listed();
-  for (std::uint64_t i = 1; i <= listed.last_index() && listed[i].sent <= until; ++i) {
-    const detail::Mishap& m = listed[i];
-    if ((m.is_loss() || m.delay >= kShortestTimeout) && m.sent + m.delay >= from) return true;
+bool Disturbances::lost_message(Time from, Time until, NodeId node) const {
+  for (const detail::Mishaps* all : {&mishaps, &picked_messages}) {
+    const Duration least = all == &mishaps ? kShortestTimeout : kSlightDelay + 1_ns;
+    const SharedLog<detail::Mishap>& listed = all->listed();
+    for (std::uint64_t i = 1; i <= listed.last_index() && listed[i].sent <= until; ++i) {
+      const detail::Mishap& m = listed[i];
+      if ((m.is_loss() || m.delay >= least) && m.sent + m.delay >= from &&
+          are_connected(m.from, node))
+        return true;
+    }
+    if (const auto& rest = all->unlisted(); rest && rest->min <= until && rest->max >= from)
+      return true;
   }
-  const auto& others = mishaps.unlisted();
-  return others && others->min <= until && others->max >= from;
+  return false;
 }
 
 std::optional<Time> Disturbances::first() const {

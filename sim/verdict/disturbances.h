@@ -37,6 +37,9 @@ struct Disturbance {
   bool has_struck = true;  // It has met a node, and a message or a request if it needs one.
   bool is_open = false;    // It has not ended, and `until` is only its beginning.
   bool persists = false;
+  bool only_delays = false;  // It loses nothing, so no request that meets it may hang for good.
+  /// It excuses nothing before this time. That is `never` if the record lists each of its effects.
+  Time first_effect = {};
   Duration aftermath = {};  // A delayed message, a slow fsync or a restart may follow `until`.
 
   std::size_t entry = 0;    // Of `chaos`.
@@ -63,8 +66,10 @@ struct Disturbances {
   bool explain(const Failure& failure, Duration recovery) const;
   /// Whether the fault may make requests fail at this node.
   bool reaches(const Disturbance& fault, NodeId node) const;
-  /// Whether the network lost a message in this period, or held one for as long as a timeout.
-  bool lost_message(Time from, Time until) const;
+  /// Whether a message that may matter to this node was lost in this period, or was held for
+  /// long: by the network for as long as a timeout, or by a fault for more than a slight delay.
+  bool lost_message(Time from, Time until, NodeId node = kNobody) const;
+  bool are_connected(NodeId source, NodeId node) const;
 
   /// When the first fault began and the last one ended, of those that count or that hit this node.
   std::optional<Time> first() const;
@@ -80,8 +85,9 @@ struct Disturbances {
   std::vector<Disturbance> faults = {};  // In the order in which they began.
   /// Nodes with different numbers cannot have affected each other. It is empty if that is unknown.
   std::map<NodeId, std::uint32_t> components = {};
-  detail::Mishaps mishaps = {};
-  bool is_lossy = false;  // The network has lost a message by itself.
+  detail::Mishaps mishaps = {};          // Those of the network itself.
+  detail::Mishaps picked_messages = {};  // Those of faults that pick single messages.
+  bool is_lossy = false;                 // The network has lost a message by itself.
   std::optional<Time> last_fault_point = {};
   std::vector<Range<Time>> holds = {};    // Seedbed held a call or a thread during each.
   std::vector<Range<Time>> misuses = {};  // It sent requests in an order that no client has.

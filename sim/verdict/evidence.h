@@ -52,6 +52,7 @@ struct Faults {
 struct Conditions {
   Time audit_begins = {};  // When the scenario has its clients stop.
   bool is_lossy = false;   // The network has lost a message by itself.
+  bool has_peaks_of_load = false;
   bool has_recovery_phase = false;
   bool ends_early = false;  // That phase is extended only until the service works again.
   bool can_extend = false;

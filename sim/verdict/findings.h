@@ -142,7 +142,6 @@ bool is_in_breach(const Case& c, const Duty& duty);
 std::string describe(const Case& c, const Duty& duty);
 
 // diagnosis.cpp
-Found metastable_overload(const Case& c);
 /// Adds to a failure of `recovery` whether the service is stuck, slow or metastable.
 void add_diagnosis(const Case& c, Finding& finding);
 /// Returns a duration in whole tenths of a second, rounded up.

@@ -162,12 +162,14 @@ std::vector<Rule> rules_of_progress() {
 
 Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
-          fmt::format("A kind of request that was reliable before the faults failed {} times in a "
-                      "row, until after the time in `promise.recovery`. One server is enough if "
-                      "several served it before the faults, or with `serving: all`. For real "
-                      "programs, two failures at each server suffice if nothing has succeeded yet, "
-                      "and so does a request that waits unusually long beyond that time.",
-                      kFew)};
+          fmt::format(
+              "A kind of request that was reliable before the faults failed {} times in a "
+              "row, until after the time in `promise.recovery`. One server is enough if "
+              "several served it before the faults, or with `serving: all`. For real "
+              "programs, two failures at each server suffice if nothing has succeeded yet, "
+              "and so does a request that waits unusually long beyond that time. So does such a "
+              "row between two faults, if no disturbance explains any of it.",
+              kFew)};
 }
 
 Rule rule_of_intermittent_errors(std::string_view check) {
@@ -200,9 +202,6 @@ std::vector<Rule> rules_of_recovery() {
       {kRecovery, "no fault to blame", kNotChecked, no_fault_to_blame,
        "Most requests failed in a system that sheds load, but no fault caused that."},
       rule_of_possible_exemption<kRecovery>(),
-      {kRecovery, "metastable overload", kFail, metastable_overload,
-       "One of the next three rules applies. A copy of the run does not recover as it is, but one "
-       "on a perfect network at a low load does."},
       {kRecovery, "unanswered operation", kFail, unanswered_operation,
        "After the recovery time, with all servers and on a reliable network, an operation got no "
        "result, although clients retry or none failed before the faults."},

@@ -14,7 +14,8 @@ namespace {
 
 /// The attempts of one kind, at one server or at all of them.
 struct Series {
-  Operations attempts;           // Those after the faults.
+  Operations attempts;  // Those after the faults.
+  Operations since_first_fault;
   std::set<NodeId> servers;      // Those that have served one at any time.
   bool is_flaky = false;         // One failed after a success, but before the first fault.
   bool worked_at_first = true;   // None was aborted before the first fault.
@@ -68,6 +69,7 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
     if (op.returned_at < faults.first && metrics::is_served(op))
       series.worked_at_first &= metrics::succeeded(op);
     if (op.invoked_at >= faults.end) series.attempts.push_back(&op);
+    if (faults.first && op.invoked_at >= *faults.first) series.since_first_fault.push_back(&op);
     series.failed_last = !metrics::is_served(op);
     series.failed_at_first |=
         series.failed_last && op.returned_at < faults.first.value_or(Time::never());
@@ -79,7 +81,14 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
   return all;
 }
 
-/// Returns the runs of at least kFew failures that include each server of the series.
+bool is_outage(const Series& series, const Operations& streak) {
+  const auto is_spared = [&](NodeId n) {
+    return std::ranges::count(streak, n, &Operation::server) == 0;
+  };
+  return streak.size() >= kFew && std::ranges::none_of(series.servers, is_spared);
+}
+
+/// Returns the runs of failures after the faults that are outages.
 std::vector<Operations> streaks_in(const Case& c, const Series& series) {
   std::vector<Operations> streaks(1);
   // An abort is a service, unless many came and nothing has worked since the faults.
@@ -93,12 +102,7 @@ std::vector<Operations> streaks_in(const Case& c, const Series& series) {
     if (!metrics::is_served(*op)) streaks.back().push_back(op);
     else if (!streaks.back().empty()) streaks.emplace_back();
   }
-  std::erase_if(streaks, [&](const Operations& streak) {
-    const auto is_spared = [&](NodeId n) {
-      return std::ranges::count(streak, n, &Operation::server) == 0;
-    };
-    return streak.size() < kFew || std::ranges::any_of(series.servers, is_spared);
-  });
+  std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(series, streak); });
   return streaks;
 }
 
@@ -117,9 +121,33 @@ std::string describe_streak(const Case& c, const Operations& streak, NodeId serv
 }
 
 Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
-  const char* const remedy =
-      server ? " (if it need not serve, set `promise: { serving: any }`)" : "";
+  const char* remedy = server ? " (if it need not serve, set `promise: { serving: any }`)" : "";
+  if (c.evidence.faults.loss_is_unstated)
+    remedy = " (set `promise: { survives: N }` to the number of losses that it must survive)";
   return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
+}
+
+/// A later fault may end an outage, but it does not excuse what has failed before it.
+Found unexcused_outage(const Case& c, const Series& series, NodeId server) {
+  // The record does not know a model's own faults, or a load that exceeds the capacity.
+  if (!c.evidence.names.of_programs || c.evidence.conditions.has_peaks_of_load ||
+      !c.evidence.extension.overload.empty())
+    return std::nullopt;
+  Operations streak;
+  for (const Operation* op : series.since_first_fault) {
+    const Failure failure = {op->invoked_at, std::min(op->returned_at, c.evidence.now), false,
+                             op->server};
+    if (metrics::is_served(*op) ||
+        c.evidence.disturbances.explain(failure, c.promise.recovery_time))
+      streak.clear();
+    else streak.push_back(op);
+    if (!is_outage(series, streak)) continue;
+    return Finding{
+        fmt::format("the service has {} to recover from a fault, but after that time {}",
+                    to_text(c.promise.recovery_time), describe_streak(c, streak, server)),
+        "the service did not come back", op->invoked_at, server};
+  }
+  return std::nullopt;
 }
 
 /// Sparse requests may never fail kFew times in a row. One failure of a client proves nothing,
@@ -217,6 +245,7 @@ Found late_recovery(const Case& c) {
           "the service did not come back", streak.back()->invoked_at, key.second};
     }
     if (Found found = late_first_response(c, series, key.second)) return found;
+    if (Found found = unexcused_outage(c, series, key.second)) return found;
   }
   return late_end_of_outage(c);
 }
@@ -250,7 +279,7 @@ Found avoided_server(const Case& c) {
 }
 
 Found failing_service(const Case& c) {
-  if (!owes_recovery(c)) return std::nullopt;
+  if (!owes_recovery(c) && !c.evidence.faults.loss_is_unstated) return std::nullopt;
   const bool must_all_serve = c.promise.serving == PromisedServers::kAll;
   Time last_success;
   for (const Operation& op : c.evidence.attempts()) {

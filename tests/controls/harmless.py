@@ -46,7 +46,9 @@ def add_an_idle_service(scenario, rng):
 def add_a_fault_that_affects_nothing(scenario, rng):
     server = "api-1" if is_application(scenario) else server_in(scenario, rng)
     faults = [{"loss": "100%", "on": {"from": server, "to": server}, "for": rng.choice(["50ms", "60s"])},
-              {rng.choice(["loss", "corrupt"]): "0.0000001%", "for": "60s"}]
+              {rng.choice(["loss", "corrupt"]): "0.0000001%", "for": "60s"},
+              {"loss": "0.0000001%", "persists": True},
+              {"disk_error": server, "chance": "0.0000001%", "for": "60s"}]
     if is_application(scenario):
         faults.append({rng.choice(["lose_reply", "fail_request", "hang_request"]): "PATCH /nothing"})
     add_fault(scenario, rng, rng.choice(faults))

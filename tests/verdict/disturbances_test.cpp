@@ -31,6 +31,13 @@ TEST(Disturbances, OnlyARequestThatMetTheFaultMayHangBeyondTheRecoveryTime) {
   EXPECT_FALSE(is_explained(record, 12_s, 17_s, true));
 }
 
+TEST(Disturbances, NoRequestMayHangBeyondTheRecoveryTimeOfAFaultThatOnlyDelays) {
+  Disturbances record = {{kBriefPause}};
+  record.faults[0].only_delays = true;
+  EXPECT_TRUE(is_explained(record, 5_s, 16_s, true));
+  EXPECT_FALSE(is_explained(record, 5_s, 17_s, true));
+}
+
 TEST(Disturbances, AFaultCountsOnlyAsFarAsItReaches) {
   using enum Disturbance::Reach;
   for (const auto reach : {kNothing, kOwnNodes, kOrder, kService}) {
@@ -54,6 +61,22 @@ TEST(Disturbances, ALostOrVeryLatePacketIsABriefFault) {
     EXPECT_FALSE(is_explained(record, 8_s, 9_s));
     EXPECT_FALSE(is_explained(record, 16_s, 17_s));
   }
+}
+
+TEST(Disturbances, AFaultThatPicksMessagesExcusesOnlyThroughThem) {
+  Disturbances record = {{{&faults::kLoss, Time{}, Time{} + 60_s, kHitNodes}}};
+  record.faults[0].first_effect = Time::never();
+  record.picked_messages.add({Time{} + 10_s, {1}, {2}});
+  EXPECT_FALSE(is_explained(record, 8_s, 9_s));
+  EXPECT_TRUE(is_explained(record, 14_s, 15_s));
+  EXPECT_FALSE(is_explained(record, 16_s, 17_s));
+}
+
+TEST(Disturbances, ALostPacketExcusesNothingAtUnconnectedNodes) {
+  Disturbances record = {.components = {{{1}, 1}, {{2}, 1}, {{3}, 3}}};
+  record.mishaps.add({Time{}, {1}, {2}});
+  EXPECT_TRUE(record.explain({Time{}, Time{}, false, {2}}, 5_s));
+  EXPECT_FALSE(record.explain({Time{}, Time{}, false, {3}}, 5_s));
 }
 
 TEST(Disturbances, HoldsExcuseOnlyTheRequestsThatTheyDelay) {

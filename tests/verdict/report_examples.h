@@ -17,7 +17,8 @@ inline void observe(Written& w, int n) {
 
 /// A crash lasts from 10 s to 20 s, and a request of this second gets an error.
 inline void answer_with_error(Written& w, int second) {
-  w.evidence.disturbances.faults = {{&faults::kCrash, Time{} + 10_s, Time{} + 20_s}};
+  static constexpr NodeId kHit[] = {{1}};
+  w.evidence.disturbances.faults = {{&faults::kCrash, Time{} + 10_s, Time{} + 20_s, kHit}};
   Responses::Error& error = w.evidence.responses.errors.emplace_back();
   error.request = {Time{} + 1_s * second, Time{} + 1_s * second + 1_ms};
   error.violation.nodes = {NodeId{1}};

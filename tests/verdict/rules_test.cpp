@@ -95,11 +95,6 @@ constexpr Example kExamples[] = {
        w.add(31, 29_s, "read", Reply::kRefused);
        w.evidence.undisturbed_successes = static_cast<std::size_t>(n);
      }},
-    {kRecovery, "metastable overload", 26, 25,
-     [](Written& w, int n) {
-       w.add(1, 1_s * n, "read", Reply::kNone);
-       w.evidence.extension.recovery.liveness = Liveness::kMetastable;
-     }},
     {kRecovery, "unanswered operation", 26, 25,
      [](Written& w, int n) { w.add(1, 1_s * n, "read", Reply::kNone); }},
     {kRecovery, "possible exemption", 35, 34,
@@ -133,6 +128,14 @@ constexpr Example kExamples[] = {
      [](Written& w, int n) {
        w.promise.is_recovery_time_own = true;
        w.add(n, 26_s, "read", Reply::kRefused);
+     }},
+    {kRecovery, "late recovery", 17, 16,
+     [](Written& w, int n) {
+       static constexpr NodeId kHit[] = {{1}};
+       w.promise.is_recovery_time_own = w.evidence.names.of_programs = true;
+       w.evidence.disturbances = {{{&faults::kPause, Time{} + 10_s, Time{} + 11_s, kHit},
+                                   {&faults::kPause, Time{} + 19_s, Time{} + 20_s, kHit}}};
+       w.add(5, 1_s * n, "read", Reply::kRefused);
      }},
     {kRecovery, "ineffective action", 40, 39,
      [](Written& w, int n) {

@@ -16,23 +16,43 @@ namespace {
 
 using verdict::Disturbance;
 
-/// It has no limit unless the fault only delays things.
-Duration longest_delay_of(const FaultRecord& fault) {
-  if (fault.info == &faults::kDelay || fault.info == &faults::kDiskSlow) return fault.exact->by.max;
-  if (fault.info == &faults::kReorder) return fault.exact->held.by.max;
-  if (fault.info == &faults::kPause && fault.until) return *fault.until - fault.at;
-  return Time::never() - Time{};
+/// Whether the fault loses nothing, so that all that it holds up goes on after its end.
+bool only_delays(const FaultInfo& kind) {
+  using namespace faults;
+  constexpr const FaultInfo* kKinds[] = {&kDelay, &kDiskSlow, &kPause, &kSlow, &kDelayTimers};
+  return std::ranges::count(kKinds, &kind) > 0;
 }
 
-Disturbance::Reach reach_of(const FaultRecord& fault) {
-  using enum Disturbance::Reach;
+/// Whether the fault is within what an ordinary network, disk or clock does.
+bool is_slight(const FaultRecord& fault) {
+  using namespace faults;
   constexpr std::int64_t kSlightDrift = 10'000'000;  // One percent changes no timeout much.
-  if (had_no_effect(fault) || fault.info == &faults::kHeal) return kNothing;
-  if (fault.info == &faults::kDuplicate || longest_delay_of(fault) <= verdict::kSlightDelay)
-    return kOrder;
-  if (fault.info != &faults::kClockDrift) return kService;
-  const Range<std::int64_t> drift = fault.exact->drift_ppb;
-  return std::max(-drift.min, drift.max) > kSlightDrift ? kService : kOrder;
+  constexpr std::uint64_t kFastLink = 1'000'000'000;
+  const auto size_of = [](const auto& range) { return std::max(-range.min, range.max); };
+  const Fault& exact = *fault.exact;
+  if (fault.info == &kDelay || fault.info == &kDiskSlow || fault.info == &kClockJump)
+    return size_of(exact.by) <= verdict::kSlightDelay;
+  if (fault.info == &kPause || fault.info == &kDelayTimers || fault.info == &kClockFreeze)
+    return fault.until && *fault.until - fault.at <= verdict::kSlightDelay;
+  if (fault.info == &kReorder) return exact.held.by.max <= verdict::kSlightDelay;
+  if (fault.info == &kClockDrift) return size_of(exact.drift_ppb) <= kSlightDrift;
+  if (fault.info == &kBandwidth) return exact.rate.bits >= kFastLink;
+  if (fault.info == &kSlow) return exact.factor.permille <= 1'000;
+  return fault.info == &kDuplicate || fault.info == &kSyncLies;
+}
+
+/// A fault that spares most messages is no outage: like a lossy network, it disturbs only by the
+/// messages that it picks.
+bool picks_messages(const FaultRecord& fault) {
+  const bool loses = fault.info == &faults::kLoss || fault.info == &faults::kCorrupt;
+  return loses ? fault.exact->chance.ppb < Probability::kOne
+               : fault.info == &faults::kReorder || fault.info == &faults::kHold;
+}
+
+Disturbance::Reach reach_of(const FaultRecord& fault, bool has_had_effect) {
+  using enum Disturbance::Reach;
+  if (!has_had_effect || fault.info == &faults::kHeal) return kNothing;
+  return is_slight(fault) ? kOrder : kService;
 }
 
 Duration retransmission_in(const WorldConfig& world) {
@@ -45,7 +65,7 @@ Duration aftermath_of(const FaultRecord& fault, const WorldConfig& world) {
   return restarts ? world.disk.restart : Duration{};
 }
 
-Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s) {
+Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s, bool has_had_effect) {
   const Fault& exact = *fault.exact;
   const Time healed = exact.persists ? Time::never() : std::max(Time{} + s.duration, fault.at);
   const bool is_loss = fault.info->harm == Harm::kGone;
@@ -53,10 +73,12 @@ Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s) {
           .from = fault.at,
           .until = is_loss ? fault.at : std::min(fault.until.value_or(fault.at), healed),
           .nodes = fault.on,
-          .reach = reach_of(fault),
-          .has_struck = cuts_links(*fault.info) ? !fault.on.empty() : !had_no_effect(fault),
+          .reach = reach_of(fault, has_had_effect),
+          .has_struck = cuts_links(*fault.info) ? !fault.on.empty() : has_had_effect,
           .is_open = !fault.until && fault.info->end != nullptr,
           .persists = still_persists(fault),
+          .only_delays = only_delays(*fault.info),
+          .first_effect = picks_messages(fault) ? Time::never() : fault.at,
           .aftermath = aftermath_of(fault, s.world) + retransmission_in(s.world),
           .entry = fault.entry,
           .is_written = fault.entry < s.chaos.size() && !s.chaos[fault.entry].is_generated,
@@ -105,7 +127,8 @@ void add_persistent(const Run& run, const FaultRecord& fault,
 
 verdict::Disturbances disturbances_of(const Run& run) {
   const World& world = run.world();
-  verdict::Disturbances record{.mishaps = world.network().mishaps()};
+  verdict::Disturbances record{.mishaps = world.network().mishaps(),
+                               .picked_messages = world.network().picked_messages()};
   // The listed fates of messages stand for the faults of a run that has been written down.
   record.is_lossy =
       record.mishaps.losses() || (record.mishaps.delays() && world.config().network.decisions);
@@ -115,7 +138,8 @@ verdict::Disturbances disturbances_of(const Run& run) {
   }
   record.faults.reserve(run.chaos().records().size());
   for (const FaultRecord& fault : run.chaos().records()) {
-    record.faults.push_back(disturbance_of(fault, run.scenario()));
+    const bool has_had_effect = run.chaos().has_had_effect(world, record.faults.size());
+    record.faults.push_back(disturbance_of(fault, run.scenario(), has_had_effect));
     if (fault.info->harm != Harm::kDamaged) continue;
     for (const NodeId n : fault.on) {
       if (!world.is_up(n)) record.stopped.emplace_back(n, Time::never());
@@ -151,5 +175,6 @@ bool seedbed::loses_messages(const WorldConfig& world) {
 }
 
 bool seedbed::has_lost(const Run& run, const FaultRecord& fault, NodeId node) {
-  return detail::disturbances_of(run).has_lost(detail::disturbance_of(fault, run.scenario()), node);
+  const auto disturbance = detail::disturbance_of(fault, run.scenario(), !had_no_effect(fault));
+  return detail::disturbances_of(run).has_lost(disturbance, node);
 }

@@ -42,6 +42,7 @@ void add_faults(const Run& run, verdict::Evidence& evidence) {
 verdict::Conditions conditions_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   return {.audit_begins = scenario.clients_stop(),
+          .has_peaks_of_load = scenario.workload && scenario.workload->rates.size() > 1,
           .has_recovery_phase = scenario.calm > Duration{},
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/figures/figures.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed {
 
@@ -17,7 +18,7 @@ std::string entries_without_effect(const Run& run) {
   const ChaosPlan& plan = run.scenario().chaos;
   std::string text;
   for (std::size_t i = 0; i < plan.size(); ++i) {
-    if (plan[i].is_generated) continue;
+    if (plan[i].is_generated || (plan[i].episode != 0 && !run.chaos().has_fired(i))) continue;
     if (!run.chaos().took_effect(i)) text += (text.empty() ? "" : "; ") + as_written(plan[i]);
   }
   return text;
@@ -41,7 +42,8 @@ std::string entries_in_the_warmup(const Run& run) {
       return fault.entry == i && last >= start;
     };
     const ChaosEntry& entry = scenario.chaos[i];
-    if (entry.is_generated || std::ranges::any_of(run.chaos().records(), counts)) continue;
+    if (entry.is_generated || !run.chaos().has_fired(i)) continue;
+    if (std::ranges::any_of(run.chaos().records(), counts)) continue;
     return fmt::format("the fault {} came during the warm-up, before the clients began at {}",
                        as_written(entry), to_text(start));
   }
@@ -88,9 +90,9 @@ std::string describe_unused_field(const Run& run, std::size_t entry) {
 }
 
 std::string detail::why_entry_is_incomplete(const Run& run, std::size_t entry) {
-  if (run.scenario().chaos[entry].is_generated) return "";
-  const std::string roll = unfinished_roll(run, entry);
-  return roll.empty() ? describe_unused_field(run, entry) : roll;
+  std::string why = runtime_of(run.scenario()).why_entry_is_incomplete(run, entry);
+  if (why.empty() && !run.scenario().chaos[entry].is_generated) why = unfinished_roll(run, entry);
+  return why.empty() ? describe_unused_field(run, entry) : why;
 }
 
 std::string detail::first_incomplete_entry(const Run& run) {

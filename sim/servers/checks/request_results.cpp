@@ -98,8 +98,9 @@ void add_route_duties(const Run& run, std::map<std::string, std::string>& duties
   const auto is_interrupted = [&](const traffic::Exchange& e) {
     const Time end = std::max(e.broken_at, *e.received_at);
     return (e.status == traffic::kBrokenOff || !e.is_http()) && !e.is_served() &&
-           record.any(
-               [&](const auto& f) { return f.counts() && e.sent_at <= f.from && f.from <= end; });
+           record.any([&](const auto& f) {
+             return record.reaches(f, e.callee) && e.sent_at <= f.from && f.from <= end;
+           });
   };
   std::erase_if(exchanges, [&](const auto* e) {
     const bool is_call = e->is_http() || e->protocol == traffic::Http2Decoder::kGrpc;

@@ -26,6 +26,25 @@ void add_request_fault(const ServerJournal& journal, const traffic::RequestFault
   fault.is_open = false;
 }
 
+bool is_slight(const FaultRecord& fault) {
+  if (fault.info == &kSkipTime)
+    return fault.exact->own.get<SkipOptions>().time.max <= verdict::kSlightDelay;
+  return fault.info == &faults::kStall && fault.until &&
+         *fault.until - fault.at <= verdict::kSlightDelay;
+}
+
+/// Without any error of a call, the fault may still have kept a machine from booting.
+Time first_disk_error(const ServerJournal& journal, const verdict::Disturbance& fault) {
+  Time first = Time::never();
+  for (const NodeId n : fault.nodes) {
+    if (n.value > journal.servers.size()) continue;
+    const std::vector<Time>& errors = journal.of(n).disk_errors;
+    const auto error = std::ranges::lower_bound(errors, fault.from);
+    if (error != errors.end()) first = std::min(first, *error);
+  }
+  return first == Time::never() ? fault.from : first;
+}
+
 }  // namespace
 
 void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
@@ -34,6 +53,13 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
     add_request_fault(journal, armed, record.faults.at(armed.record));
   for (const auto& [i, strikes] : journal.races.strikes)
     aim(record.faults.at(i), run.chaos().records()[i].detail, strikes > 0, Reach::kOrder);
+  for (std::size_t i = 0; i < record.faults.size(); ++i) {
+    verdict::Disturbance& fault = record.faults[i];
+    if (fault.kind == &faults::kDiskError || fault.kind == &faults::kDiskFull)
+      fault.first_effect = first_disk_error(journal, fault);
+    fault.only_delays |= fault.kind == &faults::kStall;
+    if (is_slight(run.chaos().records()[i])) fault.reach = std::min(fault.reach, Reach::kOrder);
+  }
   record.holds = journal.races.delays;
   record.misuses = journal.races.misuses;
 

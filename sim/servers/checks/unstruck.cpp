@@ -9,7 +9,6 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
-#include "sim/run/evaluation/evidence.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/parameters.h"
@@ -101,27 +100,15 @@ std::string why_entry_missed(const Run& run, std::size_t entry) {
   return fmt::format("{} had no effect", standard_fault_name(name_of(written.one_of.front())));
 }
 
-void enforce_strikes(const Run& run, std::vector<CheckOutcome>& outcomes) {
-  const auto objects = [](const CheckOutcome& outcome) {
-    const auto* const check = std::get_if<CheckResult>(&outcome);
-    return check != nullptr && check->verdict != Verdict::kPass;
-  };
-  if (!bind_parameters<servers::Parameters>(run.scenario().parameters).requires_strikes ||
-      std::ranges::any_of(outcomes, objects))
-    return;
-  const ChaosPlan& plan = run.as_written()->chaos;
-  for (std::size_t i = 0; i < plan.size(); ++i) {
-    const std::string why = plan[i].episode != 0 ? why_entry_missed(run, i) : "";
-    if (why.empty()) continue;
-    std::erase_if(outcomes, [](const CheckOutcome& outcome) {
-      return std::visit([](const auto& check) { return check.name == verdict::kProgress; },
-                        outcome);
-    });
-    const std::string note = fmt::format("episode {} did not strike: {}", plan[i].episode, why);
-    outcomes.push_back(
-        outcome_of_rules(verdict::kProgress, {{}, {.faults = {.unused_field = note}}}));
-    return;
-  }
+std::string why_episode_is_incomplete(const Run& run, std::size_t entry) {
+  const Scenario& s = run.scenario();
+  const ChaosEntry& step = s.chaos.at(entry);
+  const bool is_skipped = s.progress && !step.is_generated && !run.chaos().has_fired(entry);
+  if (step.episode == 0 ||
+      !(is_skipped || bind_parameters<servers::Parameters>(s.parameters).requires_strikes))
+    return "";
+  const std::string why = why_entry_missed(run, entry);
+  return why.empty() ? "" : fmt::format("episode {} did not strike: {}", step.episode, why);
 }
 
 std::vector<std::string> notes_on_unstruck(const Run& run) {

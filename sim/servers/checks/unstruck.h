@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/verdict/application.h"
@@ -18,8 +17,8 @@ std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJo
 std::map<std::string, std::string> request_fault_duties(const Run& run);
 /// Returns why this entry of an episode has not struck or has had no effect, or "".
 std::string why_entry_missed(const Run& run, std::size_t entry);
-/// Makes `progress` unknown if the run would pass, but `with.requires_strikes` is not met.
-void enforce_strikes(const Run& run, std::vector<CheckOutcome>& outcomes);
+/// A step of an episode must strike if it is written, and have an effect with `requires_strikes`.
+std::string why_episode_is_incomplete(const Run& run, std::size_t entry);
 /// Names the episodes and faults that never struck, unless a check does so.
 std::vector<std::string> notes_on_unstruck(const Run& run);
 

@@ -90,6 +90,7 @@ void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
     ctx.after({}, programs::Reached{{incidents.point, incidents.point + incidents.stack}});
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   record.longest_timeout = std::max(record.longest_timeout, Duration(incidents.longest_timeout));
+  if (incidents.has_met_disk_fault) record.disk_errors.push_back(ctx.true_now());
   for (const std::uint16_t port : incidents.listening_ports)
     record.first_listen.try_emplace(port, ctx.true_now());
   slow_boot(ctx, incidents);

@@ -41,6 +41,7 @@ struct ServerRecord {
   Time unready_at;                // When the latest check began that failed before that.
   std::vector<ServerExit> exits;
   std::vector<ServerExit> fatal_signals;  // A signal that ends the server is an exit, too.
+  std::vector<Time> disk_errors;          // When a call has met a fault of the disk, in order.
   Duration longest_timeout;               // See external::Incidents.
   std::uint64_t requests = 0;
   std::uint64_t served = 0;

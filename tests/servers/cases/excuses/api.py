@@ -24,5 +24,12 @@ for count in itertools.count(1):
     except OSError:
         is_stuck = FLAW == "stays-broken"
     has_failed = is_stuck or (count == 3 and FLAW == "fails") or (count < 5 and FLAW == "starts-late")
+    try:
+        if count == int(os.environ.get("STORES", "0")):
+            with open("/data/log", "wb", buffering=0) as log:
+                log.write(b"stored")
+                os.fsync(log.fileno())
+    except OSError:
+        has_failed = True
     client.sendall(b"HTTP/1.0 %d x\r\nContent-Length: 0\r\n\r\n" % (500 if has_failed else 200))
     client.close()

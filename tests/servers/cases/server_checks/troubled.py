@@ -2,6 +2,7 @@
 
 The server named in VICTIM has the problem named in TROUBLE.
 """
+import contextlib
 import json
 import os
 import signal
@@ -43,6 +44,9 @@ def execute(body, lists, log):
 def misbehave_once():
     if TROUBLE and TROUBLE.startswith("SIG"):
         print("about to die", flush=True)
+        if "WRITES" in os.environ:
+            with contextlib.suppress(OSError), open("state", "wb", buffering=0) as state:
+                state.write(b"last")
         os.kill(os.getpid(), getattr(signal, TROUBLE))
     if TROUBLE == "exit":
         sys.exit("the balance is negative")
