@@ -147,9 +147,10 @@ std::vector<NodeId> servers_to_try(const Case& c) {
     const detail::ServerTraffic& traffic = evidence.traffic[n.value - 1];
     if (!server.is_up || server.is_harmed) continue;
     const auto is_open = [&](const Duty& duty) {
-      return duty.subject == Subject::kServer && duty.id == n.value &&
-             (duty.is_failing() ||
-              (duty.is_untried() && (server.has_restarted || duty.failed_last) && has_time));
+      if (duty.subject != Subject::kServer || duty.id != n.value || duty.is_met) return false;
+      const bool is_expected = duty.has_worked || c.promise.serving == PromisedServers::kAll;
+      return duty.is_failing() ||
+             (is_expected && (server.has_restarted || duty.failed_last) && has_time);
     };
     // An operation counts only for its first server, so one that gets only retries has no duty.
     const bool is_unexamined = c.promise.serving == PromisedServers::kAll &&

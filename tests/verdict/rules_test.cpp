@@ -424,6 +424,13 @@ TEST(NextStep, SendsAClientToEachServerThatMustServeButGotOnlyRetries) {
   EXPECT_EQ(w.next().tried, (std::vector<NodeId>{{2}, {3}}));
 }
 
+TEST(NextStep, SendsAClientToAServerThatMustServeButWasTriedOnlyDuringTheFaults) {
+  Written w;
+  w.promise.serving = PromisedServers::kAll;
+  w.add(1, 15_s, "read", Reply::kNone, kSecondClient);
+  EXPECT_EQ(w.next().tried, (std::vector<NodeId>{{2}, {3}}));
+}
+
 TEST(NextStep, OnlyOverloadLengthensADeclaredRecoveryTime) {
   Written w;
   w.add(1, 31_s, "read", Reply::kNone);
