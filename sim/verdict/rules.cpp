@@ -14,6 +14,8 @@ namespace {
 
 using enum Effect;
 
+constexpr std::string_view kLastRequest = "last-request";
+
 Rule rule_of_stop(std::string_view check) {
   return {check, "stopped run", kUnknown, stopped_run,
           "The run stopped at a violation, or at something that is not simulated."};
@@ -41,8 +43,8 @@ template <const std::string_view& kCheck>
 Rule rule_of_possible_exemption() {
   return {kCheck, "possible exemption", kUnknown,
           [](const Case& c) { return possibly_excused_failure(kCheck, c); },
-          "The check would fail, but the written faults may or may not exceed what the protocol "
-          "tolerates, and the scenario does not decide that."};
+          "The check would fail, but the faults may exceed what the system has to tolerate, and "
+          "the scenario does not decide that."};
 }
 
 std::vector<Rule> rules_of_invariants() {
@@ -293,6 +295,7 @@ std::vector<Rule> rules_of_programs() {
        "No response was decoded, or a disturbance would explain an error in any of them."},
       {kRequests, "unserved request", kUnknown, unserved_request,
        "A route was never served, or a fault on a request met none."},
+      rule_of_possible_exemption<kLastRequest>(),
   };
   for (const std::string_view check :
        {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands, kActions, kUpgrades}) {
@@ -306,8 +309,7 @@ std::vector<Rule> rules_of_applications() {
   return {
       {kRunning, "exited service", kFail, exited_service,
        "A real server has exited without a restart or after the last fault, or keeps exiting. A "
-       "fault has "
-       "neither removed it nor damaged its data."},
+       "fault has neither removed it nor damaged its data."},
       {kRunning, "not restarted", kUnknown, service_not_restarted,
        "The run ended before a server was started again."},
       {kRunning, "all lost", kNotChecked, all_services_lost,
@@ -327,8 +329,7 @@ std::vector<Rule> rules_of_applications() {
        "All commands had ended before the scenario's first fault."},
       {kCommands, "nothing reached", kUnknown, no_service_reached,
        "No service accepted a connection of a command, read its datagram, or sent data to it. "
-       "`progress: off` turns "
-       "this rule off, except in a swarm."},
+       "`progress: off` turns this rule off, except in a swarm."},
       {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
        "`running` or `healthy` already reports a service."},
       rule_of_late_recovery(kRecoveryOfCommands),

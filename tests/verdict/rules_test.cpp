@@ -305,6 +305,11 @@ std::vector<Example> all_examples() {
   for (const std::string_view check : {kAvailability, kSlo, kProgress})
     all.push_back({check, "missed by requests", 2, 0, observe});
   all.push_back({kHistory, "lost history", 2, 0, observe});
+  const auto fail_beyond_promise = [](Written& w, int n) {
+    observe(w, 1);
+    w.evidence.possible_exemption = reason_if(n == 1);
+  };
+  all.push_back({"last-request", "possible exemption", 1, 0, fail_beyond_promise, "violation"});
   return all;
 }
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/recovery.h"
 #include "sim/run/evaluation/run_case.h"
 #include "sim/run/own_names.h"
 #include "sim/servers/checks/application_case.h"
@@ -29,6 +31,22 @@ CheckOutcome assertion_outcome(const Run& run, const std::string& name,
   return outcome_of_observer(verdict::kSdkAssertion, std::move(seen), name, "assertion");
 }
 
+/// Says which key would oblige the services to work after the run's faults, unless one does.
+std::string why_service_is_not_owed(const Run& run, const std::string& check) {
+  const Scenario& scenario = run.scenario();
+  if (violations_of(run, check).empty() || scenario.names(check) ||
+      scenario.expects_violation_of(check))
+    return "";
+  if (has_unstated_loss(run)) {
+    return fmt::format(
+        "a server or its data is lost. If the service must survive that, set `promise: {{ "
+        "survives: {} }}`",
+        count_lost_servers(run));
+  }
+  const std::string why = why_no_recovery(run);
+  return why.empty() ? "" : why + ". If the service must work nevertheless, extend `promise`";
+}
+
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
   verdict::Observed seen = {violations_of(run, name), record.why_undecided,
                             record.why_unfinished()};
@@ -37,8 +55,10 @@ CheckOutcome command_outcome(const Run& run, const std::string& name, const Comm
   if (record.finished == 0 && run.stopped_early()) seen.why_vacuous = verdict::kStoppedEarly;
   const TestCommand* const command = run.scenario().workload->suite->find(name);
   const bool is_built_in = command != nullptr && command->is_built_in;
-  return outcome_of_observer(is_built_in ? name : verdict::kTestCommand, std::move(seen), name,
-                             "command");
+  const verdict::Evidence evidence = {.observed = std::move(seen),
+                                      .possible_exemption = why_service_is_not_owed(run, name)};
+  return outcome_of(verdict::decide(is_built_in ? name : verdict::kTestCommand, {{}, evidence}),
+                    name, "command");
 }
 
 CheckOutcome recovery_of_commands(const Run& run, const ApplicationCase& application) {
