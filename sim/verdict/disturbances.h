@@ -37,7 +37,7 @@ struct Disturbance {
   bool has_struck = true;  // It has met a node, and a message or a request if it needs one.
   bool is_open = false;    // It has not ended, and `until` is only its beginning.
   bool persists = false;
-  bool only_delays = false;  // It loses nothing, so no request that meets it may hang for good.
+  bool only_delays = false;  // It loses nothing, so no request may hang permanently.
   /// It excuses nothing before this time. That is `never` if the record lists each of its effects.
   Time first_effect = {};
   Duration aftermath = {};  // A delayed message, a slow fsync or a restart may follow `until`.

@@ -228,7 +228,9 @@ bool owes_recovery(const Case& c) {
 bool is_decided_attempt(const Case& c, const Operation& op) {
   if (std::min(op.returned_at, op.invoked_at + c.promise.timeout) > c.evidence.now) return false;
   if (c.promise.workload != nullptr && !is_owed(c.promise, c.evidence, op)) return false;
-  return !op.server || !c.evidence.server(op.server).is_harmed;
+  // An operation counts for its first server, but one that has failed over has tried others too.
+  return !op.server || !c.evidence.server(op.server).is_harmed ||
+         (op.failed_over && c.promise.clients_fail_over);
 }
 
 Found late_recovery(const Case& c) {

@@ -191,7 +191,13 @@ Time end_of_faults(const Run& run) {
   // A stream over a link that stays cut retransmits for ever.
   if (record.any(&Disturbance::persists))
     last = std::min(last, healed + detail::longest_backlog(s.world));
-  last = std::max(last, record.end());
+  // A slight fault does not postpone a promised time. Real programs have the rule "late recovery"
+  // for that, and their audit must follow a race or a repeated request.
+  const bool skips_slight = s.promise.recovery_time && !s.protocol->real_programs;
+  for (const Disturbance& fault : record.faults) {
+    if (skips_slight ? fault.reach == Disturbance::Reach::kService : fault.counts())
+      last = std::max(last, fault.until);
+  }
   // The loss of a node is over at once only if the protocol claims to survive it.
   const bool has_lasting_loss = record.any([&](const Disturbance& fault) {
     return fault.counts() && fault.kind->harm == Harm::kGone &&
