@@ -199,6 +199,7 @@ class ProgramShrinker {
   }
 
   void fewer_nodes() {
+    if (scenario_->promise.survives > 0U) return;  // Fewer servers need not survive as many losses.
     const std::uint32_t least = detail::runtime_search(*scenario_).sizes(*scenario_).min;
     adopt(with_each_count(now_.root, "nodes", least, std::min(scenario_->nodes, 4U)));
   }
