@@ -25,11 +25,11 @@ void add_upgrades(const Scenario& written, const Result& result,
       const bool is_tried = std::ranges::any_of(result.faults, [&](const FaultRecord& record) {
         return !record.on.empty() && version_of(*record.exact) == version_of(fault);
       });
-      duties.push_back({"tried the upgrade " + entry.text,
-                        is_tried ? ""
-                                 : fmt::format("few seeds keep `chaos`; add `swarm: [{{ chance: "
-                                               "50%, chaos: [{}] }}]`, or remove that entry",
-                                               entry.text)});
+      const std::string advice = fmt::format(
+          "few seeds keep `chaos`; run more seeds with `swarm: [{{ chance: 50%, chaos: [{}] }}]`, "
+          "or remove that entry",
+          entry.text);
+      duties.push_back({"tried the upgrade " + entry.text, is_tried ? "" : advice});
     }
   }
 }

@@ -11,11 +11,15 @@ void add_promises_to_recover(const Run& run, std::vector<verdict::DeclaredPromis
   const ScenarioPromise& promise = run.scenario().promise;
   if (!promise.recovery_time && !promise.survives && !promise.serves_through) return;
   const verdict::Evidence evidence = evidence_of(run, {});
+  const bool is_owed = promise.recovers || run.scenario().workload->kind->runs_commands;
   const char* const where =
       has_drawn_faults(run.scenario()) ? "the `chaos` of an item of `swarm`" : "`chaos`";
+  std::string exemption = evidence.faults.beyond_recovery;
+  if (!exemption.empty() && !evidence.disturbances.persistent.impaired.empty())
+    exemption += "; each server that a persistent fault affects counts against `promise.survives`";
   const auto add = [&](std::string key, const std::string& fault, bool has_occurred) {
-    const std::string& exemption = evidence.faults.beyond_recovery;
-    std::string remedy = "let the clients continue after the last fault";
+    std::string remedy =
+        is_owed ? "let the clients continue after the last fault" : "remove `recovery: none`";
     if (!has_occurred) remedy = fmt::format("add {} to {}", fault, where);
     else if (!exemption.empty()) remedy = fmt::format("stay within the promise ({})", exemption);
     all.push_back(
@@ -30,6 +34,7 @@ void add_promises_to_recover(const Run& run, std::vector<verdict::DeclaredPromis
   if (const std::uint32_t most = promise.survives.value_or(0); most > 0) {
     add("promise.survives", fmt::format("a `fail_permanently` of {} of the active servers", most),
         count_lost_servers(run) >= most);
+    if (!is_owed) all.back().check = verdict::kDurability;  // Only the data has to survive.
   }
   if (!promise.serves_through) return;
   for (const FaultInfo* kind : *promise.serves_through) {
@@ -52,7 +57,7 @@ std::vector<verdict::DeclaredPromise> declared_promises(const Run& run) {
     all.push_back(
         {"lost_writes", verdict::kDurability,
          "use a workload whose writes are recorded, and let it write before the last crash"});
-  if (promise.recovers) add_promises_to_recover(run, all);
+  if (promise.recovers || !s.workload->kind->runs_commands) add_promises_to_recover(run, all);
   runtime_of(s).add_promises(run, all);
   return all;
 }
