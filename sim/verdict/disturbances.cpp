@@ -8,10 +8,11 @@ bool Disturbances::explain(const Failure& failure, Duration recovery) const {
   const Time latest = (failure.is_hang ? failure.ended : failure.began) - recovery;
   const Time since = std::min(failure.began, latest);
   const auto is_cause = [&](const Disturbance& fault) {
+    const bool lasts = failure.has_to_adapt ? fault.is_open && !fault.persists
+                                            : fault.is_open || fault.kind->harm != Harm::kNone;
     return reaches(fault, failure.node) &&
            std::max(fault.from, fault.first_effect) <= failure.ended &&
-           (fault.is_open || fault.kind->harm != Harm::kNone ||
-            fault.until + fault.aftermath >= (fault.only_delays ? latest : since));
+           (lasts || fault.until + fault.aftermath >= (fault.only_delays ? latest : since));
   };
   const auto is_misuse = [&](const Range<Time>& period) {
     return period.min <= failure.began && failure.began <= period.max;

@@ -58,6 +58,8 @@ struct Failure {
   Time began, ended;
   bool is_hang = false;
   NodeId node = kNobody;  // Where it has failed, if that is known.
+  /// The service must tolerate lost servers and persistent faults, so only their onset counts.
+  bool has_to_adapt = false;
 };
 
 /// It refers to its run, and is valid until that continues.

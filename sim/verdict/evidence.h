@@ -52,7 +52,9 @@ struct Faults {
 struct Conditions {
   Time audit_begins = {};  // When the scenario has its clients stop.
   bool is_lossy = false;   // The network has lost a message by itself.
-  bool has_peaks_of_load = false;
+  /// Something that the record of disturbances lacks may have stopped the service before the end of
+  /// the faults, such as a peak of load.
+  bool has_unrecorded_stress = false;
   bool has_recovery_phase = false;
   bool ends_early = false;  // That phase is extended only until the service works again.
   bool can_extend = false;

@@ -165,12 +165,12 @@ std::vector<Rule> rules_of_progress() {
 Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
           fmt::format(
-              "A kind of request that was reliable before the faults failed {} times in a "
-              "row, until after the time in `promise.recovery`. One server is enough if "
-              "several served it before the faults, or with `serving: all`. For real "
-              "programs, two failures at each server suffice if nothing has succeeded yet, "
-              "and so does a request that waits unusually long beyond that time. So does such a "
-              "row between two faults, if no disturbance explains any of it.",
+              "A kind of request that was reliable before the faults failed {} times in a row, "
+              "until after the time in `promise.recovery`, which counts from the latest "
+              "disturbance. One server is enough if several served it before the faults, or with "
+              "`serving: all`. If nothing has succeeded since that disturbance, two failures of a "
+              "client at each server suffice. So does a request to a real program that waits "
+              "unusually long beyond the recovery time of the last fault.",
               kFew)};
 }
 

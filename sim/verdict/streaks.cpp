@@ -1,4 +1,4 @@
-// Finds requests that failed many times in a row after the faults had ended.
+// Finds requests that kept failing after a fault had ended.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -69,7 +69,7 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
     if (op.returned_at < faults.first && metrics::is_served(op))
       series.worked_at_first &= metrics::succeeded(op);
     if (op.invoked_at >= faults.end) series.attempts.push_back(&op);
-    if (faults.first && op.invoked_at >= *faults.first) series.since_first_fault.push_back(&op);
+    if (op.invoked_at >= faults.first.value_or(Time{})) series.since_first_fault.push_back(&op);
     series.failed_last = !metrics::is_served(op);
     series.failed_at_first |=
         series.failed_last && op.returned_at < faults.first.value_or(Time::never());
@@ -81,6 +81,42 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
   return all;
 }
 
+/// Whether a disturbance may have come between `since` and the end of the attempt, or within the
+/// given time before.
+bool may_be_disturbed(const Case& c, Time since, const Operation& op, Duration within = {}) {
+  const Evidence& evidence = c.evidence;
+  return evidence.conditions.has_unrecorded_stress || !evidence.extension.overload.empty() ||
+         evidence.disturbances.explain({.began = since,
+                                        .ended = std::min(op.returned_at, evidence.now),
+                                        .node = op.server,
+                                        .has_to_adapt = true},
+                                       within);
+}
+
+bool is_interrupted(const Case& c, Time since, const Operation& op) {
+  const bool is_calm = since >= c.evidence.faults.end && !c.evidence.still_loses_messages();
+  return !is_calm && may_be_disturbed(c, since, op);
+}
+
+/// A later fault may end an outage, but it does not excuse what has failed before it.
+bool is_late(const Case& c, const Operation& op) {
+  return (op.invoked_at > c.due && !c.evidence.still_loses_messages()) ||
+         !may_be_disturbed(c, op.invoked_at, op, c.promise.recovery_time);
+}
+
+/// Returns the finding that an attempt has missed the recovery time.
+Finding missed_recovery(const Case& c, const Operation& op, std::string_view what, NodeId server) {
+  const Time end = c.evidence.faults.end;
+  const std::string context =
+      op.invoked_at >= end && op.returned_at > c.due
+          ? fmt::format("all faults ended at {} and the service had {} to recover", to_text(end),
+                        to_text(c.due - end))
+          : fmt::format("the service has {} to recover from each fault",
+                        to_text(c.promise.recovery_time));
+  return {fmt::format("{}, but {}", context, what), "the service did not come back", op.invoked_at,
+          server};
+}
+
 bool is_outage(const Series& series, const Operations& streak) {
   const auto is_spared = [&](NodeId n) {
     return std::ranges::count(streak, n, &Operation::server) == 0;
@@ -88,7 +124,7 @@ bool is_outage(const Series& series, const Operations& streak) {
   return streak.size() >= kFew && std::ranges::none_of(series.servers, is_spared);
 }
 
-/// Returns the runs of failures after the faults that are outages.
+/// Returns the outages: the runs of failures without a disturbance among them.
 std::vector<Operations> streaks_in(const Case& c, const Series& series) {
   std::vector<Operations> streaks(1);
   // An abort is a service, unless many came and nothing has worked since the faults.
@@ -98,9 +134,12 @@ std::vector<Operations> streaks_in(const Case& c, const Series& series) {
     const Operations first(series.attempts.begin(), end);
     if (first.size() >= kEnough) streaks.insert(streaks.begin(), first);
   }
-  for (const Operation* op : series.attempts) {
-    if (!metrics::is_served(*op)) streaks.back().push_back(op);
-    else if (!streaks.back().empty()) streaks.emplace_back();
+  for (const Operation* op : series.since_first_fault) {
+    const bool has_failed = !metrics::is_served(*op);
+    if (const Operations& streak = streaks.back();
+        !streak.empty() && (!has_failed || is_interrupted(c, streak.back()->invoked_at, *op)))
+      streaks.emplace_back();
+    if (has_failed && !is_interrupted(c, op->invoked_at, *op)) streaks.back().push_back(op);
   }
   std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(series, streak); });
   return streaks;
@@ -127,52 +166,43 @@ Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
   return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
 }
 
-/// A later fault may end an outage, but it does not excuse what has failed before it.
-Found unexcused_outage(const Case& c, const Series& series, NodeId server) {
-  // The record does not know a model's own faults, or a load that exceeds the capacity.
-  if (!c.evidence.names.of_programs || c.evidence.conditions.has_peaks_of_load ||
-      !c.evidence.extension.overload.empty())
-    return std::nullopt;
-  Operations streak;
-  for (const Operation* op : series.since_first_fault) {
-    const Failure failure = {op->invoked_at, std::min(op->returned_at, c.evidence.now), false,
-                             op->server};
-    if (metrics::is_served(*op) ||
-        c.evidence.disturbances.explain(failure, c.promise.recovery_time))
-      streak.clear();
-    else streak.push_back(op);
-    if (!is_outage(series, streak)) continue;
-    return Finding{
-        fmt::format("the service has {} to recover from a fault, but after that time {}",
-                    to_text(c.promise.recovery_time), describe_streak(c, streak, server)),
-        "the service did not come back", op->invoked_at, server};
-  }
-  return std::nullopt;
-}
-
-/// Sparse requests may never fail kFew times in a row. One failure of a client proves nothing,
-/// because it may only have found its old connection broken.
-Found late_end_of_outage(const Case& c) {
-  const Faults& faults = c.evidence.faults;
-  if (!c.evidence.names.of_programs) return std::nullopt;
-  std::set<NodeId> untried;  // The servers that serve at some time, and have not failed yet.
+/// Returns the intact servers that serve at some time, or none if the service is unreliable even
+/// before the faults.
+std::set<NodeId> reliable_servers(const Case& c) {
+  std::set<NodeId> servers;
   for (const Operation& op : c.evidence.attempts()) {
     if (may_have_lost_packet(c, op)) continue;
-    if (metrics::is_served(op)) untried.insert(op.server);
-    else if (!untried.empty() && op.returned_at < faults.first) return std::nullopt;
+    if (metrics::is_served(op)) servers.insert(op.server);
+    else if (!servers.empty() && op.returned_at < c.evidence.faults.first) return {};
   }
-  if (untried.empty()) return std::nullopt;
+  if (c.promise.clients_fail_over) return servers;
+  std::erase_if(servers, [&](NodeId n) { return n && c.evidence.server(n).is_harmed; });
+  return servers;
+}
+
+/// Sparse requests may never fail kFew times in a row. It is enough that nothing has been served
+/// since a fault, and that a late request has failed at each server. A client's first failure
+/// proves nothing, because it may only have found its old connection broken.
+Found late_end_of_outage(const Case& c) {
+  const std::set<NodeId> servers = reliable_servers(c);
+  std::set<NodeId> untried;  // It is empty unless the service is down.
   std::set<std::pair<NodeId, NodeId>> failed;
+  Time previous;
   for (const Operation& op : c.evidence.attempts()) {
-    if (op.invoked_at < faults.end || !is_decided_attempt(c, op)) continue;
-    if (metrics::is_served(op)) break;
-    if (failed.emplace(op.client, op.server).second || op.invoked_at <= c.due) continue;
-    if (untried.erase(op.server); !untried.empty()) continue;
-    return Finding{
-        fmt::format("all faults ended at {} and the service had {} to recover, but every "
-                    "request until {} failed",
-                    to_text(faults.end), to_text(c.due - faults.end), to_text(op.invoked_at)),
-        "the service did not come back", op.invoked_at};
+    if (op.invoked_at < c.evidence.faults.first || !is_decided_attempt(c, op)) continue;
+    const Time since = std::exchange(previous, op.invoked_at);
+    if (metrics::is_served(op)) {
+      untried.clear();
+      continue;
+    }
+    if (is_interrupted(c, since, op)) untried = servers, failed.clear();
+    if (untried.empty() || is_interrupted(c, op.invoked_at, op)) continue;
+    const bool has_tried_all = op.failed_over && c.promise.clients_fail_over;
+    if (failed.emplace(op.client, has_tried_all ? kNobody : op.server).second || !is_late(c, op))
+      continue;
+    if (untried.erase(op.server); !untried.empty() && !has_tried_all) continue;
+    const std::string what = fmt::format("every request until {} failed", to_text(op.invoked_at));
+    return missed_recovery(c, op, what, kNobody);
   }
   return std::nullopt;
 }
@@ -193,7 +223,7 @@ Duration usual_wait(const Case& c, std::string_view kind, Time end_of_outage) {
 /// A server that hangs causes few failures, or none if its clients are patient. A client's first
 /// request may have used a broken connection, so it counts only if it is served in the end.
 Found late_first_response(const Case& c, const Series& series, NodeId server) {
-  if (!c.evidence.names.of_programs) return std::nullopt;
+  if (!c.evidence.names.of_programs || c.evidence.still_loses_messages()) return std::nullopt;
   Time back = c.evidence.now;
   for (const Operation* op : series.attempts) {
     if (metrics::is_served(*op)) back = std::min(back, op->returned_at);
@@ -208,12 +238,12 @@ Found late_first_response(const Case& c, const Series& series, NodeId server) {
     const Time from = std::max(op->invoked_at, c.due), until = std::min(op->returned_at, back);
     if (until <= from || until - from <= usual_wait(c, op->function, back)) continue;
     if (untried.erase(op->server); !untried.empty()) continue;
-    return Finding{
-        fmt::format("all faults ended at {} and the service had {} to recover, but a `{}` request "
-                    "to {} was still waiting at {}, and none had succeeded",
-                    to_text(c.evidence.faults.end), to_text(c.due - c.evidence.faults.end),
-                    op->function, c.evidence.names(op->server), to_text(until)),
-        "the service did not come back", until, server};
+    const std::string what =
+        fmt::format("a `{}` request to {} was still waiting at {}, and none had succeeded",
+                    op->function, c.evidence.names(op->server), to_text(until));
+    Finding finding = missed_recovery(c, *op, what, server);
+    finding.at = until;
+    return finding;
   }
   return std::nullopt;
 }
@@ -235,19 +265,16 @@ bool is_decided_attempt(const Case& c, const Operation& op) {
 
 Found late_recovery(const Case& c) {
   if (!c.promise.is_recovery_time_own || c.promise.sheds_load) return std::nullopt;
-  if (!c.evidence.faults.first || !owes_recovery(c)) return std::nullopt;
-  const Time end = c.evidence.faults.end;
+  const Faults& faults = c.evidence.faults;
+  if (!faults.first || !faults.beyond_recovery.empty() || faults.loss_is_unstated)
+    return std::nullopt;
   for (const auto& [key, series] : series_of(c, false)) {
     if (series.is_flaky || series.servers.empty()) continue;
     for (const Operations& streak : streaks_in(c, series)) {
-      if (streak.back()->invoked_at <= c.due) continue;
-      return Finding{
-          fmt::format("all faults ended at {} and the service had {} to recover, but {}",
-                      to_text(end), to_text(c.due - end), describe_streak(c, streak, key.second)),
-          "the service did not come back", streak.back()->invoked_at, key.second};
+      if (!is_late(c, *streak.back())) continue;
+      return missed_recovery(c, *streak.back(), describe_streak(c, streak, key.second), key.second);
     }
     if (Found found = late_first_response(c, series, key.second)) return found;
-    if (Found found = unexcused_outage(c, series, key.second)) return found;
   }
   return late_end_of_outage(c);
 }
@@ -292,7 +319,8 @@ Found failing_service(const Case& c) {
     if (is_never_served_again(c, series) && key.second)
       return final_streak(c, series.attempts, key.second);
     const std::vector<Operations> streaks = streaks_in(c, series);
-    if (streaks.empty() || streaks.back().back() != series.attempts.back()) continue;
+    if (streaks.empty() || series.attempts.empty()) continue;
+    if (streaks.back().back() != series.attempts.back()) continue;
     const Operations& streak = streaks.back();
     // Within its recovery time, a service may have come back after the drivers had ended.
     const ApplicationEvidence& application = c.evidence.application;

@@ -127,6 +127,14 @@ constexpr Example kExamples[] = {
     {kRecovery, "late recovery", 5, 4,
      [](Written& w, int n) {
        w.promise.is_recovery_time_own = true;
+       w.add(1, 21_s, "read", Reply::kOk);
+       w.add(n, 26_s, "read", Reply::kRefused);
+     }},
+    {kRecovery, "late recovery", 2, 1,
+     [](Written& w, int n) {
+       static constexpr NodeId kLost[] = {{3}};
+       w.promise.is_recovery_time_own = w.evidence.faults.lost_a_node = true;
+       w.evidence.disturbances = {{{&faults::kKill, Time{} + 20_s, Time{} + 20_s, kLost}}};
        w.add(n, 26_s, "read", Reply::kRefused);
      }},
     {kRecovery, "late recovery", 17, 16,
@@ -243,7 +251,9 @@ constexpr Example kExamples[] = {
      }},
     {kRecoveryOfCommands, "late recovery", 26, 25,
      [](Written& w, int n) {
+       static constexpr NodeId kHit[] = {{1}};
        w.promise.is_recovery_time_own = true;
+       w.evidence.disturbances = {{{&faults::kPause, Time{} + 10_s, Time{} + 20_s, kHit}}};
        w.add(5, 1_s * n, "read", Reply::kRefused);
      }},
     {kRecoveryOfCommands, "silent service", 20, 19,

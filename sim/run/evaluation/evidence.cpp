@@ -39,10 +39,18 @@ void add_faults(const Run& run, verdict::Evidence& evidence) {
   }
 }
 
+/// The record bounds the backlog of real programs by their retransmissions, but not that of models.
+bool has_unrecorded_stress(const Run& run) {
+  const Scenario& s = run.as_planned().scenario();
+  return (s.workload && s.workload->rates.size() > 1) || s.adversary ||
+         std::ranges::any_of(run.world().fault_points(), &FaultPointCount::taken) ||
+         (!s.protocol->real_programs && run.world().backlog_until() > Time{});
+}
+
 verdict::Conditions conditions_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   return {.audit_begins = scenario.clients_stop(),
-          .has_peaks_of_load = scenario.workload && scenario.workload->rates.size() > 1,
+          .has_unrecorded_stress = has_unrecorded_stress(run),
           .has_recovery_phase = scenario.calm > Duration{},
           .can_extend = can_extend(run),
           .restart_delay = scenario.world.disk.restart};

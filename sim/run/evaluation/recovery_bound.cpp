@@ -191,8 +191,8 @@ Time end_of_faults(const Run& run) {
   // A stream over a link that stays cut retransmits for ever.
   if (record.any(&Disturbance::persists))
     last = std::min(last, healed + detail::longest_backlog(s.world));
-  // A slight fault does not postpone a promised time. Real programs have the rule "late recovery"
-  // for that, and their audit must follow a race or a repeated request.
+  // A slight fault does not postpone a promised time, but the audit of real programs must follow
+  // even a race or a repeated request.
   const bool skips_slight = s.promise.recovery_time && !s.protocol->real_programs;
   for (const Disturbance& fault : record.faults) {
     if (skips_slight ? fault.reach == Disturbance::Reach::kService : fault.counts())

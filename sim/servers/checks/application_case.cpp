@@ -132,8 +132,8 @@ std::string note_on_postponed_deadline(const Run& run) {
                Time{} + s.duration);
   if (record.end() + 500_ms > calm) return "";
   return fmt::format(
-      "`promise.recovery` counts only from {}, because the network or the load was irregular until "
-      "then; to count from the end of a fault, run it with --experiment",
+      "`promise.recovery` counts only from {} for any request that a lost packet or a peak of load "
+      "may have delayed; to count from the end of a fault, run it with --experiment",
       to_text(calm));
 }
 
