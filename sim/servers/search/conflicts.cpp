@@ -27,6 +27,7 @@ struct Profile {
   };
   std::vector<Call> calls;  // In the order in which they first occurred.
   std::vector<std::pair<std::string, std::string>> changes;  // Of files, each with its service.
+  std::size_t file_operations = SIZE_MAX;  // Those of the sample that `changes` is from.
   std::size_t samples = 0;
   Duration length;  // That of the longest request, or the longest pause of background work.
   bool is_request = true, overlaps_itself = true;
@@ -124,16 +125,20 @@ class Profiler {
     ++call.samples;
   }
 
-  /// Other requests may overlap this one, so the sample with the fewest changes is the likeliest.
+  /// An overlapping request adds its own changes and mixes up their order, so the sample with the
+  /// fewest operations is the likeliest.
   void add_changes(const Exchange& request, Profile& profile) const {
     decltype(profile.changes) own;
+    std::size_t operations = 0;
     for (const auto& [at, node, name] : changes_) {
       if (at < request.arrived_at || at > request.answered_at || !is_file_operation(name)) continue;
+      ++operations;
       const std::pair change(name, detail::service_at(run_, node));
       if (std::ranges::count(own, change) == 0) own.push_back(change);
     }
-    if (!own.empty() && (profile.changes.empty() || own.size() <= profile.changes.size()))
-      profile.changes = std::move(own);
+    if (own.empty() || operations > profile.file_operations) return;
+    profile.changes = std::move(own);
+    profile.file_operations = operations;
   }
 
   /// A request that overlaps another one counts only if none of its route was alone.
