@@ -137,14 +137,16 @@ void add_server_promises(const Run& run, std::vector<verdict::DeclaredPromise>& 
       std::ranges::any_of(exchanges, could_show_error))
     all.push_back({"with.server_errors", verdict::kServerErrors,
                    "let some requests precede all faults and `network.loss`"});
-  // Only a service that keeps calling another can leak or retry for each failed call.
-  std::map<std::string_view, std::size_t> calls;
+  // Only a service that keeps calling another can leak or retry for each failed call. One that
+  // makes a call once after each start does not, however often it restarts or repeats that call.
+  std::map<std::pair<NodeId, std::string_view>, std::size_t> calls;
+  const auto completes_series = [&](const traffic::Exchange& e) {
+    return e.is_point && e.caller.value <= s.nodes && e.is_served() &&
+           e.sent_at > std::max(journal.phases.faults_began_at, journal.of(e.caller).started_at) &&
+           ++calls[{e.caller, e.route}] >= verdict::kEnough;
+  };
   const bool has_calls = (s.application || runs_commands(s.workload)) &&
-                         std::ranges::any_of(exchanges, [&](const auto& e) {
-                           return e.is_point && e.caller.value <= s.nodes &&
-                                  e.sent_at > journal.phases.faults_began_at &&
-                                  ++calls[e.route] >= verdict::kEnough;
-                         });
+                         std::ranges::any_of(exchanges, completes_series);
   const auto add_of_calls = [&](const char* key, std::string_view check, bool is_tested) {
     if (has_calls || is_tested)
       all.push_back({key, check, "search for longer, with all faults", is_tested, true});
