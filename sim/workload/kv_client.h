@@ -11,6 +11,7 @@
 
 #include "sim/base/flat_map.h"
 #include "sim/interfaces/kv.h"
+#include "sim/workload/audit_mix.h"
 #include "sim/workload/client.h"
 #include "sim/workload/server_search.h"
 #include "sim/workload/versioned.h"
@@ -67,7 +68,7 @@ class KvClient
   }
 
  private:
-  kv::Command draw_command();
+  kv::Command draw_command(const ClientPlan& plan);
   void invoke(Context& ctx, kv::Command command, bool is_probe = false, NodeId server = kNobody);
   void read_replicas_if_stale(Context& ctx, kv::Key key, kv::Value value);
   kv::Value unique_value() const;
@@ -95,6 +96,7 @@ class KvClient
   FlatMap<kv::Key, kv::Value> last_seen_;  // what a cas expects
   kv::Key unread_ = 0;  // The keys below this are read before any other operation.
   std::vector<kv::Key> final_keys_;  // They await their final reads, the last one first.
+  detail::AuditMix<kv::Function> audit_mix_;  // It stays empty without adapters.
 };
 
 }  // namespace seedbed

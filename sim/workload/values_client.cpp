@@ -60,34 +60,24 @@ void ValuesClient::commit_positions(Context& ctx) {
 void ValuesClient::issue(Context& ctx) {
   if (dialect_->one_at_a_time && waiting_) {
     ++next_sequence_;
-  } else if (should_read_for_audit()) {
-    invoke(ctx, {dialect_->last.function, std::string(dialect_->last.value)}, server_,
-           plan_->config.timeout);
   } else {
-    invoke(ctx, next_operation(), server_, plan_->config.timeout);
+    invoke(ctx, next_operation(ctx.true_now()), server_, plan_->config.timeout);
   }
 }
 
-/// An audit waits until each client has tried each kind of operation. If reads are rare, that would
-/// be most of the cost of an episode.
-bool ValuesClient::should_read_for_audit() {
-  const Time before = std::exchange(until_, plan_->until);
-  has_own_audits_ |= plan_->has_adapters && until_ < before;
-  return has_own_audits_ && until_ != before && !plan_->is_listed() &&
-         dialect_->last.function == "read" && plan_->config.broadcast.reads;
-}
-
-ValuesDialect::Asked ValuesClient::next_operation() const {
+ValuesDialect::Asked ValuesClient::next_operation(Time now) {
   if (plan_->is_listed()) return {scripted()->function, scripted()->value};
   const auto backlog = positions_.find(kBacklog);
   if (dialect_->has_backlog && backlog != positions_.end() && backlog->second >= kLongestBacklog) {
     return {dialect_->last.function, std::string(dialect_->last.value)};
   }
-  return dialect_->draw(*plan_, number_, next_sequence_);
+  const auto draw = [&](const ClientPlan& p) { return dialect_->draw(p, number_, next_sequence_); };
+  return plan_->has_adapters ? audit_mix_.next(*plan_, now, draw) : draw(*plan_);
 }
 
 void ValuesClient::invoke(Context& ctx, Asked asked, NodeId server, Duration patience) {
   waiting_ = true;
+  if (plan_->has_adapters) audit_mix_.note(asked.function, ctx.true_now());
   Open& open = begin(ctx, asked.function, asked.value, patience);
   ctx.history().note_request(open.operation, server);
   std::string request =

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "sim/interfaces/values.h"
+#include "sim/workload/audit_mix.h"
 #include "sim/workload/client.h"
 #include "sim/workload/versioned.h"
 
@@ -83,8 +84,7 @@ class ValuesClient : public ClientDriver<ValuesClient, ValuesAttempt, values::Re
   NodeId server() const { return server_; }
 
  private:
-  bool should_read_for_audit();
-  Asked next_operation() const;
+  Asked next_operation(Time now);
   void invoke(Context& ctx, Asked asked, NodeId server, Duration patience);
   void ask_for_positions(Context& ctx);
   void commit_positions(Context& ctx);
@@ -97,10 +97,9 @@ class ValuesClient : public ClientDriver<ValuesClient, ValuesAttempt, values::Re
   NodeId server_;
   bool waiting_ = false;  // Whether the last operation is pending.
   Positions positions_;
-  versioned::Copy siblings_;     // Empty unless the store exposes the versions of its set.
-  std::deque<Asked> unread_;     // The reads of acknowledged writes, oldest first.
-  Time until_;                   // The end of its load, as of its previous operation.
-  bool has_own_audits_ = false;  // That end has moved forward before, as it does after an episode.
+  versioned::Copy siblings_;  // Empty unless the store exposes the versions of its set.
+  std::deque<Asked> unread_;  // The reads of acknowledged writes, oldest first.
+  detail::AuditMix<std::string_view> audit_mix_;
 };
 
 }  // namespace seedbed
