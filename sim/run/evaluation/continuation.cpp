@@ -65,8 +65,6 @@ bool is_in_a_spell(const verdict::Case& c) {
 
 }  // namespace
 
-/// A run that was cut off within its fault phase has no end of its faults to wait from, and after a
-/// violation the servers need not behave as their protocol says.
 Result Continuation::judge_with_settle(Run& run, Duration settle) {
   const auto shorter = std::make_shared<Scenario>(*run.scenario_);
   shorter->settle = settle;
@@ -76,6 +74,8 @@ Result Continuation::judge_with_settle(Run& run, Duration settle) {
   return result;
 }
 
+/// A run that was cut off within its fault phase has no end of its faults to wait from, and after a
+/// violation the servers need not behave as their protocol says.
 bool Continuation::is_possible(const Run& run) {
   const Scenario& scenario = run.scenario();
   const ProtocolTraits traits = scenario.protocol->traits();

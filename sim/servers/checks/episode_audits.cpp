@@ -81,6 +81,8 @@ void advance_episode_audits(Run& run) {
   if (!journal.audits_episodes || state.number == 0) return;
   if (journal.phases.phase == Phase::kFaults) return follow_episode(run, journal);
   if (!is_in_episode_audit(journal)) return;
+  // No thorough audit can follow one in which the clients have reduced their load.
+  if (run.extension().unloaded_at) state.is_brief = false;
   const bool has_passed = passes_early_audit(run, journal) && can_resume_clients(run);
   if (!has_passed && !is_audit_over(run, journal)) return;
   const bool goes_on = can_go_on(run, journal);
