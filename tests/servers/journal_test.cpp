@@ -88,6 +88,28 @@ TEST_F(Journals, AnyRangeOfSeedsBeginsWithTheSevereOutagesAndCoversAllRows) {
   }
 }
 
+TEST_F(Journals, APowerFailureOfAClusterBeginsItsBoot) {
+  open("nodes: 3");
+  int count = 0;
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    const auto hand = journal_->deal(seed);
+    for (const ExperimentRecord& r : hand.records) {
+      if (r.trigger != "all servers" || r.fault != "crash") continue;
+      EXPECT_EQ(&r, hand.records.data());
+      ++count;
+    }
+  }
+  EXPECT_GE(count, 2);
+}
+
+TEST(ExpectedLength, AddsDelaysAndAuditsButNotFaultsThatOverlap) {
+  for (const auto& [steps, length] :
+       {std::pair{"{reset: n1}", 4_s},
+        {"[{pause: n1, for: 8s..12s}, {at: 3s, stop: n2, for: 1s}]", 14_s},
+        {"[{crash: n1, for: 1s}, audit, {at: 15s, reset: it}]", 24_s}})
+    EXPECT_EQ(detail::expected_length(detail::ExperimentStep::parse(steps)), length) << steps;
+}
+
 TEST_F(Journals, CanDealEachRowOnceAndThenEnd) {
   open("nodes: 3");
   journal_->deal_each_row_once();

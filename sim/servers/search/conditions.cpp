@@ -53,13 +53,24 @@ static void add_silence(const ExperimentTable& t, Experiment& e, std::optional<D
   else prepend_step(e, pause.with("for", length), {length + 100_ms, length + 500_ms});
 }
 
+/// Without an audit between them, the restart might heal what the first fault has done.
+static void add_second_restart(const ExperimentTable& t, Experiment& e) {
+  if (e.second_restart.empty()) return;
+  if (t.pilot.is_audit_repeatable) e.steps.push_back(ExperimentStep::audit());
+  else e.second_restart[0] = e.second_restart[0].at(t.pilot.boot * 2 + 2_s);
+  e.steps.insert(e.steps.end(), e.second_restart.begin(), e.second_restart.end());
+}
+
 Experiment with_conditions(const ExperimentTable& t, Experiment e, std::uint64_t number) {
   static const std::string kRestarts[] = {"crash", "torn_write", "terminate", "stop"};
+  if (number == 0 ? t.pilot.is_audit_repeatable : number % 2 == 1) add_second_restart(t, e);
   if (number == 0) return e;
   Rng rng(number);
   choose_occurrence(e, rng);
-  if (e.place != Experiment::Place::kAny || e.date || !t.scenario.workload) return e;
-  if (e.depth == 0) {  // Otherwise it repeats the conditions that have led to its point.
+  const bool is_first = e.place == Experiment::Place::kFirst;
+  if ((!is_first && e.place != Experiment::Place::kAny) || e.date || !t.scenario.workload) return e;
+  // A row that another one has added repeats the conditions that have led to its point.
+  if (e.depth == 0 && !is_first) {
     const bool needs_load =
         e.steps[0].has("after") || !has_any_fault(t.scenario, e.steps, kRestarts);
     const Duration length = add_preparation(t, e, rng);
@@ -71,7 +82,7 @@ Experiment with_conditions(const ExperimentTable& t, Experiment e, std::uint64_t
   if (rng.below(24) == 0 && t.pilot.is_audit_repeatable) {
     const Duration load = runs_commands(t.scenario.workload) ? 45_s : 15_s;
     e.steps.insert(e.steps.end(), {ExperimentStep::audit(), ExperimentTable::end_of_load(load)});
-    e.place = Experiment::Place::kLate;
+    if (!is_first) e.place = Experiment::Place::kLate;
   }
   return e;
 }

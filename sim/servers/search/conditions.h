@@ -6,7 +6,8 @@
 namespace seedbed::detail {
 
 /// `number` chooses the occurrence of the point, whether the clients are silent, a preceding action
-/// or restart, and a long load afterwards. They all become steps. The number 0 chooses none.
+/// or restart, and a second restart or a long load afterwards. They all become steps. The number 0
+/// chooses only the second restart, if an audit can precede it.
 Experiment with_conditions(const ExperimentTable& table, Experiment experiment,
                            std::uint64_t number);
 

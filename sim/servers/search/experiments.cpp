@@ -131,8 +131,10 @@ std::vector<Table::Step> widest_failure(const Table& t, const char* fault, Range
 }
 
 void add_total_failures(Table& t) {
-  for (const char* fault : {"crash", "torn_write"})
-    add_untriggered(t, "all servers", fault, t.total_failure(fault)).is_severe = true;
+  add_untriggered(t, "all servers", "crash", t.total_failure("crash")).is_severe = true;
+  // Only then can all members lose the files of their first boot together.
+  if (t.is_cluster()) t.rows.back().place = Experiment::Place::kFirst;
+  add_untriggered(t, "all servers", "torn_write", t.total_failure("torn_write")).is_severe = true;
   t.rows.back().second_restart = t.total_failure("crash", "it");
   for (const auto& [name, length] : t.actions()) {
     for (const char* fault : {"terminate", "crash"}) {

@@ -40,7 +40,7 @@ struct Experiment {
   bool is_severe = false;         // It has the effects of several milder outages.
   bool is_required = false;       // A sweep cannot pass without it.
   std::uint64_t occurrences = 0;  // Those of its point, unless that recurs without end.
-  /// The restart that follows the audit of a fault on a disk, because such damage can be latent.
+  /// It may follow the audit of a fault on a disk, because such damage can be latent.
   std::vector<ExperimentStep> second_restart = {};
   Duration patience = {};  // If set, it replaces `wait` once the trigger has been missed.
   int depth = 0;           // The number of experiments that have led to it.

@@ -204,6 +204,8 @@ class Journal final : public ExperimentJournal {
     std::int64_t earlier_strikes = -1;  // It is negative if no earlier sweep had the row.
     Origin* origin = nullptr;
     std::uint32_t deals = 0;
+    /// A long experiment waits as if its kind had already had this many tries.
+    std::int64_t handicap = expected_length(experiment.steps).count() / (10_s).count();
 
     bool is_due() const {
       return (experiment.is_required || failed_earlier) && own.total() == own.misses && deals < 3;
@@ -328,12 +330,6 @@ class Journal final : public ExperimentJournal {
     const auto trigger = std::find_if(e.steps.rbegin(), e.steps.rend(), waits);
     if (e.patience > Duration{} && row.of_trigger->misses > 0 && trigger != e.steps.rend())
       *trigger = trigger->with("wait", e.patience);
-    // Without an audit between them, the second restart might heal what the first fault has done.
-    if (!e.second_restart.empty() && (pilot_.is_audit_repeatable || conditions % 2 == 1)) {
-      if (pilot_.is_audit_repeatable) e.steps.push_back(ExperimentStep::audit());
-      else e.second_restart[0] = e.second_restart[0].at(pilot_.boot * 2 + 2_s);
-      e.steps.insert(e.steps.end(), e.second_restart.begin(), e.second_restart.end());
-    }
     return with_conditions({scenario_, pilot_}, std::move(e), conditions);
   }
 
@@ -370,7 +366,8 @@ class Journal final : public ExperimentJournal {
       // A second try waits longest for its trigger, so it must not use up the time for first tries.
       const bool is_deferred = repeats_ ? row.round() > latest_round : row.own.misses > 0;
       return std::tuple(!row.is_due(), is_deferred, turn, row.round(), row.earlier_strikes,
-                        !row.experiment.is_severe, row.of_kind->total(), hash_of(row.key, seed));
+                        !row.experiment.is_severe, row.of_kind->total() + row.handicap,
+                        hash_of(row.key, seed));
     };
     Row* best = nullptr;
     std::invoke_result_t<decltype(order), Row> least;

@@ -2,9 +2,9 @@
 //
 // The three lists of experiments.h take turns. Each goes through its rows in rounds, so the two
 // short ones repeat theirs. A round begins with the severe outages, and otherwise takes a random
-// row of the kind that has had the fewest tries. Rows that fail or keep missing skip rounds. Before
-// all of these come the rows that test a promise, and in each boot one that failed in an earlier
-// sweep.
+// row of the kind that has had the fewest tries, long ones later. Rows that fail or keep missing
+// skip rounds. Before all of these come the rows that test a promise, and in each boot one that
+// failed in an earlier sweep.
 #pragma once
 
 #include <cstdint>

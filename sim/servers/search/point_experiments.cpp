@@ -135,6 +135,7 @@ class PointRows {
   void add_request_row(bool is_likely, std::string_view name, const Step& step) {
     Experiment& row = add_row(name, {step});
     if (!is_likely) row.list = Table::List::kOthers;
+    if (is_recovery()) row.patience = 20_s;  // It may depend on a timer, and not on the restart.
     if (row.is_series()) row.place = Experiment::Place::kLate;
   }
 
@@ -242,7 +243,6 @@ class PointRows {
     Experiment row = {Table::main_path_if(approach_.is_main_path), approach_.label + point_.text,
                       std::string(fault), std::move(steps)};
     if (approach_.way == Approach::Way::kFirstUse) row.place = Experiment::Place::kFirst;
-    row.kind = fmt::format("{} at {}", fault, static_cast<int>(point_.call));
     row.occurrences = is_under_load() ? 0 : approach_.occurrences;
     return t_.rows.emplace_back(std::move(row));
   }
@@ -264,8 +264,8 @@ bool is_on_main_path(const ExperimentTable& t, const Pilot::Point& point) {
       return p.name == point.name && (p.context == kBoot || p.context == kLoad);
     });
   }
-  if (point.context != kLoad || !name.caller.empty()) return false;
-  if (!name.is_on_disk()) return name.call == PointName::Call::kRequest;
+  if (name.call == PointName::Call::kRequest) return point.context <= kLoad;
+  if (point.context != kLoad || !name.caller.empty() || !name.is_on_disk()) return false;
   std::uint64_t own = 0, most = 1;
   for (const Pilot::Point& p : t.pilot.points) {
     if (p.context != kLoad || !PointName(p.name).is_on_disk() || t.is_dependency(p.node)) continue;
@@ -377,8 +377,6 @@ std::vector<Experiment> experiments_at(const Scenario& scenario, const Pilot& pi
     if (point.call == PointName::Call::kRequest) approach.wait = std::max(approach.wait, patience);
   } else if (found.is_recovering || is_log) {
     return {};
-  } else if (found.load < pilot.load / 2) {  // The pilot run has had more load than that.
-    approach = {Approach::Way::kFirstUse, "first use: ", {}, Duration{}, patience};
   } else {
     approach.label = "after more load: ";
     approach.wait = patience;

@@ -7,6 +7,7 @@
 
 #include "sim/base/text.h"
 #include "sim/protocol/protocol.h"
+#include "sim/scenario/yaml/units.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed::detail {
@@ -100,6 +101,20 @@ std::vector<ExperimentStep> ExperimentStep::parse(std::string_view text) {
   std::vector<ExperimentStep> steps;
   for (YamlNode& item : list->children) steps.push_back(ExperimentStep(std::move(item)));
   return steps;
+}
+
+Duration expected_length(std::span<const ExperimentStep> steps) {
+  constexpr Duration kAudit = 4_s;  // With the recovery before it.
+  Duration now, end;
+  for (const ExperimentStep& step : steps) {
+    const auto mean = [&](std::string_view key) {
+      const auto range = step.has(key) ? parse_range(step.text(key)).value : std::nullopt;
+      return range ? (range->min + range->max) / 2 : Duration{};
+    };
+    now = step.is_audit() ? end + kAudit : now + mean("at");
+    end = std::max(end, now + mean("for"));
+  }
+  return end + kAudit;
 }
 
 std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments) {

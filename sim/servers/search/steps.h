@@ -60,6 +60,9 @@ class ExperimentStep {
   YamlNode node_;
 };
 
+/// Estimates the simulated time that the steps and their audits take.
+Duration expected_length(std::span<const ExperimentStep> steps);
+
 inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start",
                                   kBackgroundKey = "background";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.

@@ -45,8 +45,9 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
   std::uint32_t episode = 0;
   for (const std::string& text : experiments) {
     std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
-    steps[0] = steps[0].without(kLikeKey);
-    if (steps[0].text(kBackgroundKey) == "none") steps[0] = steps[0].without(kBackgroundKey);
+    if (steps[0].has(kBackgroundKey) && steps[0].text(kBackgroundKey) != "none")
+      throw CannotRun(fmt::format("--experiment {}: `background` can only be `none`", text));
+    steps[0] = steps[0].without(kLikeKey).without(kBackgroundKey);
     const std::uint64_t key = hash_text(ExperimentStep::text_of(steps)) >> 32;
     const bool is_excluded = has_any_fault(scenario, steps, without);
     bool begins_episode = true;
