@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from search_cases import CASES, PACKAGE
+from search_cases import CASES, PACKAGE, classified_cases
 
 FOLDER = Path(__file__).resolve().parent / "order"
 ACCEPTED = FOLDER / "curves.json"
@@ -119,9 +119,7 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_options()
-    rows = [line.split("\t") for line in (FOLDER / "cases.tsv").read_text().splitlines() if line[0] != "#"]
-    assert {row[0] for row in rows} == {case.name for case in CASES}, "cases.tsv must list each case"
-    bugs = [Bug(name, system, part, relevant) for name, system, part, relevant in rows
+    bugs = [Bug(name, system, part, relevant) for name, system, part, relevant in classified_cases()
             if re.search(options.only, f"{name} {system} {part}")]
     if not bugs:
         print(f"--only: no line of {FOLDER / 'cases.tsv'} matches", file=sys.stderr)

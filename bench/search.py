@@ -9,15 +9,18 @@ import random
 import re
 import shutil
 import signal
+import statistics
 import subprocess
 import sys
 import tempfile
 import time
+import zlib
 from dataclasses import dataclass
 from pathlib import Path
 
 import psutil
-from search_cases import CASES, PACKAGE, Case
+from search_cases import CASES, PACKAGE, Case, classified_cases
+from systems import executable
 
 ROOT = Path(__file__).resolve().parent.parent
 FINDINGS = ROOT / "tests/findings"
@@ -102,7 +105,7 @@ def search(program: str, scenario: Path, settings: list[str], first: int, budget
         while cpu < budget and sweep.poll() is None:
             with contextlib.suppress(psutil.Error):
                 cpu = max(cpu, cpu_of_tree(sweep))
-            time.sleep(0.2)
+            time.sleep(0.1)
         if sweep.poll() is None:
             sweep.send_signal(signal.SIGINT)
         sweep.wait()
@@ -118,7 +121,10 @@ def search(program: str, scenario: Path, settings: list[str], first: int, budget
     return Search("fail" if failures else "unknown" if is_open else "pass", result["runs"], cpu, failures)
 
 
-def measure(case: Case, options: argparse.Namespace) -> bool:
+def measure(case: Case, program: str, title: str, options: argparse.Namespace) -> tuple[bool, float]:
+    """Returns whether the result is right, and the CPU time, for which a miss counts as the budget."""
+    # Similar systems get similar experiments from one seed, so they would all share its luck.
+    first = options.first + zlib.crc32(case.name.encode()) % 1_000_000
     settings = case.control if options.controls else case.bug
     assert settings is not None
     settings = with_packages(settings, options.packages)
@@ -126,12 +132,12 @@ def measure(case: Case, options: argparse.Namespace) -> bool:
     scenario, checks = scenario_of(case, options.packages), set(case.checks.split())
     with tempfile.TemporaryDirectory() as folder:
         database = Path(folder) / "sweep.db"
-        found = search(options.program, scenario, settings, options.first, budget, database)
+        found = search(program, scenario, settings, first, budget, database)
         # The system may have other weaknesses, so the search goes on after them.
         while found.cpu < budget and found.failures and not checks & found.failures.keys():
             if options.controls:
                 break
-            more = search(options.program, scenario, settings, options.first, budget - found.cpu, database)
+            more = search(program, scenario, settings, first, budget - found.cpu, database)
             found = Search(more.verdict, max(found.runs, more.runs), found.cpu + more.cpu,
                            more.failures | found.failures)
     if options.controls:
@@ -141,11 +147,21 @@ def measure(case: Case, options: argparse.Namespace) -> bool:
         is_right = found.cpu < budget and bool(checks & found.failures.keys())
         outcome = "found" if is_right else "missed"
     failures = ", ".join(found.failures)
-    print(f"{case.name:<25} {outcome:<8} {found.runs:>5} {found.cpu:>6.1f}  {failures}", flush=True)
+    print(f"{title:<25} {outcome:<8} {found.runs:>5} {found.cpu:>6.1f}  {failures}", flush=True)
     for check, command in found.failures.items():
         if options.controls or check not in checks:
             print(f"  {check}: {command}", flush=True)
-    return is_right
+    return is_right, found.cpu if is_right else budget
+
+
+def print_ratios(ratios: dict[str, float]) -> None:
+    groups: dict[str, list[float]] = {}
+    for name, system, part, _ in classified_cases():
+        for group in ("all", system, part) if name in ratios else ():
+            groups.setdefault(group, []).append(ratios[name])
+    print("geometric mean of the time, relative to --beside:")
+    for group, values in sorted(groups.items()):
+        print(f"  {group:<14}{statistics.geometric_mean(values):5.2f}  ({len(values)} cases)")
 
 
 def main() -> int:
@@ -153,9 +169,11 @@ def main() -> int:
     parser.add_argument("program", help=argparse.SUPPRESS)
     parser.add_argument("--only", default="", metavar="REGEX", help="the cases whose names match")
     parser.add_argument("--first", type=int, default=random.randrange(1, 1_000_000), metavar="SEED",
-                        help="the first seed (default: a random one)")
+                        help="the first seed, to which each case adds its own offset (default: random)")
     parser.add_argument("--budget", type=int, metavar="SECONDS", help="CPU time for each case")
-    parser.add_argument("--controls", action="store_true", help="search the systems without the bugs")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--controls", action="store_true", help="search the systems without the bugs")
+    mode.add_argument("--beside", type=executable, metavar="PROGRAM", help="also measure this seedbed")
     parser.add_argument("--packages", type=Path, default=ROOT / "build/findings", metavar="FOLDER",
                         help="where other releases are installed (default: build/findings)")
     options = parser.parse_args()
@@ -166,14 +184,19 @@ def main() -> int:
     if not cases:
         parser.error(f"no case matches; expected one of {', '.join(case.name for case in CASES)}")
     print(f"first seed {options.first}\n{'case':<25} {'result':<8} {'seeds':>5} {'CPU s':>6}  failures")
-    right, errors = 0, 0
+    right, errors, ratios = 0, 0, {}
     for case in cases:
         try:
-            right += measure(case, options)
+            is_right, cpu = measure(case, options.program, case.name, options)
+            right += is_right
+            if options.beside:
+                ratios[case.name] = cpu / measure(case, options.beside, "  beside", options)[1]
         except RuntimeError as error:
             errors += 1
             print(f"{case.name:<25} cannot run: {error}", flush=True)
     print(f"{right} of {len(cases)} {'passed' if options.controls else 'found'}")
+    if ratios:
+        print_ratios(ratios)
     return 2 if errors else 1 if options.controls and right < len(cases) else 0
 
 

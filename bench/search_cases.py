@@ -4,6 +4,7 @@ A setting may name a package in braces, which stands for the folder in which it 
 """
 import re
 from dataclasses import dataclass
+from pathlib import Path
 
 PACKAGE = re.compile(r"{(\w+) (\S+)}")
 ETCD_3_4_16 = "with.env.ETCD={conda etcd=3.4.16}/bin/etcd"
@@ -98,3 +99,11 @@ EVERYDAY = [
          ["groups[0].healthcheck.test=/usr/lib/postgresql/15/bin/pg_isready -h db"], 30),
 ]
 CASES = PUBLISHED + OUR_OWN + EVERYDAY
+
+
+def classified_cases() -> list[list[str]]:
+    """Returns the name, the class, the part and the relevant experiments of each case."""
+    lines = (Path(__file__).parent / "order/cases.tsv").read_text().splitlines()
+    rows = [line.split("\t") for line in lines if line[0] != "#"]
+    assert {row[0] for row in rows} == {case.name for case in CASES}, "cases.tsv must list each case"
+    return rows
