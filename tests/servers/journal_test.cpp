@@ -8,6 +8,7 @@
 
 #include <set>
 
+#include "sim/check/temporal/point_pattern.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/servers/search/experiments.h"
 #include "sim/servers/search/promise_filter.h"
@@ -268,6 +269,32 @@ TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
   EXPECT_THAT(parts, ::testing::UnorderedElementsAre("/tmp**", "/.tmp-**"));
   EXPECT_EQ(detail::generalized("unlink /data/c/.tmp-*/y @ f", parts),
             "unlink /data/c/.tmp-**/y @ f");
+}
+
+TEST(VariableWords, LaterNamesShareAPatternUnlessTheyRecur) {
+  detail::LaterFileNames names;
+  names.add_fixed("write /data/log");
+  for (const auto& [file, wanted] : {std::pair{"tmpqwertz", "tmpqwertz"},
+                                     {"tmpasdfgh", "tmp**"},
+                                     {"*_fzm", "*_fzm"},
+                                     {"*_pyfbl", "***"},
+                                     {"snapshot", "snapshot"},
+                                     {"uiopas", "uiopas"},
+                                     {"manifest", "**"},
+                                     {"log", "log"}}) {
+    const std::string point = fmt::format("sync /data/{} @ f", file);
+    EXPECT_EQ(names.name_for(point, 1), fmt::format("sync /data/{} @ f", wanted));
+    EXPECT_TRUE(matches_point(fmt::format("^sync /data/{}$", wanted), point)) << point;
+  }
+  EXPECT_FALSE(matches_point("/data/***", "sync /data/log"));
+  EXPECT_EQ(names.name_for("sync /data/manifest", 2), "sync /data/manifest");
+}
+
+TEST_F(Journals, OnlyASweepThatRepeatsItsRowsHasBriefAudits) {
+  open("nodes: 1");
+  EXPECT_THAT(journal_->deal(1).experiments.at(0), HasSubstr("audits: brief"));
+  journal_->deal_each_row_once();
+  EXPECT_THAT(journal_->deal(2).experiments.at(0), Not(HasSubstr("brief")));
 }
 
 TEST_F(Journals, ADamagedRecordIsSkippedOrStaysValid) {

@@ -21,7 +21,7 @@ constexpr std::string_view function_of_frame(std::string_view frame) {
   return frame.substr(0, frame.find('+'));
 }
 
-/// In a pattern, this stands for the rest of a word.
+/// In a pattern, this stands for the rest of a word. Of three asterisks, the first is literal.
 inline constexpr std::string_view kAnyWord = "**";
 
 constexpr bool is_in_word(char c) {
@@ -32,7 +32,9 @@ constexpr bool is_in_word(char c) {
 constexpr std::size_t end_of_match(std::string_view pattern, std::string_view text,
                                    std::size_t at) {
   while (true) {
-    const std::string_view literal = pattern.substr(0, pattern.find(kAnyWord));
+    std::size_t size = pattern.find(kAnyWord);
+    if (size != pattern.npos && pattern.substr(size).starts_with("***")) ++size;
+    const std::string_view literal = pattern.substr(0, size);
     if (!text.substr(at).starts_with(literal)) return text.npos;
     at += literal.size();
     if (literal.size() == pattern.size()) return at;

@@ -107,8 +107,9 @@ void begin_episode_audit(const Scenario& s, ServerJournal& journal) {
   const bool may_destroy = runs_commands(s.workload) &&
                            s.workload->suite->has_own_final_command() &&
                            !journal.is_audit_harmless && state.passed == 0;
-  state.is_brief = journal.ends_early && s.workload && s.properties.empty() && !has_targets(s) &&
-                   can_repeat_workload(s) && journal.is_audit_repeatable && !may_destroy;
+  state.is_brief = journal.has_brief_audits && s.workload && s.properties.empty() &&
+                   !has_targets(s) && can_repeat_workload(s) && journal.is_audit_repeatable &&
+                   !may_destroy;
 }
 
 Verdict verdict_of_audit(const Result& result) {

@@ -7,8 +7,8 @@
 // Any other verdict ends the run, so no later restart can heal what an episode has broken, and no
 // later write can hide a loss. The run's result is then that of this audit.
 //
-// In a swarm, that audit is brief: it needs fewer operations if none fails, reads a sample of the
-// earlier rounds, and may pass early (early_audit.h). A thorough audit then follows the last one.
+// With `brief_audits`, it needs fewer operations if none fails, reads a sample of the earlier
+// rounds, and may pass early (early_audit.h). A thorough audit then follows the last one.
 #pragma once
 
 #include "sim/run/result.h"

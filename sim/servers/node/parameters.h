@@ -62,7 +62,7 @@ struct Parameters {
   bool instant_warmup_syncs = false;
   TextMap actions;
   Duration processing;
-  bool ends_early = false, forks_python = false;
+  bool ends_early = false, brief_audits = false, forks_python = false;
   bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
   bool requires_strikes = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
@@ -174,6 +174,10 @@ struct Parameters {
   }
 
   constexpr void audit_parameters(auto& p) {
+    p("brief_audits", brief_audits,
+      "whether an episode's audit ends as soon as it passes, and only the last one waits for "
+      "`settle`; it needs `ends_early`, and swarms that repeat their experiments set it",
+      kNotDrawn);
     p("audits_episodes", audits_episodes,
       "whether the run ends with the audit of its last episode, regardless of `duration`, and "
       "stops its clients for each audit even if they cannot continue; swarms set it",

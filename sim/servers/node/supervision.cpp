@@ -90,6 +90,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   ServerJournal& journal = server_journal(ctx);
   journal.forbids_exits = parameters_.exits == Exits::kForbid;
   journal.ends_early = parameters_.ends_early;
+  journal.has_brief_audits = parameters_.ends_early && parameters_.brief_audits;
   journal.audits_episodes |= parameters_.audits_episodes;
   journal.is_audit_repeatable = parameters_.repeat_audit != RepeatAudit::kNever;
   journal.is_audit_harmless = parameters_.repeat_audit == RepeatAudit::kAlways;

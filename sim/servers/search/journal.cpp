@@ -52,6 +52,7 @@ class Journal final : public ExperimentJournal {
     add_inherited_exclusions(excluded_);
     for (const Pilot::Point& point : pilot_.points) {
       points_.add(point);
+      file_names_.add_fixed(point.name);
       if (PointName(point.name).has_address()) build_ = hash_of(build_, hash_text(point.name));
     }
     if (std::ranges::count(excluded_, "faults") > 0) return;
@@ -63,6 +64,9 @@ class Journal final : public ExperimentJournal {
   }
 
   void inherit(std::span<const ExperimentRecord> records) override {
+    for (const ExperimentRecord& stored : records) {
+      if (stored.strikes > 0) file_names_.add_fixed(stored.trigger);
+    }
     for (const ExperimentRecord& stored : records) {
       const ExperimentRecord record = without_occurrences(stored);
       adopt(record, shard_.has(key_of(record)));
@@ -104,6 +108,8 @@ class Journal final : public ExperimentJournal {
     has_borrowed_ = hand.like != seed;
     arrange(taken);
     for (auto& [row, conditions, e] : taken) {
+      // A brief audit can miss delayed damage, so it does not suffice for the only try of a row.
+      if (repeats_ && taken.size() > 1) e.steps[0] = e.steps[0].led_by(kAuditsKey, "brief");
       if (has_actions_) e.steps[0] = e.steps[0].led_by(kBackgroundKey, "none");
       if (has_borrowed_) e.steps[0] = e.steps[0].led_by(kLikeKey, std::to_string(hand.like));
       hand.experiments.push_back(ExperimentStep::text_of(e.steps));
@@ -303,7 +309,8 @@ class Journal final : public ExperimentJournal {
   }
 
   void add_discovery(Row& row, const std::string& text) {
-    const std::optional<Discovery> found = Discovery::decode(text);
+    std::optional<Discovery> found = Discovery::decode(text);
+    if (found) found->name = file_names_.name_for(found->name, found->like.value_or(0));
     const auto novelty =
         found ? points_.novelty_of(found->name, found->is_recovering) : std::nullopt;
     if (!novelty || rows_.size() >= kMostRows) return;
@@ -318,7 +325,7 @@ class Journal final : public ExperimentJournal {
       if (rows_.size() == first) return;  // Another context may yield some.
     }
     points_.add(found->name, found->is_recovering);
-    row.record.discoveries.push_back(text);
+    row.record.discoveries.push_back(found->encode());
     origins_.push_back({*novelty, found->is_recovering, found->like, row.key});
     for (std::size_t i = first; i < rows_.size(); ++i) rows_[i].origin = &origins_.back();
   }
@@ -403,6 +410,7 @@ class Journal final : public ExperimentJournal {
   std::map<std::uint64_t, Row*> by_key_;
   std::map<std::string, Tries> triggers_;
   std::map<std::tuple<Experiment::List, bool, std::string>, Tries> kinds_;
+  LaterFileNames file_names_;
   KnownPoints points_;       // Those that have rows.
   std::uint64_t build_ = 0;  // A hash of the stacks of the pilot run.
   std::uint64_t dealt_ = 0, seeds_since_schedule_ = 0;

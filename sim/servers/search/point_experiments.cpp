@@ -213,6 +213,8 @@ class PointRows {
 
   /// A quorum then depends on the damaged server.
   void add_damage() {
+    if (t_.scenario.promise.faults != PromisedFaults::kAll)
+      t_.omissions.insert("damaged files (they need `promise.faults: all`)");
     if (t_.scenario.nodes != 3 || t_.scenario.promise.survives.value_or(0) == 0) {
       t_.omissions.insert("damaged files (they need `nodes: 3` and `promise.survives: 1`)");
       return;

@@ -4,7 +4,8 @@
 //
 // Each is an entry of `chaos` without `id` and `episode`, or the word that ends an episode. The
 // first one may also have the key `like`, which names the seed whose settings the run is to have.
-// With `background: none`, that seed adds no repeating actions.
+// With `background: none`, that seed adds no repeating actions, and `audits: brief` sets
+// `with.brief_audits`.
 // The step `{ slow_start: SERVICE }` stands for `with.slow_start` and some load after that boot.
 #pragma once
 
@@ -64,7 +65,7 @@ class ExperimentStep {
 Duration expected_length(std::span<const ExperimentStep> steps);
 
 inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start",
-                                  kBackgroundKey = "background";
+                                  kBackgroundKey = "background", kAuditsKey = "audits";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.
 std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments);
 

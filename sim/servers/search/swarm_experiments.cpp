@@ -45,9 +45,13 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
   std::uint32_t episode = 0;
   for (const std::string& text : experiments) {
     std::vector<ExperimentStep> steps = ExperimentStep::parse(text);
-    if (steps[0].has(kBackgroundKey) && steps[0].text(kBackgroundKey) != "none")
-      throw CannotRun(fmt::format("--experiment {}: `background` can only be `none`", text));
-    steps[0] = steps[0].without(kLikeKey).without(kBackgroundKey);
+    if (episode == 0 && steps[0].has(kAuditsKey))
+      drawn.settings.emplace_back("with.brief_audits", "true");
+    for (const auto& [name, only] : {std::pair(kBackgroundKey, "none"), {kAuditsKey, "brief"}}) {
+      if (steps[0].has(name) && steps[0].text(name) != only)
+        throw CannotRun(fmt::format("--experiment {}: `{}` can only be `{}`", text, name, only));
+    }
+    steps[0] = steps[0].without(kLikeKey).without(kBackgroundKey).without(kAuditsKey);
     const std::uint64_t key = hash_text(ExperimentStep::text_of(steps)) >> 32;
     const bool is_excluded = has_any_fault(scenario, steps, without);
     bool begins_episode = true;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/check/temporal/point_pattern.h"
+#include "sim/servers/search/point.h"
 
 namespace seedbed::detail {
 
@@ -15,20 +15,29 @@ std::vector<std::string> tokens_of(std::string_view name) {
   return tokens;
 }
 
-/// Returns the names that the other recording lacks, without the words that it lacks. Such a word
-/// keeps its first `stem` letters, as in "tmp**".
+/// Replaces all other words. Each keeps its first `stem` letters, as in "tmp**", or its first `*`.
+static std::string masked_name(const std::string& name, const std::set<std::string>& words,
+                               std::size_t stem) {
+  std::string pattern;
+  for (const std::string& token : tokens_of(name)) {
+    const bool stays = words.contains(token) || token == "*" || token.ends_with(kAnyWord);
+    const std::size_t kept = std::min(stem, std::max<std::size_t>(token.find('*'), 1));
+    pattern += stays || !is_in_word(token[0]) || kept >= token.size()
+                   ? token
+                   : token.substr(0, kept).append(kAnyWord);
+  }
+  return pattern;
+}
+
+/// Returns the names that the other recording lacks, without the words that it lacks.
 static std::set<std::string> masked_names(const std::set<std::string>& own,
                                           const std::set<std::string>& other, std::size_t stem) {
   std::set<std::string> words, masked;
   for (const std::string& name : other)
     std::ranges::copy(tokens_of(name), std::inserter(words, words.end()));
   for (const std::string& name : own) {
-    std::string pattern;
-    for (const std::string& token : tokens_of(name)) {
-      if (words.contains(token) || token == "*" || !is_in_word(token[0])) pattern += token;
-      else pattern += token.substr(0, std::min(stem, token.find('*'))).append(kAnyWord);
-    }
-    if (pattern != name) masked.insert(pattern);
+    if (const std::string pattern = masked_name(name, words, stem); pattern != name)
+      masked.insert(pattern);
   }
   return masked;
 }
@@ -76,6 +85,27 @@ std::string generalized(std::string name, const std::set<std::string>& parts) {
     }
   }
   return name;
+}
+
+void LaterFileNames::add_fixed(std::string_view name) {
+  std::ranges::copy(tokens_of(name), std::inserter(words_, words_.end()));
+}
+
+std::string LaterFileNames::name_for(std::string point, std::uint64_t run) {
+  constexpr int kMostInFolder = 4;
+  const PointName parsed(point);
+  if (!parsed.is_on_disk()) return point;
+  const std::string& path = parsed.subject;
+  const auto [entry, is_new] = paths_.try_emplace(path, run, path);
+  auto& [first_run, name] = entry->second;
+  if (first_run != run) return point;
+  if (is_new) {
+    const std::string narrow = masked_name(path, words_, 3), wide = masked_name(path, words_, 0);
+    const std::string folder = wide.substr(0, wide.rfind('/') + 1);
+    if (++shapes_[narrow] > 1) name = narrow;
+    else if (wide != path && ++shapes_[folder] > kMostInFolder) name = wide;
+  }
+  return point.replace(split_at_caller(point).first.size() - path.size(), path.size(), name);
 }
 
 }  // namespace seedbed::detail
