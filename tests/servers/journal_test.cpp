@@ -234,6 +234,18 @@ TEST_F(Journals, AFailureAtOneOccurrenceInAnOlderJournalComesFirst) {
   EXPECT_EQ(dealt_.count("during backup: sync /data/a | crash"), 1U);
 }
 
+TEST_F(Journals, AFailureAtADiscoveredFirstUseInAnOlderJournalComesFirst) {
+  open("nodes: 1");
+  const std::string point = detail::Discovery{"mkdir /data/b", {1}, false, 0, 1, {}, 1_s}.encode();
+  const ExperimentRecord old[] = {{"all servers", "crash", Ending::kPassed, 1, 0, "", {point}},
+                                  {"first use: mkdir /data/b", "crash", Ending::kFailed, 1}};
+  journal_->inherit(old);
+  EXPECT_EQ(std::ranges::count(journal_->records(), Ending::kFailed, &ExperimentRecord::outcome),
+            1);
+  play(1);
+  EXPECT_EQ(dealt_.count("after more load: mkdir /data/b | crash"), 1U);
+}
+
 TEST_F(Journals, EachTryChoosesItsConditions) {
   pilot_.points = {{detail::Pilot::Context::kAction, "backup", "write /data/a", {1}, 41, 1_s, 1_s}};
   EXPECT_THAT(entries("nodes: 1", 30),

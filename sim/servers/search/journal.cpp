@@ -68,7 +68,11 @@ class Journal final : public ExperimentJournal {
       if (stored.strikes > 0) file_names_.add_fixed(stored.trigger);
     }
     for (const ExperimentRecord& stored : records) {
-      const ExperimentRecord record = without_occurrences(stored);
+      ExperimentRecord record = without_occurrences(stored);
+      // Earlier releases also gave this label to the points that an experiment reached early.
+      constexpr std::string_view kFirstUse = "first use: ";
+      if (const auto at = record.trigger.find(kFirstUse); at != std::string::npos && !find(record))
+        record.trigger.replace(at, kFirstUse.size(), "after more load: ");
       adopt(record, shard_.has(key_of(record)));
       learn(record);
       if (Row* const row = find(record)) row->earlier_strikes = row->record.strikes;
