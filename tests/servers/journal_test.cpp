@@ -283,6 +283,18 @@ TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
             "unlink /data/c/.tmp-**/y @ f");
 }
 
+TEST(VariableWords, ARandomNameMayContainHyphens) {
+  const auto parts = detail::variable_parts(
+      {"sync /data/log", "sync /data/up/*", "sync /data/up/*-Kq-*", "sync /data/up/xY-*"},
+      {"sync /data/log", "sync /data/up/*", "sync /data/up/-*-Zb", "sync /data/up/Tr-*-*"});
+  for (const char* name : {"*", "*-Kq-*", "-ab-", "w-*-*-v"})
+    EXPECT_EQ(detail::generalized(fmt::format("sync /data/up/{}", name), parts),
+              "sync /data/up/**");
+  EXPECT_TRUE(matches_point("^sync /**-old.**$", "sync /a-b-old.c-d"));
+  EXPECT_FALSE(matches_point("^sync /**-old$", "sync /old"));
+  EXPECT_FALSE(matches_point("^sync /**-old$", "sync /-old"));
+}
+
 TEST(VariableWords, LaterNamesShareAPatternUnlessTheyRecur) {
   detail::LaterFileNames names;
   names.add_fixed("write /data/log");

@@ -21,7 +21,8 @@ constexpr std::string_view function_of_frame(std::string_view frame) {
   return frame.substr(0, frame.find('+'));
 }
 
-/// In a pattern, this stands for the rest of a word. Of three asterisks, the first is literal.
+/// In a pattern, this stands for the rest of a word, and for any further words that hyphens join to
+/// it. Of three asterisks, the first is literal.
 inline constexpr std::string_view kAnyWord = "**";
 
 constexpr bool is_in_word(char c) {
@@ -38,9 +39,17 @@ constexpr std::size_t end_of_match(std::string_view pattern, std::string_view te
     if (!text.substr(at).starts_with(literal)) return text.npos;
     at += literal.size();
     if (literal.size() == pattern.size()) return at;
-    if (at == text.size() || !is_in_word(text[at])) return text.npos;
-    while (at < text.size() && is_in_word(text[at])) ++at;
     pattern.remove_prefix(literal.size() + kAnyWord.size());
+    std::size_t end = at;
+    while (end < text.size() && (is_in_word(text[end]) || text[end] == '-')) ++end;
+    // It leaves as many hyphens as the pattern needs before the next other separator.
+    for (std::size_t i = 0; i < pattern.size() && (is_in_word(pattern[i]) || pattern[i] == '-');
+         ++i) {
+      if (pattern[i] == '-' && (end == at || (end = text.rfind('-', end - 1)) == text.npos))
+        return text.npos;
+    }
+    if (end <= at) return text.npos;
+    at = end;
   }
 }
 

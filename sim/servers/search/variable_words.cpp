@@ -26,6 +26,11 @@ static std::string masked_name(const std::string& name, const std::set<std::stri
                    ? token
                    : token.substr(0, kept).append(kAnyWord);
   }
+  // A random name may contain hyphens, so the first pattern in it stands for all of its rest.
+  for (std::size_t at = 0; (at = pattern.find(kAnyWord, at)) != pattern.npos;) {
+    at += pattern.substr(at).starts_with("***") ? kAnyWord.size() + 1 : kAnyWord.size();
+    pattern.erase(at, end_of_match(kAnyWord, pattern, at - 1) - at);
+  }
   return pattern;
 }
 
@@ -50,14 +55,17 @@ std::set<std::string> variable_parts(const std::set<std::string>& first,
       for (std::size_t at = 0; at < name.size() && second.contains(name); ++at) {
         // A word with a digit is variable anyway.
         const std::size_t end = end_of_match(part, name, at);
-        if (end != name.npos && tokens_of(name.substr(0, end)).back().find('*') == name.npos)
-          return true;
+        if (end != name.npos && name.find('*', at) >= end) return true;
       }
       return false;
     });
   };
   for (const std::size_t stem : {0U, 3U}) {
-    for (std::string pattern : masked_names(first, second, stem)) {
+    // The shortest patterns are the widest, and make most of the others redundant.
+    std::vector<std::string> patterns;
+    std::ranges::copy(masked_names(first, second, stem), std::back_inserter(patterns));
+    std::ranges::stable_sort(patterns, {}, &std::string::size);
+    for (std::string pattern : patterns) {
       // The second recording may only have missed the point, so it must have a counterpart.
       const auto is_counterpart = [&](const std::string& name) {
         return !first.contains(name) && end_of_match(pattern, name, 0) == name.size();
