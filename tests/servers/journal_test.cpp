@@ -274,6 +274,17 @@ TEST_F(Journals, ThePromiseCountsTheServersThatFailTogether) {
   EXPECT_FALSE(allows("repair: mend", "[{crash: all}, {action: mend}, {crash: n1}]"));
 }
 
+TEST_F(Journals, AnInterruptedActionRunsAgainBeforeTheSecondRestart) {
+  EXPECT_THAT(entries("nodes: 1", 40), HasSubstr("action: \"backup\", on: it"));
+}
+
+TEST_F(Journals, ADiskStaysFullForLongerIfItHasRefusedNothing) {
+  const auto long_fault = HasSubstr("disk_full: it, for: 15s..45s");
+  EXPECT_THAT(entries("nodes: 1", 40), Not(long_fault));
+  journal_->learn({"write /data/a", "full disk", Ending::kNotStruck, 0, 1});
+  EXPECT_THAT(play(40), long_fault);
+}
+
 TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
   const auto parts = detail::variable_parts(
       {"write /data/log", "write /data/tmpqwertz", "sync /data/a/.tmp-ab_*/x", "sync /data/b/late"},

@@ -337,6 +337,7 @@ class Journal final : public ExperimentJournal {
   /// Returns the row's experiment with all the steps of one try.
   Experiment finished(const Row& row, std::uint64_t conditions) const {
     Experiment e = row.experiment;
+    if (row.record.misses > 0 && !e.steps_after_miss.empty()) e.steps = e.steps_after_miss;
     const auto waits = [](const ExperimentStep& step) { return step.has("wait"); };
     const auto trigger = std::find_if(e.steps.rbegin(), e.steps.rend(), waits);
     if (e.patience > Duration{} && row.of_trigger->misses > 0 && trigger != e.steps.rend())

@@ -95,7 +95,7 @@ class PointRows {
                            .with("chance", "100%")
                            .with("for", 30_ms)
                            .with("ends_after", R"(reaches "sync ")");
-    add_row("failed sync", {error, later_crash()}).second_restart = {kill("crash")};
+    add_row("failed sync", {error, later_crash()}).second_restart = second_restart("crash");
     // The next write to the same page would take the lost data to the disk after all.
     const PointName write("write " + point_.subject);
     const auto is_that_write = [&](const Pilot::Point& p) {
@@ -111,11 +111,23 @@ class PointRows {
 
   /// Small appends still fit into their block, so it takes many of them until one fails.
   void add_full_disk() {
-    const Duration length = is_under_load() ? 3_s : 100_ms;
-    const Step crash =
-        is_under_load() ? kill("crash").at(Table::around(length + 1_s)) : later_crash();
-    add_row("full disk", {Table::step("disk_full", "it", length), crash}).second_restart = {
-        kill("crash")};
+    const auto steps_for = [&](Duration length) -> std::vector<Step> {
+      return {Table::step("disk_full", "it", length),
+              is_under_load() ? kill("crash").at(Table::around(length + 1_s)) : later_crash()};
+    };
+    Experiment& row = add_row("full disk", steps_for(is_under_load() ? 3_s : 100_ms));
+    row.second_restart = second_restart("crash");
+    if (is_under_load()) row.steps_after_miss = approached(steps_for(30_s));
+  }
+
+  /// What an interrupted action has left behind may do harm only when that action runs again.
+  std::vector<Step> second_restart(std::string_view fault) const {
+    if (approach_.steps.empty() || !approach_.steps.back().has("action")) return {kill(fault)};
+    for (const auto& [name, length] : t_.actions()) {
+      if (name == approach_.steps.back().text("action"))
+        return {Table::action(name, "it"), kill(fault).at(length)};
+    }
+    return {kill(fault)};
   }
 
   void add_network_faults() {
@@ -196,7 +208,8 @@ class PointRows {
   void add_kill(std::string_view fault) {
     if (approach_.redundant.contains(fault)) return;
     Experiment& row = add_row(fault, {kill(fault)});
-    if (point_.is_on_disk()) row.second_restart = {kill(fault == "terminate" ? fault : "crash")};
+    if (point_.is_on_disk())
+      row.second_restart = second_restart(fault == "terminate" ? fault : "crash");
   }
   void add_reset() { add_row("reset", {Step("reset", "it")}); }
   void add_drop() {
@@ -208,7 +221,7 @@ class PointRows {
   void add_stall() {
     Experiment& row = add_row("stall and crash", {Table::step("stall", "it", 20_ms),
                                                   kill("crash").led_by("after", "over stall")});
-    if (point_.is_on_disk()) row.second_restart = {kill("crash")};
+    if (point_.is_on_disk()) row.second_restart = second_restart("crash");
   }
 
   /// A quorum then depends on the damaged server.
@@ -234,7 +247,8 @@ class PointRows {
     add("corrupt_file", "bits", "8");
   }
 
-  Experiment& add_row(std::string_view fault, std::vector<Step> steps) {
+  /// Adds the way to the point, and lets the first of these steps wait for it.
+  std::vector<Step> approached(std::vector<Step> steps) const {
     Step& first = steps[0] = steps[0].led_by("wait", approach_.wait);
     if (approach_.occurrences > 1)
       first = first.led_by("occurrence", Range<std::uint64_t>{1, approach_.occurrences});
@@ -242,8 +256,12 @@ class PointRows {
     if (approach_.delay) first = first.at(*approach_.delay);
     steps.insert(steps.begin(), approach_.steps.begin(), approach_.steps.end());
     if (is_recovery() && !t_.is_promised(steps)) confine_to(node_, t_.scenario, steps);
+    return steps;
+  }
+
+  Experiment& add_row(std::string_view fault, std::vector<Step> steps) {
     Experiment row = {Table::main_path_if(approach_.is_main_path), approach_.label + point_.text,
-                      std::string(fault), std::move(steps)};
+                      std::string(fault), approached(std::move(steps))};
     if (approach_.way == Approach::Way::kFirstUse) row.place = Experiment::Place::kFirst;
     row.occurrences = is_under_load() ? 0 : approach_.occurrences;
     return t_.rows.emplace_back(std::move(row));
