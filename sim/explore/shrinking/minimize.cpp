@@ -8,6 +8,7 @@
 #include "sim/explore/delta_debugging.h"
 #include "sim/explore/shrinking/concrete.h"
 #include "sim/explore/shrinking/shrink.h"
+#include "sim/explore/shrinking/undisturbed_operations.h"
 #include "sim/scenario/yaml/scenario_lines.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "sim/workload/workload.h"
@@ -54,8 +55,10 @@ class Minimizer {
   }
 
   Reproduction run_operations_first() {
+    const std::shared_ptr<const Lists> all = now_.lists;
     shorten(&Lists::operations);
     shorten(&Lists::chaos);
+    adopt(shrinking::with_undisturbed_operations(now_, all->operations));
     fewer_clients();
     small_values();
     round_times();
