@@ -88,12 +88,36 @@ std::vector<ExperimentRecord> decode_experiments(std::string_view text) {
   return records;
 }
 
+std::string encode_failed_runs(const FailedRuns& runs) {
+  std::string text;
+  for (const auto& [row, run] : runs) {
+    text += fmt::format("{} {}{}", run.seed, as_field(row.first), as_field(row.second));
+    for (const std::string& experiment : run.experiments) text += as_field(experiment);
+    text += '\n';
+  }
+  return text;
+}
+
+FailedRuns decode_failed_runs(std::string_view text) {
+  FailedRuns runs;
+  std::istringstream lines{std::string(text)};
+  for (std::string line, trigger, fault; std::getline(lines, line);) {
+    std::istringstream in(line);
+    FailedRun run;
+    std::getline(std::getline((in >> run.seed).ignore(), trigger, '\t'), fault, '\t');
+    for (std::string field; std::getline(in, field, '\t');) run.experiments.push_back(field);
+    if (!run.experiments.empty()) runs[{trigger, fault}] = std::move(run);
+  }
+  return runs;
+}
+
 void StoredJournal::add(const StoredJournal& other) {
   if (pilot.empty()) pilot = other.pilot;
   if (omissions.empty()) omissions = other.omissions;
   if (pilot_failure.empty()) pilot_failure = other.pilot_failure;
   known.insert(other.known.begin(), other.known.end());
   accepted.insert(other.accepted.begin(), other.accepted.end());
+  earlier_failures.insert(other.earlier_failures.begin(), other.earlier_failures.end());
   unite(inherited, other.inherited);
   unite(table, other.table);
 }

@@ -39,6 +39,18 @@ std::string counts_of(const ExperimentRecords& records);
 std::string encode_experiments(std::span<const ExperimentRecord> records);
 std::vector<ExperimentRecord> decode_experiments(std::string_view text);
 
+/// A run in which an experiment has failed.
+struct FailedRun {
+  std::uint64_t seed = 0;
+  std::vector<std::string> experiments;  // The values of --experiment. None has a tab.
+
+  bool operator==(const FailedRun&) const = default;
+};
+/// By the trigger and the fault of that experiment.
+using FailedRuns = std::map<std::pair<std::string, std::string>, FailedRun>;
+std::string encode_failed_runs(const FailedRuns& runs);
+FailedRuns decode_failed_runs(std::string_view text);
+
 /// What a sweep's database holds about the search of one scenario, in addition to its runs.
 struct StoredJournal {
   std::string pilot = {};                        // The recording.
@@ -49,6 +61,7 @@ struct StoredJournal {
       {};  // A check that the pilot run has failed, so the sweep cannot pass.
   /// The fingerprints of the failures of earlier sweeps, and of those that --accept has named.
   std::set<std::uint64_t> known = {}, accepted = {};
+  FailedRuns earlier_failures = {};  // The latest one of each row in the earlier sweeps.
 
   /// Adds the rows of another shard.
   void add(const StoredJournal& other);

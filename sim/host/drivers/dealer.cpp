@@ -43,6 +43,10 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
       if (row.fingerprint && is_failure(row.ending)) all.known.insert(*row.fingerprint);
       for (const LaterFailure& later : row.details.later_failures)
         all.known.insert(later.fingerprint);
+      for (const ExperimentRecord& record : row.details.outcomes) {
+        if (record.outcome != ExperimentRecord::Outcome::kFailed) continue;
+        all.earlier_failures[{record.trigger, record.fault}] = {row.job.seed, row.details.dealt};
+      }
       outcomes.insert(outcomes.end(), row.details.outcomes.begin(), row.details.outcomes.end());
     });
   }
@@ -57,6 +61,7 @@ void Dealer::inherit(std::uint32_t scenario, std::vector<ResultStore>& earlier) 
   searches_[scenario].journal->inherit(all.inherited);
   StoredJournal stored = ours.journal;
   stored.known.merge(all.known);
+  stored.earlier_failures.merge(all.earlier_failures);
   stored.inherited = searches_[scenario].journal->records();
   store_.set_journal(scenario, std::move(stored));
 }

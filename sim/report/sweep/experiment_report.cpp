@@ -28,6 +28,18 @@ static std::ptrdiff_t tried_earlier(const SweepSummary& summary, std::uint32_t s
   return std::ranges::count_if(summary.scenarios()[scenario].journal.inherited, counts);
 }
 
+std::vector<ExperimentRecord> failed_only_earlier(const SweepSummary& summary,
+                                                  std::uint32_t scenario) {
+  const ExperimentRecords& ours = summary.outcomes(scenario);
+  std::vector<ExperimentRecord> rows = summary.scenarios()[scenario].journal.inherited;
+  std::erase_if(rows, [&](const ExperimentRecord& old) {
+    const auto same = ours.find({old.trigger, old.fault});
+    return old.outcome != ExperimentRecord::Outcome::kFailed ||
+           (same != ours.end() && same->second.outcome == old.outcome);
+  });
+  return rows;
+}
+
 std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint32_t scenario) {
   if (summary.outcomes(scenario).empty()) return {};
   const SweptScenario& swept = summary.scenarios()[scenario];
@@ -36,10 +48,7 @@ std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint
                   counts_of(summary.outcomes(scenario)))};
   if (const std::ptrdiff_t earlier = tried_earlier(summary, scenario); earlier > 0)
     lines.push_back(fmt::format("  earlier sweeps have tried {} of the untried ones", earlier));
-  for (const ExperimentRecord& old : swept.journal.inherited) {
-    const auto same = summary.outcomes(scenario).find({old.trigger, old.fault});
-    if (old.outcome != ExperimentRecord::Outcome::kFailed) continue;
-    if (same != summary.outcomes(scenario).end() && same->second.outcome == old.outcome) continue;
+  for (const ExperimentRecord& old : failed_only_earlier(summary, scenario)) {
     lines.push_back(
         fmt::format("  {} ({}) failed only in an earlier sweep; replay that run to confirm a fix",
                     standard_fault_name(old.fault), old.trigger));

@@ -12,7 +12,10 @@ namespace seedbed::host {
 
 /// The counts of the scenario's experiments, and the kinds that were left out.
 std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint32_t scenario);
-/// The same with every row, or null if the scenario has no experiments.
+/// The rows that have failed in an earlier sweep, but not in this one.
+std::vector<ExperimentRecord> failed_only_earlier(const SweepSummary& summary,
+                                                  std::uint32_t scenario);
+/// The counts with every row, or null if the scenario has no experiments.
 nlohmann::ordered_json search_json(const SweepSummary& summary, std::uint32_t scenario);
 /// A document with that of each scenario.
 std::string experiments_json(const SweepSummary& summary);

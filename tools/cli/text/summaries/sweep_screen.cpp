@@ -69,7 +69,7 @@ void lay_out_coverage(const SweepReport& report, Layout& layout) {
 
 /// Shows as many fingerprints as there is room for, with the most important one last.
 void lay_out_groups(const SweepReport& report, Layout& layout) {
-  constexpr std::size_t kMostGroups = 8;
+  constexpr std::size_t kMostGroups = 8, kMostTitles = 4;
   constexpr std::size_t kMessageLines = 12;
   const std::vector<const FailureGroup*> groups = report.summary->groups();
   std::vector<Layout::Form> forms;
@@ -83,8 +83,11 @@ void lay_out_groups(const SweepReport& report, Layout& layout) {
     }
     text.insert(0, '\n' + group_text(report, group));
     const std::size_t rest = groups.size() - i - 1;
-    const std::string omitted =
+    std::string omitted =
         fmt::format("\n... {} (see --verbose)\n", count_of(rest, "more fingerprint"));
+    // A long command must not hide that there is another new failure.
+    for (std::size_t other = i + 1; other < std::min(groups.size(), i + 1 + kMostTitles); ++other)
+      omitted += fmt::format("    {}\n", group_title(*groups[other]));
     forms.push_back(
         {i == 0 ? Priority::kRequired : Priority::kMedium, rest == 0 ? text : omitted + text});
   }

@@ -4,8 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "sim/report/gap_report.h"
+#include "sim/report/sweep/experiment_report.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
 
@@ -79,6 +81,24 @@ std::string missing_text(const SweepReport& report) {
   return text + '\n';
 }
 
+/// The commands are not wrapped, so that they can be copied.
+std::string earlier_failures_text(const SweepReport& report) {
+  constexpr std::size_t kMostCommands = 3;
+  std::set<std::string> commands;
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    const FailedRuns& runs = report.summary->scenarios()[i].journal.earlier_failures;
+    for (const ExperimentRecord& old : failed_only_earlier(*report.summary, i)) {
+      const auto run = runs.find({old.trigger, old.fault});
+      if (run == runs.end() || commands.size() == kMostCommands) continue;
+      RunRow row{.job = {run->second.seed, i}};
+      row.details.dealt = run->second.experiments;
+      commands.insert(styled(Style::kDim, command_of(report, row)));
+    }
+  }
+  if (commands.empty()) return "";
+  return fmt::format("to replay the earlier failures:\n  {}\n", fmt::join(commands, "\n  "));
+}
+
 /// What follows the verdict on its line.
 std::vector<std::string> remarks_of(const SweepReport& report) {
   const SweepSummary& summary = *report.summary;
@@ -105,6 +125,14 @@ std::vector<std::string> remarks_of(const SweepReport& report) {
 
 }  // namespace
 
+std::string group_title(const FailureGroup& group) {
+  const RunRow& first = group.first();
+  const std::string title = fmt::format(
+      "{}  {:016x}  {}", first.check, first.fingerprint.value_or(0), count_of(group.count, "seed"));
+  return styled(group.unexpected > 0 ? Style::kRed : Style::kGreen, title) +
+         (status_of(group).empty() ? "" : fmt::format("  ({})", status_of(group)));
+}
+
 std::string group_text(const SweepReport& report, const FailureGroup& group) {
   const RunRow& first = group.first();
   std::string where = fmt::format("first seed {}{}", first.job.seed, of_scenario(report, first));
@@ -113,11 +141,7 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
                          of_scenario(report, group.cheapest), grouped(group.cheapest.events));
   }
   if (group.parts.size() > 1) where += fmt::format(", in {} scenarios", group.parts.size());
-  const std::string title = fmt::format(
-      "{}  {:016x}  {}", first.check, first.fingerprint.value_or(0), count_of(group.count, "seed"));
-  return fmt::format("{}{}\n  {}\n{}\n  {}\n",
-                     styled(group.unexpected > 0 ? Style::kRed : Style::kGreen, title),
-                     status_of(group).empty() ? "" : fmt::format("  ({})", status_of(group)), where,
+  return fmt::format("{}\n  {}\n{}\n  {}\n", group_title(group), where,
                      wrapped("  " + group.cheapest.message, screen_width(stdout)),
                      styled(Style::kDim, command_of(report, group.cheapest)));
 }
@@ -180,7 +204,7 @@ std::string totals_text(const SweepReport& report) {
   const std::vector<SweepWarning> warnings = warnings_of(report);
   for (const SweepWarning& warning : warnings) unmet += "note: " + warning.message + '\n';
   if (!warnings.empty()) unmet += "--json and --report list the command that replays each note\n";
-  text += wrapped(shown(unmet), screen_width(stdout));
+  text += wrapped(shown(unmet), screen_width(stdout)) + earlier_failures_text(report);
   const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
                           : verdict == Verdict::kFail ? "FAIL"

@@ -8,6 +8,8 @@
 
 namespace seedbed::cli {
 
+/// Its check, its fingerprint, its number of seeds and its status, without a line break.
+std::string group_title(const FailureGroup& group);
 /// One failure signature, ending with the command that replays it.
 std::string group_text(const SweepReport& report, const FailureGroup& group);
 /// Offers `seedbed debug` for the first unexpected failure of real servers, or returns "".
