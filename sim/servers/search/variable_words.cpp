@@ -6,13 +6,31 @@
 
 namespace seedbed::detail {
 
-std::vector<std::string> tokens_of(std::string_view name) {
+static bool is_letter(char c) { return is_in_word(c) && c != '*' && c != '_'; }
+static bool is_in_compound(char c) { return is_in_word(c) || c == '-'; }
+
+static std::vector<std::string> split(std::string_view name, bool (*joins)(char)) {
   std::vector<std::string> tokens;
   for (const char c : name) {
-    if (tokens.empty() || !is_in_word(c) || !is_in_word(tokens.back()[0])) tokens.emplace_back();
+    if (tokens.empty() || !joins(c) || !joins(tokens.back()[0])) tokens.emplace_back();
     tokens.back() += c;
   }
   return tokens;
+}
+
+std::vector<std::string> tokens_of(std::string_view name) { return split(name, is_in_word); }
+
+static void add_words(std::string_view name, std::set<std::string>& words) {
+  for (const auto joins : {is_in_word, is_in_compound})
+    std::ranges::copy(split(name, joins), std::inserter(words, words.end()));
+}
+
+/// Replaces each hyphenated compound that is not among these words, whatever its parts are.
+static std::string widest_pattern(const std::string& name, const std::set<std::string>& words) {
+  std::string pattern;
+  for (const std::string& token : split(name, is_in_compound))
+    pattern += words.contains(token) || !is_in_compound(token[0]) ? token : kAnyWord;
+  return pattern;
 }
 
 /// Replaces all other words. Each keeps its first `stem` letters, as in "tmp**", or its first `*`.
@@ -38,11 +56,16 @@ static std::string masked_name(const std::string& name, const std::set<std::stri
 static std::set<std::string> masked_names(const std::set<std::string>& own,
                                           const std::set<std::string>& other, std::size_t stem) {
   std::set<std::string> words, masked;
-  for (const std::string& name : other)
-    std::ranges::copy(tokens_of(name), std::inserter(words, words.end()));
+  for (const std::string& name : other) add_words(name, words);
   for (const std::string& name : own) {
-    if (const std::string pattern = masked_name(name, words, stem); pattern != name)
-      masked.insert(pattern);
+    std::string pattern = masked_name(name, words, stem);
+    if (pattern == name) continue;
+    // Hyphens and digits before the first random word are as random as that word.
+    const std::size_t first = pattern.find(kAnyWord);
+    const std::size_t before = first == 0 ? 0 : pattern.find_last_not_of("-*", first - 1);
+    if (stem == 0 && before < first && !is_in_word(pattern[before]))
+      pattern.erase(before + 1, first - before - 1);
+    masked.insert(pattern);
   }
   return masked;
 }
@@ -72,13 +95,17 @@ std::set<std::string> variable_parts(const std::set<std::string>& first,
       };
       if (generalized(pattern, parts) != pattern || std::ranges::none_of(second, is_counterpart))
         continue;
-      pattern.resize(pattern.rfind(kAnyWord) + kAnyWord.size());
-      for (std::size_t from = pattern.find(kAnyWord); from-- > 0;) {
-        const bool may_begin = pattern[from] == '/' || (from == 0 && pattern.starts_with("log "));
-        if (!may_begin || is_ambiguous(pattern.substr(from))) continue;
-        parts.insert(pattern.substr(from));
-        break;
-      }
+      const auto add_part_until = [&](std::size_t end) {
+        for (std::size_t from = pattern.find(kAnyWord); from-- > 0;) {
+          const bool may_begin = pattern[from] == '/' || (from == 0 && pattern.starts_with("log "));
+          const std::string part = pattern.substr(from, end - from);
+          if (may_begin && !is_ambiguous(part)) return parts.insert(part), true;
+        }
+        return false;
+      };
+      // What follows the last random word may be all that tells the name from a fixed one.
+      if (!add_part_until(pattern.rfind(kAnyWord) + kAnyWord.size()))
+        add_part_until(pattern.size());
     }
   }
   return parts;
@@ -95,23 +122,24 @@ std::string generalized(std::string name, const std::set<std::string>& parts) {
   return name;
 }
 
-void LaterFileNames::add_fixed(std::string_view name) {
-  std::ranges::copy(tokens_of(name), std::inserter(words_, words_.end()));
-}
+void LaterFileNames::add_fixed(std::string_view name) { add_words(name, words_); }
 
 std::string LaterFileNames::name_for(std::string point, std::uint64_t run) {
-  constexpr int kMostInFolder = 4;
+  constexpr std::size_t kMostInFolder = 4;
   const PointName parsed(point);
   if (!parsed.is_on_disk()) return point;
   const std::string& path = parsed.subject;
   const auto [entry, is_new] = paths_.try_emplace(path, run, path);
   auto& [first_run, name] = entry->second;
-  if (first_run != run) return point;
-  if (is_new) {
-    const std::string narrow = masked_name(path, words_, 3), wide = masked_name(path, words_, 0);
-    const std::string folder = wide.substr(0, wide.rfind('/') + 1);
-    if (++shapes_[narrow] > 1) name = narrow;
-    else if (wide != path && ++shapes_[folder] > kMostInFolder) name = wide;
+  const std::string narrow = masked_name(path, words_, 3), wide = widest_pattern(path, words_);
+  // A name such as "*-*-x" recurs by chance.
+  const auto letters = [](std::string_view text) { return std::ranges::count_if(text, is_letter); };
+  if (first_run != run && letters(path) >= letters(wide) + 3) return point;
+  if (is_new && wide != path) {
+    if (!stems_.insert(narrow).second) name = narrow;
+    std::set<std::string>& names = folders_[wide.substr(0, wide.rfind('/') + 1)];
+    if (names.size() < kMostInFolder) names.insert(name);
+    if (!names.contains(name)) name = wide;
   }
   return point.replace(split_at_caller(point).first.size() - path.size(), path.size(), name);
 }

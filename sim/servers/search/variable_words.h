@@ -28,8 +28,8 @@ class LaterFileNames {
   std::string name_for(std::string point, std::uint64_t run);
 
  private:
-  std::set<std::string> words_;
-  std::map<std::string, int> shapes_;  // How many paths have fitted each pattern or folder.
+  std::set<std::string> words_, stems_;
+  std::map<std::string, std::set<std::string>> folders_;  // Their names besides the widest pattern.
   std::map<std::string, std::pair<std::uint64_t, std::string>> paths_;  // The first run and name.
 };
 
