@@ -230,7 +230,8 @@ Verdict verdict_of(const SweepReport& report, std::optional<std::uint32_t> scena
     return Verdict::kFail;
   }
   const bool cut_short =
-      report.interrupted && report.bounded && summary.total().runs < report.total;
+      report.interrupted &&
+      (report.until_tried || (report.bounded && summary.total().runs < report.total));
   const bool is_open = cut_short || !unmet_duty_lines(report, scenario).empty();
   return worse(scenario ? summary.verdict(*scenario) : summary.verdict(),
                is_open ? Verdict::kUnknown : Verdict::kPass);
