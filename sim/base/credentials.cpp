@@ -120,7 +120,8 @@ bool is_no_secret(std::string_view value) {
       value.starts_with('$') &&
       after_all(value.substr(1), "{}ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789,)").empty();
   return value.empty() || value.starts_with(kMask) || is_variable || value.starts_with("--") ||
-         list_contains("null, true, false", value);
+         list_contains("null, true, false, None, True, False, nil, undefined",
+                       value.substr(0, value.find_last_not_of(",):;") + 1));
 }
 
 /// Returns the password of an escaped URL, or of `user:password@tcp(host)` as Go's drivers have it.

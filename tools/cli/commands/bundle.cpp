@@ -92,7 +92,8 @@ class Bundler {
     clean("report.html", FileKind::kReport);
     add("README.md", without_host(readme(scenario, violation,
                                          note_on_credentials() + "\n" + images +
-                                             table_of_programs(used.programs))));
+                                             table_of_programs(used.programs) +
+                                             list_of_libraries(used.libraries))));
     print_wrapped(stderr, note_on_credentials());
     fmt::print("{}: {} fails in {}, with {}\nreplay: cd {} && seedbed run {}\n", options_.out,
                violation.check, scenario, count_of(used.scripts.size(), "file"),

@@ -136,6 +136,35 @@ fs::path host_file_at(const std::string& path) {
   return path.starts_with("/.seedbed/") ? found_in_path(fs::path(path).filename()) : fs::path(path);
 }
 
+/// Returns the installed distributions of which a module is among these files. Their metadata is a
+/// folder beside the module, in which one of two files begins a line with the module's name.
+std::set<std::string> python_libraries(const std::set<std::string>& opened) {
+  std::map<fs::path, std::set<std::string>> modules;  // By the folder that may have been searched.
+  for (const std::string& path : opened) {
+    const bool is_module =
+        path.starts_with('/') && (path.ends_with(".py") || path.ends_with(".pyc"));
+    fs::path file = is_module ? host_file_at(path) : fs::path();
+    if (!is_regular(file)) continue;
+    if (file.parent_path().filename() == "__pycache__")
+      file = file.parent_path().parent_path() / file.stem();
+    for (; file.has_relative_path(); file = file.parent_path())
+      modules[file.parent_path()].insert(file.stem());
+  }
+  std::set<std::string> libraries;
+  std::error_code missing;
+  for (const auto& [folder, names] : modules) {
+    for (const fs::path& entry : fs::directory_iterator(folder, missing)) {
+      if (entry.extension() != ".dist-info" && entry.extension() != ".egg-info") continue;
+      std::ifstream list(entry / (is_regular(entry / "RECORD") ? "RECORD" : "top_level.txt"));
+      for (std::string line; std::getline(list, line);) {
+        if (names.contains(line.substr(0, line.find_first_of("/."))))
+          libraries.insert(entry.stem());
+      }
+    }
+  }
+  return libraries;
+}
+
 std::string first_line_of(const std::string& command) {
   // NOLINTNEXTLINE(cert-env33-c): the callers quote every word.
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(popen(command.c_str(), "r"), pclose);
@@ -210,6 +239,7 @@ UsedFiles files_used_by(Run& run) {
   }
   for (const std::string& path : paths.opened) add_mounted_files(scenario, path, used.scripts);
   add_images_and_mounts(scenario, used);
+  used.libraries = python_libraries(paths.opened);
   for (const auto& [path, nodes] : paths.executed) {
     std::vector<fs::path> files = own_files_at(path, project, folders);
     if (!std::ranges::all_of(nodes, [&](NodeId n) { return runs_image(scenario, n); }))
@@ -238,6 +268,11 @@ std::string table_of_programs(const std::set<fs::path>& programs) {
                          hash.substr(0, hash.find(' ')));
   }
   return table;
+}
+
+std::string list_of_libraries(const std::set<std::string>& libraries) {
+  if (libraries.empty()) return "";
+  return fmt::format("\nPython loaded these libraries: {}.\n", fmt::join(libraries, ", "));
 }
 
 }  // namespace seedbed::cli

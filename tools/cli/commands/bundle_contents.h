@@ -15,6 +15,7 @@ struct UsedFiles {
   std::set<std::filesystem::path> scripts;
   std::set<std::filesystem::path> folders;   // Those that are mounted.
   std::set<std::filesystem::path> programs;  // The binaries that were executed.
+  std::set<std::string> libraries;           // Python's distributions, such as "kazoo-2.9.0".
 };
 
 /// Returns "" if the caller has none.
@@ -27,5 +28,7 @@ UsedFiles files_used_by(Run& run);
 std::string table_of_images(const std::vector<ServerStatus>& servers);
 /// Returns a Markdown table with the package and the SHA-256 hash of each program.
 std::string table_of_programs(const std::set<std::filesystem::path>& programs);
+/// Returns a paragraph that names these, or "" if there are none.
+std::string list_of_libraries(const std::set<std::string>& libraries);
 
 }  // namespace seedbed::cli
