@@ -11,6 +11,7 @@
 #include "sim/run/adversary/driver.h"
 #include "sim/run/adversary/old_messages.h"
 #include "sim/run/adversary/requests.h"
+#include "sim/run/adversary/walk_choices.h"
 #include "sim/run/extension.h"
 
 namespace seedbed::adversary {
@@ -19,36 +20,6 @@ namespace {
 
 constexpr int kPhases = 40;
 constexpr int kEventsPerPhase = 150;
-
-/// These percentages hold for a whole walk. Most of them count phases.
-struct WalkWeights {
-  std::uint32_t keeps_side, sleeps_outside, is_lazy_inside;
-  std::uint32_t restarts, damages, acts, filters;
-  std::uint32_t delivers_late, floods;
-  std::uint32_t cuts_short, loses_quorum, probes;
-};
-
-WalkWeights draw_walk_weights(Random& random) {
-  return {.keeps_side = random.among({10U, 30U, 50U}),
-          .sleeps_outside = random.among({50U, 80U, 100U, 100U}),
-          .is_lazy_inside = random.among({0U, 30U, 70U}),
-          .restarts = random.among({0U, 10U, 30U, 60U}),
-          .damages = random.among({0U, 0U, 0U, 0U, 15U}),
-          .acts = random.among({0U, 0U, 20U, 60U}),
-          .filters = random.among({0U, 10U, 40U}),
-          .delivers_late = random.among({10U, 40U, 80U}),
-          .floods = random.among({10U, 30U, 100U}),
-          .cuts_short = random.among({10U, 30U, 60U}),
-          .loses_quorum = random.among({0U, 20U, 60U}),
-          .probes = random.among({20U, 60U, 100U})};
-}
-
-bool includes(const Nodes& nodes, NodeId n) { return std::ranges::count(nodes, n) > 0; }
-
-Nodes except(Nodes nodes, const Nodes& others) {
-  erase_if(nodes, [&](NodeId n) { return includes(others, n); });
-  return nodes;
-}
 
 class Walk final : public Driver {
  public:
@@ -159,11 +130,7 @@ void Walk::on_new_leader(Run& run, NodeId leader) {
   if (random_.percent(weights_.delivers_late)) deliver_late(run, leader);
   if (retries_ > 0 || !random_.percent(weights_.loses_quorum)) return;
   // The quorum that has elected it falls apart, so that its first entries reach too few.
-  Nodes others = except(moves(run).members(), {leader});
-  random_.shuffle(others);
-  others.resize(std::max<std::size_t>((others.size() + 1) / 2, 1) - 1);
-  side_ = std::move(others);
-  side_.push_back(leader);
+  side_ = minority_with(leader, moves(run).members(), random_);
   may_serve_ = expects_service_ = false;
   partition(run);
   goal_.events = 8 + static_cast<int>(random_.below(30));
@@ -293,38 +260,17 @@ void Walk::retry(Run& run) {
 /// The side is usually a bare majority. Returns whether it is one.
 bool Walk::choose_side(const Run& run) {
   const Nodes members = moves(run).members();
-  const NodeId leader = moves(run).leader();
-  const std::size_t majority = members.size() / 2 + 1;
-  // The protocol's quorums may be larger than a majority.
-  std::size_t size =
-      std::min(majority + (random_.below(too_small_sides_ + 3) >= 3 ? 1 : 0), members.size());
-  Nodes others = members;
-  side_.clear();
-  const std::uint64_t shape = random_.below(100);
-  if (shape < 10) {
-    size = members.size();
-  } else if (shape < 50 && size < members.size()) {
-    erase(others, leader);
-  } else if (shape < 70 && leader) {
-    erase(others, leader);
-    side_ = {leader};
-    size = majority - 1;
-  }
-  random_.shuffle(others);
-  for (; side_.size() < size; others.pop_back()) side_.push_back(others.back());
+  side_ = next_side(members, moves(run).leader(), too_small_sides_, random_);
+  const bool is_majority = side_.size() > members.size() / 2;
   for (const NodeId n : except(joined_servers(run.world()), members)) {
     if (random_.percent(50)) side_.push_back(n);
   }
-  return size >= majority;
+  return is_majority;
 }
 
 void Walk::partition(Run& run) {
   std::ranges::sort(side_);
-  SmallVector<Nodes, 4> groups = {side_};
-  for (const NodeId n : outside(run)) {
-    if (is_asleep_ || groups.size() == 1) groups.emplace_back();
-    groups.back().push_back(n);
-  }
+  const SmallVector<Nodes, 4> groups = groups_around(side_, outside(run), is_asleep_);
   if (std::exchange(groups_, groups) == groups) return;
   end_faults(run, kPartition);
   if (groups.size() == 1) return;
