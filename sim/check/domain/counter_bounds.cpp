@@ -144,10 +144,43 @@ CheckReport check_echo(const Recorded& recorded, const CheckOptions& /*options*/
   return std::move(findings).report();
 }
 
+/// Any of the adds may be lost, but the final reads must agree on which.
+static CheckReport check_converged_counter(const Recorded& recorded, std::int64_t initial) {
+  Findings findings(recorded);
+  const std::uint64_t settled = findings.last_change();
+  std::int64_t least = initial, most = initial;
+  for (const RecordedOp& op : recorded.operations) {
+    if (is_add(op) && !op.failed()) (amount_of(op) < 0 ? least : most) += amount_of(op);
+  }
+  std::uint32_t first = kNone;
+  for (std::uint32_t i = 0; i < recorded.operations.size(); ++i) {
+    const RecordedOp& op = recorded.operations[i];
+    if (is_add(op)) continue;
+    if (!op.is("read"))
+      detail::refuse_function(op, "counter", ":add, :increment, :decrement and :read");
+    if (!op.ok() || op.value.is_nil() || op.invoked < settled) continue;
+    if (!op.value.is_integer()) detail::refuse_value(op, "expected an integer counter value");
+    first = std::min(first, i);
+    const std::int64_t seen = op.value.integer();
+    const std::int64_t other = recorded.operations[first].value.integer();
+    if (seen < least || seen > most) {
+      findings.add(
+          "unexpected-increment",
+          fmt::format("a read returned {}, expected a value from {} to {}", seen, least, most),
+          {i});
+    } else if (seen != other) {
+      findings.add("diverged", fmt::format("the final reads returned {} and {}", other, seen),
+                   {i, first});
+    }
+  }
+  return std::move(findings).report();
+}
+
 CheckReport check_counter(const Recorded& recorded, const CheckOptions& options) {
   Findings findings(recorded);
   const Value initial = detail::initial_value(recorded, options);
   std::int64_t lower = initial.is_integer() ? initial.integer() : 0;
+  if (options.level == "converged") return check_converged_counter(recorded, lower);
   std::int64_t upper = lower;
   Extremes<std::less<>> lowest;
   Extremes<std::greater<>> highest;

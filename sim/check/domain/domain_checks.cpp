@@ -12,9 +12,11 @@ namespace {
 using history::Recorded;
 
 constexpr std::span<const std::string_view> kJepsen = kOperationFormats;
-constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settled", "maelstrom"};
+constexpr std::string_view kCounterLevels[] = {"bounds", "linearizable", "settled", "maelstrom",
+                                               "converged"};
 constexpr std::string_view kSetLevels[] = {"elements", "linearizable", "jepsen"};
-constexpr std::string_view kSetFullLevels[] = {"elements", "linearizable", "jepsen", "settled"};
+constexpr std::string_view kSetFullLevels[] = {"elements", "linearizable", "jepsen", "settled",
+                                               "converged"};
 constexpr std::string_view kQueueLevels[] = {"delivery", "linearizable", "jepsen"};
 constexpr std::string_view kWorkQueueLevels[] = {"at-least-once", "exactly-once", "fifo",
                                                  "total-queue"};
@@ -57,6 +59,7 @@ constexpr HistoryCheck kChecks[] = {
      "`settled`: checks only final reads, which began after the last change and after any settling "
      "period that the history records. Level `maelstrom`: the same, but if it records none, the "
      "final reads are those that end the history, at most one for each process. Level "
+     "`converged`: adds may be lost, but the final reads agree. Level "
      "`linearizable`: searches for a linearization, and also accepts :add-and-get [n v].",
      kJepsenSource, kCounterLevels, kJepsen, judge_either<domain::check_counter, encode_counter>},
     {"set",
@@ -71,7 +74,8 @@ constexpr HistoryCheck kChecks[] = {
      "exist, later reads may miss it only temporarily (stale). Reports lost, duplicated and "
      "unexpected elements, and counts those that were never read or were recovered. Level "
      "`settled`: every final read, which began after the last change and after any recorded "
-     "settling period, contains every acknowledged element. Level `linearizable`: stale reads are "
+     "settling period, contains every acknowledged element. Level `converged`: elements may be "
+     "lost, but the final reads agree. Level `linearizable`: stale reads are "
      "violations too. Level `jepsen`: like Jepsen's `set-full` checker, does not check that the "
      "elements read were added.",
      kJepsenSource, kSetFullLevels, kJepsen, judge<domain::check_set_full>},
