@@ -132,6 +132,8 @@ struct FaultInfo {
   bool cuts = false;           // links, for as long as it lasts
   bool needs_servers = false;  // It applies only to real network servers.
   bool ends_itself = false;    // It is over when `move` returns no time.
+  /// A run that is written down omits it, because the audit repeats it or other records replace it.
+  bool is_implicit = false;
 };
 
 /// All of them, family by family, in the order of the documentation.

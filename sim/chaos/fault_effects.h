@@ -32,6 +32,10 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"skip_to", "skip_time"},
     {"interleave", "delay_reply"},
     {"switch_threads", "stall, pause"},
+    {"add_member", ""},
+    {"remove_member", ""},
+    {"upgrade_member", ""},
+    {"walk", "partition, isolate"},
 };
 
 inline void add_inherited_exclusions(std::vector<std::string>& without) {

@@ -10,7 +10,7 @@ namespace {
 std::vector<NodeId> all_of(const World& world, Pool pool) {
   std::vector<NodeId> nodes;
   for (std::uint32_t id = 1; id <= world.servers(); ++id) {
-    if (world.is_spare({id}) == (pool == Pool::kSpares)) nodes.push_back({id});
+    if (world.is_member({id}) == (pool == Pool::kServers)) nodes.push_back({id});
   }
   return nodes;
 }

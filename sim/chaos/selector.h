@@ -12,7 +12,7 @@ namespace seedbed {
 /// Among whom `all` and `random` look.
 enum class Pool : std::uint8_t {
   kServers,  // those that are there, up or not, killed or gone
-  kSpares,   // those that have not joined yet
+  kSpares,   // those that are no members
 };
 
 /// Who is meant, by rising id; empty for nobody. Takes exactly one draw from `rng`, and draws among

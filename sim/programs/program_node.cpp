@@ -48,6 +48,13 @@ external::MachineOptions ProgramNode::completed(external::MachineOptions machine
   machine.strict_names = disk.strict_names;
   machine.file_system = disk.file_system;
   machine.epoch = ctx_.world_.config().clocks.start;
+  // Like Linux's segmentation offload, this sends at most a millisecond of the uplink's time at
+  // once.
+  if (const std::uint64_t bits = ctx_.world_.config().network.bandwidth; bits > 0) {
+    constexpr std::uint64_t kEthernet = 1'448;
+    machine.segment = static_cast<std::uint32_t>(
+        std::min<std::uint64_t>(machine.segment, std::max(bits / 8'000, kEthernet)));
+  }
   return machine;
 }
 

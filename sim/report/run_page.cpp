@@ -119,7 +119,8 @@ PageJson roles_json(const Run& run, const std::vector<NodeId>& lanes) {
     at.push_back(changes[i].at.count());
     node.push_back(lane - lanes.begin());
     role.push_back(changes[i].role);
-    term.push_back(changes[i].epoch);
+    // The epoch of a real server is only the time at which it has announced its role.
+    term.push_back(run.scenario().protocol->network_servers != nullptr ? 0 : changes[i].epoch);
   }
   return {{"at_ns", at}, {"node", node}, {"role", role}, {"term", term}};
 }

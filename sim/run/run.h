@@ -129,6 +129,8 @@ class Run {
   /// Lets the fault phase end at this time, followed by `calm` and `settle` as they were written.
   /// If the phase is over, it begins again, and so do the clients. This replaces scenario().
   void move_end_of_faults(Time end);
+  /// Has the clients do their final reads again. The checks then use only the last two rounds.
+  void repeat_final_reads();
   /// The scenario that the run began with, from which it can be repeated.
   const std::shared_ptr<const Scenario>& as_written() const { return written_; }
 

@@ -7,6 +7,7 @@
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/cluster_checks.h"
 #include "sim/servers/checks/command_targets.h"
 #include "sim/servers/checks/duties.h"
 #include "sim/servers/checks/everyday_checks.h"
@@ -107,6 +108,7 @@ class ServerRuntime final : public ProgramRuntime {
   void complete_evidence(const Run& run, verdict::Evidence& evidence) const override {
     const ServerJournal journal = server_journal(run.world());
     evidence.conditions.ends_early = journal.ends_early || sends_rounds(run.scenario());
+    evidence.faults.lost_a_node |= journal.cluster.survival.away.has_value();
     evidence.conditions.is_brief = journal.episodes.is_brief;
     if (journal.audits_episodes && evidence.still_loses_messages())
       evidence.extension.reliable_at = run.world().calm_since();
@@ -124,6 +126,7 @@ class ServerRuntime final : public ProgramRuntime {
     add_server_outcomes(run, application, operations, outcomes);
     add_everyday_outcomes(run, outcomes);
     races::add_outcomes(run, outcomes);
+    add_cluster_outcomes(run, application, outcomes);
     yield_names_to_assertions(run, outcomes);
     mask_messages(run, outcomes);
   }

@@ -8,6 +8,7 @@
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/verdict/member_readings.h"
 
 namespace seedbed::verdict {
 
@@ -86,6 +87,8 @@ struct ApplicationEvidence {
   /// such a change by a program under test is beyond the reach of faults.
   std::string outside_changes = {};
   bool has_state_outside = false;
+  MemberReadings replicas = {}, views = {};
+  std::vector<DeclaredDuty> member_changes = {};
 };
 
 }  // namespace seedbed::verdict

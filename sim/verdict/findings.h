@@ -188,6 +188,17 @@ Found idle_server(const Case& c);
 Found no_final_read(const Case& c);
 Found no_server_called(const Case& c);
 
+// replicas.cpp
+Found replicas_not_read(const Case& c);
+Found diverged_replicas(const Case& c);
+Found unreadable_replica(const Case& c);
+Found single_replica(const Case& c);
+Found views_not_read(const Case& c);
+Found diverged_views(const Case& c);
+Found missing_view(const Case& c);
+Found no_view(const Case& c);
+Found incomplete_member_change(const Case& c);
+
 // programs.cpp
 Found crashed_server(const Case& c);
 Found state_outside_node(const Case& c);

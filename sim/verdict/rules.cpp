@@ -297,8 +297,8 @@ std::vector<Rule> rules_of_programs() {
        "A route was never served, or a fault on a request met none."},
       rule_of_possible_exemption<kLastRequest>(),
   };
-  for (const std::string_view check :
-       {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands, kActions, kUpgrades}) {
+  for (const std::string_view check : {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands,
+                                       kActions, kUpgrades, kMemberChanges}) {
     rules.push_back({check, "incomplete run", kNotChecked, run_without_end,
                      "The run stopped early, or ended as soon as its measures were taken."});
   }
@@ -358,6 +358,31 @@ std::vector<Rule> rules_of_applications() {
        "An action of a swarm never did, which the swarm's other faults may explain."},
       {kUpgrades, "partial upgrade", kUnknown, upgrade_unmet,
        "A rolling restart with `command` or `env` has not reached all of its servers."},
+  };
+}
+
+std::vector<Rule> rules_of_clusters() {
+  constexpr const char* kNotRead =
+      "The run stopped early, its clients follow a script, a fault persists, or it promises no "
+      "recovery from its faults.";
+  return {
+      {kReplicas, "not read", kNotChecked, replicas_not_read, kNotRead},
+      {kReplicas, "diverged", kFail, diverged_replicas,
+       "Two members still return different data when the recovery time after the last request has "
+       "passed."},
+      {kReplicas, "unreadable member", kFail, unreadable_replica,
+       "With `serving: all`, a member has answered no read by then, although another one has."},
+      {kReplicas, "nothing compared", kNotChecked, single_replica,
+       "Fewer than two members have answered a read."},
+      {kViews, "not read", kNotChecked, views_not_read, kNotRead},
+      {kViews, "diverged", kFail, diverged_views,
+       "`with.view` still prints different lines on two members when the recovery time "
+       "after the last request has passed."},
+      {kViews, "missing view", kFail, missing_view,
+       "It still fails on an undamaged member by then, although it works on another one."},
+      {kViews, "no view", kUnknown, no_view, "It fails or prints nothing on every member."},
+      {kMemberChanges, "incomplete change", kUnknown, incomplete_member_change,
+       "The command that adds or removes a member never exited with code 0."},
   };
 }
 
@@ -424,7 +449,7 @@ std::span<const Rule> rules() {
     for (const auto part :
          {rules_of_invariants, rules_of_histories, rules_of_targets, rules_of_programs,
           rules_of_progress, rules_of_recovery, rules_of_durability_and_serving,
-          rules_of_applications, rules_of_observers}) {
+          rules_of_applications, rules_of_clusters, rules_of_observers}) {
       for (Rule& rule : part()) all.push_back(std::move(rule));
     }
     return all;

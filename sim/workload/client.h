@@ -20,6 +20,7 @@
 #include <utility>
 
 #include "sim/interfaces/adapter.h"
+#include "sim/workload/assigned_servers.h"
 #include "sim/workload/client_timers.h"
 #include "sim/workload/open_operations.h"
 #include "sim/workload/plan.h"
@@ -46,6 +47,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   }
   void on(Context& ctx, const NextOperation&) {
     if ((Derived::kStopsAtReadBack && reading_back_) || !may_start(ctx)) return;
+    if (ctx.has_membership_changed()) follow_membership(ctx);
     if (plan_->is_listed() && scripted()->server) preferring().prefer(scripted()->server);
     // A response to an earlier operation may have changed the preference since the audit set it.
     if (audited_server_) preferring().prefer(std::exchange(audited_server_, kNobody));
@@ -186,7 +188,18 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
 
  private:
   mutable TimerId read_back_, next_operation_;
-  NodeId audited_server_;  // The next operation goes there, if it is set.
+  NodeId audited_server_;   // The next operation goes there, if it is set.
+  NodeId assigned_server_;  // It is set once a change of the membership has moved the client.
+
+  /// Another server owes the client nothing of its old session, so the history begins a new one.
+  void follow_membership(Context& ctx) {
+    const NodeId before =
+        assigned_server_ ? assigned_server_ : detail::usual_server(ctx, *plan_, number_);
+    const NodeId server = detail::assigned_server(ctx, *plan_, number_, next_sequence_);
+    if (server == before) return;
+    preferring().prefer(assigned_server_ = server);
+    ctx.history().start(ctx.self());
+  }
 
   Derived& derived() { return static_cast<Derived&>(*this); }
   auto& preferring() { return static_cast<typename Derived::PreferringClass&>(*this); }

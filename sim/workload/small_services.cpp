@@ -98,7 +98,8 @@ constexpr WorkloadCheck kSetChecks[] = {
     {.name = "elements",
      .about = "Every read after the last add and the settling period contains all acknowledged "
               "elements, and no read contains a duplicate or an element that was never added. "
-              "Checked at the end of the run.",
+              "With `lost_writes: allow`, those reads only have to agree. Checked at the end of "
+              "the run.",
      .source = kJepsens,
      .level = "settled",
      .examines = "add"}};
@@ -115,8 +116,9 @@ constexpr std::string_view kCounterJudge = "counter";
 constexpr WorkloadCheck kCounterChecks[] = {
     {.name = "sum",
      .about = "Every read after the last add and the settling period returns the sum of all "
-              "acknowledged adds plus some of the adds whose outcome is unknown. Checked at the "
-              "end of the run.",
+              "acknowledged adds plus some of the adds whose outcome is unknown. With "
+              "`lost_writes: allow`, those reads only have to agree. Checked at the end of the "
+              "run.",
      .source = kJepsens,
      .level = "settled",
      .examines = "add"}};

@@ -183,7 +183,9 @@ void ValuesClient::on(Context& ctx, const ReadBack&) {
   if (dialect_->read_of != nullptr) return read_next_write(ctx);
   const Duration patience = read_back_timeout();
   const Asked last = {dialect_->last.function, std::string(dialect_->last.value)};
-  if (const std::vector<NodeId>& servers = plan_->config.servers; !servers.empty()) {
+  const std::vector<NodeId> servers =
+      ctx.has_membership_changed() ? detail::callable_members(ctx, *plan_) : plan_->config.servers;
+  if (!servers.empty()) {
     for (std::size_t i = 0; i < servers.size(); ++i) {
       if (number_ == (i < plan_->config.clients ? i : 0)) invoke(ctx, last, servers[i], patience);
     }

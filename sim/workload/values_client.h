@@ -80,8 +80,12 @@ class ValuesClient : public ClientDriver<ValuesClient, ValuesAttempt, values::Re
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const versioned::Siblings& m);
 
-  /// Returns the server that gets all of its requests. It never changes to another one.
+  /// Returns the server that gets all of its requests.
   NodeId server() const { return server_; }
+  /// Only the client of a real cluster changes its server, when the members change.
+  void prefer(NodeId server) {
+    if (plan_->has_adapters) server_ = server;
+  }
 
  private:
   Asked next_operation(Time now);

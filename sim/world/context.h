@@ -76,8 +76,10 @@ class Context {
   std::uint32_t most_servers() const { return world_.servers(); }
   /// The names of the nodes, for processes that pass them to real programs.
   const NodeNames& names() const { return world_.names(); }
-  /// Not a spare that has never been there. For workloads only: what a name service would know.
-  bool has_joined(NodeId server) const { return !world_.is_spare(server); }
+  /// Whether the server is a member now. For workloads only: what a name service would know.
+  bool has_joined(NodeId server) const { return world_.is_member(server); }
+  /// For workloads only: whether an administrator has ever added or removed a member.
+  bool has_membership_changed() const { return world_.membership().has_changed(); }
 
   // --- messages. What is sent after a save or append departs once that is durable. (Inlined, so
   // that a message goes from registers to its payload: its fields have just been computed.)

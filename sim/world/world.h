@@ -25,6 +25,7 @@
 #include "sim/world/faults/fault_points.h"
 #include "sim/world/history.h"
 #include "sim/world/late_events.h"
+#include "sim/world/membership.h"
 #include "sim/world/network.h"
 #include "sim/world/node.h"
 #include "sim/world/observer.h"
@@ -139,6 +140,10 @@ class World {
   bool is_paused(NodeId n) const { return node(n).is_paused(); }
   /// A server that has not joined yet.
   bool is_spare(NodeId n) const { return node(n).state == Node::State::kSpare; }
+  /// Whether a server belongs to the cluster now. Selectors and clients ignore all others.
+  bool is_member(NodeId n) const { return !is_spare(n) && !membership_.excludes(n); }
+  const detail::Membership& membership() const { return membership_; }
+  detail::Membership& membership() { return membership_; }
   /// Counts the boots of a node.
   std::uint32_t incarnation(NodeId n) const { return node(n).incarnation; }
   /// When its processor is through with what it has handled so far.
@@ -427,6 +432,7 @@ class World {
   detail::MessageArchive archive_;
   detail::TimerDelays timer_delays_;
   std::vector<detail::ServerUpgrade> upgrades_;
+  detail::Membership membership_;
 };
 
 }  // namespace seedbed

@@ -25,7 +25,9 @@ void checks_ask_the_record(const Source& source, Findings& out) {
       {"sim/servers/checks/episode_audits.cpp", {"chaos"}},
       {"sim/servers/checks/episodes.cpp", kPlan},
       {"sim/servers/checks/leaks.cpp", kPlan},
-      {"sim/servers/checks/phases.cpp", {"chaos"}}};
+      {"sim/servers/checks/phases.cpp", {"chaos"}},
+      {"sim/servers/checks/quorum_walk.cpp", kPlan},
+      {"sim/servers/checks/survival_audit.cpp", {"chaos"}}};
   if (!source.in("sim/verdict/") && !source.in("sim/run/evaluation/") &&
       !source.in("sim/servers/checks/"))
     return;

@@ -275,14 +275,7 @@ TEST_F(Journals, ThePromiseCountsTheServersThatFailTogether) {
 }
 
 TEST_F(Journals, AnInterruptedActionRunsAgainBeforeTheSecondRestart) {
-  EXPECT_THAT(entries("nodes: 1", 40), HasSubstr("action: \"backup\", on: it"));
-}
-
-TEST_F(Journals, ADiskStaysFullForLongerIfItHasRefusedNothing) {
-  const auto long_fault = HasSubstr("disk_full: it, for: 15s..45s");
-  EXPECT_THAT(entries("nodes: 1", 40), Not(long_fault));
-  journal_->learn({"write /data/a", "full disk", Ending::kNotStruck, 0, 1});
-  EXPECT_THAT(play(40), long_fault);
+  EXPECT_THAT(entries("nodes: 1", 40), HasSubstr("action: backup, on: it"));
 }
 
 TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
@@ -306,6 +299,13 @@ TEST(VariableWords, ARandomNameMayContainHyphens) {
   EXPECT_FALSE(matches_point("^sync /**-old$", "sync /-old"));
 }
 
+TEST(VariableWords, TheExtensionTellsARandomNameFromAFixedOne) {
+  const auto parts = detail::variable_parts({"sync /data/log", "sync /data/-mxojw.tmp"},
+                                            {"sync /data/log", "sync /data/qr-vu.tmp"});
+  EXPECT_EQ(detail::generalized("sync /data/_ab-.tmp", parts), "sync /data/**.tmp");
+  EXPECT_EQ(detail::generalized("sync /data/log", parts), "sync /data/log");
+}
+
 TEST(VariableWords, LaterNamesShareAPatternUnlessTheyRecur) {
   detail::LaterFileNames names;
   names.add_fixed("write /data/log");
@@ -313,8 +313,8 @@ TEST(VariableWords, LaterNamesShareAPatternUnlessTheyRecur) {
                                      {"tmpasdfgh", "tmp**"},
                                      {"*_fzm", "*_fzm"},
                                      {"*_pyfbl", "***"},
-                                     {"snapshot", "snapshot"},
-                                     {"uiopas", "uiopas"},
+                                     {"-q-*-Zb", "**"},
+                                     {"*-*-", "**"},
                                      {"manifest", "**"},
                                      {"log", "log"}}) {
     const std::string point = fmt::format("sync /data/{} @ f", file);

@@ -298,13 +298,48 @@ constexpr Example kExamples[] = {
      }},
 };
 
+/// The first member says 1, and the second says this, or nothing if it is 0.
+MemberReadings readings_with(int second, bool must_answer = true) {
+  using Facts = MemberReading::Facts;
+  MemberReadings readings = {.members = {{{1}, true, Facts{{"key 0", "1"}}}, {{2}, must_answer}}};
+  if (second > 0) readings.members[1].facts = Facts{{"key 0", std::to_string(second)}};
+  return readings;
+}
+
+void read_replicas(Written& w, int n) { w.evidence.application.replicas = readings_with(n); }
+void read_views(Written& w, int n) { w.evidence.application.views = readings_with(n); }
+
+constexpr Example kExamplesOfClusters[] = {
+    {kReplicas, "not read", 1, 0,
+     [](Written& w, int n) { w.evidence.application.replicas.why_not_read = reason_if(n > 0); },
+     "nothing compared"},
+    {kReplicas, "diverged", 2, 1, read_replicas},
+    {kReplicas, "unreadable member", 0, 1, read_replicas},
+    {kReplicas, "nothing compared", 0, 1,
+     [](Written& w, int n) { w.evidence.application.replicas = readings_with(n, false); }},
+    {kViews, "not read", 1, 0,
+     [](Written& w, int n) { w.evidence.application.views.why_not_read = reason_if(n > 0); }},
+    {kViews, "diverged", 2, 1, read_views},
+    {kViews, "missing view", 0, 1, read_views},
+    {kViews, "no view", 0, 1,
+     [](Written& w, int n) {
+       read_views(w, n);
+       if (n == 0) w.evidence.application.views.members[0].facts.reset();
+     }},
+    {kMemberChanges, "incomplete change", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.application.member_changes = {{"added a member", n > 0 ? "it failed" : ""}};
+     }},
+};
+
 std::vector<Example> all_examples() {
   std::vector<Example> all(std::begin(kExamples), std::end(kExamples));
+  all.insert(all.end(), std::begin(kExamplesOfClusters), std::end(kExamplesOfClusters));
   all.insert(all.end(), std::begin(kExamplesOfReports), std::end(kExamplesOfReports));
   for (const std::string_view check : {kHistory, kAvailability, kSlo, kProgress})
     all.push_back({check, "stopped run", 1, 0, stop_early, check == kSlo ? "no fault" : "pass"});
   for (const std::string_view check : {kRecovery, kServing, kRunning, kHealthy, kCommands,
-                                       kRecoveryOfCommands, kActions, kUpgrades}) {
+                                       kRecoveryOfCommands, kActions, kUpgrades, kMemberChanges}) {
     const std::string_view otherwise = check == kHealthy ? "excused service" : "pass";
     all.push_back({check, "incomplete run", 1, 0, stop_early, otherwise});
     all.push_back({check, "incomplete run", 1, 0, end_at_measures, otherwise});

@@ -37,6 +37,8 @@ NAME = os.environ.get("NODE", "")
 NODES = os.environ.get("NODES", "").split()
 #: The default timeout of Python's sockets, in simulated seconds. Pass it to libraries that set their own.
 TIMEOUT = float(os.environ.get("ADAPTER_TIMEOUT", "1"))
+#: The scenario's `with.padding`: how many bytes `padded` adds to a value.
+PADDING = int(padding) if (padding := os.environ.get("PADDING", "")).isdecimal() else 0
 #: In the workload `bank`, the accounts are numbered from 0, and each begins with this balance.
 ACCOUNTS, BALANCE = (int(value) if (value := os.environ.get(name, "")).isdecimal() else 0
                      for name in ("ACCOUNTS", "BALANCE"))
@@ -74,6 +76,24 @@ _OPERATIONS: dict[str, tuple[tuple[str, ...], str | None]] = {
 }
 
 Body = dict[str, Any]
+
+
+def padded(value: int) -> str:
+    """Returns the value as text with PADDING more bytes, which follow from it, as `cas` needs."""
+    if PADDING == 0:
+        return str(value)
+    import hashlib  # Most adapters never need it, and each import slows their start.
+    return f"{value} {hashlib.shake_128(str(value).encode()).hexdigest(PADDING // 2 + 1)[:PADDING - 1]}"
+
+
+def unpadded(text: str | bytes) -> int:
+    """Returns the value that `padded` was given. It fails the run if the padding has changed."""
+    text = text if isinstance(text, str) else text.decode(errors="replace")
+    number = text.partition(" ")[0]
+    if not number.lstrip("-").isdecimal() or text != padded(int(number)):
+        raise Violation("a value is intact",
+                        f"the server returned {len(text)} bytes that begin with {text[:40]!r}")
+    return int(number)
 
 
 class Refused(Exception):

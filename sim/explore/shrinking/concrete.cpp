@@ -87,6 +87,7 @@ std::vector<std::string> faults_of(const Run& run) {
   std::vector<std::string> lines;
   for (const FaultRecord& record : run.chaos().records()) {
     if (record.on.empty() || record.info == &faults::kHeal) continue;
+    if (record.info->is_implicit) continue;
     Fault exact = *record.exact;
     // Whether a length is drawn moves what is drawn after it: a weather's own stream.
     const bool drawn = exact.lasts.has_value();

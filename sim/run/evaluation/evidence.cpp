@@ -99,8 +99,11 @@ verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operati
                              .conditions = conditions_of(run),
                              .extension = run.extension()};
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
-    evidence.servers.push_back({.is_up = world.is_up(n),
-                                .is_spare = world.is_spare(n),
+    // A server that has been taken out of the cluster owes nothing, even if it is still running.
+    const bool is_excluded = world.membership().excludes(n);
+    evidence.servers.push_back({.is_up = world.is_up(n) && !is_excluded,
+                                .is_spare = !world.is_member(n),
+                                .is_harmed = is_excluded,
                                 .has_restarted = world.incarnation(n) > 1});
   }
   add_faults(run, evidence);

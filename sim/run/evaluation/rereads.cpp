@@ -58,15 +58,19 @@ Time detail::final_reads_begin(const Run& run) {
   return rounds.size() < 2 ? run.scenario().final_reads_at() : rounds[rounds.size() - 2];
 }
 
+void Run::repeat_final_reads() {
+  for (std::uint32_t i = 1; i <= scenario_->workload->clients; ++i) {
+    const NodeId client{world_.servers() + i};
+    if (world_.is_up(client)) world_.tell(client, ReadBack{});
+  }
+  extension_.rereads.push_back(world_.now());
+}
+
 bool Run::reads_again() {
   if (world_.now() >= cut_off_at_) return false;
   if (!is_reading_many_keys(*this)) {
     if (!needs_another_round(*this)) return false;
-    for (std::uint32_t i = 1; i <= scenario_->workload->clients; ++i) {
-      const NodeId client{world_.servers() + i};
-      if (world_.is_up(client)) world_.tell(client, ReadBack{});
-    }
-    extension_.rereads.push_back(world_.now());
+    repeat_final_reads();
   }
   const Duration round = std::max(scenario_->workload->timeout, scenario_->settle / 4);
   extension_.settle += round;

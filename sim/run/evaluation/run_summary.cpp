@@ -38,12 +38,20 @@ std::vector<std::string> levels_checked(const Scenario& scenario, const HistoryC
 
 }  // namespace
 
+std::string_view detail::fixed_level(const Scenario& scenario, const WorkloadCheck& check) {
+  const Workload* const kind = scenario.workload->kind;
+  const bool may_lose = scenario.allows_lost_writes && !scenario.expects_violation_of(check.name);
+  return may_lose && (kind == &kSetWorkload || kind == &kCounterWorkload) ? "converged"
+                                                                          : check.level;
+}
+
 std::string level_checked(const Scenario& scenario, const WorkloadCheck& check,
                           const HistoryCheck& model, std::optional<Time> final_reads) {
   const WorkloadConfig& config = *scenario.workload;
   if (check.level_of != nullptr)
     return check.level_of(config, final_reads.value_or(scenario.final_reads_at()));
-  const std::string_view level = config.kind->judged_as == nullptr ? check.name : check.level;
+  const std::string_view level =
+      config.kind->judged_as == nullptr ? check.name : detail::fixed_level(scenario, check);
   return std::string(level.empty() && !model.levels.empty() ? model.levels.front() : level);
 }
 
@@ -64,6 +72,8 @@ std::optional<RunSummary> summary_of(const Scenario& scenario,
   RunSummary summary{.model = std::string(name),
                      .levels = levels_checked(scenario, *model, final_reads),
                      .settled = final_reads_from(scenario, operations)};
+  if (final_reads > scenario.final_reads_at())
+    summary.settled = *final_reads;  // They were repeated.
   if (workload.initial != nullptr) summary.init = workload.initial(config);
   return summary;
 }

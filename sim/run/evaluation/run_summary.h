@@ -14,6 +14,11 @@ namespace seedbed {
 struct HistoryCheck;
 struct WorkloadCheck;
 
+namespace detail {
+/// Returns the check's `level`, or one that only demands agreement if the scenario allows losses.
+std::string_view fixed_level(const Scenario& scenario, const WorkloadCheck& check);
+}  // namespace detail
+
 /// Returns the level of `model` that a check of the scenario's workload stands for, or "".
 std::string level_checked(const Scenario& scenario, const WorkloadCheck& check,
                           const HistoryCheck& model, std::optional<Time> final_reads = {});

@@ -16,6 +16,7 @@
 #include "sim/check/linearizability/kv_linearizability.h"
 #include "sim/check/orders/kv_orders.h"
 #include "sim/run/evaluation/lookups.h"
+#include "sim/run/evaluation/run_summary.h"
 #include "sim/workload/typed_history.h"
 
 namespace seedbed {
@@ -54,7 +55,7 @@ CheckOutcome WorkloadChecks::evaluate(const WorkloadCheck& check) const {
   };
   const Scenario& scenario = run_.scenario();
   const Workload& workload = *scenario.workload->kind;
-  std::string level(check.level);
+  std::string level(detail::fixed_level(scenario, check));
   if (check.level_of != nullptr) {
     level = check.level_of(*scenario.workload, detail::final_reads_begin(run_));
     if (level.empty()) return because(check.without_level);

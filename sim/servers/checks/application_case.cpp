@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/recovery.h"
+#include "sim/servers/checks/cluster_checks.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/request_results.h"
@@ -175,6 +176,7 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
   application.commands = test_commands_of(run, journal, evidence_.disturbances);
   application.actions = unless_waived(scenario, action_duties(scenario, journal.tests));
   application.upgrades = unless_waived(scenario, upgrade_duties(run, journal));
+  add_cluster_evidence(run, journal, application);
   if (!run.stopped_early()) application.requests = request_duties(run);
   application.unreadable_assertions = why_assertions_are_in_doubt(run, journal.tests);
 }

@@ -45,7 +45,7 @@ void notice_missing_setup(const Run& run, ServerJournal& journal) {
 
 bool are_servers_available(const World& world, Duration margin) {
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
-    if (world.is_up(n) && !is_available(world, n, margin)) return false;
+    if (world.is_up(n) && world.is_member(n) && !is_available(world, n, margin)) return false;
   }
   return true;
 }

@@ -8,6 +8,7 @@
 #include "sim/run/evaluation/promises.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/application_case.h"
+#include "sim/servers/checks/cluster_checks.h"
 #include "sim/servers/checks/race_checks.h"
 #include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_checks.h"
@@ -80,6 +81,7 @@ DeclaredDuties all_duties(const Run& run, bool is_swarm) {
   duties.insert(duties.end(), application.upgrades.begin(), application.upgrades.end());
   duties.insert(duties.end(), application.requests.begin(), application.requests.end());
   if (is_swarm) add_undrawn_actions(scenario, tests, duties);
+  if (is_swarm) std::ranges::copy(cluster_duties(run), std::back_inserter(duties));
   const bool has_struck = c.evidence().disturbances.any(&verdict::Disturbance::has_struck);
   if (is_swarm && std::ranges::none_of(scenario.swarm, excludes_all_faults))
     duties.push_back({"injected a fault", has_struck ? "" : "none struck"});
@@ -129,6 +131,8 @@ void add_server_promises(const Run& run, std::vector<verdict::DeclaredPromise>& 
   // Test commands have a `recovery` of their own, and turn the engine's off.
   if (runs_commands(s.workload) && s.workload->suite->must_recover && !s.promise.recovers)
     add_promises_to_recover(run, all);
+  for (verdict::DeclaredPromise& promise : all)
+    promise.is_due |= promise.key == "promise.survives" && journal.cluster.survival.has_tested;
   if (races::promises_serial_orders(s)) {
     all.push_back({"workload.serializable", verdict::kInterleavings,
                    "add an `interleave` to `chaos` if `seedbed experiments` lists any"});

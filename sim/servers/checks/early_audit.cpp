@@ -3,6 +3,7 @@
 #include "sim/run/evaluation/continuation.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/episode_audits.h"
+#include "sim/servers/checks/replica_audit.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/workload/client_timers.h"
 
@@ -17,7 +18,8 @@ static void move_final_reads(Run& run, Duration by) {
   }
 }
 
-static bool passes_early_reads(Run& run, EpisodeState& state) {
+static bool passes_early_reads(Run& run, ServerJournal& journal) {
+  EpisodeState& state = journal.episodes;
   // The margin allows for the clocks of the clients, and for their pauses between two reads.
   constexpr Duration kMargin = 50_ms, kInterval = 20_ms;
   const Scenario& s = run.scenario();
@@ -38,12 +40,16 @@ static bool passes_early_reads(Run& run, EpisodeState& state) {
   }
   const auto last = history.completed(history.completions() - 1);
   const bool has_read = is_idle && now >= std::max(*reads_at, last.returned_at) + kMargin;
-  if (!has_read && !is_late) return false;
+  const std::optional<bool> agree = has_read ? compare_members_early(run, journal) : std::nullopt;
+  if (!agree.has_value() && !is_late) return false;
   state.early.is_over = true;
   move_final_reads(run, s.final_reads_at() - *reads_at);
-  if (!has_read || last.completion == Completion::kInfo) return false;
   const Duration settle = (*reads_at - kMargin - s.clients_stop()) * 2;
-  return verdict_of_audit(Continuation::judge_with_settle(run, settle)) == Verdict::kPass;
+  const bool passes =
+      agree.value_or(false) && last.completion != Completion::kInfo &&
+      verdict_of_audit(Continuation::judge_with_settle(run, settle)) == Verdict::kPass;
+  if (!passes || !can_resume_clients(run)) journal.cluster.audit = {};
+  return passes;
 }
 
 bool passes_early_audit(Run& run, ServerJournal& journal) {
@@ -52,9 +58,10 @@ bool passes_early_audit(Run& run, ServerJournal& journal) {
   if (!state.is_brief || state.early.is_over) return false;
   // Only the services of an application have health checks to wait for.
   const bool may_read = !s.application || journal.phases.phase == Phase::kAudit;
-  if (!runs_commands(s.workload)) return may_read && passes_early_reads(run, state);
-  state.early.is_over = journal.phases.phase == Phase::kDone;
-  return state.early.is_over && verdict_of_audit(judge(run)) == Verdict::kPass;
+  if (!runs_commands(s.workload)) return may_read && passes_early_reads(run, journal);
+  if (journal.phases.phase != Phase::kDone) return false;
+  state.early.is_over = true;
+  return !has_view(s) && verdict_of_audit(judge(run)) == Verdict::kPass;
 }
 
 }  // namespace seedbed::detail

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "sim/base/hash.h"
 #include "sim/servers/checks/early_audit.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/verdict/rules.h"
 
@@ -30,13 +32,6 @@ bool has_later_episode(const Scenario& s, const EpisodeState& state) {
                              [&](const ChaosEntry& e) { return e.episode > state.number; });
 }
 
-/// The silence of an audit would count against these.
-bool has_targets(const Scenario& s) {
-  return s.steady || s.availability ||
-         std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) <
-             std::ssize(s.slo);
-}
-
 void follow_episode(Run& run, const ServerJournal& journal) {
   const Time now = run.world().now(), least_end = journal.episodes.least_end;
   // The clients may not yet know that the phase has begun.
@@ -54,12 +49,6 @@ void follow_episode(Run& run, const ServerJournal& journal) {
 bool is_audit_over(const Run& run, const ServerJournal& journal) {
   if (journal.phases.phase == Phase::kDone && !runs_commands(run.scenario().workload)) return true;
   return run.world().now() >= run.scenario().end() && !has_open_phase(run);
-}
-
-/// Clients that have reduced their load, or that still wait for a response, cannot begin again.
-bool can_resume_clients(const Run& run) {
-  const History& history = run.world().history();
-  return !run.extension().unloaded_at && history.completions() == history.invocations();
 }
 
 bool can_go_on(const Run& run, const ServerJournal& journal) {
@@ -86,15 +75,26 @@ void advance_episode_audits(Run& run) {
   const bool has_passed = passes_early_audit(run, journal) && can_resume_clients(run);
   if (!has_passed && !is_audit_over(run, journal)) return;
   const bool goes_on = can_go_on(run, journal);
-  if (!(goes_on || (state.is_brief && can_resume_clients(run))) ||
+  // Taking members away costs two more audits, so only some of the brief ones do it.
+  SurvivalAudit& survival = journal.cluster.survival;
+  const bool may_return = may_bring_back(run.scenario());
+  const bool is_chosen =
+      may_return && (!state.is_brief || hash_of(run.scenario().world.seed, state.number) % 3 == 0);
+  const std::vector<NodeId> absent =
+      is_chosen || !goes_on ? members_to_take_away(run, journal) : std::vector<NodeId>();
+  if (!(goes_on || ((state.is_brief || !absent.empty()) && can_resume_clients(run))) ||
       !(has_passed || verdict_of_audit(judge(run)) == Verdict::kPass)) {
     state.stage = EpisodeState::Stage::kOver;
     return run.end_at(run.world().now());
   }
   journal.phases.phase = Phase::kDone;
   state.early = {};
+  state.is_brief &= absent.empty() || is_chosen;
+  if (!absent.empty()) return take_away(run, journal, absent);
+  if (goes_on && survival.away) return bring_back(run, journal);
   state.is_brief = false;
   if (!goes_on) return move_end_of_faults(run, run.world().now() + 1_ms);
+  survival.is_decided = false;
   state.passed = state.number;
   state.stage = EpisodeState::Stage::kNotBegun;
   move_end_of_faults(run, run.world().now() + kUsualLead);
@@ -118,6 +118,17 @@ Verdict verdict_of_audit(const Result& result) {
     if (!is_about_whole_run(check)) verdict = worse(verdict, check.verdict);
   }
   return verdict;
+}
+
+bool has_targets(const Scenario& s) {
+  return s.steady || s.availability ||
+         std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) <
+             std::ssize(s.slo);
+}
+
+bool can_resume_clients(const Run& run) {
+  const History& history = run.world().history();
+  return !run.extension().unloaded_at && history.completions() == history.invocations();
 }
 
 bool can_repeat_workload(const Scenario& s) {

@@ -28,6 +28,10 @@ inline bool is_in_episode_audit(const ServerJournal& journal) {
 /// The verdict without the checks that only a whole run can decide, such as its objectives.
 Verdict verdict_of_audit(const Result& result);
 
+/// Whether the scenario has targets against which the silence of an audit would count.
+bool has_targets(const Scenario& scenario);
+/// Clients that have reduced their load, or that still wait for a response, cannot begin again.
+bool can_resume_clients(const Run& run);
 /// Whether the scenario lets its workload stop for an audit, and go on afterwards.
 bool can_repeat_workload(const Scenario& scenario);
 /// Whether such stops would change nothing else that the scenario asks for.

@@ -179,10 +179,12 @@ class Episodes {
     const std::uint32_t needed = workload->kind == &kKvWorkload ? std::max(workload->keys, 2U) : 2;
     if (state_.successes < needed || !are_servers_available(run_.world(), {})) return false;
     // Only a server's clients show that it has rejoined the others, and they may have left it.
-    return now_ - state_.since >= kLongestReturn ||
-           std::ranges::none_of(journal_.servers, [](const ServerRecord& server) {
-             return server.last_served && server.last_served < server.started_at;
-           });
+    for (NodeId n{1}; n.value <= journal_.servers.size(); ++n.value) {
+      const ServerRecord& server = journal_.of(n);
+      if (run_.world().is_member(n) && server.last_served && server.last_served < server.started_at)
+        return now_ - state_.since >= kLongestReturn;
+    }
+    return true;
   }
 
   Run& run_;

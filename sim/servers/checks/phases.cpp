@@ -15,6 +15,9 @@
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/episodes.h"
 #include "sim/servers/checks/own_tests.h"
+#include "sim/servers/checks/quorum_walk.h"
+#include "sim/servers/checks/replica_audit.h"
+#include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/workload/client_timers.h"
@@ -114,7 +117,8 @@ class Phases {
       case Phase::kRecover: return have_servers_recovered();
       case Phase::kAudit:
         return has_commands_ ? have_commands_finished()
-                             : journal_.ends_early && is_verdict_known(run_);
+                             : journal_.ends_early && is_verdict_known(run_) &&
+                                   journal_.cluster.audit.stage == ReplicaAudit::Stage::kOver;
       case Phase::kDone: break;
     }
     return false;
@@ -255,6 +259,10 @@ class Phases {
 }  // namespace
 
 void advance_phases(Run& run) {
+  ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  if (!run.over()) advance_quorum_walk(run, journal);
+  if (!run.over()) advance_replica_audit(run, journal);
+  if (!run.over()) advance_survival_audit(run, journal);
   Phases(run).advance();
   if (!run.over()) advance_episode_audits(run);
 }
@@ -262,6 +270,7 @@ void advance_phases(Run& run) {
 bool has_open_phase(const Run& run) {
   const ServerJournal journal = server_journal(run.world());
   const Phase phase = journal.phases.phase;
+  if (is_replica_audit_open(journal)) return true;
   if (runs_commands(run.scenario().workload)) return phase != Phase::kDone;
   if (phase == Phase::kAudit && is_in_episode_audit(journal)) return are_final_reads_advancing(run);
   return run.scenario().application && phase < Phase::kAudit;
@@ -272,6 +281,7 @@ void move_end_of_faults(Run& run, Time end) {
   PhaseState& state = journal.phases;
   SEEDBED_ASSERT(state.phase == Phase::kFaults || !has_open_phase(run), "the audit is not over");
   run.move_end_of_faults(end);
+  journal.cluster.audit = {};
   const Time now = run.world().now();
   if (state.phase != Phase::kFaults) {
     state = {.phase = Phase::kFaults,

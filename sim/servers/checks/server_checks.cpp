@@ -102,7 +102,7 @@ std::vector<ServerStatus> server_statuses(const Run& run) {
     server.must_serve =
         !workload || (!detail::runs_commands(workload) && workload->servers.empty());
     server.is_removed =
-        run.world().is_spare(server.node) || record.has_harmed(server.node, Harm::kGone);
+        !run.world().is_member(server.node) || record.has_harmed(server.node, Harm::kGone);
   }
   return all;
 }

@@ -34,7 +34,14 @@ inline constexpr ServerCheck kServerChecks[] = {
     {"assertions",
      "The output of Antithesis's SDKs can be read. Each assertion is also a check of its own."},
     {"actions", "Each action that `chaos` runs exits with code 0 at least once."},
-    {"upgrades", "Each rolling restart with `command` or `env` reaches all of its servers."},
+    {"upgrades",
+     "Each `upgrade_member`, and each rolling restart with `command` or `env`, reaches all of its "
+     "servers."},
+    {"replicas",
+     "In the audit of a real cluster, all members return the same data within the recovery time."},
+    {"views",
+     "In the audit, `with.view` prints the same lines on all members within the recovery time."},
+    {"member_changes", "The command of each `add_member` and `remove_member` succeeds."},
     {"requests",
      "With test commands, each route of HTTP or gRPC that is answered gets a status below 500 at "
      "least once, and some request one below 400. Each fault on a request meets one."},

@@ -57,6 +57,8 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
     verdict::Disturbance& fault = record.faults[i];
     if (fault.kind == &faults::kDiskError || fault.kind == &faults::kDiskFull)
       fault.first_effect = first_disk_error(journal, fault);
+    // A member that stays away is lost, so the recovery time counts from the onset.
+    if (fault.kind == &kTakeAway && std::exchange(fault.persists, false)) fault.is_open = false;
     fault.only_delays |= fault.kind == &faults::kStall;
     if (is_slight(run.chaos().records()[i])) fault.reach = std::min(fault.reach, Reach::kOrder);
   }

@@ -50,11 +50,12 @@ std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJo
   std::vector<verdict::DeclaredDuty> duties;
   for (const FaultRecord& record : run.chaos().records()) {
     const Fault& fault = *record.exact;
-    const bool is_upgrade =
-        record.info == &faults::kRollingRestart && (fault.command || fault.env.number != 0);
+    const bool is_upgrade = record.info == &kUpgrade || (record.info == &faults::kRollingRestart &&
+                                                         (fault.command || fault.env.number != 0));
     if (!is_upgrade || record.entry >= plan.size() || plan[record.entry].is_generated) continue;
     const auto is_this = [&](const Upgrade& u) {
-      return u.command.number == fault.command.number && u.env.number == fault.env.number;
+      return u.command.number == fault.command.number && u.env.number == fault.env.number &&
+             u.is_next_version == (record.info == &kUpgrade);
     };
     std::vector<std::string> missed;
     for (const NodeId n : record.on) {

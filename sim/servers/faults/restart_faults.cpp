@@ -3,6 +3,7 @@
 #include "sim/chaos/common_fields.h"
 #include "sim/chaos/rolling_restart.h"
 #include "sim/chaos/selector.h"
+#include "sim/servers/faults/server_faults.h"
 #include "sim/servers/faults/supervisor.h"
 #include "sim/world/world.h"
 
@@ -33,6 +34,9 @@ constexpr FaultField kRollingRestartFields[] = {
     detail::kRollingRestartOfModelFields[5],
 };
 
+constexpr FaultField kUpgradeFields[] = {
+    {"upgrade_member", &Fault::who, true, "servers to upgrade, one after the other"}, kGrace};
+
 /// A paused machine could not handle the signal.
 bool can_be_signalled(const World& world, NodeId n) {
   return n.value <= world.servers() && world.is_up(n) && !world.is_paused(n) &&
@@ -58,7 +62,7 @@ enum RollStep : std::uint32_t { kToStop, kToRelaunch, kToBecomeAvailable };
 
 void begin_rolling_restart(World& world, Firing& firing) {
   for (const NodeId n : resolve(firing.fault.who, world, firing.rng)) {
-    if (n.value > world.servers() || world.is_spare(n)) continue;
+    if (n.value > world.servers() || !world.is_member(n)) continue;
     firing.record.on.push_back(n);
     firing.under_way.hits.push_back({n});
   }
@@ -73,10 +77,11 @@ std::optional<Duration> roll_on(World& world, UnderWay& roll) {
     world.relaunch(n);
     roll.id = kToBecomeAvailable;
   } else if (roll.id == kToStop && can_be_signalled(world, n)) {
-    world.tell(n, detail::Upgrade{roll.fault->command, roll.fault->env});
+    world.tell(n, detail::Upgrade{roll.fault->command, roll.fault->env,
+                                  roll.fault->info == &detail::kUpgrade});
     world.tell(n, detail::StopGracefully{roll.fault->grace});
     roll.id = kToRelaunch;
-  } else if (detail::is_available(world, n)) {
+  } else if (detail::is_available(world, n) || !world.is_member(n)) {
     roll.hits.erase(roll.hits.begin());
     roll.id = kToStop;
   }
@@ -111,6 +116,18 @@ constinit const FaultInfo faults::kRollingRestart = {
         "Kubernetes, rolling updates; Zhang et al., SOSP 2021, Understanding and Detecting "
         "Software Upgrade Failures in Distributed Systems",
     .fields = kRollingRestartFields,
+    .begin = begin_rolling_restart,
+    .end = end_rolling_restart,
+    .move = roll_on,
+    .needs_servers = true,
+    .ends_itself = true,
+};
+
+constinit const FaultInfo detail::kUpgrade = {
+    .name = "upgrade_member",
+    .about = "A rolling restart after which the servers run the command of `with.upgrade`.",
+    .source = "Kubernetes, rolling updates",
+    .fields = kUpgradeFields,
     .begin = begin_rolling_restart,
     .end = end_rolling_restart,
     .move = roll_on,

@@ -9,6 +9,9 @@ extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkip
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
     kDelayReply, kRepeatRequest, kAbandonRequest;
 extern const FaultInfo kInterleave, kSwitchThreads;
+extern const FaultInfo kAddMember, kRemoveMember, kUpgrade, kWalk;
+/// Only the audit injects this one, so it is not in the table.
+extern const FaultInfo kTakeAway;
 
 inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &faults::kRollingRestart,
@@ -29,7 +32,11 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kSkipTime,
                                                      &kSkipTo,
                                                      &kInterleave,
-                                                     &kSwitchThreads};
+                                                     &kSwitchThreads,
+                                                     &kAddMember,
+                                                     &kRemoveMember,
+                                                     &kUpgrade,
+                                                     &kWalk};
 
 // The faults' own keys (sim/chaos/own_options.h). Zero stands for a key's default.
 
@@ -51,6 +58,10 @@ struct InterleaveOptions {
   std::uint64_t nth = 0, times = 0;
   Duration within;
   std::vector<NodeId> nodes_of_held, nodes_of_other;  // They are empty for a route.
+};
+struct WalkOptions {
+  std::uint64_t steps = 0, restarts = 0;
+  Duration within;
 };
 struct SwitchOptions {
   std::string switches;

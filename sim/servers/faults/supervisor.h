@@ -26,6 +26,7 @@ struct StopGracefully {
 struct Upgrade {
   CommandLine command;
   TextMap env;
+  bool is_next_version = false;  // The command is that of `with.upgrade`.
 };
 
 /// The node's connections with these peers fail as if they had received a reset.

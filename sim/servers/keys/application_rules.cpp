@@ -31,8 +31,8 @@ void resolve_called_servers(const Cursor& root, Draft& draft) {
   Selector selector;
   SelectorForm{&who}.read(at, selector);
   if (!root.errors().clean(at.path()) || !who.certain) return;
-  if (selector.kind != Selector::Kind::kNodes || selector.nodes.back().value > who.nodes) {
-    return at.error("expected the names of services, groups or initial servers");
+  if (selector.kind != Selector::Kind::kNodes || selector.nodes.back().value > who.servers()) {
+    return at.error("expected the names of services, groups or servers");
   }
   config.servers = selector.nodes;
 }
@@ -51,6 +51,11 @@ void check_faults_of_commands(const Cursor& root, const Scenario& s) {
 void check_server_faults(const Cursor& root, const Scenario& s) {
   if (!root.errors().none()) return;
   const std::vector<std::string> names = action_names(s.protocol->parameters, s.parameters);
+  const auto with = bind_parameters<servers::Parameters>(s.parameters);
+  for (const char* key : {"view", "add_member", "remove_member", "upgrade"}) {
+    if (s.application && root.nearest("with").node().find(key) != nullptr)
+      root.nearest("with").nearest(key).key_error("cannot be combined with services");
+  }
   if (!s.promise.repair.empty() && std::ranges::count(names, s.promise.repair) == 0) {
     root.nearest("promise").nearest("repair").error("`with.actions` does not declare " +
                                                     in_quotes(s.promise.repair));
@@ -65,6 +70,13 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
         const std::vector<std::string_view> known(names.begin(), names.end());
         at.nearest("action").error(fmt::format("`with.actions` does not declare {}{}",
                                                in_quotes(name), suggestion(name, known)));
+      }
+      for (const auto& [kind, command] : {std::pair{&kAddMember, with.add_member},
+                                          {&kRemoveMember, with.remove_member},
+                                          {&kUpgrade, with.upgrade}}) {
+        if (fault.info != kind || command) continue;
+        const std::string_view key = kind == &kUpgrade ? "upgrade" : kind->name;
+        at.nearest(kind->name).key_error(fmt::format("requires `with.{}`", key));
       }
       const std::string status = traffic::in_upper_case(request.status);
       if (fault.info == &kFailRequest && !status.empty() &&

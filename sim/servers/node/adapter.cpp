@@ -46,16 +46,19 @@ void Adapter::deploy(const Deployment& deployment) {
 
 // --- Requests
 
+std::string Adapter::line_of(Context& ctx, NodeId server, std::string_view body) const {
+  return fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})", cluster_.name_of(ctx.self()),
+                     cluster_.name_of(server), body);
+}
+
 template <class M>
 void Adapter::enqueue(Context& ctx, const Adapted<M>& m, const std::string& body) {
-  Request request{
-      .sequence = m.request.id.sequence,
-      .line = fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})", cluster_.name_of(ctx.self()),
-                          cluster_.name_of(m.server), body),
-      .timeout = m.timeout,
-      .expires = ctx.now() + m.timeout,
-      .is_final = m.is_final,
-      .server = m.server};
+  Request request{.sequence = m.request.id.sequence,
+                  .line = line_of(ctx, m.server, body),
+                  .timeout = m.timeout,
+                  .expires = ctx.now() + m.timeout,
+                  .is_final = m.is_final,
+                  .server = m.server};
   programs::read_object(
       body, [&](const history::Value& read) { request.msg_id = read.get("msg_id")->integer(); });
   waiting_.push_back(std::move(request));
@@ -106,6 +109,8 @@ void Adapter::on(Context& ctx, const NextRequest&) {
 void Adapter::on(Context& ctx, const AdapterStuck&) {
   ctx.count("adapter_restarts");
   kill(ctx);
+  if (current_ && current_->replica)
+    server_journal(ctx).cluster.answers[current_->replica->ticket].error = "the read timed out";
   current_.reset();
   launch_adapter(ctx);
   on(ctx, NextRequest{});
@@ -148,6 +153,12 @@ void Adapter::on_violation(Context& ctx, const history::Value& body) {
 }
 
 void Adapter::on_response(Context& ctx, const history::Value& body) {
+  if (current_->replica) {
+    ctx.cancel(stuck_);
+    on_replica_response(ctx, *std::exchange(current_, std::nullopt), body);
+    if (!waiting_.empty()) ctx.after({}, NextRequest{});
+    return;
+  }
   programs::Answer answer =
       has_own_calls(service_) ? answer_to_call(ctx.self(), service_, cluster_.bank, kSession, body)
                               : programs::answer_to(ctx.self(), service_, kSession, body);

@@ -22,7 +22,7 @@ struct AdapterStuck {};
 
 class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
                                          Adapted<broadcast::Request>, Adapted<tx::Request>,
-                                         Adapted<values::Request>>,
+                                         Adapted<values::Request>, detail::ReadReplica>,
                       public Host {
  public:
   void deploy(const Deployment& deployment);
@@ -33,6 +33,7 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
   void on(Context& ctx, const Adapted<broadcast::Request>& m);
   void on(Context& ctx, const Adapted<tx::Request>& m);
   void on(Context& ctx, const Adapted<values::Request>& m);
+  void on(Context& ctx, const detail::ReadReplica& m);
   void on(Context& ctx, const NextRequest&);
   void on(Context& ctx, const AdapterStuck&);
 
@@ -47,16 +48,23 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
     NodeId server;
     bool was_sent = false;
     Time sent_at = {};
+    /// It is set if the audit asks, and not the client. The request reads the last of its keys.
+    std::optional<detail::ReadReplica> replica = {};
+    verdict::MemberReading::Facts facts = {};  // Those of the keys that it has read before.
   };
 
   void launch_adapter(Context& ctx) {
     launch(ctx, launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next()));
   }
+  std::string line_of(Context& ctx, NodeId server, std::string_view body) const;
   template <class M>
   void enqueue(Context& ctx, const Adapted<M>& m, const std::string& body);
   void on_output(Context& ctx, const std::string& line) override;
   void on_violation(Context& ctx, const history::Value& body);
   void on_response(Context& ctx, const history::Value& body);
+  // replica_reads.cpp
+  void read_replica(Context& ctx, detail::ReadReplica read, verdict::MemberReading::Facts facts);
+  void on_replica_response(Context& ctx, Request request, const history::Value& body);
   void on_exit(Context& ctx, int status) override;
   static void record_request(Context& ctx, const Request& request);
   static void record_service(Context& ctx, const Request& request);
@@ -66,6 +74,7 @@ class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Ada
   std::optional<Request> current_;  // The request that the program is working on.
   TimerId stuck_;
   bool was_asked_ = false;
+  std::int64_t replica_reads_ = 0;
 };
 
 }  // namespace seedbed::servers

@@ -13,8 +13,7 @@ void Server::on(Context& ctx, const detail::RunAction& m) {
     return remark(ctx, fmt::format("the action {} is skipped; {} others have not ended", m.name,
                                    kMostAtOnce));
   }
-  const auto& upgrades = server_journal(ctx).of(ctx.self()).upgrades;
-  const Launch how = launch_of(parameters_, cluster_, ctx.self(), 0, upgrades);
+  const Launch how = present_launch(ctx);
   for (const auto& [name, command] : parameters_.actions.entries()) {
     if (name != m.name) continue;
     external::JobOptions job = job_of(how, split_command(command));

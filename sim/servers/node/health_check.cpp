@@ -20,8 +20,7 @@ void Server::begin_health_checks(Context& ctx, const Launch& how) {
 
 void Server::on(Context& ctx, const detail::CheckHealthAgain&) {
   if (!service_.health_check.test || !is_running() || stop_ || health_check_) return;
-  const auto& upgrades = server_journal(ctx).of(ctx.self()).upgrades;
-  check_health(ctx, launch_of(parameters_, cluster_, ctx.self(), 0, upgrades));
+  check_health(ctx, present_launch(ctx));
 }
 
 void Server::check_health(Context& ctx, const Launch& how) {
@@ -88,6 +87,7 @@ void Server::on(Context& ctx, const HealthCheckDue&) {
 
 void Server::on_job(Context& ctx, const external::JobReport& report) {
   if (actions_.contains(report.number)) return on_action(ctx, report);
+  if (commands_.contains(report.number)) return on_cluster_command(ctx, report);
   if (!health_check_ || report.number != health_check_->job.number) return;
   PendingHealthCheck& check = *health_check_;
   check.output.add(report);

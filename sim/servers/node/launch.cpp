@@ -81,6 +81,8 @@ Variables environment_of(const Parameters& parameters, const Cluster& cluster, N
     set_variable(variables, "SHARED", service.container ? detail::kSharedFolder : "/data");
     set_variable(variables, "PYTEST_ADDOPTS", "-p no:cacheprovider");  // It writes to /project.
   }
+  if (parameters.padding > 0 && node.value > cluster.servers)
+    set_variable(variables, "PADDING", std::to_string(parameters.padding));
   if (cluster.accounts > 0) {
     set_variable(variables, "ACCOUNTS", std::to_string(cluster.accounts));
     set_variable(variables, "BALANCE", std::to_string(cluster.bank.balance));
@@ -182,6 +184,8 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .processors = processors,
                     .seed = seed,
                     .split = parameters.split};
+  launch.machine.segment = parameters.segment;
+  launch.machine.append_block = parameters.append_block;
   launch.machine.shuffled_hosts = cluster.service_hosts();
   if (service.container && service.container->root.is_foreign())
     launch.machine.hosts += "::1 localhost ip6-localhost ip6-loopback\n";  // As in Docker.
@@ -247,6 +251,7 @@ Launch launch_of(const Parameters& parameters, const Cluster& cluster, NodeId no
   CommandLine command = service.command;
   for (const detail::Upgrade& upgrade : upgrades) {
     if (upgrade.command) command = upgrade.command;
+    if (upgrade.is_next_version) command = parameters.upgrade;
   }
   Launch launch = launch_with(parameters, cluster, node, script_folder(service.command.words()),
                               command.words(), seed);

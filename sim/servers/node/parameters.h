@@ -68,7 +68,10 @@ struct Parameters {
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
   CommandLine routes, waive, expected_errors, latest_date, slow_start;
+  std::uint32_t segment = 16'384, padding = 0, append_block = 4096;
+  CommandLine view, add_member, remove_member, upgrade;
 
+  bool changes_members() const { return add_member || remove_member; }
   /// A duty's name is its description, with or without the verb.
   bool waives(std::string_view duty) const {
     return std::ranges::any_of(waive.words(), [&](std::string_view name) {
@@ -143,6 +146,37 @@ struct Parameters {
     p("requires_strikes", requires_strikes,
       "whether a run is unknown unless each fault of its episodes strikes, as with --experiment",
       kNotDrawn);
+    size_parameters(p);
+    cluster_parameters(p);
+  }
+
+  constexpr void size_parameters(auto& p) {
+    p("append_block", append_block,
+      "on a full disk, a file can grow only to the next multiple of this many bytes, or into "
+      "space that it has reserved; swarms lower it to 32, so that small appends soon fail",
+      1U, 4096U, kNotDrawn);
+    p("segment", segment,
+      "most bytes in a TCP segment; `network.bandwidth` may lower it, and half of the seeds of a "
+      "cluster's swarm set it to 1448",
+      536U, 16'384U, kNotDrawn);
+    p("padding", padding,
+      "number of bytes that the adapter should add to each value, which it gets as $PADDING; a "
+      "swarm also tries smaller ones",
+      0U, 16U << 20, kNotDrawn);
+  }
+
+  constexpr void cluster_parameters(auto& p) {
+    p("view", view,
+      "a command that prints a member's view of the cluster, such as its peers; in each audit, all "
+      "members must print the same lines");
+    p("add_member", add_member,
+      "a command that runs on a member, and adds the server $MEMBER to the cluster; it is repeated "
+      "until it exits with code 0");
+    p("remove_member", remove_member,
+      "a command that runs on a member, and removes the server $MEMBER from the cluster; it is "
+      "repeated until it exits with code 0");
+    p("upgrade", upgrade,
+      "the command that starts the next version of a server, in place of `command`");
   }
 
   constexpr void setup_parameters(auto& p) {

@@ -7,6 +7,8 @@
 #include <csignal>
 #include <span>
 
+#include "sim/base/hash.h"
+#include "sim/external/base/point_template.h"
 #include "sim/external/installation.h"
 #include "sim/servers/node/launch.h"
 
@@ -66,7 +68,18 @@ Observations Server::observations_in(const World& world) const {
   return server_journal(world).observations;
 }
 
+/// A line that the load does not cause shows that a server has noticed something.
+static void count_reaction(detail::ClusterRecord& record, std::string_view line, Time now) {
+  constexpr std::size_t kMostKinds = 2'000;
+  constexpr Duration kRare = 5_s;
+  if (!record.kinds_of_lines || record.kinds_of_lines->size() == kMostKinds) return;
+  const auto [kind, is_new] =
+      record.kinds_of_lines->try_emplace(hash_text(external::point_template(line)), now);
+  record.reactions += is_new || now - std::exchange(kind->second, now) > kRare;
+}
+
 void Server::on_log(Context& ctx, std::string_view line) {
+  count_reaction(server_journal(ctx).cluster, line, ctx.true_now());
   for (const auto& [text, role] : announcements_) {
     if (line.find(text) == line.npos) continue;
     role_ = role;
@@ -195,6 +208,7 @@ void Server::on_exit(Context& ctx, int status) {
                                   ctx.true_now() == stop_->signalled_at;
     return finish_stop(ctx);
   }
+  if (!ctx.has_joined(ctx.self())) return exit_outside_cluster(ctx, status);
   if (status == 0 && is_job(record)) {
     remark(ctx, "the job has completed");
     has_completed_ = record.has_completed = true;

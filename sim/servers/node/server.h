@@ -1,6 +1,7 @@
 // A node that runs a real server. Like a supervisor, it starts the server again when that exits.
 // supervision.cpp starts and stops the server, health_check.cpp runs its health check, and
-// administration.cpp runs actions and damages files.
+// administration.cpp runs actions and damages files. cluster_commands.cpp runs the commands that
+// concern its cluster.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +34,10 @@ struct WarmupEnded {};
 struct HealthCheckDue {};
 /// A server that is stopping must have exited by now.
 struct GracePeriodEnded {};
+/// The job of a RunClusterCommand has taken too long.
+struct ClusterCommandDue {
+  int job = 0;
+};
 /// A stall of a slow start is over, unless it may go on and other services may call the server.
 struct SlowPointEnded {
   bool may_go_on = false;
@@ -43,7 +48,8 @@ class Server final
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
                          detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
                          detail::EndOfStall, detail::RunAction, detail::DamageFile,
-                         detail::CountUsage, SlowPointEnded, races::SwitchThreads>,
+                         detail::CountUsage, SlowPointEnded, races::SwitchThreads,
+                         detail::RunClusterCommand, ClusterCommandDue>,
       public Host,
       public ObservedProgram {
  public:
@@ -67,6 +73,8 @@ class Server final
   void on(Context& ctx, const detail::EndOfStall&);
   void on(Context& ctx, const detail::RunAction& m);
   void on(Context& ctx, const detail::DamageFile& m);
+  void on(Context& ctx, const detail::RunClusterCommand& m);
+  void on(Context& ctx, const ClusterCommandDue& m);
   void on(Context& ctx, const detail::CountUsage&);
   void on(Context& ctx, const SlowPointEnded& m);
   void on(Context& ctx, const races::SwitchThreads&);
@@ -97,6 +105,10 @@ class Server final
   std::string workdir_remark(Context& ctx) const;
   void on_job(Context& ctx, const external::JobReport& report) override;
   void on_action(Context& ctx, const external::JobReport& report);
+  void on_cluster_command(Context& ctx, const external::JobReport& report);
+  /// Returns how the server would start now. Its jobs get the same variables.
+  Launch present_launch(Context& ctx, std::uint64_t seed = 0) const;
+  void exit_outside_cluster(Context& ctx, int status) const;
   void on_log(Context& ctx, std::string_view line) override;
   void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_packet(Context& ctx, const ip::Packet& packet) override;
@@ -138,6 +150,14 @@ class Server final
     JobOutput output = {};
   };
   std::map<int, PendingAction> actions_;  // By the number of their job, since the latest start.
+
+  struct PendingCommand {
+    detail::RunClusterCommand command;
+    JobOutput output = {};
+    verdict::MemberReading::Facts lines = {};
+    bool has_timed_out = false;
+  };
+  std::map<int, PendingCommand> commands_;  // Likewise.
 
   /// It exists from the stop signal until the exit.
   struct PendingStop {

@@ -12,6 +12,7 @@
 #include "sim/protocol/observations.h"
 #include "sim/servers/faults/supervisor.h"
 #include "sim/servers/node/calendar.h"
+#include "sim/servers/node/cluster_record.h"
 #include "sim/servers/node/leak_record.h"
 #include "sim/servers/node/test_record.h"
 #include "sim/servers/races/race_record.h"
@@ -145,6 +146,7 @@ struct ServerJournal {
   PhaseState phases;
   BootState boot;
   EpisodeState episodes;
+  detail::ClusterRecord cluster;
   detail::LeakRecord leaks;
   races::RaceRecord races;
   detail::Calendar calendar;

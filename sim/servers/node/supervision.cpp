@@ -87,6 +87,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   if (delays_start(ctx)) return;
   role_ = {};
   actions_.clear();
+  commands_.clear();
   ServerJournal& journal = server_journal(ctx);
   journal.forbids_exits = parameters_.exits == Exits::kForbid;
   journal.ends_early = parameters_.ends_early;
@@ -107,8 +108,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   record.started_at = started_at_ = ctx.true_now();
   record.is_ready = record.has_given_up = false;
   record.unanswered.clear();
-  const Launch how =
-      launch_of(parameters_, cluster_, ctx.self(), ctx.rng().next(), record.upgrades);
+  const Launch how = present_launch(ctx, ctx.rng().next());
   power_on(ctx, how.machine);
   if (std::exchange(record.is_being_deployed, false) && service_.container) recreate_container(ctx);
   begin_health_checks(ctx, how);
@@ -196,7 +196,8 @@ void Server::on(Context& ctx, const Terminate&) {
 
 void Server::on(Context& ctx, const detail::Upgrade& m) {
   server_journal(ctx).of(ctx.self()).is_being_deployed = true;
-  if (m.command || m.env.number != 0) server_journal(ctx).of(ctx.self()).upgrades.push_back(m);
+  if (m.command || m.env.number != 0 || m.is_next_version)
+    server_journal(ctx).of(ctx.self()).upgrades.push_back(m);
 }
 
 void Server::on(Context& ctx, const detail::StopGracefully& m) {

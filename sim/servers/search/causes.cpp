@@ -55,6 +55,8 @@ std::string describe_fault(const Run& run, const traffic::Traffic& traffic, std:
     return fmt::format("The wall clock of {} was set {} by {}.", run.world().names()(fault.on[0]),
                        by < Duration{} ? "back" : "ahead", calendar_text(std::max(by, -by)));
   }
+  if (fault.info == &kTakeAway)
+    return "The audit took healthy members away, so that the cluster needed all the others.";
   if (fault.info == &kAbandonRequest)
     return fmt::format("A client stopped within the body of {}.", fault.detail);
   if (fault.info == &kRepeatRequest) {

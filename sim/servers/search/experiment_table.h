@@ -28,6 +28,8 @@ struct ExperimentTable {
   bool is_promised(std::span<const Step> steps) const {
     return why_beyond_promise(scenario, steps).empty();
   }
+  /// Returns the selector `leader`, or `random` if the scenario cannot tell who leads.
+  std::string leader() const;
   /// The declared actions other than the repair, each with the time that its effects may take.
   std::vector<std::pair<std::string, Range<Duration>>> actions() const;
   /// Whether the service is a stock database or broker that the code under test uses.
@@ -78,6 +80,10 @@ void add_interleavings(ExperimentTable& table);
 void add_thread_switches(ExperimentTable& table);
 void add_slow_starts(ExperimentTable& table);
 void add_repeated_requests(ExperimentTable& table);
+void add_member_experiments(ExperimentTable& table);
+/// Appends the steps that undo the experiment's change of the members, because other rows name
+/// them.
+Experiment with_initial_members(const ExperimentTable& table, Experiment experiment);
 /// Call it last, because it also promotes other experiments.
 void add_promise_experiments(ExperimentTable& table);
 

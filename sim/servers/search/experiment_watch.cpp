@@ -166,6 +166,10 @@ class WatchOfExperiments final : public ExperimentWatch, public Observer {
       if (service_at(run_, n) == watched.slow_service && !journal().of(n).is_start_delayed)
         return "another setting of `with.slow_start` overrides it";
     }
+    for (std::size_t i = 0; i < plan_.size() && watched.episodes.min == 1; ++i) {
+      if (plan_[i].id == kFaultOfWarmup && !run_.chaos().took_effect(i))
+        return "its trigger did not occur";
+    }
     for (const std::size_t i : watched.entries) {
       if (std::string why = why_entry_missed(run_, i); !why.empty()) return why;
     }

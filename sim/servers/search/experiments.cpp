@@ -90,11 +90,9 @@ void add_lagging_server(Table& t, NodeId laggard) {
 }
 
 void add_cluster_faults(Table& t) {
-  const Protocol& protocol = *t.scenario.protocol;
-  const std::string_view leader = protocol.roles[0].name;
-  const bool has_leader = protocol.network_servers->knows_role(t.scenario.parameters, leader);
-  const std::string who(has_leader ? leader : "random"),
-      target = has_leader ? "the leader" : "any server";
+  const std::string who = t.leader();
+  const bool has_leader = who != "random";
+  const std::string target = has_leader ? "the leader" : "any server";
   const Duration length = t.failover * 3;
   const auto add = [&](std::string_view name, const Table::Step& step) {
     add_untriggered(t, target, name, {step});
@@ -110,6 +108,10 @@ void add_cluster_faults(Table& t) {
   add("long isolation", Table::step("isolate", who, t.failover * 8));
   if (t.scenario.nodes < 3) return;
   add_outage(t, "all servers", "partition", "bridge", length);
+  const Table::Step walk =
+      Table::Step("walk", "all").with("steps", "6").with("within", t.failover * 8);
+  add_untriggered(t, "all servers", "walk", {walk});
+  add_untriggered(t, "all servers", "walk with restarts", {walk.with("restarts", "40")});
   for (const NodeId n : {NodeId{1}, NodeId{t.scenario.nodes}}) add_lagging_server(t, n);
 }
 
@@ -188,6 +190,13 @@ bool ExperimentTable::is_dependency(const ServiceSpec& service) const {
           !std::ranges::all_of(scenario.application->services, is_stock_server));
 }
 
+std::string ExperimentTable::leader() const {
+  const Protocol& protocol = *scenario.protocol;
+  const std::string_view role = protocol.roles[0].name;
+  return std::string(protocol.network_servers->knows_role(scenario.parameters, role) ? role
+                                                                                     : "random");
+}
+
 std::vector<std::pair<std::string, Range<Duration>>> ExperimentTable::actions() const {
   std::vector<std::pair<std::string, Range<Duration>>> all;
   for (const std::string& name : action_names(scenario.protocol->parameters, scenario.parameters)) {
@@ -220,6 +229,7 @@ std::vector<Experiment> experiments_of(const Scenario& scenario, const Pilot& pi
   add_repeated_requests(t);
   add_interleavings(t);
   add_thread_switches(t);
+  add_member_experiments(t);
   add_promise_experiments(t);
   if (omissions != nullptr) omissions->merge(t.omissions);
   return std::move(t.rows);
@@ -237,6 +247,7 @@ bool has_any_fault(const Scenario& scenario, std::span<const ExperimentStep> ste
   return std::ranges::any_of(faults, [&](const std::string& fault) {
     return std::ranges::any_of(steps, [&](const ExperimentStep& step) {
       if (step.has(kSlowStartKey)) return list_contains("stall, with.slow_start", fault);
+      if (step.has("restarts") && fault == "terminate") return true;
       return step.has(fault) || (fault == "stop" && stops_a_service(step));
     });
   });

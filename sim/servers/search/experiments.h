@@ -42,8 +42,6 @@ struct Experiment {
   std::uint64_t occurrences = 0;  // Those of its point, unless that recurs without end.
   /// It may follow the audit of a fault on a disk, because such damage can be latent.
   std::vector<ExperimentStep> second_restart = {};
-  /// If there are any, they replace `steps` once a try has not struck.
-  std::vector<ExperimentStep> steps_after_miss = {};
   Duration patience = {};  // If set, it replaces `wait` once the trigger has been missed.
   int depth = 0;           // The number of experiments that have led to it.
   /// If it moves the clocks ahead, the date that it must reach. A run takes such rows in this

@@ -337,12 +337,12 @@ class Journal final : public ExperimentJournal {
   /// Returns the row's experiment with all the steps of one try.
   Experiment finished(const Row& row, std::uint64_t conditions) const {
     Experiment e = row.experiment;
-    if (row.record.misses > 0 && !e.steps_after_miss.empty()) e.steps = e.steps_after_miss;
     const auto waits = [](const ExperimentStep& step) { return step.has("wait"); };
     const auto trigger = std::find_if(e.steps.rbegin(), e.steps.rend(), waits);
     if (e.patience > Duration{} && row.of_trigger->misses > 0 && trigger != e.steps.rend())
       *trigger = trigger->with("wait", e.patience);
-    return with_conditions({scenario_, pilot_}, std::move(e), conditions);
+    const ExperimentTable table(scenario_, pilot_);
+    return with_initial_members(table, with_conditions(table, std::move(e), conditions));
   }
 
   /// A try that must strike has no conditions, because they can make it miss.

@@ -28,6 +28,8 @@ bool has_whole_word(std::string_view text, std::string_view word) {
   return false;
 }
 
+}  // namespace
+
 bool reports_problem(std::string text) {
   for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   for (const char* sign : {"error", "fatal", "panic", "fail", "corrupt", "exception", "warn"}) {
@@ -35,8 +37,6 @@ bool reports_problem(std::string text) {
   }
   return false;
 }
-
-}  // namespace
 
 void LogRecorder::on_event(std::uint64_t number, Time now, const Event& event,
                            const PayloadHeader* payload, std::uint64_t) {

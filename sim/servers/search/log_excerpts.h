@@ -23,6 +23,8 @@ class LogRecorder final : public Observer {
                 std::uint64_t digest) override;
 
   const std::vector<Line>& lines() const { return lines_; }
+  /// They are recorded only if the scenario watches points.
+  const std::vector<Line>& points() const { return points_; }
   /// Returns the number of the last event at or before this time.
   std::uint64_t event_at(Time at) const;
   /// Returns the point at which a thread of the node waited at this time, or "".
@@ -39,6 +41,9 @@ class LogRecorder final : public Observer {
   std::vector<Line> lines_, points_;
   std::vector<std::pair<Time, std::uint64_t>> last_events_;  // Of each instant.
 };
+
+/// Whether the line has a word such as "error" or "panic".
+bool reports_problem(std::string text);
 
 /// Removes the timestamp, which the trace has anyway. Of a JSON object, it keeps the message and
 /// the fields after it.

@@ -50,6 +50,11 @@ struct PointName {
   }
 
   bool is_on_disk() const { return call <= Call::kReturn; }
+  /// Returns the path of a file that has lost its name, or "". Linux marks such a path.
+  std::string removed_file() const {
+    const std::size_t mark = subject.rfind(" deleted");
+    return is_on_disk() && mark != subject.npos ? subject.substr(0, mark) : "";
+  }
   /// Whether a new build of the program may change the name.
   bool has_address() const { return function_of_frame(caller) != caller; }
   /// The argument of `reaches` that matches only this point.

@@ -55,6 +55,12 @@ class PointRows {
     } else {
       add_disk_faults();
     }
+    // These points mark the steps of an election, or of the transfer of a snapshot.
+    const bool is_rare =
+        !is_under_load() || is(Call::kLog) || is(Call::kAssert) || is(Call::kChange);
+    if (t_.is_cluster() && is_rare && !is(Call::kRequest) && !is(Call::kReturn) &&
+        !is(Call::kReply) && point_.caller.empty() && approach_.way != Approach::Way::kFirstUse)
+      add_row("isolate", {Table::step("isolate", "it", t_.failover * 3)});
   }
 
  private:
@@ -109,15 +115,13 @@ class PointRows {
     add_row("failed last sync", {error, crash});
   }
 
-  /// Small appends still fit into their block, so it takes many of them until one fails.
+  /// A small append may still fit into its block, so it can take a few until one fails.
   void add_full_disk() {
-    const auto steps_for = [&](Duration length) -> std::vector<Step> {
-      return {Table::step("disk_full", "it", length),
-              is_under_load() ? kill("crash").at(Table::around(length + 1_s)) : later_crash()};
-    };
-    Experiment& row = add_row("full disk", steps_for(is_under_load() ? 3_s : 100_ms));
-    row.second_restart = second_restart("crash");
-    if (is_under_load()) row.steps_after_miss = approached(steps_for(30_s));
+    const Duration length = is_under_load() ? 3_s : 100_ms;
+    const Step crash =
+        is_under_load() ? kill("crash").at(Table::around(length + 1_s)) : later_crash();
+    add_row("full disk", {Table::step("disk_full", "it", length), crash}).second_restart =
+        second_restart("crash");
   }
 
   /// What an interrupted action has left behind may do harm only when that action runs again.
@@ -224,31 +228,23 @@ class PointRows {
     if (point_.is_on_disk()) row.second_restart = second_restart("crash");
   }
 
-  /// A quorum then depends on the damaged server.
+  /// If the server goes on working, the audit makes the quorum depend on it.
   void add_damage() {
-    if (t_.scenario.promise.faults != PromisedFaults::kAll)
-      t_.omissions.insert("damaged files (they need `promise.faults: all`)");
-    if (t_.scenario.nodes != 3 || t_.scenario.promise.survives.value_or(0) == 0) {
-      t_.omissions.insert("damaged files (they need `nodes: 3` and `promise.survives: 1`)");
-      return;
-    }
-    const NodeNames names = t_.scenario.node_names();
-    const Step cut = Table::step("isolate", names({2}), t_.failover * 4);
-    const Step crash = Table::step("crash", names({3}), t_.failover * 4).at(1_s);
+    if (t_.scenario.promise.survives.value_or(0) == 0)
+      return void(t_.omissions.insert("damaged files (they need `promise.survives: 1`)"));
     const auto add = [&](const char* fault, std::string_view unit, std::string_view size) {
-      const Step damage = Step(fault, names({1})).with("file", point_.subject).with(unit, size);
+      const Step damage = Step(fault, "random").with("file", point_.subject).with(unit, size);
       t_.rows.push_back({Table::List::kOthers,
                          "damaged: " + point_.subject,
                          fault,
-                         {cut, crash, damage.with("for", Table::kBlink)},
+                         {damage.with("for", Table::kBlink)},
                          Experiment::Place::kLast});
     };
     add("truncate_file", "bytes", "100");
     add("corrupt_file", "bits", "8");
   }
 
-  /// Adds the way to the point, and lets the first of these steps wait for it.
-  std::vector<Step> approached(std::vector<Step> steps) const {
+  Experiment& add_row(std::string_view fault, std::vector<Step> steps) {
     Step& first = steps[0] = steps[0].led_by("wait", approach_.wait);
     if (approach_.occurrences > 1)
       first = first.led_by("occurrence", Range<std::uint64_t>{1, approach_.occurrences});
@@ -256,12 +252,8 @@ class PointRows {
     if (approach_.delay) first = first.at(*approach_.delay);
     steps.insert(steps.begin(), approach_.steps.begin(), approach_.steps.end());
     if (is_recovery() && !t_.is_promised(steps)) confine_to(node_, t_.scenario, steps);
-    return steps;
-  }
-
-  Experiment& add_row(std::string_view fault, std::vector<Step> steps) {
     Experiment row = {Table::main_path_if(approach_.is_main_path), approach_.label + point_.text,
-                      std::string(fault), approached(std::move(steps))};
+                      std::string(fault), std::move(steps)};
     if (approach_.way == Approach::Way::kFirstUse) row.place = Experiment::Place::kFirst;
     row.occurrences = is_under_load() ? 0 : approach_.occurrences;
     return t_.rows.emplace_back(std::move(row));

@@ -1,6 +1,7 @@
 // The experiments without which a sweep has not tested a promise of its scenario.
 #include <fmt/format.h>
 
+#include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/search/experiment_table.h"
 
@@ -15,7 +16,7 @@ static void add_loss(ExperimentTable& t, const std::string& target, const std::s
 void add_promise_experiments(ExperimentTable& t) {
   const Scenario& s = t.scenario;
   if (const std::uint32_t most = s.promise.survives.value_or(0); most > 0) {
-    if (t.is_cluster())
+    if (t.is_cluster() && !audits_survival(s))
       add_loss(t, "any server", most == 1 ? "random" : fmt::format("random({})", most));
     for (const NodeGroup& group : s.groups) {
       if (group.count == 1 || t.is_cluster()) continue;

@@ -18,7 +18,8 @@ constexpr std::string_view kOnServer = "\" on server ";
 const YamlNode* failure_in(const ExperimentStep& step) {
   for (const YamlNode& key : step.node().children) {
     if (list_contains("crash, torn_write, terminate, stop, kill, rolling_restart, pause, stall, "
-                      "isolate, partition, one_way, reset, drop, disk_error, disk_full, disk_slow",
+                      "isolate, partition, one_way, reset, drop, disk_error, disk_full, disk_slow, "
+                      "upgrade_member, walk, truncate_file, corrupt_file",
                       key.key))
       return step.text("for") == "1ms" || list_contains("clients, c1", key.text) ? nullptr : &key;
   }
@@ -28,6 +29,8 @@ const YamlNode* failure_in(const ExperimentStep& step) {
 bool is_deployment(const Scenario& s, const ExperimentStep& step) {
   const std::string who = step.text("rolling_restart");
   const auto group = std::ranges::find(s.groups, who, &NodeGroup::name);
+  if (step.has("upgrade_member")) return s.nodes > 1;
+  if (step.has("add_member") || step.has("remove_member")) return true;
   if (who.empty()) return step.has("action") || step.text("stop").starts_with("random(1 ");
   return (group == s.groups.end() ? s.nodes : group->count) > 1;
 }
@@ -40,7 +43,8 @@ void add_victims(const Scenario& s, const ExperimentStep& step, std::set<std::st
   bool is_known = false;
   for (NodeId n{1}; n.value <= s.nodes; ++n.value) {
     const std::string name = s.node_names()(n);
-    if (who.text == name || (who.text == "all" && who.key != "rolling_restart") ||
+    if (who.text == name ||
+        (who.text == "all" && !list_contains("rolling_restart, upgrade_member", who.key)) ||
         (who.is_list() && std::ranges::count(who.children, name, &YamlNode::text) > 0) ||
         (who.text == "it" && trigger.ends_with(fmt::format("{}{}", kOnServer, n.value))))
       is_known = true, victims.insert(name);
@@ -54,7 +58,8 @@ std::string_view why_beyond_promise(const Scenario& s, std::span<const Experimen
   std::set<std::string> victims;  // Only an audit shows that they have recovered.
   bool awaits_repair = false;
   for (const ExperimentStep& step : steps) {
-    if (s.promise.faults == PromisedFaults::kDeployments && !is_deployment(s, step))
+    if (s.promise.faults == PromisedFaults::kDeployments && !step.is_audit() &&
+        !is_deployment(s, step))
       return "all but graceful restarts (they need `promise.faults: minority` or `all`)";
     if (step.is_audit() && awaits_repair) break;
     if (step.is_audit()) victims.clear();

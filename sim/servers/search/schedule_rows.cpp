@@ -15,7 +15,7 @@ constexpr std::string_view kScheduleTrigger = "random schedule";
 /// Other experiments follow in the same boot, so the fault must leave no lasting harm.
 bool suits_an_experiment(const FaultRecord& fault) {
   return fault.exact && fault.info != &faults::kHeal && fault.info->harm == Harm::kNone &&
-         (fault.info->end == nullptr || fault.until);
+         !fault.info->is_implicit && (fault.info->end == nullptr || fault.until);
 }
 
 ExperimentStep step_of(const FaultRecord& record, const NodeNames& names) {

@@ -2,6 +2,7 @@
 
 #include "sim/base/list_text.h"
 #include "sim/explore/swarm_faults.h"
+#include "sim/servers/node/parameters.h"
 #include "sim/servers/programs/program_runtime.h"
 #include "sim/servers/search/experiment_watch.h"
 #include "sim/servers/search/journal.h"
@@ -18,6 +19,21 @@
 namespace seedbed::detail {
 
 namespace {
+
+void draw_sizes(const Scenario& s, const SwarmDraws& draws, SwarmExperiments& out) {
+  const auto with = bind_parameters<servers::Parameters>(s.parameters);
+  // A light load would need minutes to reach the end of a real block.
+  out.settings.emplace_back("with.append_block", std::to_string(std::min(with.append_block, 32U)));
+  // A large snapshot in small segments takes time to arrive, and so can be interrupted.
+  if (s.nodes > 1 && !is_application(s) && draws.happens("small segments", 50))
+    out.settings.emplace_back("with.segment", std::to_string(std::min(with.segment, 1'448U)));
+  constexpr std::uint32_t kDivisors[] = {1, 1, 8, 64};
+  Rng rng = draws.of("padding");
+  if (with.padding > 0) {
+    out.settings.emplace_back(
+        "with.padding", std::to_string(with.padding / kDivisors[rng.below(std::size(kDivisors))]));
+  }
+}
 
 class SearchOfServers final : public ProgramSearch {
   /// A server's start script configures quorums and replicas for its number of nodes.
@@ -43,6 +59,9 @@ class SearchOfServers final : public ProgramSearch {
     // An application's own checks expect all of its services back, unless it promises more.
     if (s.promise.survives ? *s.promise.survives == 0 : is_application(s))
       without.insert(without.end(), {"kill", "leave"});
+    // A spare that merely boots is no member of such a cluster.
+    if (bind_parameters<servers::Parameters>(s.parameters).changes_members())
+      without.emplace_back("join");
     if (shape.pilot != nullptr)
       std::ranges::copy(faults_without_effect(s, *shape.pilot), std::back_inserter(without));
     Words entries = usual(without);
@@ -57,6 +76,7 @@ class SearchOfServers final : public ProgramSearch {
                                           experiments);
     if (drawn) out = std::move(*drawn);
     else out.settings = {{"with.reports_points", "true"}};
+    draw_sizes(s, SwarmDraws(seed), out);
     out.settings_for_drawn_disk = {{"with.instant_recovery_syncs", "true"}};
     return drawn.has_value();
   }

@@ -20,6 +20,7 @@
 #include "sim/servers/search/identifier_story.h"
 #include "sim/servers/search/log_excerpts.h"
 #include "sim/servers/search/race_story.h"
+#include "sim/servers/search/unusual_points.h"
 #include "sim/servers/spec/commands.h"
 
 namespace seedbed::detail {
@@ -73,7 +74,9 @@ class ServerTeller {
       const bool is_named = std::ranges::count(violation_.nodes, n) > 0;
       if (is_named && ids.empty() && (is_server(n) || mentions_.exchanges.empty()))
         add_last_words(n, violation_.at, 3);
-      if (is_server(n) && !faults.empty()) note_silence(n, run_.chaos().records()[faults[0]].at);
+      if (!is_server(n) || faults.empty()) continue;
+      note_silence(n, run_.chaos().records()[faults[0]].at);
+      add_own_errors(n, run_.chaos().records()[faults[0]].at);
     }
     omit_lines_of_other_identifiers();
     for (const auto& [index, weight] : excerpts_) {
@@ -218,6 +221,13 @@ class ServerTeller {
     add_excerpts(last, kOfLastWords);
   }
 
+  /// A server may report the cause long after the fault, and long before the violation.
+  void add_own_errors(NodeId n, Time first_fault) {
+    std::vector<std::size_t> lines = logs_.news(n, first_fault, violation_.at, ~std::size_t{0});
+    std::erase_if(lines, [&](std::size_t i) { return !reports_problem(logs_.lines()[i].text); });
+    if (!lines.empty()) add_excerpts({lines.back()}, kOfMention);
+  }
+
   /// A node has fallen silent if it no longer serves, or if its steady log has stopped.
   void note_silence(NodeId n, Time first_fault) {
     constexpr std::int64_t kSteadyLines = 5;
@@ -305,7 +315,11 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
     if (exchange->fault && std::ranges::count(last, *exchange->fault) == 0)
       last.push_back(*exchange->fault);
   }
-  return ServerTeller(run, logs, violation, *traffic, mentions).tell(last, known);
+  Why why = ServerTeller(run, logs, violation, *traffic, mentions).tell(last, known);
+  constexpr std::uint64_t kSimilarRuns = 4;  // Only a caller that has made replays can afford them.
+  std::ranges::copy(describe_unusual_points(run, logs, violation, needed ? kSimilarRuns : 0),
+                    std::back_inserter(why.summary));
+  return why;
 }
 
 }  // namespace seedbed::detail

@@ -7,6 +7,7 @@
 // With `background: none`, that seed adds no repeating actions, and `audits: brief` sets
 // `with.brief_audits`.
 // The step `{ slow_start: SERVICE }` stands for `with.slow_start` and some load after that boot.
+// Likewise, a step with `during: warmup` stands for a fault in the boot and some load after it.
 #pragma once
 
 #include <cstdint>
@@ -65,7 +66,10 @@ class ExperimentStep {
 Duration expected_length(std::span<const ExperimentStep> steps);
 
 inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start",
-                                  kBackgroundKey = "background", kAuditsKey = "audits";
+                                  kBackgroundKey = "background", kAuditsKey = "audits",
+                                  kDuringKey = "during";
+/// The id of the entry of `chaos` that `during: warmup` yields.
+inline constexpr std::string_view kFaultOfWarmup = "swarm-warmup";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.
 std::optional<std::uint64_t> borrowed_seed(std::span<const std::string> experiments);
 

@@ -72,6 +72,15 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
         drawn.duration += BootState::kTimeAfterSlowStart * 6;  // It limits the boot.
         step = ExperimentTable::end_of_load(2_s);
       }
+      if (step.has(kDuringKey)) {
+        if (!entries.empty() || step.text(kDuringKey) != "warmup") {
+          throw CannotRun(fmt::format(
+              "--experiment {}: `during` can only be `warmup`, in the first step of the run",
+              text));
+        }
+        entries.push_back(to_line(step.without(kDuringKey).led_by("id", kFaultOfWarmup).node()));
+        step = ExperimentTable::end_of_load(2_s);
+      }
       // A fault needs some data to lose, and must not always meet the same moment of a client.
       const Duration lead = entries.empty() ? first_load(scenario) : 100_ms;
       if (is_first && !step.has("at")) step = step.at(Range<Duration>{lead, lead + 300_ms});

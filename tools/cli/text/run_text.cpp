@@ -54,7 +54,9 @@ std::string server_table(const World& world, const std::vector<ServerStatus>& se
   std::vector<std::vector<std::string>> lines = {
       {"server", "at the end", "starts", "exits", "requests", "served", "first", "last"}};
   for (const ServerStatus& s : servers) {
-    const char* const state = s.is_running             ? "running"
+    const char* const state = world.membership().excludes(s.node)
+                                  ? (world.is_paused(s.node) ? "taken away" : "no member")
+                              : s.is_running           ? "running"
                               : world.is_spare(s.node) ? "spare"
                               : s.is_removed           ? "removed"
                               : s.has_completed        ? "completed"
