@@ -165,7 +165,7 @@ TEST_P(DebianServers, EndAsTheyExpectAndServeOnEveryMember) {
   if (lacks_conda_package(sweep)) GTEST_SKIP() << sweep.err;
   ASSERT_EQ(sweep.code, 0) << sweep.out << sweep.err;
   const nlohmann::json servers = nlohmann::json::parse(sweep.out)["scenarios"][0]["servers"];
-  EXPECT_EQ(servers.size(), read(GetParam())->nodes);
+  EXPECT_EQ(servers.size(), read(GetParam())->servers());
   for (const nlohmann::json& server : servers) EXPECT_GT(server["served"], 0) << server;
 }
 

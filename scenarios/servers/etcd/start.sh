@@ -6,7 +6,8 @@ if ! command -v "$etcd" >/dev/null; then
   exit 127
 fi
 cluster=
-for member in $NODES; do cluster=$cluster${cluster:+,}$member=http://$member:2380; done
+for member in ${MEMBERS:-$NODES}; do cluster=$cluster${cluster:+,}$member=http://$member:2380; done
 exec "$etcd" --name "$NODE" --data-dir /data/etcd --logger zap --initial-cluster "$cluster" \
+  ${ADDED:+--initial-cluster-state existing} \
   --listen-peer-urls "http://$ADDRESS:2380" --initial-advertise-peer-urls "http://$NODE:2380" \
   --listen-client-urls "http://$ADDRESS:2379" --advertise-client-urls "http://$NODE:2379"

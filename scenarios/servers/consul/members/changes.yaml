@@ -1,0 +1,24 @@
+name: consul-members
+about: Consul stays linearizable while its servers are added and removed.
+protocol: servers
+with:
+  command: sh ../start.sh
+  add_member: sh members.sh add
+  remove_member: sh members.sh remove
+  view: sh members.sh view
+  client: /usr/bin/python3 ../adapter.py
+  env: { READS: consistent }
+  needs: { consul: micromamba install -c conda-forge consul }
+  roles: { leader: entering leader state, follower: entering follower state }
+  warmup: 6s
+nodes: 3
+spares: 1
+duration: 55s
+settle: 6s
+network: { latency: 1ms..5ms }
+disk: { sync: 1ms..3ms }
+workload: { kind: kv, clients: 3, keys: 2, think: 200ms }
+promise: { survives: 1 }
+chaos:
+  - { at: 7s, add_member: n4 }
+  - { at: 35s, remove_member: leader }
