@@ -15,7 +15,7 @@ network: { latency: 1ms..5ms }
 workload: { kind: set, clients: 3, think: 300ms, reads: 1% }
 # This release cannot sync each write. A power failure that follows another, or the creation of the
 # stream, can lose acknowledged messages or the stream itself. The swarm still fails in about one
-# seed of five: after a partition, 2.9.10 can lose an acknowledged message.
+# seed of five, because a deposed leader of 2.9.10 keeps its uncommitted messages (see bugs.md).
 promise: { faults: minority }
 swarm: [{ chance: 100%, without: [crash, torn_write] }]
 chaos:

@@ -1,7 +1,7 @@
 import json
 import socket
 
-from seedbed_adapter import serve
+from seedbed_adapter import padded, serve, unpadded
 
 
 class Client:
@@ -16,13 +16,14 @@ class Client:
         return reply["value"]
 
     def read(self, key):
-        return self.call("read", key)
+        value = self.call("read", key)
+        return value and unpadded(value)
 
     def write(self, key, value):
-        self.call("write", key, value)
+        self.call("write", key, padded(value))
 
     def cas(self, key, expected, value):
-        return self.call("cas", key, expected, value)
+        return self.call("cas", key, expected and padded(expected), padded(value))
 
     def close(self):
         self.file.close()

@@ -16,7 +16,8 @@ def report_role(_, new):
 class Store(SyncObj):
     def __init__(self):
         settings = SyncObjConf(journalFile="journal", fullDumpFile="dump", onStateChanged=report_role,
-                               logCompactionMinEntries=int(os.environ["COMPACT"]))
+                               logCompactionMinEntries=int(os.environ["COMPACT"]),
+                               logCompactionBatchSize=int(os.environ.get("CHUNK", 65536)))
         super().__init__(f"{ME}:4321", [f"{n}:4321" for n in NODES if n != ME], settings)
         self.values = {}
 
