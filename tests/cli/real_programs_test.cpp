@@ -101,7 +101,7 @@ TEST(PythonAdapter, ReportsOnlyCertainOutcomesAsCertain) {
   EXPECT_EQ(tests.code, 0) << tests.err;
 }
 
-TEST(ShrinkPrograms, LeavesOnePartitionOneBroadcastAndTheReads) {
+TEST(ShrinkPrograms, LeavesOnePartitionTwoBroadcastsAndTheReads) {
   SEEDBED_NEEDS("python3");
   const TemporaryFolder folder;
   std::filesystem::copy(source_dir() + "/tests/cli/programs/once.py", folder / "once.py");
@@ -112,7 +112,8 @@ TEST(ShrinkPrograms, LeavesOnePartitionOneBroadcastAndTheReads) {
   const nlohmann::json shrunk = json_printed_by("shrink " + folder / "s.yaml" + " --jobs 1");
   EXPECT_GT(shrunk["before"]["operations"], 150);
   EXPECT_EQ(shrunk["after"]["faults"], 1);
-  EXPECT_EQ(shrunk["after"]["operations"], 3);
+  // A second broadcast lies outside the partition, during which a correct system may refuse one.
+  EXPECT_EQ(shrunk["after"]["operations"], 4);
   // A scenario on stdout may be saved anywhere.
   std::filesystem::create_directory(folder / "elsewhere");
   std::ofstream(folder / "elsewhere/small.yaml") << shrunk["document"].get<std::string>();
