@@ -119,10 +119,11 @@ consteval std::uint64_t find_multiplier(const std::array<std::uint64_t, N>& ids,
   return multiplier;
 }
 
-/// Open places for n messages: a power of two of at least 2n, so that a multiplier is soon found.
+/// Open places for n messages: a power of two of at least 2n and n^2 / 8. About one multiplier in
+/// fifty then fits, which is within every compiler's limit on constant evaluation.
 consteval unsigned places_shift(std::size_t n) {
   unsigned bits = 2;
-  while ((std::size_t{1} << bits) < 2 * n) ++bits;
+  while ((std::size_t{1} << bits) < 2 * n || (std::size_t{8} << bits) < n * n) ++bits;
   return 64 - bits;
 }
 

@@ -11,8 +11,7 @@ cache=$1
 mkdir -p "$cache" || exit 4
 # tests/CMakeLists.txt defines the SEEDBED_ paths. The files of `seedbed new protocol` include each other
 # from where they will stand, and get SCENARIO from CMake.
-flags=(-xc++ -std=c++20 -w -I. -isystem/usr/include/libxml2 -Itools/new/protocol/tree '-DSCENARIO=""'
-  -fconstexpr-steps=33554432)
+flags=(-xc++ -std=c++20 -w -I. -isystem/usr/include/libxml2 -Itools/new/protocol/tree '-DSCENARIO=""')
 while read -r name; do
   flags+=("-D$name\"\"")
 done < <(grep -o 'SEEDBED_[A-Z_]*=' tests/CMakeLists.txt | sort -u)

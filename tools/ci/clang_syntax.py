@@ -26,8 +26,7 @@ def main() -> int:
             commands.add(known[0])
         elif not known and path.startswith(("sim/", "protocols/", "tools/cli/")):
             if not Path(path).read_text().startswith("// Forwarding header"):
-                commands.add("clang++ -std=c++20 -fconstexpr-steps=33554432 -fsyntax-only -w "
-                             f"-I{Path.cwd()} -xc++ {Path.cwd() / path}")
+                commands.add(f"clang++ -std=c++20 -fsyntax-only -w -I{Path.cwd()} -xc++ {Path.cwd() / path}")
     launcher = "ccache " if shutil.which("ccache") else ""
     os.environ.update(CCACHE_BASEDIR=str(Path.cwd()), CCACHE_NOHASHDIR="1")  # All checkouts share the cache.
     with ThreadPoolExecutor(os.cpu_count()) as pool:
