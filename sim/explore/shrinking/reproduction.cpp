@@ -10,6 +10,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/keys/chaos_form.h"
+#include "sim/scenario/keys/formula_text.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/scenario_lines.h"
 #include "sim/scenario/yaml/yaml_line.h"
@@ -27,6 +28,18 @@ std::shared_ptr<Scenario> read(const std::string& file, const YamlNode& root) {
 
 std::string list_of(const std::vector<std::string>& lines) {
   return fmt::format("[{}]", fmt::join(lines, ", "));
+}
+
+/// A fault that is written down keeps its trigger if that is a point of a real program.
+std::vector<Trigger> triggers_of(const Scenario& s) {
+  std::vector<Trigger> triggers;
+  for (std::size_t i = 0; i < s.chaos.size(); ++i) {
+    if (s.chaos[i].after.empty()) continue;
+    auto when = parse_formula(s.chaos[i].after, words_of_properties(*s.protocol));
+    SEEDBED_ASSERT(when.value.has_value(), "a trigger that was read is invalid: {}", when.error);
+    triggers.push_back({i, std::move(*when.value)});
+  }
+  return triggers;
 }
 
 /// In the order in which a person reads: what, who, how long, what goes wrong, what comes of it.
@@ -101,7 +114,7 @@ std::shared_ptr<Scenario> scenario_of(const Reproduction& r, const Scenario& bas
   scenario->world.seed = r.seed;
   if (r.lists == nullptr) return scenario;
   scenario->chaos = r.lists->chaos;
-  scenario->triggers.clear();
+  scenario->triggers = triggers_of(*scenario);
   name_streams(scenario->chaos);
   scenario->world.network.decisions = sorted(r.lists->decisions);
   if (r.lists->operations.empty()) {
