@@ -28,8 +28,17 @@ bool has_overdue_operation(const Case& c) {
   return has_operation_older_than(c, std::min(usual * 2, c.promise.timeout / 2));
 }
 
+/// Whether the duty is that of a server which was called only during the faults, and in vain.
+bool has_only_met_faults(const Case& c, const Duty& duty) {
+  return duty.subject == Subject::kServer && std::ranges::none_of(c.duties, [&](const Duty& other) {
+           const bool is_its = other.subject == Subject::kServer && other.id == duty.id;
+           return is_its && (other.has_worked || other.is_failing());
+         });
+}
+
 bool awaits_attempt(const Case& c, const Duty& duty) {
-  if (!duty.is_untried() || c.evidence.now >= c.evidence.faults.end + kWaitForAttempt) return false;
+  if (c.evidence.now >= c.evidence.faults.end + kWaitForAttempt) return false;
+  if (!duty.is_untried() && !has_only_met_faults(c, duty)) return false;
   return duty.subject == Subject::kService || duty.subject == Subject::kClient ||
          (duty.subject == Subject::kServer && !c.promise.clients_fail_over);
 }
