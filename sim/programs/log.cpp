@@ -33,6 +33,14 @@ std::string printable(std::string_view text, std::size_t most) {
   return out;
 }
 
+bool reports_problem(std::string text) {
+  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  for (const char* sign : {"error", "fatal", "panic", "fail", "corrupt", "exception", "warn"}) {
+    if (text.find(sign) != text.npos) return true;
+  }
+  return false;
+}
+
 void LogExcerpt::add(const std::vector<std::string>& lines) {
   constexpr std::size_t kColumns = 400, kMostBytes = 10 * kColumns;
   if (lines.empty()) return;

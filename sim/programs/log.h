@@ -31,6 +31,9 @@ inline std::string brief_text(const Reached& reached) { return reached.point.cal
 /// Returns about `most` bytes from the start of a program's text, as valid UTF-8.
 std::string printable(std::string_view text, std::size_t most = 300);
 
+/// Whether the line has a word such as "error" or "panic".
+bool reports_problem(std::string text);
+
 /// Keeps the last lines of a log. If they begin in the middle of a turn's output, it also keeps the
 /// first lines of that turn, because a backtrace may name its cause at either end.
 class LogExcerpt {

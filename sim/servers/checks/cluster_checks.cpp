@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/implied.h"
+#include "sim/servers/checks/outage_log.h"
 #include "sim/servers/checks/replica_audit.h"
 #include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/faults/server_faults.h"
@@ -63,16 +64,24 @@ void add_cluster_evidence(const Run& run, const ServerJournal& journal,
 void add_cluster_outcomes(const Run& run, const ApplicationCase& application,
                           std::vector<CheckOutcome>& outcomes) {
   const Scenario& s = run.scenario();
+  // A check that the scenario lists is unknown if it has nothing to examine.
+  const auto omit = [&](std::string_view check, const char* reason) {
+    if (s.names(check)) outcomes.emplace_back(NotChecked{std::string(check), "run", reason});
+  };
   if (has_replicas(s)) add_replicas(s, application.outcome_of(verdict::kReplicas), outcomes);
+  else omit(verdict::kReplicas, "it needs several servers, and a workload that can read them");
   if (has_view(s)) outcomes.push_back(application.outcome_of(verdict::kViews));
-  if (!application.evidence().application.member_changes.empty())
-    outcomes.push_back(application.outcome_of(verdict::kMemberChanges));
+  else omit(verdict::kViews, "it needs `with.view`");
+  if (application.evidence().application.member_changes.empty())
+    omit(verdict::kMemberChanges, "no member was added or removed");
+  else outcomes.push_back(application.outcome_of(verdict::kMemberChanges));
   const std::string absence = note_on_absent_members(run);
   for (CheckOutcome& outcome : outcomes) {
     auto* const check = std::get_if<CheckResult>(&outcome);
     if (check == nullptr || absence.empty() || check->verdict == Verdict::kPass) continue;
     (check->violations.empty() ? check->note : check->violations.front().message) += '\n' + absence;
   }
+  quote_log_of_outage(run, outcomes);
 }
 
 std::vector<verdict::DeclaredDuty> cluster_duties(const Run& run) {

@@ -30,14 +30,6 @@ bool has_whole_word(std::string_view text, std::string_view word) {
 
 }  // namespace
 
-bool reports_problem(std::string text) {
-  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  for (const char* sign : {"error", "fatal", "panic", "fail", "corrupt", "exception", "warn"}) {
-    if (text.find(sign) != text.npos) return true;
-  }
-  return false;
-}
-
 void LogRecorder::on_event(std::uint64_t number, Time now, const Event& event,
                            const PayloadHeader* payload, std::uint64_t) {
   constexpr std::size_t kMostLines = 500'000;
@@ -93,8 +85,8 @@ std::vector<std::size_t> LogRecorder::news(NodeId node, Time from, Time until,
     const bool is_new = known.insert(shape.substr(0, kTellingLength)).second;
     if (is_new && lines_[i].at >= from) found.push_back(i);
   }
-  std::ranges::stable_sort(found, {},
-                           [&](std::size_t i) { return !reports_problem(lines_[i].text); });
+  std::ranges::stable_sort(
+      found, {}, [&](std::size_t i) { return !programs::reports_problem(lines_[i].text); });
   found.resize(std::min(found.size(), most));
   return found;
 }

@@ -42,9 +42,6 @@ class LogRecorder final : public Observer {
   std::vector<std::pair<Time, std::uint64_t>> last_events_;  // Of each instant.
 };
 
-/// Whether the line has a word such as "error" or "panic".
-bool reports_problem(std::string text);
-
 /// Removes the timestamp, which the trace has anyway. Of a JSON object, it keeps the message and
 /// the fields after it.
 std::string gist_of(std::string_view line);

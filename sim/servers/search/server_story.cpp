@@ -224,7 +224,8 @@ class ServerTeller {
   /// A server may report the cause long after the fault, and long before the violation.
   void add_own_errors(NodeId n, Time first_fault) {
     std::vector<std::size_t> lines = logs_.news(n, first_fault, violation_.at, ~std::size_t{0});
-    std::erase_if(lines, [&](std::size_t i) { return !reports_problem(logs_.lines()[i].text); });
+    std::erase_if(lines,
+                  [&](std::size_t i) { return !programs::reports_problem(logs_.lines()[i].text); });
     if (!lines.empty()) add_excerpts({lines.back()}, kOfMention);
   }
 
