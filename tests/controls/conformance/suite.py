@@ -166,6 +166,7 @@ def write_project(folder):
     shutil.copytree(HERE, folder, dirs_exist_ok=True)
     for workload in tables.WORKLOADS:
         Path(folder, f"{workload}.yaml").write_text(json.dumps(tables.scenario_of(workload), indent=2))
+    Path(folder, "cluster.yaml").write_text(json.dumps(tables.cluster_scenario(), indent=2))
 
 
 def enter_project():

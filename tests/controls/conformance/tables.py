@@ -27,6 +27,13 @@ def scenario_of(workload):
                          **WORKLOADS[workload]}}
 
 
+def cluster_scenario():
+    """The system of `set` as a cluster of nodes, because services have no members."""
+    scenario = scenario_of("set")
+    scenario["with"]["command"] = scenario.pop("groups")[0]["command"]
+    return {**scenario, "nodes": 2}
+
+
 def flaw(name):
     return f"with.env.FLAW={name}"
 
@@ -155,11 +162,17 @@ RUN_CHECKS = [
     ("set", "durability", [RESTART, flaw("forgets"), "check=[durability]"]),
     ("set", "serving", [RESTART, flaw("one-hangs"), "duration=8s", "with.recovery=1s",
                         "promise.recovery=none"]),
+    ("set", "replicas", [flaw("diverges"), "with.recovery=2s"]),
+    ("cluster", "views", ["with.view=printenv NODE", "with.recovery=2s"]),
     ("set", "assert", ["with.client=sed -u s/.*/nonsense/"]),
 ]
 #: These checks never fail.
 DOUBTS = [
     ("broadcast", "no_resurrection", ["check=[no_resurrection]"]),  # Adapters cannot retract a value.
+    ("cluster", "member_changes", ["with.remove_member=test -z a", "chaos=[{at: 1s, remove_member: n2}]"]),
+    ("txn", "replicas", ["check=[replicas]"]),
+    ("set", "views", ["check=[views]"]),
+    ("set", "member_changes", ["check=[member_changes]"]),
     ("commands", "commands", [flaw("never-reached")]),
     ("commands", "requests", ["chaos=[{at: 1s, lose_reply: PUT}]"]),
     ("commands", "actions", ["with.actions.a=test -z a", "chaos=[{at: 1s, action: a, on: api}]"]),
