@@ -456,7 +456,7 @@ void Client::finish(Context& ctx, Open& open, Completion completion, std::string
   } else {
     ctx.history().complete(ctx.true_now(), open.operation, completion, std::move(value));
   }
-  if (open.is_awaited) schedule(ctx, plan_->config.think);
+  if (open.is_awaited) schedule(ctx, think_time_.next(plan_->config, ctx.true_now()));
 }
 
 }  // namespace seedbed::maelstrom

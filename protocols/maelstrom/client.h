@@ -16,6 +16,7 @@
 #include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/wire.h"
 #include "sim/workload/client_timers.h"
+#include "sim/workload/think_time.h"
 #include "sim/world/context.h"
 
 namespace seedbed::maelstrom {
@@ -97,6 +98,7 @@ class Client
   std::uint64_t sequence_ = 0;          // The number of operations begun.
   std::map<std::uint64_t, Open> open_;  // By sequence number.
   std::deque<Queued> queued_;
+  detail::ThinkTime think_time_;
   Time due_;      // When the next generated operation begins, unless the clients stop earlier.
   TimerId idle_;  // The wait for that operation, or for the final reads.
   std::uint32_t final_rounds_ = 0;  // The number of rounds of final reads begun.

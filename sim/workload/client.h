@@ -24,6 +24,7 @@
 #include "sim/workload/client_timers.h"
 #include "sim/workload/open_operations.h"
 #include "sim/workload/plan.h"
+#include "sim/workload/think_time.h"
 #include "sim/world/context.h"
 #include "sim/world/history.h"
 
@@ -161,7 +162,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   /// In a closed loop, schedules the next operation.
   void think(Context& ctx) const {
     if (plan_->open_loop() || reading_back_) return;
-    next_operation_ = ctx.after(plan_->config.think, NextOperation{});
+    next_operation_ = ctx.after(think_time_.next(plan_->config, ctx.true_now()), NextOperation{});
   }
   /// Finishes an operation and continues the loop. A late or duplicate response has no effect.
   void complete(Context& ctx, std::uint64_t sequence, Completion completion,
@@ -188,6 +189,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
 
  private:
   mutable TimerId read_back_, next_operation_;
+  mutable detail::ThinkTime think_time_;
   NodeId audited_server_;   // The next operation goes there, if it is set.
   NodeId assigned_server_;  // It is set once a change of the membership has moved the client.
 

@@ -210,6 +210,7 @@ struct WorkloadConfig {
   std::uint32_t concurrency = 1;
   std::vector<detail::ClientGroup> groups = {};  // If there are any, they hold all clients.
   std::optional<std::uint32_t> value_size = {};  // In bytes; at least the size of a kv::Value.
+  std::uint32_t burst = 1;  // A client of a closed loop does this many operations without a pause.
 
   Duration retry_after() const { return retry.value_or(std::max(timeout / 5, kLeastRetry)); }
   static constexpr Duration kLeastRetry = 1_us;

@@ -57,6 +57,7 @@ std::shared_ptr<const ClientPlan> ClientPlan::extended(const detail::Extend& ext
   if (extension.reduces_load) {
     plan->slowdown = kReduction;
     plan->config.think = std::max(config.think, config.timeout);
+    plan->config.burst = 1;
   }
   return plan;
 }

@@ -71,6 +71,8 @@ void check_clients(const Cursor& at, const Scenario& s) {
   if (w.value_size && s.protocol->real_programs)
     at.nearest("value_size")
         .key_error("applies only to models, because a real program's adapter makes its values");
+  if (w.burst > 1 && (w.rate_millihertz || w.kind->runs_commands))
+    at.nearest("burst").key_error("has no effect with `rate`, `commands` or `http`");
   if (w.groups.empty()) return;
   if (w.kind->runs_commands)
     return at.nearest("groups").key_error(

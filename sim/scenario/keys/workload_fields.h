@@ -152,7 +152,13 @@ void workload_fields(F& f, WorkloadConfig& config, const Workload* kind) {
     "with `rate`: rate of the first client as a multiple of each other client's rate (default: 1)",
     IntegerForm{1, 1'000'000});
   f("think", config.think, "without `rate`: think time after each response (default: 0s)");
-  // A plugin's workload may have a setting of this name.
+  // A plugin's workload may have settings of these names.
+  if (kind == nullptr || std::ranges::count(kind->parameters, "burst", &Parameter::name) == 0) {
+    f("burst", config.burst,
+      "without `rate`: all clients save up their think time, and then each does this many "
+      "operations at once (default: 1)",
+      IntegerForm{1, 1'000});
+  }
   if (kind == nullptr || std::ranges::count(kind->parameters, "servers", &Parameter::name) == 0) {
     f("servers", config.server_names,
       "with real servers: the services or servers that clients call (default: all)",
