@@ -52,8 +52,8 @@ external::MachineOptions ProgramNode::completed(external::MachineOptions machine
   // once.
   if (const std::uint64_t bits = ctx_.world_.config().network.bandwidth; bits > 0) {
     constexpr std::uint64_t kEthernet = 1'448;
-    machine.segment = static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(machine.segment, std::max(bits / 8'000, kEthernet)));
+    machine.segments.largest = static_cast<std::uint32_t>(
+        std::min<std::uint64_t>(machine.segments.largest, std::max(bits / 8'000, kEthernet)));
   }
   return machine;
 }

@@ -184,7 +184,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
                     .processors = processors,
                     .seed = seed,
                     .split = parameters.split};
-  launch.machine.segment = parameters.segment;
+  launch.machine.segments = {parameters.segment, parameters.merge_writes};
   launch.machine.append_block = parameters.append_block;
   launch.machine.shuffled_hosts = cluster.service_hosts();
   if (service.container && service.container->root.is_foreign())

@@ -69,6 +69,7 @@ struct Parameters {
   Duration setup_timeout;
   CommandLine routes, waive, expected_errors, latest_date, slow_start;
   std::uint32_t segment = 16'384, padding = 0, append_block = 4096;
+  bool merge_writes = true;
   CommandLine view, add_member, remove_member, upgrade;
 
   bool changes_members() const { return add_member || remove_member; }
@@ -159,6 +160,10 @@ struct Parameters {
       "most bytes in a TCP segment; `network.bandwidth` may lower it, and half of the seeds of a "
       "cluster's swarm set it to 1448",
       536U, 16'384U, kNotDrawn);
+    p("merge_writes", merge_writes,
+      "whether a TCP segment may hold the data of several writes, which is faster; most seeds of a "
+      "cluster's swarm turn that off",
+      kNotDrawn);
     p("padding", padding,
       "number of bytes that the adapter should add to each value, which it gets as $PADDING; a "
       "swarm also tries smaller ones",

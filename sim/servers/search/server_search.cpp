@@ -27,12 +27,25 @@ void draw_sizes(const Scenario& s, const SwarmDraws& draws, SwarmExperiments& ou
   // A large snapshot in small segments takes time to arrive, and so can be interrupted.
   if (s.nodes > 1 && !is_application(s) && draws.happens("small segments", 50))
     out.settings.emplace_back("with.segment", std::to_string(std::min(with.segment, 1'448U)));
+  // Two messages that are sent one after the other then take effect at different times.
+  if (s.nodes > 1 && !is_application(s) && draws.happens("separate writes", 75))
+    out.settings.emplace_back("with.merge_writes", "false");
   constexpr std::uint32_t kDivisors[] = {1, 1, 8, 64};
   Rng rng = draws.of("padding");
   if (with.padding > 0) {
     out.settings.emplace_back(
         "with.padding", std::to_string(with.padding / kDivisors[rng.below(std::size(kDivisors))]));
   }
+}
+
+/// The pause between two bursts is too short to count as a lack of progress.
+void draw_bursts(const Scenario& s, const SwarmDraws& draws, SwarmExperiments& out) {
+  if (!s.workload || runs_commands(s.workload) || !draws.happens("bursts", 25)) return;
+  const WorkloadConfig& w = *s.workload;
+  const bool is_closed_loop = !w.rate_millihertz && w.listed.empty() && w.groups.empty();
+  if (!is_closed_loop || w.burst > 1 || w.think == Duration{}) return;
+  const std::int64_t burst = std::min<std::int64_t>((500_ms).count() / w.think.count(), 16);
+  if (burst > 1) out.settings.emplace_back("workload.burst", std::to_string(burst));
 }
 
 class SearchOfServers final : public ProgramSearch {
@@ -77,6 +90,7 @@ class SearchOfServers final : public ProgramSearch {
     if (drawn) out = std::move(*drawn);
     else out.settings = {{"with.reports_points", "true"}};
     draw_sizes(s, SwarmDraws(seed), out);
+    draw_bursts(s, SwarmDraws(seed), out);
     out.settings_for_drawn_disk = {{"with.instant_recovery_syncs", "true"}};
     return drawn.has_value();
   }
