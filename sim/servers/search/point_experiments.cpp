@@ -232,13 +232,21 @@ class PointRows {
   void add_damage() {
     if (t_.scenario.promise.survives.value_or(0) == 0)
       return void(t_.omissions.insert("damaged files (they need `promise.survives: 1`)"));
+    // n2 lags and n3 is down, so only the damaged server has the latest writes. The audit cannot
+    // arrange that, because the others have repaired it by then.
+    const NodeNames names = t_.scenario.node_names();
+    std::vector<Step> before = {Table::step("isolate", names({2}), t_.failover * 4),
+                                Table::step("crash", names({3}), t_.failover * 4).at(1_s)};
+    if (t_.scenario.nodes != 3 || t_.scenario.promise.faults != PromisedFaults::kAll)
+      before.clear();
     const auto add = [&](const char* fault, std::string_view unit, std::string_view size) {
-      const Step damage = Step(fault, "random").with("file", point_.subject).with(unit, size);
-      t_.rows.push_back({Table::List::kOthers,
-                         "damaged: " + point_.subject,
-                         fault,
-                         {damage.with("for", Table::kBlink)},
-                         Experiment::Place::kLast});
+      std::vector<Step> steps = before;
+      steps.push_back(Step(fault, before.empty() ? "random" : names({1}))
+                          .with("file", point_.subject)
+                          .with(unit, size)
+                          .with("for", Table::kBlink));
+      t_.rows.push_back({Table::List::kOthers, "damaged: " + point_.subject, fault,
+                         std::move(steps), Experiment::Place::kLast});
     };
     add("truncate_file", "bytes", "100");
     add("corrupt_file", "bits", "8");
