@@ -109,9 +109,10 @@ void add_cluster_faults(Table& t) {
   if (t.scenario.nodes < 3) return;
   add_outage(t, "all servers", "partition", "bridge", length);
   const Table::Step walk =
-      Table::Step("walk", "all").with("steps", "6").with("within", t.failover * 8);
-  add_untriggered(t, "all servers", "walk", {walk});
-  add_untriggered(t, "all servers", "walk with restarts", {walk.with("restarts", "40")});
+      Table::Step("walk", "all").with("steps", "10").with("within", t.failover * 8);
+  t.rows.push_back({Table::List::kWalks, "all servers", "walk", {walk}});
+  t.rows.push_back(
+      {Table::List::kWalks, "all servers", "walk with restarts", {walk.with("restarts", "40")}});
   for (const NodeId n : {NodeId{1}, NodeId{t.scenario.nodes}}) add_lagging_server(t, n);
 }
 

@@ -16,11 +16,12 @@
 namespace seedbed::detail {
 
 struct Experiment {
-  /// Each list gets a third of the tries, however many rows it has.
+  /// Each list gets an equal share of the tries, however many rows it has.
   enum class List : std::uint8_t {
     kOutages,   // They need no trigger.
     kMainPath,  // They strike at the files and calls of ordinary requests.
     kOthers,
+    kWalks,  // Only a cluster has it. Each try of a walk has other faults.
   };
   /// Where it stands among the experiments of one boot.
   enum class Place : std::uint8_t {

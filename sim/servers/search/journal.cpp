@@ -226,6 +226,9 @@ class Journal final : public ExperimentJournal {
       return (own.pending + own.strikes) * (record.outcome > Outcome::kPassed ? 4 : 1) +
              std::max<std::int64_t>(futile - 1, 0);
     }
+    bool is_inexhaustible() const {
+      return experiment.list == Experiment::List::kWalks && record.outcome <= Outcome::kPassed;
+    }
     /// The seed whose settings it needs.
     std::optional<std::uint64_t> like() const {
       return origin != nullptr && origin->needs_settings ? origin->like : std::nullopt;
@@ -273,6 +276,7 @@ class Journal final : public ExperimentJournal {
     if (has_any_fault(scenario_, e.second_restart, excluded_)) e.second_restart.clear();
     const ExperimentRecord record = {e.trigger, e.fault};
     if (find(record) != nullptr) return;
+    has_walks_ |= e.list == Experiment::List::kWalks;
     Tries &kind = kinds_[{e.list, e.depth > 0, e.kind.empty() ? e.fault : e.kind}],
           &trigger = triggers_[e.trigger];
     rows_.push_back({std::move(e), record, key_of(record), {}, &kind, &trigger, is_ours});
@@ -371,12 +375,15 @@ class Journal final : public ExperimentJournal {
               std::optional<std::uint64_t> like) {
     // A very short list would otherwise repeat its rows many times before the others had one try.
     const auto latest_round = static_cast<std::int64_t>(1 + dealt_ / 100);
+    // In the first two boots, the walks share the turn of the outages, whose severe ones come
+    // first.
+    const std::uint64_t lists = has_walks_ && dealt_ >= 2 * kExperimentsPerBoot ? 4 : 3;
     const auto order = [&](const Row& row) {
-      constexpr std::uint64_t kLists = 3;
       const auto turn =
-          (static_cast<std::uint64_t>(row.experiment.list) + kLists - dealt_ % kLists) % kLists;
+          (static_cast<std::uint64_t>(row.experiment.list) + lists - dealt_ % lists) % lists;
       // A second try waits longest for its trigger, so it must not use up the time for first tries.
-      const bool is_deferred = repeats_ ? row.round() > latest_round : row.own.misses > 0;
+      const bool is_deferred =
+          repeats_ ? row.round() > latest_round && !row.is_inexhaustible() : row.own.misses > 0;
       return std::tuple(!row.is_due(), is_deferred, turn, row.round(), row.earlier_strikes,
                         !row.experiment.is_severe, row.of_kind->total() + row.handicap,
                         hash_of(row.key, seed));
@@ -419,7 +426,7 @@ class Journal final : public ExperimentJournal {
   KnownPoints points_;       // Those that have rows.
   std::uint64_t build_ = 0;  // A hash of the stacks of the pilot run.
   std::uint64_t dealt_ = 0, seeds_since_schedule_ = 0;
-  bool repeats_ = true;
+  bool repeats_ = true, has_walks_ = false;
   bool has_borrowed_ = false;  // Whether the previous hand has had another seed's settings.
 };
 
