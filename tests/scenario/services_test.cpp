@@ -48,8 +48,8 @@ TEST(Services, AreRefusedWithTheirPlace) {
             "`chaos`; choose another name\n");
   EXPECT_EQ(errors_of("protocol: services\nworkload: { kind: calls, retry: 1s }\n"),
             "test.yaml:2:26: workload.retry: calls does not accept 'retry'; expected one of: "
-            "kind, clients, rate, arrivals, hot_client_factor, think_time, servers, writes, "
-            "services, groups, operations, timeout\n");
+            "kind, clients, rate, arrivals, hot_client_factor, think_time, burst, servers, "
+            "writes, services, groups, operations, timeout\n");
 }
 
 TEST(Services, CallsInheritTheSettingsOfTheirService) {
