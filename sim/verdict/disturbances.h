@@ -95,6 +95,8 @@ struct Disturbances {
   std::vector<Range<Time>> misuses = {};  // It sent requests in an order that no client has.
   /// For each node that has stopped and not served again, when it did. That may be `never`.
   std::vector<std::pair<NodeId, Time>> stopped = {};
+  /// The servers that were started to become members, and those whose removal has succeeded.
+  std::set<NodeId> added_servers = {}, removed_servers = {};
 
   /// The faults and actions that continue through the recovery phase.
   struct Persistent {

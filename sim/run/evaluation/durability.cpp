@@ -5,6 +5,7 @@
 
 #include "sim/run/evaluation/evidence.h"
 #include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/lost_servers.h"
 #include "sim/run/evaluation/write_audit.h"
 #include "sim/run/own_names.h"
 #include "sim/verdict/durability.h"
@@ -22,16 +23,19 @@ bool asks_for_durability(const Scenario& scenario) {
 std::string why_writes_may_be_lost(const Run& run) {
   const Scenario& scenario = run.scenario();
   const Protocol& protocol = *scenario.protocol;
-  std::set<NodeId> gone;
-  for (const verdict::Disturbance& fault : detail::disturbances_of(run).faults) {
+  const verdict::Disturbances record = detail::disturbances_of(run);
+  detail::LostServers gone = {.members = {},
+                              .vacancies = detail::lost_servers(run, record).vacancies};
+  for (const verdict::Disturbance& fault : record.faults) {
     if (!fault.counts()) continue;
     if (fault.kind->harm == Harm::kGone) {
-      gone.insert(fault.nodes.begin(), fault.nodes.end());
+      gone.members.insert(fault.nodes.begin(), fault.nodes.end());
     } else if (!detail::runtime_of(protocol).is_within_fault_model(protocol, *fault.kind)) {
       return fmt::format("`{}` is outside the fault model", fault.name);
     }
   }
-  if (gone.size() > scenario.promise.survives.value_or(scenario.servers())) {
+  std::erase_if(gone.members, [&](NodeId n) { return record.removed_servers.contains(n); });
+  if (gone.against_promise() > scenario.promise.survives.value_or(scenario.servers())) {
     return "more servers were lost than the system promises to survive";
   }
   const auto& services = scenario.workload->calls.services;

@@ -16,8 +16,6 @@ verdict::FaultHistory fault_history(const Run& run, const faults::Tolerance& tol
 /// Returns why a failure of this check of liveness might be excused, with the keys that decide
 /// that. It is "" if the run is exempt for certain, or not at all.
 std::string possible_exemption(const Run& run, std::string_view check);
-/// Counts the initial servers that are gone or impaired, or have lost what they had written.
-std::size_t count_lost_servers(const Run& run);
 /// Whether a recovery would still be promised if these servers, which are up, were killed now.
 bool must_recover_without(const Run& run, std::span<const NodeId> victims);
 

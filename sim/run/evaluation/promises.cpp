@@ -2,8 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/evidence.h"
-#include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/lost_servers.h"
 
 namespace seedbed::detail {
 
@@ -32,8 +33,12 @@ void add_promises_to_recover(const Run& run, std::vector<verdict::DeclaredPromis
     add("promise.recovery", "a fault that disturbs the service",
         evidence.disturbances.any(disturbs));
   if (const std::uint32_t most = promise.survives.value_or(0); most > 0) {
-    add("promise.survives", fmt::format("a `fail_permanently` of {} of the active servers", most),
-        count_lost_servers(run) >= most);
+    const LostServers lost = lost_servers(run, evidence.disturbances);
+    add("promise.survives",
+        lost.vacancies > lost.unreplaced
+            ? "an `add_member` that restores the size of the cluster"
+            : fmt::format("a `fail_permanently` of {} of the active servers", most),
+        lost.tested() >= most);
     if (!is_owed) all.back().check = verdict::kDurability;  // Only the data has to survive.
   }
   if (!promise.serves_through) return;

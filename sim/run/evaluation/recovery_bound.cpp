@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/lost_servers.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/runtime.h"
 #include "sim/workload/workload.h"
@@ -43,19 +44,6 @@ bool had_action(const Disturbances& record) {
   return record.any([](const Disturbance& f) { return f.kind == &faults::kAction && f.counts(); });
 }
 
-std::set<NodeId> lost_servers(const Run& run, const Disturbances& record,
-                              std::span<const NodeId> victims = {}) {
-  std::set<NodeId> lost = record.persistent.impaired;
-  lost.insert(victims.begin(), victims.end());
-  for (const Disturbance& fault : record.faults) {
-    for (const NodeId n : fault.nodes) {
-      if (record.has_lost(fault, n)) lost.insert(n);
-    }
-  }
-  std::erase_if(lost, [&](NodeId n) { return n.value > run.world().initial_servers(); });
-  return lost;
-}
-
 /// Asks the protocol whether it could recover if the impaired servers were gone.
 std::string objection_of_protocol(const Run& run, std::set<NodeId> impaired,
                                   std::span<const NodeId> victims) {
@@ -77,11 +65,13 @@ verdict::Exemption too_many_lost(const Run& run, std::span<const NodeId> victims
   const Scenario& scenario = run.scenario();
   const std::uint32_t servers = run.world().initial_servers();
   const Protocol& protocol = *scenario.protocol;
-  const std::set<NodeId> lost = lost_servers(run, record, victims);
+  const detail::LostServers losses = detail::lost_servers(run, record, victims);
+  const std::set<NodeId>& lost = losses.members;
   if (const auto survives = scenario.promise.survives; survives && !lost.empty()) {
-    if (lost.size() > *survives)
-      return {
-          fmt::format("more servers are permanently lost than `survives: {}` allows", *survives)};
+    if (losses.against_promise() > *survives) {
+      return {fmt::format("more servers are permanently lost{} than `survives: {}` allows",
+                          losses.vacancies > 0 ? " or removed" : "", *survives)};
+    }
     // The promise is about the cluster as it is written, whose members a search may have changed.
     if (protocol.members == nullptr || !detail::has_drawn_faults(scenario)) return {};
     if (!had_action(record) && protocol.members(run.world()).size() >= servers) return {};
@@ -119,10 +109,6 @@ std::string accepted_exemption(const Run& run) {
 
 }  // namespace
 
-std::size_t detail::count_lost_servers(const Run& run) {
-  return lost_servers(run, disturbances_of(run)).size();
-}
-
 bool detail::must_recover_without(const Run& run, std::span<const NodeId> victims) {
   return too_many_lost(run, victims).why.empty() && recovery_time(run);
 }
@@ -134,7 +120,7 @@ std::string detail::possible_exemption(const Run& run, std::string_view check) {
     return "";
   const verdict::Exemption exemption = too_many_lost(run);
   if (exemption.is_certain) return "";
-  const std::size_t lost = count_lost_servers(run);
+  const std::size_t lost = lost_servers(run, disturbances_of(run)).against_promise();
   return fmt::format("{}. If it must recover, {}; if not, set `promise: {{ recovery: none }}`",
                      exemption.why,
                      lost > 0 ? fmt::format("set `promise: {{ survives: {} }}`", lost)
@@ -176,7 +162,7 @@ bool has_unstated_loss(const Run& run) {
   const Disturbances record = disturbances_of(run);
   return is_audited(scenario) && record.any([&](const Disturbance& fault) {
     const auto is_lost = [&](NodeId n) {
-      return n.value <= scenario.nodes && record.has_lost(fault, n);
+      return detail::is_counted_member(run, record, n) && record.has_lost(fault, n);
     };
     return fault.is_written && std::ranges::any_of(fault.nodes, is_lost) &&
            detail::runtime_of(protocol).is_within_fault_model(protocol, *fault.kind);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/lost_servers.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/evaluation/run_case.h"
 #include "sim/run/own_names.h"
@@ -41,7 +42,7 @@ std::string why_service_is_not_owed(const Run& run, const std::string& check) {
     return fmt::format(
         "a server or its data is lost. If the service must survive that, set `promise: {{ "
         "survives: {} }}`",
-        count_lost_servers(run));
+        detail::lost_servers(run, detail::disturbances_of(run)).against_promise());
   }
   const std::string why = why_no_recovery(run);
   return why.empty() ? "" : why + ". If the service must work nevertheless, extend `promise`";

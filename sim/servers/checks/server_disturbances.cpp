@@ -64,6 +64,12 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
   }
   record.holds = journal.races.delays;
   record.misuses = journal.races.misuses;
+  record.added_servers = journal.cluster.added;
+  for (const MemberChange& change : journal.cluster.changes) {
+    if (!change.has_succeeded) continue;
+    if (change.adds) record.removed_servers.erase(change.member);
+    else record.removed_servers.insert(change.member);
+  }
 
   for (NodeId n{1}; n.value <= journal.servers.size(); ++n.value) {
     const ServerRecord& server = journal.of(n);

@@ -9,12 +9,13 @@
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
-#include "sim/run/evaluation/fault_history.h"
+#include "sim/run/evaluation/lost_servers.h"
 #include "sim/run/extension.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/phases.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/verdict/findings.h"
 
 namespace seedbed::detail {
 
@@ -31,7 +32,7 @@ std::ptrdiff_t hits_on(NodeId server, const verdict::Disturbances& record, std::
 bool is_working_member(const Run& run, const ServerJournal& journal,
                        const verdict::Disturbances& record, NodeId n) {
   if (!run.world().is_member(n) || !is_available(run.world(), n, {})) return false;
-  if (n.value > run.scenario().nodes && !journal.cluster.added.contains(n)) return false;
+  if (!is_counted_member(run, record, n)) return false;
   return !record.has_damaged_data(n) || journal.of(n).last_served > journal.of(n).started_at;
 }
 
@@ -69,7 +70,7 @@ std::vector<NodeId> members_to_take_away(const Run& run, const ServerJournal& jo
     if (is_working_member(run, journal, record, n)) members.push_back(n);
   }
   const std::size_t missing = s.nodes - std::min<std::size_t>(members.size(), s.nodes);
-  const std::size_t lost = std::max(missing, count_lost_servers(run));
+  const std::size_t lost = std::max(missing, lost_servers(run, record).against_promise());
   const std::size_t allowed = std::min(s.promise.survives.value_or(0), s.nodes - 1);
   // Without the leader, the others must also hold an election.
   const std::size_t first = std::min(journal.episodes.first_record, record.faults.size());
@@ -78,7 +79,11 @@ std::vector<NodeId> members_to_take_away(const Run& run, const ServerJournal& jo
     return std::tuple(hits_on(n, record, first), !leads, hits_on(n, record),
                       hash_of(s.world.seed, n.value));
   });
-  members.resize(allowed - std::min(lost, allowed));
+  // The clients keep one of the servers that they may call.
+  const auto called = std::find_first_of(members.rbegin(), members.rend(),
+                                         s.workload->servers.begin(), s.workload->servers.end());
+  if (called != members.rend()) members.erase(std::next(called).base());
+  members.resize(std::min(members.size(), allowed - std::min(lost, allowed)));
   std::ranges::sort(members);
   return members;
 }
