@@ -1,11 +1,40 @@
 // Runs the commands that print a member's view, or add or remove another member.
 #include <fmt/format.h>
 
+#include <sstream>
+
+#include "sim/base/hash.h"
 #include "sim/servers/node/server.h"
 
 namespace seedbed::servers {
 
 using detail::RunClusterCommand;
+
+namespace {
+
+constexpr std::size_t kLargestView = 1 << 20;
+
+/// Two views have the same facts only if they have the same lines, and each equally often.
+verdict::MemberReading::Facts facts_of_view(const std::string& view) {
+  constexpr std::size_t kLongestQuote = 300;
+  std::map<std::string, std::size_t> counts;
+  std::istringstream lines(view);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.empty()) ++counts[line];
+  }
+  verdict::MemberReading::Facts facts;
+  for (const auto& [line, count] : counts) {
+    const std::string quote = programs::printable(line, kLongestQuote);
+    const std::string subject =
+        quote == line
+            ? fmt::format("the line `{}`", line)
+            : fmt::format("the line `{}...` with the hash {:016x}", quote, hash_text(line));
+    facts[subject] = count == 1 ? "present" : fmt::format("present {} times", count);
+  }
+  return facts;
+}
+
+}  // namespace
 
 Launch Server::present_launch(Context& ctx, std::uint64_t seed) const {
   const ServerJournal& journal = server_journal(ctx);
@@ -57,14 +86,16 @@ void Server::on_cluster_command(Context& ctx, const external::JobReport& report)
   PendingCommand& pending = commands_.at(report.number);
   const bool is_view = pending.command.kind == RunClusterCommand::Kind::kView;
   for (const std::string& line : pending.output.add(report)) {
-    if (is_view) pending.lines["the line `" + programs::printable(line, 2'000) + '`'] = "present";
-    else remark(ctx, line);
+    if (!is_view) remark(ctx, line);
   }
+  if (is_view && pending.view.size() <= kLargestView) pending.view += report.output;
   if (!report.status) return;
   detail::MemberAnswer& answer = server_journal(ctx).cluster.answers[pending.command.ticket];
   const std::vector<std::string> output = pending.output.excerpt();
-  if (report.status == 0 && !(is_view && output.empty())) {
-    answer.facts = std::move(pending.lines);
+  if (pending.view.size() > kLargestView) {
+    answer.error = "the command printed more than the limit of 1 MiB";
+  } else if (report.status == 0 && !(is_view && output.empty())) {
+    answer.facts = facts_of_view(pending.view);
   } else {
     answer.error = fmt::format(
         "the command {}{}",

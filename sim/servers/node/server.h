@@ -154,7 +154,7 @@ class Server final
   struct PendingCommand {
     detail::RunClusterCommand command;
     JobOutput output = {};
-    verdict::MemberReading::Facts lines = {};
+    std::string view = {};  // All that it has printed, unless that exceeds the limit.
     bool has_timed_out = false;
   };
   std::map<int, PendingCommand> commands_;  // Likewise.
