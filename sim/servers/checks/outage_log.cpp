@@ -23,7 +23,7 @@ static std::string most_telling_log(const World& world, const Violation& violati
     const ProcessBase* const process = world.process(n);
     if (process == nullptr || &process->type() != &servers::Server::kType) continue;
     const auto log = static_cast<const servers::Server*>(process)->log_excerpt();
-    if (log.empty() || journal.of(n).has_exited()) continue;
+    if (log.empty() || !world.is_member(n) || journal.of(n).has_exited()) continue;
     const std::tuple rank = {std::ranges::any_of(log, programs::reports_problem),
                              std::ranges::count(violation.nodes, n) > 0, journal.of(n).started_at};
     if (!text.empty() && rank <= best) continue;
