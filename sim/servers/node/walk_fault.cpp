@@ -22,7 +22,7 @@ void begin_walk(World& world, Firing& firing) {
   std::vector<NodeId> servers = resolve(firing.fault.who, world, firing.rng);
   std::erase_if(servers,
                 [&](NodeId n) { return n.value > world.servers() || !world.is_member(n); });
-  if (walk || servers.size() < 2) return;
+  if (walk || servers.size() < 3) return;  // Two servers have only one majority.
   walk = WalkState{.record = firing.under_way.record, .seed = firing.rng.next(), .side = servers};
   firing.record.on = std::move(servers);
 }
