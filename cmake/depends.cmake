@@ -9,5 +9,4 @@ execute_process(COMMAND dpkg-shlibdeps --ignore-missing-info -O -e${SEEDBED_PROG
                 OUTPUT_VARIABLE found ERROR_QUIET COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX REPLACE "^shlibs:Depends=|\n" "" found "${found}")
 # The workload `http` loads libcurl and GMime when it runs.
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "${found}, libcurl4")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgmime-3.0-0")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "${found}, libcurl4, libgmime-3.0-0")
