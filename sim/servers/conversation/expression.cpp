@@ -5,6 +5,7 @@
 #include "sim/base/list_text.h"
 #include "sim/scenario/yaml/errors.h"
 #include "sim/servers/conversation/json_path.h"
+#include "sim/servers/conversation/patterns.h"
 #include "sim/servers/conversation/script.h"
 
 namespace seedbed::conversation {
@@ -51,13 +52,13 @@ Expression words_of_expression(std::string_view line, Script& script) {
 }
 
 /// A placeholder may stand for a name or for a number.
-bool is_json_path(const std::string& path) {
-  std::string sample = with_variables(path, [](auto&&...) { return "1"; });
+std::string sample_of(const std::string& text) {
+  std::string sample = with_variables(text, [](auto&&...) { return "1"; });
   for (const std::string_view name : {"{id}", "{uuid}"}) {
     for (std::size_t at = 0; (at = sample.find(name, at)) != sample.npos;)
       sample.replace(at, name.size(), "1");
   }
-  return PathParser::parse(sample, /*is_filled=*/sample != path).has_value();
+  return sample;
 }
 
 class Validation {
@@ -104,9 +105,10 @@ class Validation {
           "an index");
     }
     expect(word().starts_with(kQuote), "a text in double quotes after " + name);
-    const std::string text = word().substr(1);
-    if (name == "jsonpath")
-      expect(is_json_path(text), "a JSONPath of RFC 9535, at most 32 levels deep");
+    const std::string text = word().substr(1), sample = sample_of(text);
+    expect(name != "jsonpath" || PathParser::parse(sample, /*is_filled=*/sample != text),
+           "a JSONPath of RFC 9535, at most 32 levels deep");
+    expect_pattern(name);
     if (const std::size_t bracket = text.find('['); name == "cookie" && text.ends_with(']')) {
       expect(
           bracket != text.npos &&
@@ -117,11 +119,21 @@ class Validation {
       words_[0] = kConstant, words_[1] = kQuote + script_.resolve("{{" + text + "}}");
   }
 
+  /// A variable may supply a part of the syntax, so only the run can check such a pattern.
+  void expect_pattern(const std::string& name) {
+    if (!word().starts_with(kQuote) || word().find(kVariableStart) != std::string::npos) return;
+    const std::string sample = sample_of(word().substr(1));
+    expect(name != "xpath" || is_xpath(sample), "an expression of XPath 1.0");
+    expect((name != "regex" && name != "matches") || is_regular_expression(sample),
+           "a valid regular expression");
+  }
+
   void expect_operand() {
     constexpr std::size_t kMostDigits = 20;
     const std::string value = word();
     expect(value.starts_with(kQuote) || is_bare_value(value),
            "a number, or a text in double quotes");
+    expect_pattern(words_[at_ - 1]);
     if (is_number(value) && value.find('.') == value.npos &&
         trimmed(value, "-").size() > kMostDigits)
       throw Refusal("an integer of more than 64 bits is not supported");

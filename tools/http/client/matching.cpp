@@ -6,11 +6,11 @@
 #include <libxml/xpathInternals.h>
 #include <pcre2.h>
 
-#include "sim/external/base/shared_library.h"
+#include "sim/servers/conversation/patterns.h"
 #include "sim/servers/conversation/text.h"
 
-#define SEEDBED_PCRE(function) SEEDBED_FROM(kPcre, pcre2_##function##_8)
-#define SEEDBED_XML(function) SEEDBED_FROM(kXml, function)
+#define SEEDBED_PCRE(function) SEEDBED_FROM(conversation::kPcre, pcre2_##function##_8)
+#define SEEDBED_XML(function) SEEDBED_FROM(conversation::kXml, function)
 
 namespace seedbed::http {
 
@@ -19,11 +19,6 @@ namespace {
 using Json = nlohmann::json;
 template <class T>
 using Owned = std::unique_ptr<T, void (*)(T*)>;
-
-constexpr external::SharedLibrary kPcre = {{"libpcre2-8.so.0"},
-                                           "a regular expression needs the library PCRE2"};
-constexpr external::SharedLibrary kXml = {{"libxml2.so.2", "libxml2.so.16"},
-                                          "xpath needs the library libxml2"};
 
 const unsigned char* bytes_of(const std::string& text) {
   return reinterpret_cast<const unsigned char*>(text.c_str());
