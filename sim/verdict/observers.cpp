@@ -26,7 +26,7 @@ ObservedCheck check_of_deliveries(std::string_view name, bool must_be_single) {
   ObservedCheck check = {name, "One of these holds for some round.", "One of these holds.",
                          kUnfinished};
   for (const auto& rule : kDeliveryRules) {
-    if (must_be_single || !rule.text.starts_with("With `exactly_once`"))
+    if (must_be_single || !rule.needs_single)
       (rule.fails ? check.fails : check.is_unknown).append(" ").append(rule.text);
   }
   check.fails +=
@@ -65,7 +65,8 @@ std::vector<ObservedCheck> observed_checks() {
        "after its refusal, or an instance that may not be a standby does not serve.",
        "A request without assertions shows a round in other fields than at first, or `verify` "
        "answers alike before and after a round. Or a failure depends on `workload.refusable`, on "
-       "`workload.standbys`, or on a request whose outcome is unknown.",
+       "`workload.standbys`, on `workload.logged_out`, on whether a list has pages, or on a "
+       "request whose outcome is unknown.",
        kUnfinished},
       check_of_deliveries("exactly-once", true),
       check_of_deliveries("at-least-once", false),
