@@ -4,6 +4,7 @@
 
 #include "sim/servers/conversation/guesses.h"
 #include "tools/http/fields.h"
+#include "tools/http/idempotency.h"
 
 namespace seedbed::http {
 
@@ -104,16 +105,7 @@ class Attribution {
       if (call.method != kMail) note_place(call, fields, identifier, anywhere.contains(identifier));
     }
     if (!is_wanted) return;
-    std::set<std::string> names;
-    for (const auto& [identifier, count] : mentions) {
-      if (!is_stated && mentions.size() > 1 && names.size() < 2)
-        names.insert(field_with(identifier, fields));
-    }
-    for (const auto& [identifier, count] : mentions) {
-      // A call that has two rounds in different fields may be about only one of them.
-      found_.rounds[identifier].has_other_field |= names.size() > 1;
-      deliver(call, fields, identifier, count);
-    }
+    if (!mentions.empty()) deliver(call, fields, mentions);
     if (!is_stated && traced.empty() && note_headers(call, fields)) return;
     if (is_stated || !traced.empty()) return;
     // A call that is the same each time, as for a token, cannot stand for a round.
@@ -122,6 +114,17 @@ class Attribution {
     const std::string text = call.target + call.body;
     if (call.method != kMail && anonymous_.try_emplace(pattern, text).first->second != text)
       found_.varying = pattern;
+  }
+
+  /// A duplicate is certain only if it is one whatever the unstated keys would say.
+  void weigh_duplicates() {
+    for (auto& [identifier, round] : found_.rounds) {
+      if (round.calls.size() < 2 || round.is_batched) continue;
+      round.possible_key = key_search_.shared_by(round.calls, round.own_field);
+      round.is_doubtful =
+          !round.possible_key.empty() ||
+          std::ranges::any_of(round.by_field, [](const auto& entry) { return entry.second < 2; });
+    }
   }
 
  private:
@@ -189,31 +192,39 @@ class Attribution {
     round.is_indirect = !round.is_direct || (round.has_issued_number && rules_.must_be_single);
   }
 
-  void deliver(const Call& call, const NamedFields& fields, const std::string& identifier,
-               Deliveries count) {
-    if (rules_.batches == "never" || call.method == kMail) count = {1, 1};
-    if (rules_.batches == "always") count.least = count.most = std::max(count.most, count.repeats);
-    Arrival& round = found_.rounds[identifier];
-    if (round.least == 0 && rules_.key_fields.empty()) {
-      for (const auto& field : fields) {
-        if (conversation::may_hold_key(in_lower_case(field.first)))
-          round.possible_keys.insert(field);
-      }
-    }
-    std::erase_if(round.possible_keys, [&](const auto& field) {
-      return std::ranges::count(fields, field) == 0 ||
-             in_lower_case(field.first) == in_lower_case(conversation::kGuessedKey);
+  void deliver(const Call& call, const NamedFields& fields, const Mentions& mentions) {
+    const bool may_hide_key = rules_.key_fields.empty() && call.method != kMail &&
+                              values_of(fields, guessed_key_).empty();
+    NamedFields candidates;
+    std::ranges::copy_if(fields, std::back_inserter(candidates), [&](const auto& field) {
+      return may_hide_key && values_of({field}, rules_.identifier_fields).empty();
     });
-    round.is_batched |= count.least > 1;
-    round.is_doubtful =
-        (!round.possible_keys.empty() || round.has_other_field) && !round.is_batched;
-    round.least += count.least, round.most += count.most;
+    const std::size_t number = key_search_.add(candidates, mentions);
+    const std::map<std::string, int> fresh = item_keys_.new_items(call, rules_.key_fields, sent_);
+    if (!item_keys_.conflict.empty())
+      found_.conflict = line_of(call) + " with " + std::exchange(item_keys_.conflict, "");
+    for (auto [identifier, count] : mentions) {
+      if (rules_.batches == "never" || call.method == kMail) count = {1, 1};
+      if (rules_.batches == "always")
+        count.least = count.most = std::max(count.most, count.repeats);
+      if (const auto items = fresh.find(identifier); items != fresh.end())
+        count = {std::min(count.least, items->second), std::min(count.most, items->second)};
+      if (count.most == 0) continue;
+      Arrival& round = found_.rounds[identifier];
+      round.calls.push_back(number);
+      if (rules_.identifier_fields.empty() && call.method != kMail)
+        round.by_field[field_with(identifier, fields)] += count.least;
+      round.is_batched |= count.least > 1;
+      round.least += count.least, round.most += count.most;
+    }
   }
 
   Arrivals& found_;
   const Identifiers& sent_;
   const CallRules& rules_;
   const std::vector<std::string> guessed_key_ = {conversation::kGuessedKey};
+  ItemKeys item_keys_;
+  KeySearch key_search_;
   std::map<std::string, std::string> bodies_;     // Of the calls that take effect once.
   std::map<std::string, std::string> issued_;     // The identifier for each number of the stub.
   std::map<std::string, std::string> anonymous_;  // The first such call of each route.
@@ -225,6 +236,7 @@ Arrivals::Arrivals(std::span<const Call> calls, const std::string& route, const 
                    const CallRules& rules) {
   Attribution attribution(*this, sent, rules);
   for (const Call& call : calls) attribution.add(call, route);
+  attribution.weigh_duplicates();
 }
 
 }  // namespace seedbed::http

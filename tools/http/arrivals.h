@@ -16,16 +16,16 @@ struct CallRules {
 };
 
 struct Arrival : verdict::Delivery {
-  bool is_batched = false;       // One call has listed the identifier several times.
-  bool is_direct = false;        // A call holds it outside its idempotency key.
-  std::string own_field;         // The one that held it in the first such call.
-  bool has_other_field = false;  // One of its calls has another round in another field.
+  bool is_batched = false;              // One call has listed the identifier several times.
+  bool is_direct = false;               // A call holds it outside its idempotency key.
+  std::string own_field;                // The one that held it in the first such call.
+  std::map<std::string, int> by_field;  // Its deliveries, by the field that held the identifier.
+  std::vector<std::size_t> calls;       // The numbers of those calls.
   /// Where it came only indirectly, the call, the field that holds it, and the call's first field.
   std::string indirect_call, indirect_field, first_field;
   bool has_issued_number = false;  // A call holds only the number that the stub has issued for it.
   std::string other_call, longer_path;  // Calls that do not count. The second is below the route.
-  /// The names and values of the fields that all its calls share, and that may be their key.
-  std::set<std::pair<std::string, std::string>> possible_keys;
+  std::string possible_key;  // A field that may be the idempotency key of its repeated calls.
 };
 
 struct Arrivals {

@@ -1,6 +1,5 @@
 // The checks `exactly-once` and `at-least-once`.
 #include <cstdio>
-#include <filesystem>
 #include <sstream>
 #include <thread>
 
@@ -15,15 +14,6 @@ namespace seedbed::http {
 namespace {
 
 constexpr std::chrono::seconds kPause{1};
-
-Identifiers recorded_identifiers(std::string_view prefix) {
-  Identifiers all;
-  for (const auto& entry : std::filesystem::directory_iterator(kRecords)) {
-    const std::string name = entry.path().filename();
-    if (name.starts_with(prefix)) all.insert(name.substr(prefix.size()));
-  }
-  return all;
-}
 
 std::vector<std::string> lines_in(const std::string& text) {
   std::vector<std::string> lines;
@@ -49,13 +39,13 @@ std::string doubt_text(std::string_view rule, const std::string& identifier,
            "; set `workload.batches` to `always` if that is a duplicate, or to `never` if it lists "
            "the parts of one order";
   }
-  if (rule == "unstated key" && arrival.possible_keys.empty()) {
+  if (rule == "unstated key" && arrival.possible_key.empty()) {
     return identifier + " has reached " + target +
-           " again, in a call that also names another round; add `identifier_field: " +
-           arrival.own_field + "` to `workload`, or list there all fields that count";
+           " again, but in another field; add `identifier_field: " + arrival.own_field +
+           "` to `workload`, or list there all fields that count";
   }
   if (rule == "unstated key") {
-    const std::string& field = arrival.possible_keys.begin()->first;
+    const std::string& field = arrival.possible_key;
     return identifier + " has reached " + target + " again with the same `" + field +
            "`; add `idempotency_key: " + field +
            "` to `workload` if the provider ignores such a call, or else `idempotency_key: none`";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
 
 #include "tools/http/fields.h"
 #include "tools/http/records.h"
@@ -62,6 +63,15 @@ Mentions repeats_in(const std::string& body, const Identifiers& sent) {
 }
 
 }  // namespace
+
+Identifiers recorded_identifiers(std::string_view prefix) {
+  Identifiers all;
+  for (const auto& entry : std::filesystem::directory_iterator(kRecords)) {
+    const std::string name = entry.path().filename();
+    if (name.starts_with(prefix)) all.insert(name.substr(prefix.size()));
+  }
+  return all;
+}
 
 Mentions mentions_in(const std::string& target, const std::string& key, const std::string& body,
                      const Identifiers& sent) {

@@ -11,6 +11,9 @@ namespace seedbed::http {
 
 using Identifiers = std::set<std::string, std::less<>>;
 
+/// Returns those that the client has recorded with this prefix.
+Identifiers recorded_identifiers(std::string_view prefix);
+
 /// A body that repeats an identifier may be a batch, or may list the parts of one order.
 struct Deliveries {
   int least = 0, most = 0;  // They differ unless `workload.batches` says what a repetition means.

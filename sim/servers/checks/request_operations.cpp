@@ -11,6 +11,7 @@
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/standbys.h"
+#include "sim/servers/conversation/guesses.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
@@ -261,8 +262,9 @@ void add_rounds(const Run& run, bool needs_one_server, verdict::Evidence& eviden
     std::set<NodeId>& active = active_at_first[a.request];
     if (is_accepted && a.ended_at < evidence.faults.first.value_or(Time::never()))
       active.insert(a.server);
-    const bool may_be_standby = !must_all_listen && !must_listen.contains(a.server) &&
-                                (active.size() < 2 || !active.contains(a.server));
+    const bool may_be_standby =
+        !must_all_listen && conversation::guess_standby({active.contains(a.server), active.size(),
+                                                         must_listen.contains(a.server)});
     if (a.status == kFailedOver && is_stated_standby(run, a.server).value_or(may_be_standby))
       continue;
     evidence.requests.push_back(request_operation({run.world().servers() + 1}, a.server,

@@ -136,7 +136,10 @@ void keep_requests_of_every_instance(const Run& run, std::vector<Operation>& req
       // Only the next request can tell whether a former primary has become a standby.
       const bool is_awaited =
           route.served_at_first.contains(op.server) && !called_again.contains(op.server);
-      return !must_all_serve && route.served_at_first.size() < (is_broken || is_awaited ? 1 : 2);
+      // Behind a proxy, an instance may have got none of the requests before the faults by chance.
+      const conversation::Instance instance = {true, route.served_at_first.size(), is_broken};
+      return !must_all_serve && (route.served_at_first.empty() ||
+                                 (!is_awaited && conversation::guess_standby(instance)));
     }
     // Many routes are used only once, so the audit awaits those of a lone instance only if it
     // fails.

@@ -33,17 +33,22 @@ inline std::vector<std::string> guess_logged_out(std::span<const Request> reques
   return paths;
 }
 
-/// `standbys`: any instance, unless it served side by side with another one before the faults.
-inline bool guess_standby(bool has_served, std::size_t instances_that_served) {
-  return !has_served || instances_that_served < 2;
+/// What is known of an instance that fails a request.
+struct Instance {
+  bool has_served = false;  // It served that request before the faults.
+  std::size_t instances_that_served = 0;
+  /// It does what no standby does: it responds with 500, or no longer listens where it did together
+  /// with another instance.
+  bool is_broken = false;
+};
+/// `standbys`: any instance, unless it is broken, or served side by side with another one before
+/// the faults.
+inline bool guess_standby(const Instance& instance) {
+  return !instance.is_broken && (!instance.has_served || instance.instances_that_served < 2);
 }
 
 /// `idempotency_key`: this header. `identifier_field` defaults to every part of a call.
 inline constexpr const char* kGuessedKey = "Idempotency-Key";
-/// A field with such a name, in lower case, makes a duplicate doubtful unless that key is set.
-inline bool may_hold_key(std::string_view name) {
-  return name.find("idempoten") != name.npos || name.find("dedup") != name.npos;
-}
 
 /// The note of a result that rests on a guess.
 inline std::string guess_note(const std::string& key, const std::string& guess,

@@ -124,12 +124,13 @@ std::string read_text(const Cursor& at, const std::string& text, Mark of_workloa
 }
 
 void add_logged_out(const Cursor& list, const Texts& stated, conversation::Script& script) {
-  if (stated == Texts{"none"}) return;
   const Texts signs = stated.empty() ? conversation::guess_logged_out(script.requests) : stated;
   for (std::size_t i = 0; i < signs.size(); ++i) try {
       conversation::Request sign;
       sign.stage = conversation::Stage::kLoggedOut, sign.is_guess = stated.empty();
-      if (sign.is_guess || signs[i].starts_with('/')) sign.url = signs[i];
+      // No redirect leads to `none`.
+      if (sign.is_guess || signs[i].starts_with('/') || stated == Texts{"none"})
+        sign.url = signs[i];
       else sign.assertions = {conversation::read_assertion(signs[i], script)};
       script.requests.push_back(std::move(sign));
     } catch (const conversation::Refusal& refusal) {
@@ -174,8 +175,11 @@ Requests read_conversation(const Cursor& keys, const HttpSettings& settings, Sce
     }
   }
   suite.secrets = secrets_sent_by(script);
-  if (suite.round.empty() && settings.requests)
-    keys.nearest("requests").error("every request is skipped");
+  for (const auto& [key, stage, texts] :
+       {std::tuple{"requests", kRound, settings.requests}, {"verify", kVerify, settings.verify}}) {
+    if (texts && std::ranges::count(script.requests, stage, &conversation::Request::stage) == 0)
+      keys.nearest(key).error("every request is skipped");
+  }
   add_logged_out(keys.nearest("logged_out"), settings.logged_out.words(), script);
   return std::move(script.requests);
 }

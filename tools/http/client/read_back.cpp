@@ -8,6 +8,7 @@
 #include "sim/servers/conversation/guesses.h"
 #include "sim/servers/traffic/round_report.h"
 #include "tools/http/client/commands.h"
+#include "tools/http/client/controls.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/sent_fields.h"
 #include "tools/http/client/view.h"
@@ -26,6 +27,7 @@ constexpr const char* kModelFile = "/data/.model";
 struct Finding {
   Weight weight = kNone;
   std::string text = {};
+  std::optional<Fact> missing = {};  // It is set for the loss of an accepted write.
 
   /// Keeps the first of the gravest.
   void add(const Finding& other) { *this = other.weight > weight ? other : *this; }
@@ -79,6 +81,31 @@ class ReadBack {
     return found.add(lack_of_proof()), found;
   } catch (const std::runtime_error& error) {
     return {kFailure, std::string("unreadable: ") + error.what()};
+  }
+
+  /// A loss is a failure only if neither a page of a list nor an ended session explains it.
+  Finding after_controls(Finding found, Clock::duration patience) try {
+    while (found.weight == kFailure && found.missing && found.missing->kind == kField) {
+      const std::size_t request = found.missing->request;
+      if (plan_.verify[request].has_identifier ||
+          !is_page_of_list(plan_, viewer_, request, Clock::now() + patience))
+        break;
+      pages_.insert(request);
+      found = look(std::chrono::seconds(1), false);
+    }
+    if (found.weight != kFailure || !found.missing) return found;
+    for (const auto& [session, sign] : rounds_accepted_without_login(plan_)) {
+      std::this_thread::sleep_for(patience);
+      if (viewer_.forget_responses(); judge({{plan_.round.size()}, session}, false).weight == kNone)
+        continue;
+      return {kDoubt, "possibly " + found.text +
+                          ". A round without a login is accepted too, and "
+                          "has no effect; add `logged_out: " +
+                          sign + "` to `workload`"};
+    }
+    return found;
+  } catch (const std::runtime_error&) {
+    return found;
   }
 
   /// A pass says nothing of a write or a text that `verify` never shows.
@@ -202,6 +229,10 @@ class ReadBack {
     }
     for (const auto& [fact, error] : is_complete ? view.errors : decltype(view.errors){})
       required[fact] = 1;
+    for (const auto& [fact, count] : view.counts) {
+      if (is_complete && fact.kind == kField && fact.text.find("{id}") != std::string::npos)
+        required.try_emplace(fact, 0);
+    }
     Finding found;
     for (const auto& [fact, count] : required) {
       if (view.count(fact) == count) continue;
@@ -211,14 +242,15 @@ class ReadBack {
         found.add({kDoubt, but + text_of_change(fact, before, view)});
         continue;
       }
-      found.add({round.loss, (round.loss == kDoubt ? "possibly lost (see `workload.refusable`): "
-                              : view.mentions(fact.request) && fact.kind < kField ? "wrong: "
-                                                                                  : "lost: ") +
-                                 but +
-                                 (view.errors.contains(fact) ? view.errors.at(fact)
-                                  : fact.kind < kField
-                                      ? "a value for " + request + " is missing"
-                                      : request + " no longer shows " + json_text(fact.text))});
+      found.add({round.loss,
+                 (round.loss == kDoubt ? "possibly lost (see `workload.refusable`): "
+                  : view.mentions(fact.request) && fact.kind < kField ? "wrong: "
+                                                                      : "lost: ") +
+                     but +
+                     (view.errors.contains(fact) ? view.errors.at(fact)
+                      : fact.kind < kField       ? "a value for " + request + " is missing"
+                                           : request + " no longer shows " + json_text(fact.text)),
+                 fact});
     }
     if (required.empty() && round.has_missed_write)
       return {kDoubt, subject + ", and `verify` finds nothing of it; it may be lost"};
@@ -228,6 +260,13 @@ class ReadBack {
   /// It names one assertion that requires the old field, and one that requires only what has
   /// stayed.
   std::string text_of_change(const Fact& fact, const View& model, const View& view) const {
+    const std::string request = request_line(plan_.verify[fact.request]);
+    if (pages_.contains(fact.request))
+      return request + " lacks " + json_text(fact.text) +
+             ", and does not grow with further "
+             "rounds. If it is a page of a list, let `verify` find a round by {id} or a capture; "
+             "otherwise add `" +
+             fact.assertion(model.count(fact)) + "` under [Asserts]";
     std::string rest = "status < 300";
     std::size_t longest = 0;
     for (const auto& [other, count] : model.counts) {
@@ -239,10 +278,12 @@ class ReadBack {
                                                 ? other.assertion(count)
                                                 : other.query + " " + other.predicate;
     }
-    return request_line(plan_.verify[fact.request]) +
-           (view.count(fact) < model.count(fact) ? " lacks a field with "
-                                                 : " has one more field with ") +
-           json_text(fact.text) + ". Under [Asserts], add `" + fact.assertion(model.count(fact)) +
+    const bool lacks = view.count(fact) < model.count(fact);
+    return request +
+           (fact.kind == kOrder ? " shows its values in another order"
+                                : (lacks ? " lacks a field with " : " has one more field with ") +
+                                      json_text(fact.text)) +
+           ". Under [Asserts], add `" + fact.assertion(model.count(fact)) +
            "` if that must not change, or `" + rest + "` if it may, as on a page of a list";
   }
 
@@ -255,7 +296,8 @@ class ReadBack {
                (other.request == fact.request || !plan_.verify[fact.request].has_identifier);
       });
     };
-    return fact.text.find("{id}") != std::string::npos && shows(model) && !shows(view);
+    return fact.text.find("{id}") != std::string::npos && !pages_.contains(fact.request) &&
+           shows(model) && !shows(view);
   }
 
   /// After an earlier write, a part of the effects is no proof, because that write may have become
@@ -299,7 +341,7 @@ class ReadBack {
         if (step.standbys == Standbys::kNone && audit_ != Audit::kFirst)
           found.add({kFailure, text});
         if (step.standbys == Standbys::kUnstated &&
-            !conversation::guess_standby(served.contains(address), served.size()))
+            !conversation::guess_standby({served.contains(address), served.size()}))
           found.add({kDoubt, text + "; add `standbys: none` to `workload` if every instance must "
                                     "serve, or else name its service there"});
       }
@@ -358,6 +400,7 @@ class ReadBack {
   Viewer viewer_;
   Model model_;
   std::set<std::size_t> confirmed_, missed_;  // By their place in the records.
+  std::set<std::size_t> pages_;  // The requests that show only a limited number of rounds.
 };
 
 }  // namespace
@@ -375,12 +418,10 @@ int read_back(Arguments arguments, Audit audit, bool samples) {
     std::this_thread::sleep_until(std::min(Clock::now() + pause, end));
     found = check.look(pause, /*renews_stages=*/found.weight == kDoubt);
   }
+  if (audit != Audit::kFirst) found = check.after_controls(found, milliseconds_in(arguments[1]));
   check.store_model();
   if (audit != Audit::kFirst) append_line(kAudits, std::to_string(check.rounds()));
   if (found.weight == kNone && audit != Audit::kFirst) check.note_what_is_unseen();
-  if (found.weight == kFailure && !plan.login.empty() &&
-      std::ranges::all_of(plan.logged_out, &Step::is_guess))
-    found.text += "; if its session had ended, set `workload.logged_out`";
   if (found.weight == kNone || (found.weight == kDoubt && audit == Audit::kFirst)) return 0;
   return std::puts(found.text.c_str()), found.weight == kFailure ? 1 : detail::kUndecidedExitCode;
 }

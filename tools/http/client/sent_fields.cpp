@@ -13,6 +13,8 @@ namespace {
 using conversation::in_lower_case;
 using Json = nlohmann::json;
 
+constexpr const char* kAnyText = "[\\s\\S]*";
+
 bool has_text(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
 bool is_letter(char c) { return std::isalpha(c & 0xff) != 0 || (c & 0x80) != 0; }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
@@ -48,6 +50,25 @@ std::size_t find_word(std::string_view text, const std::string& word) {
   return at;
 }
 
+/// Where values have no names of their own, only their order tells a swap.
+void add_order(std::string_view text, const SentFields& sent, const std::string& gap,
+               std::vector<Shown>& shown) {
+  constexpr std::size_t kMostValues = 20;  // The pairs grow with their square.
+  std::set<std::string> values;
+  for (const auto& [name, value] : sent) {
+    if (values.size() < kMostValues && value != "{id}" && find_word(text, value) != text.npos)
+      values.insert(value);
+  }
+  for (const std::string& first : values) {
+    const std::string_view rest = text.substr(text.find(first) + first.size());
+    for (const std::string& second : values) {
+      if (first != second && has_text(rest, second))
+        shown.push_back(
+            {"body", "matches /" + pattern_of(first) + gap + pattern_of(second) + "/", ""});
+    }
+  }
+}
+
 /// A row of a list is a line, or in HTML a part of one between two items.
 void add_values_in_rows(const std::string& body, const SentFields& sent,
                         std::vector<Shown>& shown) {
@@ -65,6 +86,7 @@ void add_values_in_rows(const std::string& body, const SentFields& sent,
           start + at < id ? pattern_of(text) + gap + "{id}" : "{id}" + gap + pattern_of(text);
       shown.push_back({"body", "matches /" + pattern + "/", text});
     }
+    add_order(std::string_view(rows).substr(start, end - start), sent, gap, shown);
     id = end;
   }
 }
@@ -82,6 +104,7 @@ class JsonSearch {
 
   void visit(const Json& value, Place place) {
     if (value.is_primitive()) return visit_leaf(value, place);
+    if (value.is_array() && place.is_own && value.size() > 1) add_order_of_items(value);
     for (const auto& [key, child] : value.items()) {
       if (value.is_object() && !place.is_own && child.is_primitive() &&
           has_text(text_of(child), "{id}")) {
@@ -118,6 +141,17 @@ class JsonSearch {
   std::string test(const std::string& rest, const Json& leaf, const std::string& text) const {
     if (text_of(leaf) == text) return "@" + rest + " == " + literal(json_of(leaf));
     return "search(@" + rest + ", " + literal(json_text(pattern_of(text))) + ")";
+  }
+
+  /// The members of an object have no order, so a pair within one item does not count.
+  void add_order_of_items(const Json& list) {
+    std::vector<Shown> across, within;
+    add_order(json_of(list), sent_, kAnyText, across);
+    for (const Json& item : list) add_order(json_of(item), sent_, kAnyText, within);
+    std::set<std::string> ignored;
+    for (const Shown& pair : within) ignored.insert(pair.predicate);
+    std::ranges::copy_if(across, std::back_inserter(shown),
+                         [&](const Shown& pair) { return !ignored.contains(pair.predicate); });
   }
 
   void visit_leaf(const Json& leaf, const Place& place) {
@@ -181,6 +215,7 @@ std::vector<Shown> fields_shown_in(const Response& response, const SentFields& s
         shown.push_back({"body", "contains " + json_text(value), value});
     }
     if (!request.has_identifier) add_values_in_rows(body, sent, shown);
+    else if (!response.json().is_structured()) add_order(body, sent, kAnyText, shown);
   }
   for (const auto& [header, value] : response.headers) {
     const std::string whole = replaced(value, identifier, "{id}");

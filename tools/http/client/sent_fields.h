@@ -17,7 +17,7 @@ SentFields fields_sent_by(std::span<const Step> round);
 
 struct Shown {
   std::string query, predicate;  // A query that selects items of a list has no predicate.
-  std::string text;              // The value that was sent.
+  std::string text;              // The value that was sent, or "" for the order of two.
 };
 /// Returns one entry for each occurrence. A value without the identifier counts only beside that,
 /// or in the response to a request that names its round.

@@ -116,6 +116,16 @@ void Session::expire(const Plan& plan) {
   if (!plan.login.empty()) unlink(kAfterLogin);
 }
 
+Session Session::with_login_of(const Session* other) const {
+  Session changed = *this;
+  changed.cookies_ = other != nullptr ? other->cookies_ : Cookies{};
+  for (const Step& step : plan_->login) {
+    for (const auto& [name, expression, is_secret] : step.captures)
+      changed.variables_[name] = other != nullptr ? other->variables_.at(name) : "0";
+  }
+  return changed;
+}
+
 void Session::converse(std::span<const Step> steps, Clock::time_point deadline) {
   while (!steps.empty()) {
     const Step step = fill(steps[0]);

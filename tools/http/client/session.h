@@ -41,6 +41,9 @@ class Session {
   /// Lets the next `open` log in again.
   static void expire(const Plan& plan);
 
+  /// Returns this session with the cookies and captures of another login, or with invalid ones.
+  Session with_login_of(const Session* other) const;
+
   const Cookies& cookies() const { return cookies_; }
   bool can_fill(const std::string& text) const;
   /// Whether it has the values for the request, and for its captures and assertions.

@@ -84,7 +84,8 @@ void Viewer::add_facts(Session& session, const Step& step, const Response& respo
     view.counts[{index, kMention, "body", "contains \"{id}\"", "{id}"}] = 1;
   if (is_selective) return;
   for (const Shown& shown : fields_shown_in(response, sent_, session.identifier, step))
-    ++view.counts[{index, kField, shown.query, shown.predicate, shown.text}];
+    ++view.counts[{index, shown.text.empty() ? kOrder : kField, shown.query, shown.predicate,
+                   shown.text}];
 }
 
 std::vector<View> Viewer::views_of(const Session& round) {

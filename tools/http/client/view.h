@@ -15,6 +15,7 @@ struct Fact {
     kStatus,     // The response has the expected status and a value for each capture.
     kAssertion,  // It also meets the assertion whose index is in `query`.
     kField,      // A request without assertions shows `text`, which the round has sent.
+    kOrder,      // It also shows two such values in the order that `predicate` describes.
     kMention,    // A request with assertions shows the identifier somewhere.
   };
   /// Returns the assertion of Hurl that requires a field so often.
@@ -46,6 +47,10 @@ class Viewer {
   std::vector<View> views_of(const Session& round);
   /// Returns all that any instance shows.
   View merged_view_of(const Session& round);
+  /// Returns those of the instances to the latest request with this index.
+  const std::vector<Response>& responses_to(std::size_t request) {
+    return responses_[request].second;
+  }
   /// Rounds share the response to an equal request, such as a list, until this is called.
   void forget_responses() { responses_.clear(); }
 

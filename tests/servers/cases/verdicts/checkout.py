@@ -14,8 +14,9 @@ def pay(request):
     for call in os.environ["CALLS"].split(";"):
         text = call.replace("HIDDEN", base64.b64encode(order.encode()).decode()).replace("ORDER", order)
         path, key, body = text.replace("REPLY", reply).replace("EARLIER", orders[-1]).split()
+        header = os.environ.get("HEADER", "Idempotency-Key")
         with socket.create_connection(("pay", 80), 3) as stub:
-            stub.sendall(f"POST {path} HTTP/1.0\r\nIdempotency-Key: {key.strip('-')}\r\n"
+            stub.sendall(f"POST {path} HTTP/1.0\r\n{header}: {key.strip('-')}\r\n"
                          f"Content-Length: {len(body)}\r\n\r\n{body}".encode())
             reply = json.loads(stub.makefile().read().rpartition("\n")[2]).get("id", reply)
     orders.append(order)
