@@ -30,10 +30,12 @@ std::vector<std::string> candidates_in(std::string_view message) {
   return words;
 }
 
-/// A prefix such as "order-" may be attached to it.
+/// A prefix such as "order-" may be attached to it, and to a long number any word.
 bool mentions(std::string_view text, std::string_view word) {
+  const bool is_long_number = word.size() >= 9 && word.find_first_not_of("0123456789") == word.npos;
   const auto is_apart = [&](std::size_t at) {
     return at >= text.size() || !is_word_character(text[at]) ||
+           (is_long_number && text[at] > '9') ||
            (word.size() >= 6 && (text[at] == '-' || text[at] == '_'));
   };
   for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
