@@ -89,7 +89,8 @@ std::string proposed_keys(const drafts::Draft& draft, const std::string& base, s
     keys += fmt::format("\n  logged_out: [{}]    # GUESS: a redirect there ends the session.",
                         fmt::join(pages, ", "));
   else if (!draft.login.empty())
-    keys += "\n  logged_out: none    # GUESS: no redirect ends the session.";
+    keys +=
+        "\n  # logged_out: body contains \"Please sign in\"    # If an ended session gets no 401.";
   const auto write = std::ranges::find_if(draft.requests, [](const drafts::Entry& entry) {
     const std::string text = entry.text();
     return entry.method != "GET" &&

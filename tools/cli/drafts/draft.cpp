@@ -72,7 +72,7 @@ std::string Entry::text() const {
   if (!status.empty() || !captures.empty()) all += "HTTP " + (status.empty() ? "*" : status) + "\n";
   if (!captures.empty()) all += "[Captures]\n";
   for (const auto& [name, expression] : captures) all += fmt::format("{}: {}\n", name, expression);
-  return assertion.empty() ? all : all + "[Asserts]\n" + assertion + "\n";
+  return all;
 }
 
 Draft draft_from(const std::string& file) try {

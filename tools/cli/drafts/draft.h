@@ -23,7 +23,7 @@ struct Entry {  // NOLINT(bugprone-exception-escape): the check misreads the con
   Fields headers = {}, query = {}, form = {};
   bool is_multipart = false, has_user = false;
   Json json = {};
-  std::string raw_body = {}, status = {}, assertion = {};
+  std::string raw_body = {}, status = {};
   std::map<std::string, std::string> captures = {};
   std::vector<std::string> guesses = {};
 };

@@ -374,26 +374,37 @@ class Recording {
     }
   }
 
-  /// The page of one item is better than a list.
+  bool is_deleted_later(std::size_t reader) const {
+    return std::ranges::any_of(std::span(visits_).subspan(reader), [&](const Visit& later) {
+      const std::string &own = visits_[reader].entry.target, &path = later.entry.target;
+      return later.entry.method == "DELETE" ? path == own
+                                            : later.writes() && path == own + "/delete";
+    });
+  }
+
+  /// The page of one item is better than a list. It gets no assertion, so that `read-back` compares
+  /// all that the round has sent, as the round's last write has left it.
   void add_read_back(std::size_t writer, const std::string& text) {
-    const Visit* best = nullptr;
-    const auto depth = [](const Visit& v) {
-      return std::pair(std::ranges::count(v.entry.target, '{') > 0 &&
-                           v.entry.target.find_last_not_of('/') == v.entry.target.rfind('}'),
-                       has_text(v.entry.target, "{"));
+    std::optional<std::size_t> best;
+    const auto depth = [this](std::size_t i) {
+      const std::string& target = visits_[i].entry.target;
+      return std::pair(has_text(target, "{") && target.find_last_not_of('/') == target.rfind('}'),
+                       has_text(target, "{"));
     };
-    for (const Visit& visit : std::span(visits_).subspan(writer)) {
-      if (is_shown_by(visit, text) && (best == nullptr || depth(visit) > depth(*best)))
-        best = &visit;
+    for (std::size_t i = writer; i < visits_.size(); ++i) {
+      if (is_shown_by(visits_[i], text) && (!best || depth(i) > depth(*best))) best = i;
     }
-    if (best == nullptr) return;
-    Entry& entry = draft_.verify.emplace_back(best->entry);
+    if (!best) return;
+    Entry entry = visits_[*best].entry;
     entry.captures.clear();
-    entry.assertion = fmt::format("body contains \"{}\"",
-                                  longest_plain_part(text) == text ? replacements_[text] : "{id}");
-    entry.guesses = {fmt::format("This shows what {} {} has created{}.",
-                                 visits_[writer].entry.method, visits_[writer].entry.target,
-                                 depth(*best).first ? "" : ", all on one page")};
+    entry.guesses = {fmt::format("This shows what {} {} has written.", visits_[writer].entry.method,
+                                 visits_[writer].entry.target)};
+    if (is_deleted_later(*best))
+      entry.status = "404", entry.guesses.emplace_back("The round deletes it again.");
+    if (std::ranges::none_of(draft_.verify, [&](const Entry& other) {
+          return other.target == entry.target && other.query == entry.query;
+        }))
+      draft_.verify.push_back(std::move(entry));
   }
 
   /// The last request with a password is the login, unless it signs up. All earlier writes set up.

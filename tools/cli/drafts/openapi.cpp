@@ -376,8 +376,12 @@ Draft draft_from_openapi(const Json& document) {
     Draft& owner = is_chosen ? draft : unused;
     add_credentials(document, *pair.writer, pair.write, owner);
     add_credentials(document, *pair.reader, pair.read, owner);
-    for (const std::string& name : pair.unfilled)
+    for (const std::string& name : pair.unfilled) {
       owner.unfilled[variable_name(name)] = fmt::format("the {} for {}", name, pair.writer->name());
+      pair.write.guesses.push_back(
+          fmt::format("An earlier request must capture {}, or `variables` must define it.",
+                      variable_name(name)));
+    }
     (is_chosen ? draft.requests : draft.others).push_back(pair.write);
     (is_chosen ? draft.verify : draft.others).push_back(pair.read);
   }
