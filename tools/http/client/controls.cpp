@@ -76,7 +76,11 @@ bool is_page_of_list(const Plan& plan, Viewer& viewer, std::size_t request,
   };
   if (!send_several(1)) return false;
   const std::size_t before = rounds_shown();
+  const std::string first = viewer.text_of(request);
   if (before == 0 || !send_several(kRounds)) return false;
+  // A capture may be the same in each round, as a category is. Otherwise it selects that round.
+  if (rounds_shown(); plan.verify[request].has_identifier && viewer.text_of(request) != first)
+    return false;
   for (std::chrono::seconds pause(1); rounds_shown() <= before + kSlack; pause *= 2) {
     if (Clock::now() >= deadline) return true;
     std::this_thread::sleep_until(std::min(Clock::now() + pause, deadline));
@@ -85,7 +89,7 @@ bool is_page_of_list(const Plan& plan, Viewer& viewer, std::size_t request,
 }
 
 std::vector<LoggedOutRound> rounds_accepted_without_login(const Plan& plan) {
-  if (plan.login.empty() || !std::ranges::all_of(plan.logged_out, &Step::is_guess)) return {};
+  if (plan.login.empty() || std::ranges::count(plan.logged_out, "none", &Step::url) > 0) return {};
   Session first = Session::open(plan, fresh_identifier());
   const Session login = first;
   std::vector<Response> usual = converse(plan, first, SIZE_MAX);

@@ -16,7 +16,7 @@ struct LoggedOutRound {
   Session session;   // It has a valid login again.
   std::string sign;  // The value of `logged_out` that describes the response to that write.
 };
-/// Sends one round for each write. It returns nothing if the scenario states `logged_out`.
+/// Sends one round for each write. It returns nothing with `logged_out: none`.
 std::vector<LoggedOutRound> rounds_accepted_without_login(const Plan& plan);
 
 }  // namespace seedbed::http

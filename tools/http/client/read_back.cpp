@@ -87,9 +87,7 @@ class ReadBack {
   Finding after_controls(Finding found, Clock::duration patience) try {
     while (found.weight == kFailure && found.missing && found.missing->kind == kField) {
       const std::size_t request = found.missing->request;
-      if (plan_.verify[request].has_identifier ||
-          !is_page_of_list(plan_, viewer_, request, Clock::now() + patience))
-        break;
+      if (!is_page_of_list(plan_, viewer_, request, Clock::now() + patience)) break;
       pages_.insert(request);
       found = look(std::chrono::seconds(1), false);
     }
@@ -118,16 +116,19 @@ class ReadBack {
       if (model_.has_all_stages) note("no effect of " + request_line(*write));
     }
     const auto selects = [](const Step& step) { return !step.assertions.empty(); };
+    if (std::ranges::any_of(plan_.verify, selects)) return;
+    std::string names;
     for (const auto& [name, text] : fields_sent_by(plan_.round)) {
       const auto shows = [wanted = conversation::in_lower_case(text)](const View& stage) {
         return std::ranges::any_of(stage.counts, [&](const auto& entry) {
           return conversation::in_lower_case(entry.first.text) == wanted;
         });
       };
-      if (name.empty() && std::ranges::none_of(plan_.verify, selects) &&
-          std::ranges::none_of(model_.stages, shows))
-        note("nothing of the text " + json_text(text));
+      if (std::ranges::any_of(model_.stages, shows)) continue;
+      if (name.empty()) note("nothing of the text " + json_text(text));
+      else names += (names.empty() ? "`" : ", `") + name + "`";
     }
+    if (!names.empty()) note("no value of " + names);
   }
 
   std::size_t rounds() const { return rounds_; }
@@ -272,11 +273,12 @@ class ReadBack {
     for (const auto& [other, count] : model.counts) {
       const bool has_stayed = other.request == fact.request && other.kind == kField &&
                               view.count(other) > model_.stages[0].count(other);
-      if (has_stayed && other.text.find("{id}") != rest.npos && other.text.size() > longest &&
-          (other.query == "body" || view.count(other) == count))
-        longest = other.text.size(), rest = other.predicate.empty()
-                                                ? other.assertion(count)
-                                                : other.query + " " + other.predicate;
+      if (!has_stayed || other.text.find("{id}") == rest.npos || other.text.size() <= longest)
+        continue;
+      longest = other.text.size();
+      rest = !other.predicate.empty()     ? other.query + " " + other.predicate
+             : view.count(other) == count ? other.assertion(count)
+                                          : other.query + " exists";
     }
     const bool lacks = view.count(fact) < model.count(fact);
     return request +
@@ -284,7 +286,8 @@ class ReadBack {
                                 : (lacks ? " lacks a field with " : " has one more field with ") +
                                       json_text(fact.text)) +
            ". Under [Asserts], add `" + fact.assertion(model.count(fact)) +
-           "` if that must not change, or `" + rest + "` if it may, as on a page of a list";
+           "` if that must not change, or `" + rest + "` if it may" +
+           (longest == 0 ? ", as on a page of a list" : "");
   }
 
   /// Whether a text with the identifier has left the round's own page, or else all responses.

@@ -69,11 +69,25 @@ void add_order(std::string_view text, const SentFields& sent, const std::string&
   }
 }
 
-/// A row of a list is a line, or in HTML a part of one between two items.
+/// Puts each item of a list or a table of HTML on a line of its own.
+std::string with_items_as_lines(const std::string& body) {
+  std::string rows;
+  bool is_in_item = false;
+  for (std::size_t at = 0; at < body.size(); ++at) {
+    const std::string_view tag = std::string_view(body).substr(at, 4);
+    const bool opens = tag == "<li>" || tag == "<li " || tag == "<tr>" || tag == "<tr ";
+    if (opens || tag == "</li" || tag == "</tr") is_in_item = opens, rows += '\n';
+    rows += is_in_item && body[at] == '\n' ? ' ' : body[at];
+  }
+  return rows;
+}
+
+/// A row of a list is a line, or an item of HTML.
 void add_values_in_rows(const std::string& body, const SentFields& sent,
                         std::vector<Shown>& shown) {
-  const std::string rows = replaced(replaced(body, "<li", "\n"), "<tr", "\n"),
-                    gap = "(?:(?!<li|<tr).)*";
+  const bool has_items = has_text(body, "</li>") || has_text(body, "</tr>");
+  const std::string rows = with_items_as_lines(body),
+                    gap = has_items ? "(?:(?!<li|<tr)[\\s\\S])*" : "(?:(?!<li|<tr).)*";
   for (std::size_t id = 0; (id = rows.find("{id}", id)) != rows.npos;) {
     const std::size_t start = rows.rfind('\n', id) + 1,
                       end = std::min(rows.find('\n', id), rows.size());
@@ -192,7 +206,8 @@ SentFields fields_sent_by(std::span<const Step> round) {
     for (const auto& [name, value] : named_fields(fill(step.url), fill(step.body))) {
       const std::string text = replaced(value, identifier, "{id}");
       if (text != value) sent.emplace("", text);
-      else if (!name.empty() && !text.empty()) sent.emplace(name.substr(name.rfind('.') + 1), text);
+      else if (!name.empty() && !text.empty() && !has_text(text, variable))
+        sent.emplace(name.substr(name.rfind('.') + 1), text);
     }
   }
   return sent;

@@ -47,7 +47,8 @@ class Viewer {
   std::vector<View> views_of(const Session& round);
   /// Returns all that any instance shows.
   View merged_view_of(const Session& round);
-  /// Returns those of the instances to the latest request with this index.
+  /// These return the latest request with this index, and the responses of the instances.
+  const std::string& text_of(std::size_t request) { return responses_[request].first; }
   const std::vector<Response>& responses_to(std::size_t request) {
     return responses_[request].second;
   }

@@ -36,7 +36,7 @@ def listed():
 
 
 def handle(request):
-    kind, _, key = request.path[1:].partition("/")
+    kind, _, key = request.path[1:].partition("?")[0].partition("/")
     if kind == "login":
         return Response(302, headers=["Location: /login?page=start", f"Set-Cookie: user={USER}; Secure"])
     if SIGN_IN and request.headers.get("cookie") != f"user={USER}":
@@ -47,6 +47,9 @@ def handle(request):
         return Response(503)
     if request.method == "GET" and kind == "page":
         rows = [f"<li>{task['title']}: {task.get('state')}" for task in listed() if key in task["key"]]
+        return Response(200, "".join(rows))
+    if request.method == "GET" and kind == "table":
+        rows = [f"<tr>\n<td>{task['title']}\n<td>{task.get('state')}\n</tr>\n" for task in listed()]
         return Response(200, "".join(rows))
     if request.method == "GET" and kind == "map":
         return Response(200, json.dumps({key: {"state": task["state"]} for key, task in tasks.items()}))
