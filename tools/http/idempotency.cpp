@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/servers/conversation/text.h"
 #include "tools/http/fields.h"
 
 namespace seedbed::http {
