@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 
 #include "sim/external/base/shared_library.h"
 #include "sim/servers/conversation/text.h"
