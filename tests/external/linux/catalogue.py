@@ -3,7 +3,8 @@ import importlib
 
 from probe import PROBES
 
-MODULES = "tcp options udp ipv6 readiness local signals clocks files aio ipc pipes invalid supervision faults"
+MODULES = ("tcp options udp ipv6 readiness local signals clocks files aio ipc pipes invalid supervision "
+           "job_control faults")
 
 for module in MODULES.split():
     importlib.import_module(module)
