@@ -32,6 +32,7 @@ inline constexpr FaultEffects kFaultEffects[] = {
     {"skip_to", "skip_time"},
     {"interleave", "delay_reply"},
     {"switch_threads", "stall, pause"},
+    {"hold_threads", "switch_threads, delay"},
     {"add_member", ""},
     {"remove_member", ""},
     {"upgrade_member", ""},

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -86,10 +87,14 @@ class RuntimeSearch {
     std::string key;
     Words guesses;     // Small values of the key, which a shrinker tries first.
     Words items = {};  // With commas between them, they are the value that repeats the run.
+    std::map<std::string, Words> simpler_items = {};  // What may replace each, the simplest first.
   };
   virtual std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>&) const {
     return {};
   }
+
+  /// It is false if `duration` is a deadline, which a shorter run would miss for another reason.
+  virtual bool may_be_cut_short(const Scenario&) const { return true; }
 
   /// Explains a violation, or returns false to leave that to the engine. `needed` are indexes of
   /// the fault records without which it does not occur.

@@ -38,8 +38,9 @@ Parameters parameters_of(std::span<const Value> values) {
   return bind_parameters<Parameters>(values);
 }
 
-std::string_view validate(std::span<const Value> values, std::uint32_t) {
+std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   const Parameters parameters = parameters_of(values);
+  if (parameters.test && nodes != 1) return "`test` needs `nodes: 1`";
   for (const auto& [name, text] : parameters.roles.entries()) {
     if (find_role(name) == nullptr) {
       return "expected the keys of `roles` to be leader, follower, candidate, primary or replica";
@@ -160,6 +161,12 @@ std::vector<std::string> notes(const World& world) {
   }
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ServerRecord& record = journal.of(n);
+    if (record.charged >= 100_ms) {
+      all.push_back(fmt::format(
+          "a program on {} was charged {} of simulated time for computing, because it read "
+          "the clock or made calls without waiting",
+          world.names()(n), to_text(1_ms * (record.charged.count() / (1_ms).count()))));
+    }
     if (record.exits.empty()) continue;
     const ServerExit& last = record.exits.back();
     const std::size_t count = record.exits.size();

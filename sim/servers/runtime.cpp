@@ -21,6 +21,7 @@
 #include "sim/servers/checks/run_secrets.h"
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/server_disturbances.h"
+#include "sim/servers/checks/single_test.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
@@ -124,7 +125,8 @@ class ServerRuntime final : public ProgramRuntime {
                   std::vector<CheckOutcome>& outcomes) const override {
     const ApplicationCase application(run);
     add_own_test_outcomes(run, application, outcomes);
-    add_server_outcomes(run, application, operations, outcomes);
+    if (is_single_test(run.scenario())) add_single_test_outcome(run, outcomes);
+    else add_server_outcomes(run, application, operations, outcomes);
     add_everyday_outcomes(run, outcomes);
     races::add_outcomes(run, outcomes);
     add_cluster_outcomes(run, application, outcomes);

@@ -47,7 +47,9 @@ std::vector<ObservedCheck> observed_checks() {
       {kTestCommand,
        "It exited with a code other than 0, or exceeded `workload.timeout`. A driver may exceed "
        "that if a disturbance explains it.",
-       "", kUnfinished},
+       "The command of `with.test` did not end within `duration`, more than half of which its "
+       "threads were held.",
+       kUnfinished},
       {"first-request",
        "Before any fault, no round was accepted and read back within `workload.within`.",
        "A round was redirected to a page of `login`, and neither `workload.logged_out` nor "

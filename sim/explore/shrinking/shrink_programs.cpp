@@ -148,12 +148,23 @@ class ProgramShrinker {
       };
       if (first(choices.guesses.size(), [&](std::size_t i) { return Words{choices.guesses[i]}; }))
         continue;
-      if (first(1, [&](std::size_t) { return choices.items; })) fewest(choices.items, first);
+      if (!first(1, [&](std::size_t) { return choices.items; })) continue;
+      Words items = fewest(choices.items, first);
+      for (std::size_t at = 0; at < items.size(); ++at) {
+        if (!choices.simpler_items.contains(items[at])) continue;
+        const Words& simpler = choices.simpler_items.at(items[at]);
+        const auto replaced = [&](std::size_t i) {
+          Words changed = items;
+          return changed[at] = simpler[i], changed;
+        };
+        if (const auto found = first(simpler.size(), replaced)) items = replaced(*found);
+      }
     }
   }
 
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.
   void shorter_run() {
+    if (!detail::runtime_search(*scenario_).may_be_cut_short(*scenario_)) return;
     Duration too_short;
     for (;;) {
       const Duration unit = scenario_->duration > 2_s ? 1_s : 250_ms;

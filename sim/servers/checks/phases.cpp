@@ -17,6 +17,7 @@
 #include "sim/servers/checks/own_tests.h"
 #include "sim/servers/checks/quorum_walk.h"
 #include "sim/servers/checks/replica_audit.h"
+#include "sim/servers/checks/single_test.h"
 #include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
@@ -265,6 +266,7 @@ void advance_phases(Run& run) {
   if (!run.over()) advance_survival_audit(run, journal);
   Phases(run).advance();
   if (!run.over()) advance_episode_audits(run);
+  if (!run.over() && journal.is_single_test) advance_single_test(run, journal);
 }
 
 bool has_open_phase(const Run& run) {

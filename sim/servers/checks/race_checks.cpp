@@ -53,7 +53,8 @@ void add_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
     outcomes.push_back(outcome_of_interleavings(run, journal));
   // An assertion of the user may have this name, and it then has the violations.
   if (journal.tests.assertions.contains(std::string(kNoDeadlock))) return;
-  const std::size_t switches = journal.races.switches.size();
+  const auto switches =
+      std::ranges::count(journal.races.switches, true, &Switch::is_at_followed_lock);
   const verdict::Observed seen = {
       .violations = detail::violations_of(run, kNoDeadlock),
       .why_vacuous = switches > 0 ? "" : "no thread was switched at a lock",

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sim/run/result.h"
+#include "sim/run/run.h"
 #include "sim/servers/races/race_record.h"
 
 namespace seedbed::races {

@@ -26,6 +26,15 @@ void add_request_fault(const ServerJournal& journal, const traffic::RequestFault
   fault.is_open = false;
 }
 
+void add_race(const FaultRecord& race, bool has_struck, verdict::Disturbance& fault) {
+  if (race.info != &kHoldThreads) return aim(fault, race.detail, has_struck, Reach::kOrder);
+  // These holds can slow a server down as a stall does. Only listed ones are bound to happen.
+  const std::string& list = race.exact->own.get<SwitchOptions>().switches;
+  aim(fault, list.empty() || list == "none" ? std::string_view() : race.detail, has_struck,
+      fault.reach);
+  fault.only_delays = true;
+}
+
 bool is_slight(const FaultRecord& fault) {
   if (fault.info == &kSkipTime)
     return fault.exact->own.get<SkipOptions>().time.max <= verdict::kSlightDelay;
@@ -52,7 +61,7 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
   for (const traffic::RequestFault& armed : journal.shared_traffic->faults)
     add_request_fault(journal, armed, record.faults.at(armed.record));
   for (const auto& [i, strikes] : journal.races.strikes)
-    aim(record.faults.at(i), run.chaos().records()[i].detail, strikes > 0, Reach::kOrder);
+    add_race(run.chaos().records()[i], strikes > 0, record.faults.at(i));
   for (std::size_t i = 0; i < record.faults.size(); ++i) {
     verdict::Disturbance& fault = record.faults[i];
     if (fault.kind == &faults::kDiskError || fault.kind == &faults::kDiskFull)

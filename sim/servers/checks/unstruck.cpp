@@ -81,8 +81,10 @@ std::map<std::string, std::string> request_fault_duties(const Run& run) {
       continue;
     const bool is_race = fault.kind == &kInterleave || fault.kind == &kSwitchThreads;
     const char* const miss =
-        is_race ? "{} ({}) had no effect; `seedbed experiments` lists what can race"
-                : "{} met no request `{}`; --verbose lists the routes";
+        fault.kind == &kHoldThreads
+            ? "{} ({}) made no hold; the code may have changed, so remove `holds`"
+        : is_race ? "{} ({}) had no effect; `seedbed experiments` lists what can race"
+                  : "{} met no request `{}`; --verbose lists the routes";
     const auto duty =
         duties.try_emplace(fmt::format("applied {} to {}", fault.name, fault.subject),
                            fmt::format(fmt::runtime(miss), fault.name, fault.subject));

@@ -8,7 +8,7 @@ namespace seedbed::detail {
 extern const FaultInfo kRunAction, kCorruptFile, kTruncateFile, kSkipTime, kSkipTo;
 extern const FaultInfo kLoseRequest, kFailRequest, kHangRequest, kLoseReply, kTruncateReply,
     kDelayReply, kRepeatRequest, kAbandonRequest;
-extern const FaultInfo kInterleave, kSwitchThreads;
+extern const FaultInfo kInterleave, kSwitchThreads, kHoldThreads;
 extern const FaultInfo kAddMember, kRemoveMember, kUpgrade, kWalk;
 /// Only the audit injects this one, so it is not in the table.
 extern const FaultInfo kTakeAway;
@@ -33,6 +33,7 @@ inline constexpr const FaultInfo* kServerFaults[] = {&faults::kStopGracefully,
                                                      &kSkipTo,
                                                      &kInterleave,
                                                      &kSwitchThreads,
+                                                     &kHoldThreads,
                                                      &kAddMember,
                                                      &kRemoveMember,
                                                      &kUpgrade,
@@ -65,6 +66,7 @@ struct WalkOptions {
 };
 struct SwitchOptions {
   std::string switches;
+  std::uint64_t odds = 0;
 };
 struct SkipOptions {
   Range<Duration> time;

@@ -97,7 +97,8 @@ void Host::check_setup(Context& ctx, const external::ProgramFailed& failed, bool
 
 bool Host::has_exited(Context& ctx) const {
   ProgramNode node(ctx);
-  if (!cluster_.service_of(ctx.self()).may_daemonize) return node->ended().has_value();
+  if (!cluster_.service_of(ctx.self()).may_daemonize || parameters_.test)
+    return node->ended().has_value();
   return !node->alive() || node->ended().value_or(0) != 0;
 }
 

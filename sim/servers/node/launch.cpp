@@ -203,16 +203,18 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   // The shell finds the program on the machine's PATH, and logs why it cannot be started.
   // An image may have no shell.
   if (!root.is_foreign()) program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
-  std::ranges::copy(root.is_set() ? command : words_on(launch.machine, command),
+  if (parameters.test && !root.is_foreign()) program.command[2] += " </dev/null";
+  // A test finds its files where they are on the host.
+  std::ranges::copy(root.is_set() || parameters.test ? command : words_on(launch.machine, command),
                     std::back_inserter(program.command));
   program.output_to_log = is_server;
   program.environment = environment_of(parameters, cluster, node);
   program.directory = programs::only_word(service.workdir);
-  program.pauses_after_log_line = cluster.watches_logs;
+  program.pauses_after_log_line = cluster.watches_logs && !parameters.test;
   program.pauses_at_points = cluster.watches_points && is_server;
   if (!is_server) append_to_path(program.environment, "PYTHONPATH", external::kPythonModules);
   // Without a script, Python looks for modules in the working directory, which is /data here.
-  if (script_folder(command).empty() && !root.is_set()) {
+  if (script_folder(command).empty() && !root.is_set() && !parameters.test) {
     append_to_path(program.environment, "PYTHONPATH", "/project");
   }
   program.seed = seed;

@@ -64,7 +64,7 @@ struct Parameters {
   Duration processing;
   bool ends_early = false, brief_audits = false, forks_python = false;
   bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
-  bool requires_strikes = false;
+  bool requires_strikes = false, test = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
   CommandLine routes, waive, expected_errors, latest_date, slow_start;
@@ -112,7 +112,9 @@ struct Parameters {
       "these calls from --syscalls")
         .known_as("go_direct_io");
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
-    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long",
+    p("shuffle", shuffle,
+      "whether the seed may let other threads go first at any system call, and gives calls a small "
+      "cost",
       " | true");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
     p("exits", exits,
@@ -144,11 +146,20 @@ struct Parameters {
                   "duties that no run needs to meet, each named by the words after \"no run has\", "
                   "such as `completed anytime_watch.sh`");
     programs::declare_cpu_limit(p, cpu_limit);
+    search_parameters(p);
+  }
+
+  constexpr void search_parameters(auto& p) {
     p("requires_strikes", requires_strikes,
       "whether a run is unknown unless each fault of its episodes strikes, as with --experiment",
       kNotDrawn);
     size_parameters(p);
     cluster_parameters(p);
+    p("test", test,
+      "whether `command` is a test instead of a server: it runs once on a single node, must end "
+      "within `duration`, "
+      "and its exit code is the verdict",
+      kNotDrawn);
   }
 
   constexpr void size_parameters(auto& p) {

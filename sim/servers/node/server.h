@@ -114,6 +114,7 @@ class Server final
   void on_packet(Context& ctx, const ip::Packet& packet) override;
   void on_request(Context& ctx, const ip::Segment& segment) override;
   void on_exit(Context& ctx, int status) override;
+  void end_test(Context& ctx, int status);
   bool is_job(const ServerRecord& record) const;
   /// Describes an end at the present time.
   ServerExit exit_now(Context& ctx, std::string how) const;

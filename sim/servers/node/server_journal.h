@@ -68,6 +68,7 @@ struct ServerRecord {
   /// What it held at the latest CountUsage. Descriptors are listed by the other end, or by nobody.
   std::map<NodeId, std::int64_t> descriptors;
   std::int64_t threads = 0;
+  Duration charged;  // The most simulated time that one of its programs has spent on computing.
   bool has_threads = false;  // See external::Incidents.
 
   /// Whether the latest start has ended in an exit.
@@ -134,6 +135,7 @@ struct PhaseState {
 
 struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
+  bool is_single_test = false;        // See `with.test`.
   bool forbids_exits = false;
   bool needs_all_to_serve = true;
   bool has_brief_audits = false;

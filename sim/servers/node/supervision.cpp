@@ -64,7 +64,9 @@ void Server::start(Context& ctx, const Recovered&) {
   if (is_awaited && (left > Duration{} || is_booting(ctx))) {
     ctx.after(std::max(left, Duration{}), WarmupEnded{});
   }
-  on(ctx, Relaunch{});
+  // A fault at the time 0 must apply from a test's first instruction.
+  if (parameters_.test) ctx.after(1_ms, Relaunch{});
+  else on(ctx, Relaunch{});
 }
 
 /// As in Compose, only the first start waits.
@@ -91,6 +93,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   ServerJournal& journal = server_journal(ctx);
   journal.forbids_exits = parameters_.exits == Exits::kForbid;
   journal.ends_early = parameters_.ends_early;
+  journal.is_single_test = parameters_.test;
   journal.has_brief_audits = parameters_.ends_early && parameters_.brief_audits;
   journal.audits_episodes |= parameters_.audits_episodes;
   journal.is_audit_repeatable = parameters_.repeat_audit != RepeatAudit::kNever;
@@ -108,7 +111,10 @@ void Server::on(Context& ctx, const Relaunch&) {
   record.started_at = started_at_ = ctx.true_now();
   record.is_ready = record.has_given_up = false;
   record.unanswered.clear();
-  const Launch how = present_launch(ctx, ctx.rng().next());
+  Launch how = present_launch(ctx, ctx.rng().next());
+  if (const auto held = journal.races.switched.find(ctx.self());
+      held != journal.races.switched.end())
+    how.program.holds = held->second.options;
   power_on(ctx, how.machine);
   if (std::exchange(record.is_being_deployed, false) && service_.container) recreate_container(ctx);
   begin_health_checks(ctx, how);

@@ -1,8 +1,10 @@
-// The fault `switch_threads`. The tracer makes the switches, and this adds load at each of them.
+// The faults `hold_threads` and `switch_threads`. The tracer makes the holds, and the second one
+// adds load at each of them.
 #include <algorithm>
 #include <sstream>
 
 #include "sim/chaos/common_fields.h"
+#include "sim/scenario/yaml/units.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/world/world.h"
@@ -19,31 +21,79 @@ constexpr FaultField kSwitchThreadsFields[] = {
     {"switches", kOwnOption<&SwitchOptions::switches>, false,
      "the only switches to make, with commas between them, or `none` (default: random ones)"}};
 
-void begin_switches(World& world, Firing& firing) {
-  hit_living(world, firing);
-  races::RaceRecord& record = world.history().shared<ServerJournal>().races;
-  const auto is_missed = [&](NodeId n) {
-    return n.value > world.servers() || world.process(n)->role() == kDown ||
-           record.switched.contains(n);
-  };
-  std::erase_if(firing.record.on, is_missed);
-  if (firing.record.on.empty()) return;
-  Duration hold = pick(firing.rng.next(), firing.fault.by);
-  if (hold == Duration{}) hold = 20_ms;
-  firing.exact.by = {hold, hold};
-  const std::string& list = firing.fault.own.get<SwitchOptions>().switches;
-  std::vector<std::string> names;
+constexpr FaultField kHoldThreadsFields[] = {
+    {"hold_threads", &Fault::who, true, "servers whose threads are held"},
+    {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
+    {"by", &Fault::by, false,
+     "longest hold (default: of each 32 seeds, the first has none, and in the others it grows from "
+     "125us to 128ms)",
+     "", 0, (10_s).count()},
+    {"odds", kOwnOption<&SwitchOptions::odds>, false,
+     "at first, one in this many stops is a hold (default: a random number from 2 to 256)", "", 1,
+     1'000'000},
+    {"holds", kOwnOption<&SwitchOptions::switches>, false,
+     "the only holds to make, with commas between them, or `none` (default: random ones)"}};
+
+/// Reads items such as "lock in sell+0x4a #3" and "before write #2 for 5ms".
+void read_list(const std::string& list, external::SwitchOptions& options) {
+  if (list.empty()) return;
+  options.names.emplace();
   std::istringstream items(list);
-  for (std::string name; std::getline(items >> std::ws, name, ',');)
-    names.push_back(name.erase(name.find_last_not_of(' ') + 1));
-  const external::SwitchOptions options = {hold.count(),
-                                           list.empty() ? std::nullopt : std::optional(names)};
-  firing.record.detail = list.empty() ? "at any lock" : list;
-  record.strikes[firing.under_way.record] = list == "none" ? 1 : 0;
+  for (std::string item; std::getline(items >> std::ws, item, ',');) {
+    item.erase(item.find_last_not_of(' ') + 1);
+    const std::size_t at = item.rfind(" for ");
+    const auto length = at == item.npos ? std::nullopt : parse_duration(item.substr(at + 5)).value;
+    options.names->push_back(length ? item.substr(0, at) : item);
+    options.lengths.push_back(length.value_or(Duration{}).count());
+  }
+}
+
+/// `anywhere` describes the holds if they are not listed.
+void start_holds(World& world, Firing& firing, external::SwitchOptions options,
+                 const char* anywhere) {
+  races::RaceRecord& record = world.history().shared<ServerJournal>().races;
+  std::erase_if(firing.record.on,
+                [&](NodeId n) { return n.value > world.servers() || record.switched.contains(n); });
+  if (firing.record.on.empty()) return;
+  firing.exact.by = {Duration(options.hold), Duration(options.hold)};
+  const std::string& list = firing.exact.own.get<SwitchOptions>().switches;
+  read_list(list, options);
+  constexpr std::size_t kLongestDetail = 200;
+  firing.record.detail = list.empty()                   ? anywhere
+                         : list.size() > kLongestDetail ? list.substr(0, kLongestDetail) + "..."
+                                                        : list;
+  record.strikes[firing.under_way.record] = list == "none" && !options.is_everywhere ? 1 : 0;
   for (const NodeId n : firing.record.on) {
     record.switched[n] = {firing.under_way.record, options};
     world.inject(n, ServiceId{}, races::SwitchThreads{});
   }
+}
+
+void begin_switches(World& world, Firing& firing) {
+  hit_living(world, firing);
+  std::erase_if(firing.record.on, [&](NodeId n) { return world.process(n)->role() == kDown; });
+  const Duration hold = pick(firing.rng.next(), firing.fault.by);
+  start_holds(world, firing, {(hold == Duration{} ? 20_ms : hold).count()}, "at any lock");
+}
+
+/// A sweep counts its seeds upwards, so it tries the short holds first.
+void begin_holds(World& world, Firing& firing) {
+  constexpr std::uint64_t kCycle = 32, kOctaves = 10, kPowersOfOdds = 8;
+  hit_living(world, firing);
+  const std::uint64_t place = (world.config().seed - 1) % kCycle;
+  Duration longest = pick(firing.rng.next(), firing.fault.by);
+  std::string& list = firing.exact.own.edit(&SwitchOptions::switches);
+  if (longest == Duration{} && place == 0 && list.empty()) list = "none";
+  if (longest == Duration{})
+    longest = 125_us * (std::int64_t{1} << place * kOctaves / (kCycle - 2));
+  std::uint64_t& odds = firing.exact.own.edit(&SwitchOptions::odds);
+  // The lower of two draws favours frequent holds, which short tests need.
+  if (odds == 0) {
+    const std::uint64_t first = firing.rng.below(kPowersOfOdds);
+    odds = std::uint64_t{2} << std::min(first, firing.rng.below(kPowersOfOdds));
+  }
+  start_holds(world, firing, {.hold = longest.count(), .odds = odds, .is_everywhere = true},
+              "at any stop");
 }
 
 /// A race needs a second request while the thread waits.
@@ -67,11 +117,25 @@ void end_switches(World& world, const UnderWay& under_way) {
 
 }  // namespace
 
+constinit const FaultInfo kHoldThreads = {
+    .name = "hold_threads",
+    .about =
+        "A thread of a real server may be late at any system call, at a lock of the C library, or "
+        "at one of Go's locks and channels. So may a packet between two of the server's own "
+        "sockets.",
+    .source = "the chaos mode of rr",
+    .fields = kHoldThreadsFields,
+    .begin = begin_holds,
+    .end = end_switches,
+    .needs_servers = true,
+};
+
 constinit const FaultInfo kSwitchThreads = {
     .name = "switch_threads",
     .about =
-        "A thread of a real server may lose the processor before it takes a lock of the C library, "
-        "or after it has released one, even if that lock is free.",
+        "A thread of a real server may lose the processor before it takes a lock of the C library "
+        "or "
+        "after it has released one, even if that lock is free, and at Go's locks and channels.",
     .source = "Burckhardt et al., ASPLOS 2010, PCT; the chaos mode of rr",
     .fields = kSwitchThreadsFields,
     .begin = begin_switches,

@@ -20,6 +20,8 @@ void Server::record_threads(Context& ctx, const external::Incidents& incidents) 
   races::RaceRecord& record = journal.races;
   journal.of(ctx.self()).has_threads |= incidents.has_threads;
   const Time now = ctx.true_now();
+  journal.of(ctx.self()).charged =
+      std::max(journal.of(ctx.self()).charged, Duration(incidents.charged));
   if (record.interleaver && races::is_file_operation(incidents.point) &&
       record.interleaver->holds_thread(*journal.shared_traffic, ctx.self(), incidents.point, now))
     ctx.after({}, detail::StallThread{});

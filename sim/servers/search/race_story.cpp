@@ -1,6 +1,7 @@
 #include "sim/servers/search/race_story.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -76,11 +77,30 @@ SideBySide side_by_side(const Run& run, const traffic::Traffic& traffic,
   return table;
 }
 
+RuntimeSearch::Choices choices_of_holds(const races::RaceRecord& record, std::size_t fault,
+                                        std::size_t entry) {
+  RuntimeSearch::Choices choices = {entry, "holds", {"none"}};
+  for (const races::Switch& made : record.switches) {
+    if (made.fault != fault) continue;
+    const auto item = [&](std::int64_t length) {
+      return made.name + " for " + to_text(Duration(length));
+    };
+    choices.items.push_back(item(made.hold));
+    RuntimeSearch::Words& shorter = choices.simpler_items[choices.items.back()];
+    for (std::int64_t decade = (1_us).count(); decade < made.hold; decade *= 10) {
+      for (const std::int64_t length : {decade, 3 * decade}) {
+        if (length < made.hold) shorter.push_back(item(length));
+      }
+    }
+  }
+  return choices;
+}
+
 }  // namespace
 
 void add_races_to_story(const Run& run, const Violation& violation,
                         std::span<const std::size_t> faults, Why& why) {
-  constexpr std::size_t kLastSwitches = 3;
+  constexpr std::size_t kLastSwitches = 3, kMostListed = 10;
   const ServerJournal journal = server_journal(run.world());
   if (const races::Interleaving* const order = likeliest_interleaving(journal, violation, faults))
     why.interleaving = side_by_side(run, *journal.shared_traffic, *order);
@@ -88,15 +108,21 @@ void add_races_to_story(const Run& run, const Violation& violation,
   std::erase_if(made, [&](const races::Switch& s) {
     return s.at > violation.at || std::ranges::count(faults, s.fault) == 0;
   });
-  if (made.size() > kLastSwitches) {
-    why.summary.push_back(fmt::format(
-        "Threads were switched {} times, and `seedbed shrink` finds the switches that matter.",
-        made.size()));
+  if (made.size() > kMostListed || (made.size() > kLastSwitches && made.back().stack.empty())) {
+    why.summary.push_back(
+        fmt::format("Threads were held {} times, and `seedbed shrink` finds the holds that matter.",
+                    made.size()));
   }
-  for (const races::Switch& s : std::span(made).last(std::min(made.size(), kLastSwitches))) {
-    why.summary.push_back(fmt::format("At {}, thread {} of {} lost the processor {} `{}`.",
-                                      to_text(s.at), s.thread, run.world().names()(s.node),
-                                      s.name.starts_with("lock") ? "before" : "after", s.name));
+  const bool is_listed = std::ranges::any_of(made, [](const auto& s) { return !s.stack.empty(); });
+  const std::size_t shown = std::min(made.size(), is_listed ? kMostListed : kLastSwitches);
+  for (const races::Switch& s : std::span(made).last(shown)) {
+    const std::string node = run.world().names()(s.node), length = to_text(Duration(s.hold));
+    why.summary.push_back(
+        s.thread == races::Switch::kNoThread
+            ? fmt::format("At {}, `{}` on {} was held for {}.", to_text(s.at), s.name, node, length)
+            : fmt::format("At {}, thread {} of {} was held for {} at `{}`{}{}.", to_text(s.at),
+                          s.thread, node, length, s.name, s.stack.empty() ? "" : ", in ",
+                          fmt::join(s.stack, " < ")));
   }
 }
 
@@ -105,7 +131,8 @@ std::vector<RuntimeSearch::Choices> choices_of_races(
   constexpr std::size_t kMostGuesses = 16;
   const auto has_choices = [](const ChaosEntry& entry) {
     return entry.one_of.front().info == &kInterleave ||
-           entry.one_of.front().info == &kSwitchThreads;
+           entry.one_of.front().info == &kSwitchThreads ||
+           entry.one_of.front().info == &kHoldThreads;
   };
   if (std::ranges::none_of(scenario->chaos, has_choices)) return {};
   Run run(scenario);
@@ -118,6 +145,10 @@ std::vector<RuntimeSearch::Choices> choices_of_races(
     if (fault.info == &kInterleave) {
       if (fault.exact->own.get<InterleaveOptions>().times > 2)
         all.push_back({fault.entry, "times", {"1", "2"}});
+      continue;
+    }
+    if (fault.info == &kHoldThreads) {
+      all.push_back(choices_of_holds(journal.races, index, fault.entry));
       continue;
     }
     RuntimeSearch::Choices& choices = all.emplace_back();

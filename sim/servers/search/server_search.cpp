@@ -1,4 +1,5 @@
 #include "sim/servers/search/server_search.h"
+#include "sim/servers/checks/single_test.h"
 
 #include "sim/base/list_text.h"
 #include "sim/explore/swarm_faults.h"
@@ -118,6 +119,7 @@ class SearchOfServers final : public ProgramSearch {
   std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>& s) const override {
     return choices_of_races(s);
   }
+  bool may_be_cut_short(const Scenario& s) const override { return !is_single_test(s); }
   bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,
                const std::optional<std::vector<std::size_t>>& needed, Why& why) const override {
     why = story_of_servers(s, violation, needed);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
@@ -86,13 +87,22 @@ ShrinkBudget budget_of(const ShrinkOptions& options) {
   return budget;
 }
 
-std::string why_not_smaller(const Shrunk& shrunk, const ReproductionSize& before,
-                            const ReproductionSize& after) {
+/// Counts what its faults choose while they run, such as the holds of threads.
+std::size_t choices_in(const Reproduction& reproduction) {
+  const auto scenario = scenario_of(reproduction);
+  std::size_t count = 0;
+  for (const auto& choices : detail::runtime_search(*scenario).choices_of(scenario))
+    count += choices.items.size();
+  return count;
+}
+
+std::string why_not_smaller(const Reproduction& start, const Shrunk& shrunk,
+                            const ReproductionSize& before, const ReproductionSize& after) {
   if (!shrunk.why_not_listed.empty())
     return "the faults could not be listed one by one, because " + shrunk.why_not_listed;
   const bool is_smaller = after.faults < before.faults || after.operations < before.operations ||
                           after.nodes < before.nodes || after.decisions < before.decisions;
-  if (is_smaller || before.nodes == 0) return "";
+  if (is_smaller || before.nodes == 0 || choices_in(shrunk.found) < choices_in(start)) return "";
   return shrunk.cut_short ? "nothing was removed before the budget expired"
                           : "nothing was removed, because no scenario with fewer faults, "
                             "operations or nodes had the same failure";
@@ -109,7 +119,7 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   const bool has_end = can_be_written_down(s.failure);
   const auto before = has_end ? size_of(s.start) : ReproductionSize{};
   const auto after = has_end ? size_of(s.shrunk.found) : ReproductionSize{};
-  const std::string why = why_not_smaller(s.shrunk, before, after);
+  const std::string why = why_not_smaller(s.start, s.shrunk, before, after);
   if (options.json) {
     Json json{{"scenario", s.start.file},
               {"seed", s.start.seed},
@@ -184,9 +194,8 @@ static int shrink(const ShrinkOptions& options) {
           options.out));
     }
     if (!same) {
-      throw std::runtime_error(
-          fmt::format("{}: has a different fingerprint in a fresh process: {}", options.out,
-                      again.value_or("none")));
+      throw std::runtime_error(fmt::format("{}: has a different fingerprint in a fresh process: {}",
+                                           options.out, again.value_or("none")));
     }
   }
   report(options, out, s, document);

@@ -1,0 +1,74 @@
+#include "sim/servers/checks/single_test.h"
+
+#include <fmt/format.h>
+#include <sys/wait.h>
+
+#include "sim/base/text.h"
+#include "sim/run/evaluation/run_case.h"
+#include "sim/servers/node/server.h"
+
+namespace seedbed::servers {
+
+void Server::end_test(Context& ctx, int status) {
+  constexpr int kNotFound = 127;  // This is the shell's code.
+  const std::string how = programs::exit_text(status),
+                    end = own_gaps(ctx) + quoted_log(log_excerpt());
+  if (WIFEXITED(status) && WEXITSTATUS(status) == kNotFound)
+    throw CannotRun("the test cannot start: it " + how + end);
+  detail::TestRecord& tests = server_journal(ctx).tests;
+  has_completed_ = server_journal(ctx).of(ctx.self()).has_completed = tests.has_test_ended = true;
+  if (status != 0)
+    tests.failures.push_back(
+        {std::string(detail::kTestCheck), "the test " + how + end, how, ctx.self()});
+}
+
+}  // namespace seedbed::servers
+
+namespace seedbed::detail {
+
+namespace {
+
+/// Returns whether holds have taken so much of `duration` that they may explain a missing end.
+bool is_slowed_down(const Run& run, const ServerJournal& journal) {
+  Duration held;
+  Time counted_until;
+  for (const Range<Time>& delay : journal.races.delays) {
+    held += std::max(delay.max - std::max(delay.min, counted_until), Duration{});
+    counted_until = std::max(counted_until, delay.max);
+  }
+  return held * 2 > run.scenario().duration;
+}
+
+}  // namespace
+
+bool is_single_test(const Scenario& scenario) {
+  return bind_parameters<servers::Parameters>(scenario.parameters).test;
+}
+
+void advance_single_test(Run& run, const ServerJournal& journal) {
+  const Time now = run.world().now(), deadline = Time{} + run.scenario().duration;
+  if (now < deadline && !journal.tests.has_test_ended) return run.wake_at(deadline);
+  if (!journal.tests.has_test_ended && !is_slowed_down(run, journal)) {
+    const auto& server = static_cast<const servers::Server&>(*run.world().process({1}));
+    run.report(
+        {std::string(kTestCheck),
+         fmt::format("the test did not end within `duration` ({}){}{}",
+                     to_text(run.scenario().duration), gaps_remark(journal.observations.all_gaps()),
+                     quoted_log(server.log_excerpt())),
+         "it does not end",
+         {NodeId{1}}});
+  }
+  if (!run.over()) run.end_at(now);
+}
+
+void add_single_test_outcome(const Run& run, std::vector<CheckOutcome>& outcomes) {
+  const bool has_ended = server_journal(run.world()).tests.has_test_ended;
+  verdict::Observed seen = {violations_of(run, kTestCheck)};
+  if (!has_ended && run.stopped_early()) seen.why_vacuous = verdict::kStoppedEarly;
+  else if (!has_ended)
+    seen.why_undecided = "the holds have kept the test from ending; raise `duration`";
+  outcomes.push_back(outcome_of_observer(verdict::kTestCommand, std::move(seen),
+                                         std::string(kTestCheck), "command"));
+}
+
+}  // namespace seedbed::detail
