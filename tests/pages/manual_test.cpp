@@ -191,7 +191,8 @@ TEST(Manual, HelpAndExplanationsUseStandardTerms) {
   for (const char* command : {"run",     "bench", "sweep",   "shrink",   "merge",
                               "trace",   "why",   "diff",    "check",    "new",
                               "verify",  "list",  "explain", "validate", "maelstrom test",
-                              "exhaust", "hunt",  "bundle",  "crashes",  "debug"}) {
+                              "exhaust", "hunt",  "bundle",  "crashes",  "debug",
+                              "test"}) {
     commands.push_back(fmt::format("{} --help", command));
   }
   for (const char* what : {"protocols", "mutants", "faults", "checks", "workloads", "topics"}) {

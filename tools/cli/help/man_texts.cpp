@@ -78,6 +78,12 @@ constexpr ManText kManTexts[] = {
      {{{"Check that a file is replaced atomically",
         "crashes --setup 'echo old >f' --run 'echo new >t; mv t f' --check 'test -s f' --fs "
         "xfs"}}}},
+    {"test",
+     "Runs a test command on one simulated machine for each seed, and holds its threads at random "
+     "stops. The exit code of the command is the verdict. A failure prints the test's output and "
+     "the command that replays it.",
+     {{{"Look for a flaky failure for a minute", "test --budget 1min -- pytest tests/test_pool.py"},
+       {"Count the failures of 500 seeds", "test --seeds 1..500 --keep-going -- ./unit_tests"}}}},
     {"hunt",
      "Sweeps the safe scenarios of the included real systems with --swarm, and lists the failures "
      "of each system by fingerprint. A system that is not installed is skipped, with the command "

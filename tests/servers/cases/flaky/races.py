@@ -1,0 +1,49 @@
+"""Tests with a race each: races.py NAME. With the further argument `fixed`, they cannot fail."""
+import os
+import select
+import socket
+import sys
+import threading
+import time
+
+IS_FIXED = "fixed" in sys.argv
+
+
+def signals_too_early():
+    reader, writer = os.pipe()
+    if os.fork() == 0:
+        time.sleep(0.001)
+        if IS_FIXED:
+            os.mkdir("/tmp/done")
+        os.write(writer, b"!")
+        os.makedirs("/tmp/done", exist_ok=True)
+        os._exit(0)
+    os.read(reader, 1)
+    assert os.path.isdir("/tmp/done"), "the folder is missing"
+
+
+def sleeps_instead_of_joining():
+    sizes = []
+    worker = threading.Thread(target=lambda: sizes.append(os.path.getsize(__file__)))
+    worker.start()
+    worker.join(None if IS_FIXED else 0.002)
+    assert sizes, "the worker is late"
+
+
+def expects_an_order_of_connections():
+    listener = socket.create_server(("127.0.0.1", 0))
+    pairs = [(socket.create_connection(listener.getsockname()), listener.accept()[0]) for _ in "ab"]
+    for text in (b"1", b"2", b"3"):
+        for sender, _ in pairs:
+            sender.send(text)
+    assert pairs[1][1].recv(3, socket.MSG_WAITALL) == b"123"
+    readable, _, _ = select.select([pairs[0][1]], [], [], None if IS_FIXED else 0)
+    assert readable, "the second has overtaken the first"
+
+
+def reads_the_clock():
+    stamps = [time.monotonic() for _ in range(300_000)]
+    assert stamps[-1] - stamps[0] < 1
+
+
+globals()[sys.argv[1]]()

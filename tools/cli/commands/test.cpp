@@ -1,0 +1,168 @@
+// seedbed test -- COMMAND: sweeps a scenario whose only program is an existing test.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "sim/base/hash.h"
+#include "sim/external/base/cache_folder.h"
+#include "sim/external/base/scratch.h"
+#include "sim/host/process.h"
+#include "sim/scenario/yaml/yaml_line.h"
+#include "tools/cli/commands/sweep_results.h"
+#include "tools/cli/text/summaries/sweep_screen.h"
+
+namespace seedbed::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+struct TestOptions : SweepOptions, ResultOptions {
+  std::vector<std::string> command, variables;
+  std::string file;  // For the scenario.
+  bool keeps_going = false;
+};
+
+std::string bytes_of_file(const fs::path& file) {
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+fs::path folder_of_tests() { return external::cache_folder() + "/tests"; }
+
+/// `go test` removes its program afterwards, so a replay needs a copy. Returns "" for any other.
+fs::path path_of_copy(const std::string& program) {
+  if (program.find("/go-build") == program.npos || !fs::is_regular_file(program)) return {};
+  return folder_of_tests() / fmt::format("{:016x}", hash_text(bytes_of_file(program))) /
+         fs::path(program).filename();
+}
+
+std::string text_of_test(std::vector<std::string> command,
+                         const std::vector<std::string>& variables) {
+  std::ranges::transform(command, command.begin(),
+                         [](const auto& word) { return text_to_line(word); });
+  std::map<std::string, std::string> values = {{"TMPDIR", "/var/tmp"}};  // It is on the disk.
+  for (const std::string& variable : variables) {
+    const std::size_t equals = variable.find('=');
+    const char* const value =
+        equals == variable.npos ? std::getenv(variable.c_str()) : &variable[equals + 1];
+    if (value == nullptr)
+      throw BadInput(fmt::format("--env {}: this variable is not set", variable));
+    values[variable.substr(0, equals)] = value;
+  }
+  std::string environment;
+  for (const auto& [name, value] : values)
+    environment += fmt::format("\n    {}: {}", text_to_line(name), text_to_line(value));
+  return fmt::format(
+      "name: test\nprotocol: servers\nnodes: 1\n"
+      "duration: 11min    # By then, `go test` has printed the stacks of a test that hangs.\n"
+      "progress: off\nabout: A test must exit with code 0, however late its threads are.\n"
+      "with:\n  test: true\n  command: [{}]\n  workdir: {}\n  project: /\n  env:{}\n"
+      "  processors: 4\n  shuffle: true\n  go_direct_io: false\n  warmup: 0s\n"
+      "chaos: [{{ at: 0s, hold_threads: n1 }}]\n",
+      fmt::join(command, ", "), text_to_line(fs::current_path().string()), environment);
+}
+
+/// Runs one seed again, and returns its exit code.
+int run_again(const ScenarioOptions& options, std::uint64_t seed,
+              const std::vector<std::string>& more) {
+  std::vector<std::string> words = options.arguments();
+  words.insert(words.begin(), {"run", "--seed", std::to_string(seed)});
+  words.insert(words.end(), more.begin(), more.end());
+  host::ChildProcess child(words, /*errors_too=*/true);
+  for (std::string ignored; child.read_line(ignored);) continue;
+  return child.wait();
+}
+
+std::string output_of_failure(const ScenarioOptions& options, std::uint64_t seed) {
+  const fs::path logs = external::new_name("logs");
+  run_again(options, seed, {"--logs", logs.string()});
+  const std::string output = bytes_of_file(logs / "n1.log");
+  return output.empty() ? ""
+                        : fmt::format("The output of the test with seed {}:\n{}\n", seed, output);
+}
+
+std::string remark_if_broken(const ScenarioOptions& options, std::uint64_t seed) {
+  constexpr std::uint64_t kControls = 8;
+  for (std::uint64_t i = 1; i <= kControls; ++i) {
+    if (run_again(options, seed + i, {"--set", "chaos=[]", "--set", "with.shuffle=false"}) !=
+        kNotAsExpected)
+      return "";
+  }
+  return fmt::format(
+      "{} further seeds fail without any hold, so the test is not flaky. Either it is broken, or "
+      "it needs\n"
+      "something that Seedbed does not simulate. The failure above lists the gaps that it has "
+      "met.\n",
+      kControls);
+}
+
+std::string test_screen(const SweepReport& report) {
+  if (report.summary->groups().empty()) return sweep_screen(report);
+  const RunRow& row = report.summary->groups().front()->cheapest;
+  const ScenarioOptions options = options_of(report, row);
+  const std::string remark = remark_if_broken(options, row.job.seed),
+                    replay = command_of(report, row);
+  const std::size_t verb = replay.find(" run ");
+  const std::string shrink =
+      fmt::format("shrink: {} shrink {}\n", replay.substr(0, verb), replay.substr(verb + 5));
+  return output_of_failure(options, row.job.seed) + sweep_screen(report) +
+         (remark.empty() ? shrink : remark);
+}
+
+int sweep_test(const TestOptions& given) {
+  TestOptions options = given;
+  const fs::path copy = path_of_copy(options.command[0]);
+  const bool is_new =
+      fs::create_directories(copy.empty() ? folder_of_tests() : copy.parent_path()) &&
+      !copy.empty();
+  if (!copy.empty()) fs::copy_file(options.command[0], copy, fs::copy_options::skip_existing);
+  if (!copy.empty()) options.command[0] = copy;
+  if (std::string& program = options.command[0]; program.find('/') != program.npos) {
+    if (!fs::is_regular_file(program)) throw BadInput(fmt::format("{}: no such file", program));
+    program = fs::absolute(program).lexically_normal();
+  }
+  const std::string text = text_of_test(options.command, options.variables);
+  options.files = {
+      given.file.empty()
+          ? (folder_of_tests() / fmt::format("{:08x}.yaml", hash_text(text) >> 32)).string()
+          : given.file};
+  Outputs().open("--scenario", options.files[0], FileKind::kScenario).write(text);
+  options.until_failure = !options.keeps_going;
+  if (options.seeds.empty() && options.budget.empty()) options.seeds = "1..100";
+  const int code = sweep_and_report(options, options, test_screen);
+  if (code == 0 && is_new && given.file.empty()) fs::remove_all(copy.parent_path());
+  return code;
+}
+
+}  // namespace
+
+void add_test_command(CLI::App& app, int& exit_code) {
+  auto [command, options] =
+      add_command(app, "test", "Run an existing test with many seeds, to reproduce a flaky failure",
+                  sweep_test, exit_code);
+  command->add_option("command", options.command, "the test's program and its arguments, after --")
+      ->required();
+  command->add_option("--seeds", options.seeds,
+                      "seed range A..B (default: 1..100, or unbounded with --budget)");
+  command
+      ->add_option("--env", options.variables,
+                   "set a variable for the test, or pass it on; repeatable")
+      ->type_name("NAME[=VALUE]")
+      ->allow_extra_args(false)
+      ->take_all();
+  command->add_flag("--keep-going", options.keeps_going, "run the remaining seeds after a failure");
+  command
+      ->add_option("--scenario", options.file,
+                   "write the scenario to this file instead of the cache")
+      ->type_name("FILE");
+  add_changes(*command, options.scenario);
+  add_stored_runs(*command, options, "");
+  add_results(*command, options);
+}
+
+}  // namespace seedbed::cli
