@@ -1,4 +1,4 @@
-"""Stopped processes, process descriptors, and addresses that do not exist."""
+"""Stopped processes, process descriptors, and a socket that does not exist."""
 import os
 import select
 import signal
@@ -60,6 +60,5 @@ def a_descriptor_stands_for_its_process():
 
 
 @probe
-def addresses_without_an_owner():
+def a_missing_socket():
     yield attempt(socket.socket(socket.AF_UNIX).connect, "/no-such-folder/socket")
-    yield attempt(socket.socket().bind, ("127.0.1.211", 0))

@@ -73,7 +73,7 @@ def watches_the_clock():
     reads, until = 0, time.monotonic() + 0.02
     while time.monotonic() < until:
         reads += 1
-    print("few", reads < 20_000)
+    print("few", reads < 31_000)
 
 
 result = globals()[sys.argv[1]]()

@@ -2,6 +2,7 @@
 import os
 import select
 import socket
+import struct
 import sys
 import threading
 import time
@@ -39,6 +40,15 @@ def expects_an_order_of_connections():
     assert pairs[1][1].recv(3, socket.MSG_WAITALL) == b"123"
     readable, _, _ = select.select([pairs[0][1]], [], [], None if IS_FIXED else 0)
     assert readable, "the second has overtaken the first"
+
+
+def uses_loopback_addresses():
+    listener = socket.create_server(("127.0.1.211", 0))
+    socket.create_connection(listener.getsockname())
+    get_addresses, dump = 22, 0x301
+    netlink = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW)
+    netlink.send(struct.pack("IHHIIB7x", 24, get_addresses, dump, 1, 0, socket.AF_INET6))
+    assert socket.inet_pton(socket.AF_INET6, "::1") in netlink.recv(4096)
 
 
 def reads_the_clock():
