@@ -200,7 +200,8 @@ void Server::on_exit(Context& ctx, int status) {
   using detail::RestartPolicy;
   health_check_.reset();
   kill(ctx);
-  if (parameters_.test) return end_test(ctx, status);
+  // A test that a fault has stopped has not ended, whatever its exit code is.
+  if (parameters_.test && !stop_) return end_test(ctx, status);
   ServerRecord& record = server_journal(ctx).of(ctx.self());
   if (stop_) {
     remark(ctx, "the server " + programs::exit_text(status));
