@@ -40,7 +40,7 @@ struct Parameters {
       "delivered together, so the program's threads run concurrently",
       Duration{}, 60_s, " | 200us | 5ms");
     p("processors", processors, "number of CPUs reported to the program", 1U, 64U);
-    p("shuffle", shuffle, "whether the seed chooses which thread runs next, and for how long",
+    p("shuffle", shuffle, "whether the seed may let other threads go first at any system call",
       " | true");
     p("memory", memory, "memory limit per node, in MiB", 16U, 1'048'576U);
     p("topology", topology, "neighbours that the `topology` message suggests to each node",

@@ -56,7 +56,7 @@ inline constexpr ServerCheck kServerChecks[] = {
      "GET requests, of a serial order. For other routes, its findings are only notes."},
     {"no_deadlock",
      "No threads of a real server deadlock. The mutexes of glibc are always watched, and other "
-     "locks during `switch_threads`."}};
+     "locks during `switch_threads` or `hold_threads`."}};
 
 namespace detail {
 class ApplicationCase;

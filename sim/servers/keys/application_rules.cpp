@@ -42,8 +42,10 @@ void check_faults_of_commands(const Cursor& root, const Scenario& s) {
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
     for (const Fault& fault : s.chaos[i].one_of) {
       const bool hits_them = std::ranges::count(fault.who.nodes, NodeId{s.servers() + 1}) > 0;
-      if (!hits_them || fault.info->cuts) continue;
-      root.nearest("chaos").item(i).error("only network faults can affect the test commands");
+      const bool is_hold = fault.info == &kHoldThreads || fault.info == &kSwitchThreads;
+      if (!hits_them || fault.info->cuts || is_hold) continue;
+      root.nearest("chaos").item(i).error(
+          "only network faults, `hold_threads` and `switch_threads` can affect the test commands");
     }
   }
 }

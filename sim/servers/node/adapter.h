@@ -20,10 +20,11 @@ struct NextRequest {};
 /// The program has not responded to its request in time.
 struct AdapterStuck {};
 
-class Adapter final : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
-                                         Adapted<broadcast::Request>, Adapted<tx::Request>,
-                                         Adapted<values::Request>, detail::ReadReplica>,
-                      public Host {
+class Adapter final
+    : public HostProcess<Adapter, NextRequest, AdapterStuck, Adapted<kv::Request>,
+                         Adapted<broadcast::Request>, Adapted<tx::Request>,
+                         Adapted<values::Request>, detail::ReadReplica, races::SwitchThreads>,
+      public Host {
  public:
   void deploy(const Deployment& deployment);
 

@@ -32,6 +32,7 @@ void Host::record_installation(Context& ctx, const std::string& sdk_output) cons
 /// What a program held in a buffer when it was killed is lost, whatever its successor does.
 void Host::on_incidents(Context& ctx, const external::Incidents& incidents) {
   note_unreached(ctx, incidents.unreached);
+  record_holds(ctx, incidents);
   if (!incidents.has_unwritten_report) return;
   auto& unwritten = server_journal(ctx).tests.unwritten;
   if (*incidents.has_unwritten_report) unwritten.emplace(ctx.self(), launched_at_);

@@ -24,7 +24,7 @@ struct NextCommand {};
 
 class CommandRunner final
     : public HostProcess<CommandRunner, NextCommand, detail::BeginPhase, detail::Extend,
-                         races::StartDriver, races::SendPairs>,
+                         races::StartDriver, races::SendPairs, races::SwitchThreads>,
       public Host {
  public:
   void deploy(const Deployment& deployment);

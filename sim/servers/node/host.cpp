@@ -44,7 +44,9 @@ void Host::power_on(Context& ctx, external::MachineOptions machine) {
 void Host::launch(Context& ctx, const Launch& how) {
   power_on(ctx, how.machine);
   launched_at_ = ctx.true_now();
-  programs::Host::launch(ctx, how.machine, how.program);
+  external::ProgramOptions program = how.program;
+  program.holds = present_holds(ctx);
+  programs::Host::launch(ctx, how.machine, program);
 }
 
 void Host::remark(Context& ctx, std::string_view text) {

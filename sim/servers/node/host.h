@@ -26,6 +26,7 @@ class Host : public programs::Host, public detail::Supervisor {
   void on(Context&, const detail::DropConnections& m) { connections_.drop(m.peers, m.fault); }
   void on(Context&, const detail::EndOfDrop& m) { connections_.end_drop(m.fault); }
   void on(Context&, const programs::Reached&) {}
+  void on(Context& ctx, const races::SwitchThreads&);
 
   bool is_connected_to(NodeId peer) const override { return connections_.has(peer); }
 
@@ -73,6 +74,8 @@ class Host : public programs::Host, public detail::Supervisor {
   bool has_instant_syncs(Context& ctx) const override;
   bool has_exited(Context& ctx) const override;
   void note_unreached(Context& ctx, const external::NetworkFailures& failures) const;
+  static external::SwitchOptions present_holds(Context& ctx);
+  static void record_holds(Context& ctx, const external::Incidents& incidents);
   void process_input(Context& ctx);
   void send_traffic(Context& ctx) override;
   /// Passes a segment to the decoders, and returns whether it goes on. See requests.cpp.

@@ -77,7 +77,6 @@ class Server final
   void on(Context& ctx, const ClusterCommandDue& m);
   void on(Context& ctx, const detail::CountUsage&);
   void on(Context& ctx, const SlowPointEnded& m);
-  void on(Context& ctx, const races::SwitchThreads&);
 
   std::vector<std::string> find_files(const World& world, NodeId self,
                                       const std::string& pattern) const override;

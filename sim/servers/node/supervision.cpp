@@ -111,10 +111,7 @@ void Server::on(Context& ctx, const Relaunch&) {
   record.started_at = started_at_ = ctx.true_now();
   record.is_ready = record.has_given_up = false;
   record.unanswered.clear();
-  Launch how = present_launch(ctx, ctx.rng().next());
-  if (const auto held = journal.races.switched.find(ctx.self());
-      held != journal.races.switched.end())
-    how.program.holds = held->second.options;
+  const Launch how = present_launch(ctx, ctx.rng().next());
   power_on(ctx, how.machine);
   if (std::exchange(record.is_being_deployed, false) && service_.container) recreate_container(ctx);
   begin_health_checks(ctx, how);

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "sim/chaos/common_fields.h"
+#include "sim/chaos/selector.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
@@ -14,7 +15,7 @@ namespace seedbed::detail {
 namespace {
 
 constexpr FaultField kSwitchThreadsFields[] = {
-    {"switch_threads", &Fault::who, true, "servers whose threads are switched"},
+    {"switch_threads", &Fault::who, true, "servers or clients whose threads are switched"},
     {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
     {"by", &Fault::by, false, "time for which a thread waits at a switch (default: 20ms)", "", 0,
      (10_s).count()},
@@ -22,7 +23,7 @@ constexpr FaultField kSwitchThreadsFields[] = {
      "the only switches to make, with commas between them, or `none` (default: random ones)"}};
 
 constexpr FaultField kHoldThreadsFields[] = {
-    {"hold_threads", &Fault::who, true, "servers whose threads are held"},
+    {"hold_threads", &Fault::who, true, "servers or clients whose threads are held"},
     {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
     {"by", &Fault::by, false,
      "longest hold (default: of each 32 seeds, the first has none, and in the others it grows from "
@@ -52,8 +53,7 @@ void read_list(const std::string& list, external::SwitchOptions& options) {
 void start_holds(World& world, Firing& firing, external::SwitchOptions options,
                  const char* anywhere) {
   races::RaceRecord& record = world.history().shared<ServerJournal>().races;
-  std::erase_if(firing.record.on,
-                [&](NodeId n) { return n.value > world.servers() || record.switched.contains(n); });
+  std::erase_if(firing.record.on, [&](NodeId n) { return record.switched.contains(n); });
   if (firing.record.on.empty()) return;
   firing.exact.by = {Duration(options.hold), Duration(options.hold)};
   const std::string& list = firing.exact.own.get<SwitchOptions>().switches;
@@ -64,8 +64,9 @@ void start_holds(World& world, Firing& firing, external::SwitchOptions options,
                                                         : list;
   record.strikes[firing.under_way.record] = list == "none" && !options.is_everywhere ? 1 : 0;
   for (const NodeId n : firing.record.on) {
+    options.includes_jobs = n.value > world.servers();
     record.switched[n] = {firing.under_way.record, options};
-    world.inject(n, ServiceId{}, races::SwitchThreads{});
+    if (world.is_up(n)) world.inject(n, ServiceId{}, races::SwitchThreads{});
   }
 }
 
@@ -79,7 +80,7 @@ void begin_switches(World& world, Firing& firing) {
 /// A sweep counts its seeds upwards, so it tries the short holds first.
 void begin_holds(World& world, Firing& firing) {
   constexpr std::uint64_t kCycle = 32, kOctaves = 10, kPowersOfOdds = 8;
-  hit_living(world, firing);
+  firing.record.on = resolve(firing.fault.who, world, firing.rng);  // Some may start later.
   const std::uint64_t place = (world.config().seed - 1) % kCycle;
   Duration longest = pick(firing.rng.next(), firing.fault.by);
   std::string& list = firing.exact.own.edit(&SwitchOptions::switches);

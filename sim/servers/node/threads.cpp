@@ -1,4 +1,5 @@
-// Passes `switch_threads` to a server's tracer, and records its switches and deadlocks.
+// Passes `switch_threads` and `hold_threads` to a node's tracer, and records the holds and a
+// server's deadlocks.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -6,13 +7,29 @@
 
 namespace seedbed::servers {
 
-void Server::on(Context& ctx, const races::SwitchThreads&) {
-  if (!is_running()) return;
-  run(ctx);  // This brings the clocks up to date.
+external::SwitchOptions Host::present_holds(Context& ctx) {
   const auto& switched = server_journal(ctx).races.switched;
   const auto own = switched.find(ctx.self());
-  ProgramNode(ctx)->switch_threads(own != switched.end() ? own->second.options
-                                                         : external::SwitchOptions{});
+  return own != switched.end() ? own->second.options : external::SwitchOptions{};
+}
+
+void Host::on(Context& ctx, const races::SwitchThreads&) {
+  if (!is_running()) return;
+  run(ctx);  // This brings the clocks up to date.
+  ProgramNode(ctx)->switch_threads(present_holds(ctx));
+}
+
+void Host::record_holds(Context& ctx, const external::Incidents& incidents) {
+  if (incidents.switches.empty()) return;
+  races::RaceRecord& record = server_journal(ctx).races;
+  const auto own = record.switched.find(ctx.self());
+  if (own == record.switched.end()) return;
+  const Time now = ctx.true_now();
+  for (const external::ThreadSwitch& made : incidents.switches) {
+    ++record.strikes[own->second.fault];
+    record.switches.push_back({made, own->second.fault, ctx.self(), now});
+    record.delays.push_back({now, now + Duration(made.hold)});
+  }
 }
 
 void Server::record_threads(Context& ctx, const external::Incidents& incidents) const {
@@ -25,14 +42,6 @@ void Server::record_threads(Context& ctx, const external::Incidents& incidents) 
   if (record.interleaver && races::is_file_operation(incidents.point) &&
       record.interleaver->holds_thread(*journal.shared_traffic, ctx.self(), incidents.point, now))
     ctx.after({}, detail::StallThread{});
-  if (const auto own = record.switched.find(ctx.self()); own != record.switched.end()) {
-    const auto& [fault, options] = own->second;
-    for (const external::ThreadSwitch& made : incidents.switches) {
-      ++record.strikes[fault];
-      record.switches.push_back({made, fault, ctx.self(), now});
-      record.delays.push_back({now, now + Duration(made.hold)});
-    }
-  }
   if (!incidents.deadlock) return;
   std::set<std::string> functions;
   std::string threads, stacks;

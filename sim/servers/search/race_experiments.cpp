@@ -76,6 +76,8 @@ void add_thread_switches(ExperimentTable& table) {
     // The other thread may wait for a timer, or for a slow network.
     add(Experiment::List::kOthers, "switch threads for long",
         step.with("for", 8_s).with("by", 300_ms));
+    add(Experiment::List::kOthers, "hold threads",
+        ExperimentStep("hold_threads", service).with("for", 3_s).with("by", 20_ms));
   }
 }
 
