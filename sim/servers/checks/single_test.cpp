@@ -9,17 +9,21 @@
 
 namespace seedbed::servers {
 
+/// They are a part of the fingerprint, so a smaller scenario must have them too.
+static std::string symptoms_of(const detail::TestRecord& tests) {
+  std::string text;
+  for (const std::string& symptom : tests.symptoms) text += ", with " + symptom;
+  return text;
+}
+
 void Server::end_test(Context& ctx, int status) {
-  constexpr int kNotFound = 127;  // This is the shell's code.
   const std::string how = programs::exit_text(status),
                     end = own_gaps(ctx) + quoted_log(log_excerpt());
-  if (WIFEXITED(status) && WEXITSTATUS(status) == kNotFound)
-    throw CannotRun("the test cannot start: it " + how + end);
   detail::TestRecord& tests = server_journal(ctx).tests;
   has_completed_ = server_journal(ctx).of(ctx.self()).has_completed = tests.has_test_ended = true;
   if (status != 0)
-    tests.failures.push_back(
-        {std::string(detail::kTestCheck), "the test " + how + end, how, ctx.self()});
+    tests.failures.push_back({std::string(detail::kTestCheck), "the test " + how + end,
+                              how + symptoms_of(tests), ctx.self()});
 }
 
 }  // namespace seedbed::servers
@@ -55,7 +59,7 @@ void advance_single_test(Run& run, const ServerJournal& journal) {
          fmt::format("the test did not end within `duration` ({}){}{}",
                      to_text(run.scenario().duration), gaps_remark(journal.observations.all_gaps()),
                      quoted_log(server.log_excerpt())),
-         "it does not end",
+         "it does not end" + servers::symptoms_of(journal.tests),
          {NodeId{1}}});
   }
   if (!run.over()) run.end_at(now);

@@ -180,7 +180,7 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   launch.machine = {.name = cluster.name_of(node),
                     .ip = cluster.ip_of(node),
                     .hosts = cluster.hosts(),
-                    .scenario = scripts,
+                    .scenario = parameters.test ? "" : scripts,
                     .processors = processors,
                     .seed = seed,
                     .split = parameters.split};

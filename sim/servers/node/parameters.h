@@ -67,7 +67,7 @@ struct Parameters {
   bool requires_strikes = false, test = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
-  CommandLine routes, waive, expected_errors, latest_date, slow_start;
+  CommandLine routes, waive, expected_errors, latest_date, slow_start, symptoms;
   std::uint32_t segment = 16'384, padding = 0, append_block = 4096;
   bool merge_writes = true;
   CommandLine view, add_member, remove_member, upgrade;
@@ -160,6 +160,9 @@ struct Parameters {
       "within `duration`, "
       "and its exit code is the verdict",
       kNotDrawn);
+    declare_words(p, "symptoms", symptoms, WordList::kTexts,
+                  "with `test`, parts of lines of its output that tell its failures apart, such "
+                  "as the name of a test case; `shrink` then keeps those that have occurred");
   }
 
   constexpr void size_parameters(auto& p) {

@@ -80,6 +80,9 @@ static void count_reaction(detail::ClusterRecord& record, std::string_view line,
 
 void Server::on_log(Context& ctx, std::string_view line) {
   count_reaction(server_journal(ctx).cluster, line, ctx.true_now());
+  for (const std::string& symptom : parameters_.symptoms.words()) {
+    if (line.find(symptom) != line.npos) server_journal(ctx).tests.symptoms.insert(symptom);
+  }
   for (const auto& [text, role] : announcements_) {
     if (line.find(text) == line.npos) continue;
     role_ = role;

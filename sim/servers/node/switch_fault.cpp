@@ -26,7 +26,7 @@ constexpr FaultField kHoldThreadsFields[] = {
     {"hold_threads", &Fault::who, true, "servers or clients whose threads are held"},
     {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
     {"by", &Fault::by, false,
-     "longest hold (default: of each 32 seeds, the first has none, and in the others it grows from "
+     "longest hold (default: of each 32 seeds, the last has none, and in the others it grows from "
      "125us to 128ms)",
      "", 0, (10_s).count()},
     {"odds", kOwnOption<&SwitchOptions::odds>, false,
@@ -84,9 +84,9 @@ void begin_holds(World& world, Firing& firing) {
   const std::uint64_t place = (world.config().seed - 1) % kCycle;
   Duration longest = pick(firing.rng.next(), firing.fault.by);
   std::string& list = firing.exact.own.edit(&SwitchOptions::switches);
-  if (longest == Duration{} && place == 0 && list.empty()) list = "none";
+  if (longest == Duration{} && place == kCycle - 1 && list.empty()) list = "none";
   if (longest == Duration{})
-    longest = 125_us * (std::int64_t{1} << place * kOctaves / (kCycle - 2));
+    longest = 125_us * (std::int64_t{1} << place * kOctaves / (kCycle - 3));
   std::uint64_t& odds = firing.exact.own.edit(&SwitchOptions::odds);
   // The lower of two draws favours frequent holds, which short tests need.
   if (odds == 0) {

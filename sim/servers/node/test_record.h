@@ -83,10 +83,11 @@ struct TestRecord {
   std::string only_final_command;   // If it is set, the audit omits the others.
   std::set<std::string> disturbed;  // The final commands that have failed only after another one.
   Time last_command_end;
-  bool has_test_ended = false;    // That of `with.test`.
-  Phase finished = Phase::kBoot;  // The latest phase whose commands have all ended.
-  Time quiet_until;               // A program has asked for no faults before this time.
-  Duration quiet_time;            // The length of all such periods.
+  std::set<std::string> symptoms;  // Those of `with.symptoms` that the test has printed.
+  bool has_test_ended = false;     // That of `with.test`.
+  Phase finished = Phase::kBoot;   // The latest phase whose commands have all ended.
+  Time quiet_until;                // A program has asked for no faults before this time.
+  Duration quiet_time;             // The length of all such periods.
 };
 
 }  // namespace seedbed::detail

@@ -10,6 +10,7 @@
 #include "sim/host/process.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
+#include "sim/servers/checks/single_test.h"
 #include "sim/servers/spec/application.h"
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/reproductions.h"
@@ -226,6 +227,11 @@ int bundle(const BundleOptions& options) {
     const UsedFiles used = files_used_by(run);
     const Result result = judge(run);
     const std::optional<Violation>& violation = result.first_violation;
+    if (violation && violation->check == detail::kTestCheck) {
+      throw BadInput(
+          "a test has no bundle, because it uses the host's files; report the output of `why`, "
+          "and the command `seedbed test` that fails");
+    }
     if (!violation)
       throw BadInput(
           fmt::format("seed {} does not fail, so there is nothing to report", reproduction.seed));

@@ -15,6 +15,7 @@
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "sim/servers/checks/single_test.h"
 #include "tools/cli/commands/fixes.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
@@ -138,6 +139,12 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   }
   if (!out) fmt::print("{}", document);
   fmt::print(stderr, "{}: {}\n", s.failure.check, s.failure.message);
+  if (s.failure.check == detail::kTestCheck && s.shrunk.failure.message != s.failure.message) {
+    fmt::print(stderr, "after shrinking, {}\n", s.shrunk.failure.message);
+    print_wrapped(stderr,
+                  "note: if that is another failure, shrink with --set with.symptoms=TEXT, where "
+                  "TEXT is a part of a line that only the first one prints\n");
+  }
   if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
   fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
              s.shrunk.cut_short ? "; the budget expired, so a smaller scenario may exist" : "");

@@ -10,9 +10,12 @@
 #include "sim/external/base/cache_folder.h"
 #include "sim/external/base/scratch.h"
 #include "sim/host/process.h"
+#include "sim/report/gap_report.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/sweep_results.h"
+#include "tools/cli/common/strict_values.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
+#include "tools/cli/text/summaries/sweep_text.h"
 
 namespace seedbed::cli {
 
@@ -34,6 +37,15 @@ std::string bytes_of_file(const fs::path& file) {
 
 fs::path folder_of_tests() { return external::cache_folder() + "/tests"; }
 
+void create_in_cache(const fs::path& folder) {
+  std::error_code error;
+  fs::create_directories(folder, error);
+  if (error) {
+    throw BadInput(fmt::format("{}: {}; set XDG_CACHE_HOME to a folder that you can write to",
+                               folder.string(), error.message()));
+  }
+}
+
 /// `go test` removes its program afterwards, so a replay needs a copy. Returns "" for any other.
 fs::path path_of_copy(const std::string& program) {
   if (program.find("/go-build") == program.npos || !fs::is_regular_file(program)) return {};
@@ -41,10 +53,19 @@ fs::path path_of_copy(const std::string& program) {
          fs::path(program).filename();
 }
 
-std::string text_of_test(std::vector<std::string> command,
+/// A scenario would take the words of a list for files. So the shell gets them, in quotes.
+std::string script_of(const std::vector<std::string>& command) {
+  std::string script = "exec";
+  for (const std::string& word : command) {
+    script += " '";
+    for (const char c : word) script += c == '\'' ? R"('\'')" : std::string(1, c);
+    script += '\'';
+  }
+  return script;
+}
+
+std::string text_of_test(const std::vector<std::string>& command,
                          const std::vector<std::string>& variables) {
-  std::ranges::transform(command, command.begin(),
-                         [](const auto& word) { return text_to_line(word); });
   std::map<std::string, std::string> values = {{"TMPDIR", "/var/tmp"}};  // It is on the disk.
   for (const std::string& variable : variables) {
     const std::size_t equals = variable.find('=');
@@ -61,10 +82,10 @@ std::string text_of_test(std::vector<std::string> command,
       "name: test\nprotocol: servers\nnodes: 1\n"
       "duration: 11min    # By then, `go test` has printed the stacks of a test that hangs.\n"
       "progress: off\nabout: A test must exit with code 0, however late its threads are.\n"
-      "with:\n  test: true\n  command: [{}]\n  workdir: {}\n  project: /\n  env:{}\n"
+      "with:\n  test: true\n  command: [/bin/sh, -c, {}]\n  workdir: {}\n  project: /\n  env:{}\n"
       "  processors: 4\n  shuffle: true\n  go_direct_io: false\n  warmup: 0s\n"
       "chaos: [{{ at: 0s, hold_threads: n1 }}]\n",
-      fmt::join(command, ", "), text_to_line(fs::current_path().string()), environment);
+      text_to_line(script_of(command)), text_to_line(fs::current_path().string()), environment);
 }
 
 /// Runs one seed again, and returns its exit code.
@@ -78,12 +99,22 @@ int run_again(const ScenarioOptions& options, std::uint64_t seed,
   return child.wait();
 }
 
-std::string output_of_failure(const ScenarioOptions& options, std::uint64_t seed) {
+/// Each line begins with its time.
+std::string output_of(const ScenarioOptions& options, std::uint64_t seed) {
   const fs::path logs = external::new_name("logs");
   run_again(options, seed, {"--logs", logs.string()});
-  const std::string output = bytes_of_file(logs / "n1.log");
-  return output.empty() ? ""
-                        : fmt::format("The output of the test with seed {}:\n{}\n", seed, output);
+  return bytes_of_file(logs / "n1.log");
+}
+
+/// `go test` and CTest read what a test prints.
+std::string screen_without_failure(const SweepReport& report) {
+  RunRow first;
+  first.job.seed = report.header->seeds.first;
+  std::istringstream log(output_of(options_of(report, first), first.job.seed));
+  std::string output;
+  for (std::string line; std::getline(log, line);) output += line.substr(line.find(' ') + 1) + '\n';
+  return output + gap_section(report.summary->gaps()) + open_seeds_text(report) +
+         totals_text(report);
 }
 
 std::string remark_if_broken(const ScenarioOptions& options, std::uint64_t seed) {
@@ -94,33 +125,34 @@ std::string remark_if_broken(const ScenarioOptions& options, std::uint64_t seed)
       return "";
   }
   return fmt::format(
-      "{} further seeds fail without any hold, so the test is not flaky. Either it is broken, or "
-      "it needs\n"
-      "something that Seedbed does not simulate. The failure above lists the gaps that it has "
-      "met.\n",
+      "{} further seeds fail without any hold, so the test is not flaky. Either it is\n"
+      "broken, or it needs a variable (see --env) or something that is not simulated.\n",
       kControls);
 }
 
 std::string test_screen(const SweepReport& report) {
-  if (report.summary->groups().empty()) return sweep_screen(report);
+  if (report.summary->groups().empty()) return screen_without_failure(report);
   const RunRow& row = report.summary->groups().front()->cheapest;
   const ScenarioOptions options = options_of(report, row);
-  const std::string remark = remark_if_broken(options, row.job.seed),
-                    replay = command_of(report, row);
-  const std::size_t verb = replay.find(" run ");
-  const std::string shrink =
-      fmt::format("shrink: {} shrink {}\n", replay.substr(0, verb), replay.substr(verb + 5));
-  return output_of_failure(options, row.job.seed) + sweep_screen(report) +
-         (remark.empty() ? shrink : remark);
+  std::string text = output_of(options, row.job.seed);
+  if (!text.empty())
+    text = fmt::format("The output of the test with seed {}:\n{}\n", row.job.seed, text);
+  text += sweep_screen(report);
+  const std::string remark = remark_if_broken(options, row.job.seed);
+  if (!remark.empty()) return text + remark;
+  return text + fmt::format("why:    {}\nshrink: {}\n",
+                            repeat_command(options, row.job.seed, "why"),
+                            repeat_command(options, row.job.seed, "shrink"));
 }
 
 int sweep_test(const TestOptions& given) {
   TestOptions options = given;
+  for (std::string& word : options.command) word.erase(0, word.starts_with(kVerbatim) ? 1 : 0);
   const fs::path copy = path_of_copy(options.command[0]);
-  const bool is_new =
-      fs::create_directories(copy.empty() ? folder_of_tests() : copy.parent_path()) &&
-      !copy.empty();
-  if (!copy.empty()) fs::copy_file(options.command[0], copy, fs::copy_options::skip_existing);
+  const bool is_new = !copy.empty() && !fs::exists(copy);
+  if (is_new || given.file.empty())
+    create_in_cache(is_new ? copy.parent_path() : folder_of_tests());
+  if (is_new) fs::copy_file(options.command[0], copy, fs::copy_options::skip_existing);
   if (!copy.empty()) options.command[0] = copy;
   if (std::string& program = options.command[0]; program.find('/') != program.npos) {
     if (!fs::is_regular_file(program)) throw BadInput(fmt::format("{}: no such file", program));

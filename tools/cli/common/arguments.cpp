@@ -5,8 +5,8 @@
 #include <CLI/CLI.hpp>
 #include <sstream>
 
-#include "sim/external/base/progress.h"
 #include "sim/base/text.h"
+#include "sim/external/base/progress.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/common/main.h"
@@ -106,7 +106,7 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
   if (commands.serve_tools != nullptr && commands.serve_tools(app, argc, argv)) return kAsExpected;
   if (const std::string empty = empty_value(argc, argv); !empty.empty()) throw BadInput(empty);
   try {
-    app.parse(argc, argv);
+    app.parse(arguments_to_parse(argc, argv));
   } catch (const CLI::ExtrasError&) {
     print_wrapped(stderr, explain_extras(app));
     return kBadInput;

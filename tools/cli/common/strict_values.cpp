@@ -41,6 +41,16 @@ void read_strictly(CLI::App& command) {
   }
 }
 
+std::vector<std::string> arguments_to_parse(int argc, const char* const* argv) {
+  std::vector<std::string> words;
+  bool is_verbatim = false;
+  for (int i = 1; i < argc; ++i) {
+    words.push_back(is_verbatim ? kVerbatim + std::string(argv[i]) : argv[i]);
+    is_verbatim |= words.front() == "test" && words.back() == "--";
+  }
+  return {words.rbegin(), words.rend()};
+}
+
 std::string empty_value(int argc, const char* const* argv) {
   for (int i = 1; i < argc; ++i) {
     const std::string_view word = argv[i];

@@ -51,6 +51,23 @@ def uses_loopback_addresses():
     assert socket.inet_pton(socket.AF_INET6, "::1") in netlink.recv(4096)
 
 
+def binds_a_socket():
+    listener = socket.socket(socket.AF_UNIX)
+    listener.bind("own.sock")
+    listener.listen()
+    socket.socket(socket.AF_UNIX).connect("own.sock")
+    os.unlink("own.sock")
+    socket.socket(socket.AF_UNIX).bind("own.sock")
+
+
+def misses_two_deadlines():
+    start = time.monotonic()
+    os.mkdir("/tmp/folder")
+    elapsed = time.monotonic() - start
+    assert elapsed < 0.02, "the long deadline has passed"
+    assert elapsed < 0.002, "the short deadline has passed"
+
+
 def reads_the_clock():
     stamps = [time.monotonic() for _ in range(300_000)]
     assert stamps[-1] - stamps[0] < 1
