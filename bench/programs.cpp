@@ -11,10 +11,10 @@
 
 #include "bench/figures.h"
 #include "bench/statistics.h"
-#include "sim/external/environment.h"
-#include "sim/external/running_program.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
+#include "sim/tracer/environment.h"
+#include "sim/tracer/running_program.h"
 
 namespace seedbed::bench {
 

@@ -21,5 +21,5 @@ jobs:
           for fs in ext4 xfs btrfs; do
             python3 record.py "$fs" --seed "$GITHUB_RUN_NUMBER" >"$fs.txt"
           done
-        working-directory: tests/external/linux
+        working-directory: tests/tracer/linux
       - run: tools/test --strict -R LinuxStates

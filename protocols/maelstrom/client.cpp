@@ -7,7 +7,7 @@
 #include <limits>
 #include <vector>
 
-#include "sim/programs/translate.h"
+#include "sim/program_node/translate.h"
 #include "sim/workload/witnesses.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"

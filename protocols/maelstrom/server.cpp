@@ -6,9 +6,9 @@
 
 #include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/services.h"
-#include "sim/external/environment.h"
-#include "sim/external/machine/host_paths.h"
-#include "sim/programs/translate.h"
+#include "sim/program_node/translate.h"
+#include "sim/tracer/environment.h"
+#include "sim/tracer/machine/host_paths.h"
 
 namespace seedbed::maelstrom {
 

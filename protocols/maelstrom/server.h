@@ -10,9 +10,9 @@
 #include "protocols/maelstrom/storm_limit.h"
 #include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/wire.h"
-#include "sim/programs/cpu_limit.h"
-#include "sim/programs/host.h"
-#include "sim/programs/project_parameters.h"
+#include "sim/program_node/cpu_limit.h"
+#include "sim/program_node/host.h"
+#include "sim/program_node/project_parameters.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "sim/base/time.h"
-#include "sim/programs/json.h"
-#include "sim/programs/log.h"
+#include "sim/program_node/json.h"
+#include "sim/program_node/log.h"
 
 namespace seedbed::maelstrom {
 

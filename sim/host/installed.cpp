@@ -1,6 +1,6 @@
 #include "sim/host/installed.h"
 
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 
 namespace seedbed::host {
 

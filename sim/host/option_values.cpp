@@ -7,7 +7,7 @@
 
 #include "sim/base/sanitizers.h"
 #include "sim/base/text.h"
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 #include "sim/host/format.h"
 #include "sim/run/result.h"
 #include "sim/scenario/yaml/units.h"

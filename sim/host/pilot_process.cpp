@@ -12,8 +12,8 @@
 
 #include "sim/base/hash.h"
 #include "sim/explore/runtime_search.h"
-#include "sim/external/base/cache_folder.h"
 #include "sim/host/limits.h"
+#include "sim/os/cache_folder.h"
 
 namespace seedbed::host {
 

@@ -7,7 +7,7 @@
 
 #include <cstdio>
 
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 #include "sim/host/format.h"
 
 extern char** environ;

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 #include "sim/run/run.h"
 
 namespace seedbed::host {

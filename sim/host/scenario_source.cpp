@@ -10,7 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_faults.h"
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
 #include "sim/host/partial_build.h"

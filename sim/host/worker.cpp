@@ -18,8 +18,8 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/text.h"
-#include "sim/external/base/platform.h"
 #include "sim/host/process_state.h"
+#include "sim/os/platform.h"
 
 namespace seedbed::host {
 

@@ -9,7 +9,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/external/base/scratch.h"
+#include "sim/os/scratch.h"
 
 namespace seedbed::host {
 

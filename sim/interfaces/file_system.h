@@ -1,4 +1,5 @@
-// The file systems whose crash states Seedbed knows. sim/external/crash/rules.h has their rules.
+// The file systems whose crash states Seedbed knows. sim/tracer/crash_states/rules.h has their
+// rules.
 #pragma once
 
 #include <cstdint>

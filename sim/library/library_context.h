@@ -13,7 +13,7 @@
 
 #include "sim/base/flat_map.h"
 #include "sim/base/shared_log.h"
-#include "sim/external/base/linked_code.h"
+#include "sim/os/linked_code.h"
 #include "sim/world/context.h"
 
 namespace seedbed {

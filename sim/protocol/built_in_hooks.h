@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/base/parameters.h"
-#include "sim/external/gap.h"
+#include "sim/tracer/gap.h"
 #include "sim/world/direction.h"
 #include "sim/world/process.h"
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/external/gap.h"
+#include "sim/tracer/gap.h"
 
 namespace seedbed {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/base/ids.h"
-#include "sim/external/base/host_change.h"
-#include "sim/external/gap.h"
+#include "sim/os/host_change.h"
+#include "sim/tracer/gap.h"
 
 namespace seedbed {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/external/gap.h"
+#include "sim/tracer/gap.h"
 
 namespace seedbed::host {
 

@@ -12,7 +12,7 @@
 #include "sim/chaos/injector.h"
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
-#include "sim/external/gap.h"
+#include "sim/tracer/gap.h"
 #include "sim/metrics/outcome.h"
 #include "sim/metrics/stable_latency.h"
 #include "sim/protocol/server_status.h"

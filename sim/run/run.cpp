@@ -10,7 +10,7 @@
 #include <typeinfo>
 
 #include "sim/base/text.h"
-#include "sim/external/running_program.h"
+#include "sim/tracer/running_program.h"
 #include "sim/run/deadline.h"
 #include "sim/run/extension.h"
 #include "sim/run/own_names.h"

@@ -16,7 +16,7 @@
 #include "sim/scenario/yaml/yaml_tree.h"
 #include "sim/servers/conversation/script.h"
 #include "sim/servers/conversation/secret_values.h"
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/decoders/traffic.h"
 
 namespace seedbed::fuzz {
 

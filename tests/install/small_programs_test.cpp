@@ -152,7 +152,7 @@ std::string build_commands(const std::string& target) {
 }
 
 TEST(SmallPrograms, BuildOnlyWhatTheyNeed) {
-  const std::string model = "together/protocols/paxos-", tracer = "together/sim/external/syscalls";
+  const std::string model = "together/protocols/paxos-", tracer = "together/sim/tracer/syscalls";
   const std::string domain = "together/sim/check/domain", orders = "together/sim/check/orders";
   const std::pair<std::string, std::vector<std::string>> omissions[] = {
       {"bench-raft", {model, tracer, domain}},

@@ -267,7 +267,9 @@ void sizes(const Source& source, Findings& out) {
 
 /// These folders know of this process and its folders, which outlive runs.
 void mutable_globals(const Source& source, Findings& out) {
-  if (source.in("sim/external/") || source.in("sim/host/")) return;
+  for (const char* exempt : {"sim/os/", "sim/tracer/", "sim/host/", "sim/crashes/"}) {
+    if (source.in(exempt)) return;
+  }
   if (source.in("sim/servers/image/")) return;
   if (simulated(source)) MutableGlobals(source, out).walk(source);
 }

@@ -64,7 +64,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
       // It fills a new folder, which Outputs has opened.
-      {"sim/host/crashes/disk_folders.cpp",
+      {"sim/crashes/disk_folders.cpp",
        {{"O_CREAT", 1},
         {"O_WRONLY", 1},
         {"create_directories", 1},
@@ -85,8 +85,8 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
     const bool serves_commands = source.in("tools/cli/") || source.in("sim/host/") ||
-                                 source.in("sim/report/") || source.in("sim/explore/") ||
-                                 source.in("sim/public/");
+                                 source.in("sim/report/") || source.in("sim/crashes/") ||
+                                 source.in("sim/explore/") || source.in("sim/public/");
     const bool is_writer = writers.contains(source.path.substr(0, source.path.rfind('.')));
     if (!serves_commands || is_writer) continue;
     if (FileWrites writes = file_writes_in(source); !writes.empty()) found[source.path] = writes;

@@ -19,12 +19,12 @@ done < <(grep -o 'SEEDBED_[A-Z_]*=' tests/CMakeLists.txt | sort -u)
 # group_of FILE: sets `group`. The files of a group include much the same headers.
 group_of() {
   case $1 in
-    sim/base/* | sim/external/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
+    sim/base/* | sim/os/* | sim/tracer/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
     sim/check/handled_event.h | sim/check/periodic_timer.h) group=invariants ;;
     sim/check/* | sim/lib/schema/*) group=checks ;;
     sim/servers/node/* | sim/servers/faults/* | sim/servers/image/*) group=server-nodes ;;
     sim/servers/*) group=servers ;;
-    sim/host/* | sim/report/* | tools/cli/debug/*) group=${1%/*} ;;
+    sim/crashes/* | sim/host/* | sim/report/* | tools/cli/debug/*) group=${1%/*} ;;
     sim/explore/* | sim/public/* | sim/run/* | sim/scenario/*) group=runs ;;
     sim/*) group=engine ;;
     protocols/[a-e]*) group=protocols-1 ;;

@@ -6,7 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/report/masking.h"
-#include "sim/servers/traffic/sql.h"
+#include "sim/servers/decoders/sql.h"
 
 namespace seedbed::testing {
 namespace {

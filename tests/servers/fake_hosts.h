@@ -7,8 +7,8 @@
 #include <csignal>
 #include <utility>
 
-#include "sim/external/ptrace/process_files.h"
-#include "sim/external/ptrace/watchdog.h"
+#include "sim/tracer/ptrace/process_files.h"
+#include "sim/tracer/ptrace/watchdog.h"
 
 namespace seedbed::testing {
 

@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "sim/external/installation.h"
-#include "sim/external/kernel/kernel.h"
-#include "sim/external/real_node.h"
+#include "sim/tracer/installation.h"
+#include "sim/tracer/kernel/kernel.h"
+#include "sim/tracer/real_node.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "sim/base/rng.h"
-#include "sim/external/machine/python_assertions.h"
 #include "sim/servers/node/sdk_reader.h"
+#include "sim/tracer/machine/python_assertions.h"
 
 namespace seedbed::testing {
 namespace {

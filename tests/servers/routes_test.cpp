@@ -1,7 +1,7 @@
 // The patterns that select routes. See also cases/routes.
 #include <gmock/gmock.h>
 
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/decoders/traffic.h"
 
 namespace seedbed::testing {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/external/net/stream_gate.h"
+#include "sim/tracer/net/stream_gate.h"
 
 namespace seedbed::testing {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <cstdlib>
 
-#include "sim/external/environment.h"
-#include "sim/external/running_program.h"
+#include "sim/tracer/environment.h"
+#include "sim/tracer/running_program.h"
 
 namespace seedbed::testing {
 

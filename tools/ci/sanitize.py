@@ -30,12 +30,13 @@ UNSANITIZABLE = ("bench/", "scenarios/", "tests/controls/", "tests/embedding/", 
 
 # The folders of tests that reach a folder of sources, nearest first, where no folder has its name.
 TESTED_BY = {
-    "protocols/maelstrom": "protocols programs",
+    "protocols/maelstrom": "protocols program_node",
     "protocols": "protocols run",
     "sim/interfaces": "workload protocols run",
+    "sim/os": "tracer",
     "sim/library": "run cli",
-    "sim/programs": "programs servers",
-    "sim/servers": "servers programs",
+    "sim/program_node": "program_node servers",
+    "sim/servers": "servers program_node",
     "sim/protocol": "run protocols",
     "sim/explore": "explore cli",
     "sim/host": "cli",

@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "sim/servers/conversation/guesses.h"
-#include "sim/servers/traffic/round_report.h"
+#include "sim/servers/decoders/round_report.h"
 #include "tools/http/arrivals.h"
 #include "tools/http/connection.h"
 #include "tools/http/records.h"

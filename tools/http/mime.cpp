@@ -4,7 +4,7 @@
 #include <array>
 #include <memory>
 
-#include "sim/external/base/shared_library.h"
+#include "sim/os/shared_library.h"
 #include "sim/servers/conversation/text.h"
 
 // These declarations of GMime 3 and GLib spare a build their many headers.

@@ -8,10 +8,10 @@
 #include <fstream>
 
 #include "sim/base/hash.h"
-#include "sim/external/base/platform.h"
 #include "sim/host/drivers/shard.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/named_files.h"
+#include "sim/os/platform.h"
 #include "sim/run/plugin.h"
 
 namespace seedbed::host {

@@ -12,8 +12,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "sim/external/base/platform.h"
-#include "sim/external/base/shared_record.h"
+#include "sim/os/platform.h"
+#include "sim/os/shared_record.h"
 #include "sim/host/process_state.h"
 #include "sim/host/worker.h"
 

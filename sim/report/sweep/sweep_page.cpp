@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "sim/external/turn_cache.h"
 #include "sim/host/interrupts.h"
 #include "sim/report/page.h"
 #include "sim/report/result_json.h"
@@ -14,6 +13,7 @@
 #include "sim/report/sweep/features.h"
 #include "sim/report/sweep/sweep_masking.h"
 #include "sim/run/run.h"
+#include "sim/tracer/turn_cache.h"
 
 namespace seedbed::host {
 

@@ -1,4 +1,4 @@
-// What a run of real servers is busy with, for sim/external/base/costs.h.
+// What a run of real servers is busy with, for sim/os/costs.h.
 #pragma once
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "sim/base/list_text.h"
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/run/run.h"
 #include "sim/servers/node/server.h"
 #include "sim/servers/node/server_journal.h"

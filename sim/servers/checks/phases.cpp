@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/external/base/costs.h"
+#include "sim/os/costs.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/activity.h"

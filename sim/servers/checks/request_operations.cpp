@@ -12,11 +12,11 @@
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/standbys.h"
 #include "sim/servers/conversation/guesses.h"
+#include "sim/servers/decoders/round_report.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/servers/spec/http_workload.h"
-#include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::detail {
 

@@ -9,8 +9,8 @@
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/request_operations.h"
+#include "sim/servers/decoders/paths.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/traffic/paths.h"
 #include "sim/verdict/findings.h"
 
 namespace seedbed::detail {

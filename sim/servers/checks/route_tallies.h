@@ -13,7 +13,7 @@
 
 #include "sim/run/route_tally.h"
 #include "sim/run/run.h"
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/decoders/traffic.h"
 
 namespace seedbed::detail {
 

@@ -9,10 +9,10 @@
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/servers/checks/request_operations.h"
+#include "sim/servers/decoders/forgery.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
-#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::detail {
 

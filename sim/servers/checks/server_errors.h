@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/run/run.h"
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/decoders/traffic.h"
 #include "sim/verdict/rules.h"
 
 namespace seedbed::detail {

@@ -5,10 +5,10 @@
 #include <map>
 #include <set>
 
-#include "sim/external/net/tls_options.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
+#include "sim/tracer/net/tls_options.h"
 
 namespace seedbed::detail {
 

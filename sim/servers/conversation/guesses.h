@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/servers/conversation/request.h"
-#include "sim/servers/traffic/paths.h"
+#include "sim/servers/decoders/paths.h"
 
 namespace seedbed::conversation {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/external/base/shared_library.h"
+#include "sim/os/shared_library.h"
 
 namespace seedbed::conversation {
 

@@ -9,7 +9,7 @@
 #include <set>
 #include <sstream>
 
-#include "sim/external/base/rooted_path.h"
+#include "sim/os/rooted_path.h"
 #include "sim/protocol/protocol.h"
 #include "sim/servers/image/image.h"
 #include "sim/servers/spec/container_forms.h"

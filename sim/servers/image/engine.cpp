@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-#include "sim/external/base/progress.h"
+#include "sim/os/progress.h"
 #include "sim/servers/compose/variables.h"
 #include "sim/servers/image/archive.h"
 #include "sim/servers/image/tool.h"

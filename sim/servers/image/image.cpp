@@ -12,12 +12,12 @@
 #include <mutex>
 
 #include "sim/base/hash.h"
-#include "sim/external/base/cache_folder.h"
-#include "sim/external/base/descriptor.h"
-#include "sim/external/base/progress.h"
-#include "sim/external/machine/host_paths.h"
+#include "sim/os/cache_folder.h"
+#include "sim/os/descriptor.h"
+#include "sim/os/progress.h"
 #include "sim/servers/image/engine.h"
 #include "sim/servers/image/layer.h"
+#include "sim/tracer/machine/host_paths.h"
 
 namespace seedbed::external {
 

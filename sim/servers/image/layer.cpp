@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <set>
 
-#include "sim/external/base/descriptor.h"
-#include "sim/external/base/rooted_path.h"
+#include "sim/os/descriptor.h"
+#include "sim/os/rooted_path.h"
 #include "sim/servers/image/archive.h"
 
 namespace seedbed::external {

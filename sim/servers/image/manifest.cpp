@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "sim/external/base/rooted_path.h"
+#include "sim/os/rooted_path.h"
 #include "sim/servers/image/archive.h"
 #include "sim/servers/image/tool.h"
 

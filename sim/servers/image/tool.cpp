@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <fstream>
 
-#include "sim/external/base/descriptor.h"
+#include "sim/os/descriptor.h"
 #include "sim/servers/image/archive.h"
 
 namespace seedbed::external {

@@ -10,6 +10,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/servers/checks/server_errors.h"
+#include "sim/servers/decoders/forgery.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/keys/commands_in_image.h"
 #include "sim/servers/node/calendar.h"
@@ -17,7 +18,6 @@
 #include "sim/servers/races/interleaver.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
-#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::detail {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/external/base/rooted_path.h"
+#include "sim/os/rooted_path.h"
 #include "sim/servers/image/container.h"
 #include "sim/servers/image/engine.h"
 #include "sim/servers/spec/test_folder.h"

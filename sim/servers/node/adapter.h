@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "sim/interfaces/adapter.h"
-#include "sim/programs/translate.h"
+#include "sim/program_node/translate.h"
 #include "sim/servers/node/host.h"
 
 namespace seedbed::servers {

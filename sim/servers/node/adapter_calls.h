@@ -1,11 +1,11 @@
 // The requests and responses of the workloads that adapters have and Maelstrom lacks: bank, lock,
-// queue and watch. As in sim/programs/translate.h, a `msg_id` encodes the request's function.
+// queue and watch. As in sim/program_node/translate.h, a `msg_id` encodes the request's function.
 #pragma once
 
 #include <string>
 #include <string_view>
 
-#include "sim/programs/translate.h"
+#include "sim/program_node/translate.h"
 #include "sim/workload/config.h"
 
 namespace seedbed::servers {

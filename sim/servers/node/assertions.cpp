@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/external/base/point_template.h"
+#include "sim/os/point_template.h"
 #include "sim/servers/node/host.h"
 
 namespace seedbed::servers {

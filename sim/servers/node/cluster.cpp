@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/external/net/address.h"
 #include "sim/interfaces/adapter.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/tracer/net/address.h"
 
 namespace seedbed::servers {
 

@@ -11,10 +11,10 @@
 #include <optional>
 #include <vector>
 
+#include "sim/servers/decoders/traffic.h"
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/job_output.h"
 #include "sim/servers/spec/http_workload.h"
-#include "sim/servers/traffic/traffic.h"
 #include "sim/workload/client_timers.h"
 
 namespace seedbed::servers {

@@ -3,8 +3,8 @@
 // (tools/python/seedbed_template.py). Unless that is ready, the command starts as any other does.
 #include <fmt/format.h>
 
-#include "sim/external/machine/host_paths.h"
 #include "sim/servers/node/command_runner.h"
+#include "sim/tracer/machine/host_paths.h"
 
 namespace seedbed::servers {
 

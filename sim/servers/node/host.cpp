@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/external/base/scratch.h"
+#include "sim/os/scratch.h"
 #include "sim/servers/image/container.h"
 #include "sim/workload/workload.h"
 

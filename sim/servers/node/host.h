@@ -3,7 +3,7 @@
 #pragma once
 
 #include "sim/interfaces/packets.h"
-#include "sim/programs/host.h"
+#include "sim/program_node/host.h"
 #include "sim/protocol/protocol.h"
 #include "sim/servers/node/cluster.h"
 #include "sim/servers/node/connections.h"

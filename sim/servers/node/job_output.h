@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/external/turn_cache.h"
-#include "sim/programs/log.h"
-#include "sim/servers/traffic/round_report.h"
+#include "sim/program_node/log.h"
+#include "sim/servers/decoders/round_report.h"
+#include "sim/tracer/turn_cache.h"
 
 namespace seedbed::servers {
 

@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/external/base/rooted_path.h"
-#include "sim/external/environment.h"
-#include "sim/external/machine/disk_folder.h"
-#include "sim/external/machine/host_paths.h"
-#include "sim/external/machine/sdk_files.h"
+#include "sim/os/rooted_path.h"
 #include "sim/protocol/protocol.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/tracer/environment.h"
+#include "sim/tracer/machine/disk_folder.h"
+#include "sim/tracer/machine/host_paths.h"
+#include "sim/tracer/machine/sdk_files.h"
 
 namespace seedbed::servers {
 

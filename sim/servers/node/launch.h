@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "sim/external/machine/options.h"
-#include "sim/external/running_program.h"
 #include "sim/servers/faults/supervisor.h"
 #include "sim/servers/node/cluster.h"
 #include "sim/servers/node/parameters.h"
+#include "sim/tracer/machine/options.h"
+#include "sim/tracer/running_program.h"
 
 namespace seedbed::servers {
 

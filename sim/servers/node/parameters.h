@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "sim/base/parameters.h"
-#include "sim/programs/cpu_limit.h"
-#include "sim/programs/project_parameters.h"
+#include "sim/program_node/cpu_limit.h"
+#include "sim/program_node/project_parameters.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
 

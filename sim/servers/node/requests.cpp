@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "sim/servers/decoders/forgery.h"
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::servers {
 

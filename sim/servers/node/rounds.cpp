@@ -6,9 +6,9 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/servers/decoders/round_report.h"
 #include "sim/servers/node/command_runner.h"
 #include "sim/servers/spec/http_workload.h"
-#include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
 

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "sim/base/list_text.h"
-#include "sim/external/machine/sdk_files.h"
-#include "sim/programs/json.h"
-#include "sim/programs/log.h"
+#include "sim/program_node/json.h"
+#include "sim/program_node/log.h"
+#include "sim/tracer/machine/sdk_files.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed::servers {

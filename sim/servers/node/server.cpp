@@ -8,9 +8,9 @@
 #include <span>
 
 #include "sim/base/hash.h"
-#include "sim/external/base/point_template.h"
-#include "sim/external/installation.h"
+#include "sim/os/point_template.h"
 #include "sim/servers/node/launch.h"
+#include "sim/tracer/installation.h"
 
 namespace seedbed::servers {
 

@@ -10,13 +10,13 @@
 #include <vector>
 
 #include "sim/protocol/observations.h"
+#include "sim/servers/decoders/traffic.h"
 #include "sim/servers/faults/supervisor.h"
 #include "sim/servers/node/calendar.h"
 #include "sim/servers/node/cluster_record.h"
 #include "sim/servers/node/leak_record.h"
 #include "sim/servers/node/test_record.h"
 #include "sim/servers/races/race_record.h"
-#include "sim/servers/traffic/traffic.h"
 #include "sim/world/context.h"
 
 namespace seedbed {

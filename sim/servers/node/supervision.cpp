@@ -5,8 +5,8 @@
 #include <span>
 #include <utility>
 
-#include "sim/external/machine/host_files.h"
 #include "sim/servers/node/server.h"
+#include "sim/tracer/machine/host_files.h"
 
 namespace seedbed::servers {
 

@@ -2,7 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/swarm_draws.h"
-#include "sim/programs/replay_warning.h"
+#include "sim/program_node/replay_warning.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/servers/programs/containment.h"

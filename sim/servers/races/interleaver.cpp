@@ -4,7 +4,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/check/temporal/point_pattern.h"
-#include "sim/servers/traffic/access.h"
+#include "sim/servers/decoders/access.h"
 
 namespace seedbed::races {
 

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/servers/traffic/traffic.h"
+#include "sim/servers/decoders/traffic.h"
 
 namespace seedbed::races {
 

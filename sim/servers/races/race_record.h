@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/external/thread_switches.h"
 #include "sim/servers/races/interleaver.h"
+#include "sim/tracer/thread_switches.h"
 
 namespace seedbed::races {
 

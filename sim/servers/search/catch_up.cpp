@@ -2,7 +2,7 @@
 
 #include <exception>
 
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/servers/faults/server_faults.h"
 
 namespace seedbed::detail {

@@ -5,10 +5,10 @@
 #include <set>
 
 #include "sim/servers/checks/request_operations.h"
+#include "sim/servers/decoders/access.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_workload.h"
-#include "sim/servers/traffic/access.h"
 
 namespace seedbed::races {
 

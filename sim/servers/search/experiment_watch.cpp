@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/checks/unstruck.h"

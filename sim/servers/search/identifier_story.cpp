@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/external/base/point_template.h"
+#include "sim/os/point_template.h"
 
 namespace seedbed::detail {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/servers/decoders/traffic.h"
 #include "sim/servers/search/log_excerpts.h"
-#include "sim/servers/traffic/traffic.h"
 
 namespace seedbed::detail {
 

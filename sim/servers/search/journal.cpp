@@ -11,7 +11,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/chaos/fault_effects.h"
-#include "sim/external/base/libdw.h"
+#include "sim/os/libdw.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/search/conditions.h"

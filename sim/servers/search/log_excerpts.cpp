@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/external/base/point_template.h"
-#include "sim/programs/log.h"
+#include "sim/os/point_template.h"
+#include "sim/program_node/log.h"
 
 namespace seedbed::detail {
 

@@ -8,7 +8,7 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/figures/figures.h"
 #include "sim/servers/checks/episode_audits.h"

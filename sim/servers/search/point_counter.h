@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/interfaces/packets.h"
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/servers/search/pilot.h"
 #include "sim/servers/search/point.h"
 

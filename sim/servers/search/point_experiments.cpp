@@ -5,9 +5,9 @@
 #include <tuple>
 
 #include "sim/scenario/forms/aliases.h"
+#include "sim/servers/decoders/forgery.h"
 #include "sim/servers/search/experiment_table.h"
 #include "sim/servers/search/point.h"
-#include "sim/servers/traffic/forgery.h"
 
 namespace seedbed::detail {
 

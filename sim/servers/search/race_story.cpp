@@ -7,9 +7,9 @@
 
 #include "sim/base/text.h"
 #include "sim/servers/checks/request_operations.h"
+#include "sim/servers/decoders/access.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
-#include "sim/servers/traffic/access.h"
 
 namespace seedbed::detail {
 

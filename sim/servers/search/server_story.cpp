@@ -8,9 +8,9 @@
 #include <set>
 
 #include "sim/base/text.h"
-#include "sim/external/base/point_template.h"
 #include "sim/interfaces/kv.h"
-#include "sim/programs/program_node.h"
+#include "sim/os/point_template.h"
+#include "sim/program_node/program_node.h"
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <set>
 
-#include "sim/external/base/time_zones.h"
+#include "sim/os/time_zones.h"
 #include "sim/servers/node/calendar.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/search/experiment_table.h"

@@ -13,7 +13,7 @@
 #include "sim/base/command_line.h"
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
-#include "sim/external/machine/root_options.h"
+#include "sim/tracer/machine/root_options.h"
 
 namespace seedbed::detail {
 

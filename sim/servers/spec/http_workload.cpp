@@ -6,17 +6,17 @@
 #include <sstream>
 
 #include "sim/base/text.h"
-#include "sim/external/machine/host_paths.h"
 #include "sim/scenario/files/data_file.h"
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/conversation/guesses.h"
 #include "sim/servers/conversation/script.h"
 #include "sim/servers/conversation/secret_values.h"
+#include "sim/servers/decoders/paths.h"
+#include "sim/servers/decoders/traffic.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/http_settings.h"
-#include "sim/servers/traffic/paths.h"
-#include "sim/servers/traffic/traffic.h"
+#include "sim/tracer/machine/host_paths.h"
 
 namespace seedbed::detail {
 

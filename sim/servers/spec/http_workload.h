@@ -3,8 +3,8 @@
 #pragma once
 
 #include "sim/run/scenario.h"
+#include "sim/servers/decoders/round_report.h"
 #include "sim/servers/spec/commands.h"
-#include "sim/servers/traffic/round_report.h"
 
 namespace seedbed::detail {
 

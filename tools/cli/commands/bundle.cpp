@@ -6,12 +6,12 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/external/machine/host_paths.h"
 #include "sim/host/process.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
 #include "sim/servers/checks/single_test.h"
 #include "sim/servers/spec/application.h"
+#include "sim/tracer/machine/host_paths.h"
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"

@@ -10,13 +10,13 @@
 #include <memory>
 #include <sstream>
 
-#include "sim/external/machine/host_paths.h"
 #include "sim/host/format.h"
 #include "sim/host/named_files.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/tracer/machine/host_paths.h"
 
 namespace seedbed::cli {
 

@@ -1,5 +1,5 @@
 // seedbed crashes: checks the states in which a power failure can leave a program's files.
-#include "sim/host/crashes/crashes.h"
+#include "sim/crashes/crashes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,13 +7,13 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "sim/external/crash/rules.h"
-#include "sim/external/machine/disk_folder.h"
-#include "sim/host/crashes/disk_folders.h"
+#include "sim/crashes/crash_report.h"
+#include "sim/crashes/disk_folders.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/option_values.h"
 #include "sim/host/version.h"
-#include "sim/report/crashes/crash_report.h"
+#include "sim/tracer/crash_states/rules.h"
+#include "sim/tracer/machine/disk_folder.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 

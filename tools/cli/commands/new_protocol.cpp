@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <optional>
 
-#include "sim/external/base/platform.h"
 #include "sim/host/version.h"
+#include "sim/os/platform.h"
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"

@@ -7,7 +7,7 @@
 #include "sim/host/errors.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "sim/servers/conversation/script.h"
-#include "sim/servers/traffic/paths.h"
+#include "sim/servers/decoders/paths.h"
 #include "tools/cli/drafts/draft.h"
 
 namespace seedbed::cli {

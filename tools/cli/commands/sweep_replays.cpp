@@ -13,7 +13,7 @@
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/process.h"
-#include "sim/programs/replay_warning.h"
+#include "sim/program_node/replay_warning.h"
 
 namespace seedbed::cli {
 

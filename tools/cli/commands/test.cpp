@@ -7,9 +7,9 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
-#include "sim/external/base/cache_folder.h"
-#include "sim/external/base/scratch.h"
 #include "sim/host/process.h"
+#include "sim/os/cache_folder.h"
+#include "sim/os/scratch.h"
 #include "sim/report/gap_report.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/commands/sweep_results.h"

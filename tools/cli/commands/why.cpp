@@ -3,10 +3,10 @@
 
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
-#include "sim/external/turn_cache.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/limits.h"
 #include "sim/run/doubt.h"
+#include "sim/tracer/turn_cache.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/commands/why_faults.h"

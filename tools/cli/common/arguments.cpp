@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "sim/base/text.h"
-#include "sim/external/base/progress.h"
+#include "sim/os/progress.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/common/main.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/external/core_file.h"
+#include "sim/tracer/core_file.h"
 #include "tools/cli/common/outputs.h"
 
 namespace seedbed::cli {

@@ -9,7 +9,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/external/base/platform.h"
+#include "sim/os/platform.h"
 #include "sim/host/errors.h"
 #include "tools/cli/common/main.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/external/real_node.h"
+#include "sim/tracer/real_node.h"
 #include "tools/cli/debug/session.h"
 
 namespace seedbed::cli::debugger {

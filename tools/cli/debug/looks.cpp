@@ -8,8 +8,8 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
-#include "sim/programs/host.h"
-#include "sim/programs/inspection.h"
+#include "sim/program_node/host.h"
+#include "sim/program_node/inspection.h"
 #include "sim/run/figures/figures.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "sim/base/text.h"
-#include "sim/programs/log.h"
+#include "sim/program_node/log.h"
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"

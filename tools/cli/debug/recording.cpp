@@ -6,14 +6,14 @@
 #include <map>
 
 #include "sim/base/text.h"
-#include "sim/external/core_file.h"
 #include "sim/host/limits.h"
-#include "sim/programs/host.h"
+#include "sim/program_node/host.h"
 #include "sim/run/runtime.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_text.h"
 #include "sim/trace/span_trace.h"
+#include "sim/tracer/core_file.h"
 #include "tools/cli/text/node_logs.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/external/real_node.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
-#include "sim/programs/inspection.h"
+#include "sim/program_node/inspection.h"
+#include "sim/tracer/real_node.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/text/terminal.h"
 

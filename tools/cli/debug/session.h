@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/external/turn_cache.h"
 #include "sim/host/scenario_source.h"
+#include "sim/tracer/turn_cache.h"
 #include "tools/cli/debug/recording.h"
 
 namespace seedbed::cli {

@@ -11,8 +11,8 @@
 #include <map>
 
 #include "sim/base/text.h"
-#include "sim/external/base/scratch.h"
-#include "sim/programs/host.h"
+#include "sim/os/scratch.h"
+#include "sim/program_node/host.h"
 #include "tools/cli/common/core_files.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"

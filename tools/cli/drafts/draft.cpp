@@ -7,7 +7,7 @@
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 #include "sim/servers/conversation/script.h"
-#include "sim/servers/traffic/paths.h"
+#include "sim/servers/decoders/paths.h"
 #include "tools/cli/drafts/references.h"
 
 namespace seedbed::cli::drafts {

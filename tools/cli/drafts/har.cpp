@@ -10,7 +10,7 @@
 #include "sim/host/errors.h"
 #include "sim/servers/conversation/forms.h"
 #include "sim/servers/conversation/script.h"
-#include "sim/servers/traffic/paths.h"
+#include "sim/servers/decoders/paths.h"
 #include "tools/cli/drafts/draft.h"
 #include "tools/cli/drafts/recorded_secrets.h"
 #include "tools/cli/drafts/recorded_values.h"

@@ -15,7 +15,7 @@
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/why/record.h"
 #include "sim/explore/why/why.h"
-#include "sim/external/turn_cache.h"
+#include "sim/tracer/turn_cache.h"
 #include "sim/host/installed.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"

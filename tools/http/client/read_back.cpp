@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "sim/servers/conversation/guesses.h"
-#include "sim/servers/traffic/round_report.h"
+#include "sim/servers/decoders/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/controls.h"
 #include "tools/http/client/identifiers.h"

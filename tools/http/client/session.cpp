@@ -5,8 +5,8 @@
 #include <thread>
 
 #include "sim/servers/conversation/guesses.h"
-#include "sim/servers/traffic/paths.h"
-#include "sim/servers/traffic/round_report.h"
+#include "sim/servers/decoders/paths.h"
+#include "sim/servers/decoders/round_report.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/fields.h"
 #include "tools/http/records.h"

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <system_error>
 
-#include "sim/external/base/shared_library.h"
+#include "sim/os/shared_library.h"
 #include "tools/http/fields.h"
 
 #define SEEDBED_CURL(function) SEEDBED_FROM(kCurl, curl_##function)

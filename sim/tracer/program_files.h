@@ -1,0 +1,42 @@
+// The files of the host that a program's options name.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "sim/tracer/environment.h"
+#include "sim/tracer/machine/host_paths.h"
+#include "sim/tracer/machine/machine.h"
+#include "sim/tracer/running_program.h"
+
+namespace seedbed::external {
+
+/// Keeps the inherited search paths visible, and the files that the options name. A folder that
+/// they name, such as /data/db, is meant to be the node's own even if the host has one too.
+inline void share_files(Machine& machine, const ProgramOptions& options) {
+  const auto share_file = [&](const std::string& path) {
+    if (std::error_code none; std::filesystem::is_regular_file(path, none)) machine.share(path);
+  };
+  for (const std::string& word : options.command) share_file(word);
+  for (const std::string& variable : options.environment) {
+    share_file(variable.substr(variable.find('=') + 1));
+  }
+  for (const std::string& variable : environment()) {
+    for (std::size_t from = variable.find('='); from != variable.npos;) {
+      const std::size_t end = variable.find(':', ++from);
+      machine.share(variable.substr(from, end - from));
+      from = end;
+    }
+  }
+}
+
+/// Nothing translates the paths of a program that is not traced.
+inline ProgramOptions with_real_paths(const Machine& machine, ProgramOptions options) {
+  for (std::string& word : options.command) {
+    if (is_below(word, kNestedProject)) word = machine.real(word);
+  }
+  if (options.environment == node_environment()) options.environment = environment();
+  return options;
+}
+
+}  // namespace seedbed::external
