@@ -13,13 +13,13 @@ namespace {
 /// Higher floors include lower ones; two folders on one floor never include each other.
 const std::map<std::string, int>& floors() {
   static const std::map<std::string, int> kFloors = {
-      {"sim/base", 0},     {"sim/tracer", 2}, {"sim/hashing", 1}, {"sim/interfaces", 1},
-      {"sim/kernel", 1},   {"sim/lib", 2},      {"sim/world", 2},   {"sim/chaos", 4},
-      {"sim/check", 4},    {"sim/metrics", 3},  {"sim/trace", 4},   {"sim/workload", 4},
-      {"sim/protocol", 5}, {"sim/program_node", 6}, {"protocols", 7},      {"sim/run", 7},
-      {"sim/scenario", 8}, {"sim/explore", 9},  {"sim/servers", 10},   {"sim/host", 11},
-      {"sim/report", 12},  {"sim/public", 14},  {"tools", 14},         {"sim/verdict", 6},
-      {"sim/library", 6}, {"sim/os", 1}, {"sim/crashes", 13}};
+      {"sim/base", 0},     {"sim/tracer", 2},       {"sim/hashing", 1},  {"sim/interfaces", 1},
+      {"sim/kernel", 1},   {"sim/lib", 2},          {"sim/world", 2},    {"sim/chaos", 4},
+      {"sim/check", 4},    {"sim/metrics", 3},      {"sim/trace", 4},    {"sim/workload", 4},
+      {"sim/protocol", 5}, {"sim/program_node", 6}, {"protocols", 7},    {"sim/run", 7},
+      {"sim/scenario", 8}, {"sim/explore", 9},      {"sim/servers", 10}, {"sim/host", 11},
+      {"sim/report", 12},  {"sim/public", 14},      {"tools", 14},       {"sim/verdict", 6},
+      {"sim/library", 6},  {"sim/os", 1},           {"sim/crashes", 13}};
   return kFloors;
 }
 
@@ -122,9 +122,9 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"yaml-cpp/", {"sim/scenario/"}},
       {"CLI/", {"tools/"}},
       {"nlohmann/",
-       {"tools/", "sim/report/", "sim/crashes/crash_report.", "sim/scenario/", "sim/check/history/json.cpp",
-        "sim/lib/schema/json.cpp", "sim/servers/decoders/postgres_table.cpp",
-        "sim/servers/image/manifest.cpp"}},
+       {"tools/", "sim/report/", "sim/crashes/crash_report.", "sim/scenario/",
+        "sim/check/history/json.cpp", "sim/lib/schema/json.cpp",
+        "sim/servers/decoders/postgres_table.cpp", "sim/servers/image/manifest.cpp"}},
       {"boost/",
        {"sim/base/flat_map.h", "sim/interfaces/kv_store.h", "sim/world/topology.cpp",
         "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp", "sim/check/",

@@ -25,7 +25,9 @@ TEST(EmbeddingPage, HasTheProgramsThatTheTestsBuild) {
 TEST(ProtocolsPage, ListsEveryProtocolAndWhatItsClientsAskFor) {
   const std::string page = protocols_page();
   for (const Protocol* p : all_protocols()) {
-    const std::string begin = fmt::format("\n| [`{0}`]({0}/README.md) | ", p->name);
+    const std::string link = p->real_programs ? fmt::format("../tools/guides/{}.md", p->name)
+                                              : fmt::format("{}/README.md", p->name);
+    const std::string begin = fmt::format("\n| [`{}`]({}) | ", p->name, link);
     const std::size_t at = page.find(begin);
     ASSERT_NE(at, std::string::npos) << "no line begins with " << begin.substr(1);
     const std::string line = page.substr(at + 1, page.find('\n', at + 1) - at - 1);

@@ -5,9 +5,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/check/history/run_history.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
-#include "sim/trace/jepsen_history.h"
 #include "sim/workload/workload.h"
 #include "tests/support/scenarios.h"
 
