@@ -47,6 +47,10 @@ std::string_view name_of(ExperimentRecord::Outcome outcome) {
   return kOutcomeNames.at(static_cast<std::size_t>(outcome));
 }
 
+std::string_view text_of(ExperimentRecord::Outcome outcome) {
+  return outcome == ExperimentRecord::Outcome::kNotStruck ? "not injected" : name_of(outcome);
+}
+
 std::string counts_of(const ExperimentRecords& records) {
   using enum ExperimentRecord::Outcome;
   std::map<ExperimentRecord::Outcome, std::size_t> counts;
@@ -54,7 +58,7 @@ std::string counts_of(const ExperimentRecords& records) {
   std::string text;
   for (const auto outcome : {kPassed, kFailed, kUndecided, kNotStruck, kUntried}) {
     if (outcome == kUndecided && counts[outcome] == 0) continue;
-    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", counts[outcome], name_of(outcome));
+    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", counts[outcome], text_of(outcome));
   }
   return text;
 }

@@ -28,11 +28,13 @@ struct ExperimentRecord {
   void add(const ExperimentRecord& other);
   bool operator==(const ExperimentRecord&) const = default;
 };
+/// JSON has the name, and people get the text.
 std::string_view name_of(ExperimentRecord::Outcome outcome);
+std::string_view text_of(ExperimentRecord::Outcome outcome);
 
 /// By trigger and fault.
 using ExperimentRecords = std::map<std::pair<std::string, std::string>, ExperimentRecord>;
-/// Returns "31 passed, 1 failed, 2 not struck, 90 untried".
+/// Returns "31 passed, 1 failed, 2 not injected, 90 untried".
 std::string counts_of(const ExperimentRecords& records);
 
 /// Writes one line for each. The parser ignores all other lines.

@@ -29,7 +29,7 @@ void require_strikes(std::span<const ExperimentRecord> records, Result& result) 
     result.checks.push_back({std::string(verdict::kProgress),
                              "run",
                              result.verdict,
-                             fmt::format("experiment {} did not strike: {}", i + 1, reason),
+                             fmt::format("experiment {} was not injected: {}", i + 1, reason),
                              {}});
   }
 }

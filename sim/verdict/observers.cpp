@@ -64,7 +64,8 @@ std::vector<ObservedCheck> observed_checks() {
        "After `workload.within`, an assertion of `verify` does not hold for some round at some "
        "instance, or a text with its identifier is gone. Or the effect of a refusable request "
        "shows "
-       "after its refusal, or an instance that may not be a standby does not serve.",
+       "after its refusal, or an instance that may not be a standby does not serve. Outside JSON, "
+       "a value needs 3 characters to be recognised, and the order of up to 20 values is compared.",
        "A request without assertions shows a round in other fields than at first, or `verify` "
        "answers alike before and after a round. Or a failure depends on `workload.refusable`, on "
        "`workload.standbys`, on `workload.logged_out`, on whether a list has pages, or on a "
@@ -74,15 +75,21 @@ std::vector<ObservedCheck> observed_checks() {
       check_of_deliveries("at-least-once", false),
       {kLeaks,
        "A resource grew by at least one for every four faults in each batch of a fault with "
-       "`times` and `confirm`, and does not grow without faults.",
-       "", "No such fault was repeated to its end, or a suspected leak could not be confirmed."},
+       "`times` and `confirm`, and does not grow without faults. `times` is one batch and "
+       "`confirm` is two. After each of these keys, the count stayed during 65s of load.",
+       "",
+       "No such fault was repeated to its end, or a suspected leak could not be confirmed. A "
+       "series also ends if fewer than 10 requests come before a pause of 12s."},
       {kInterleavings,
        "Two interleaved routes of `workload.serializable` had an outcome that neither serial order "
-       "has.",
+       "has. It recurred in 3 further trials, which wait for 1.5s before they read back.",
        "The faults ended during the comparison, or the orders could not be compared.",
        "No two such routes were interleaved."},
-      {kNoDeadlock, "Threads wait for each other's locks in a cycle, without a timeout.", "",
-       "No thread was switched at a lock."},
+      {kNoDeadlock,
+       "Threads wait for each other's locks in a cycle, without a timeout, for 1s. Any thread may "
+       "release a semaphore or a lock of Python, so that time is 30s unless the same code has been "
+       "seen to release its own lock.",
+       "", "No thread was switched at a lock."},
       {kUntested, "",
        "A check was not evaluated, although `check:` lists it, a key of the scenario promises it, "
        "or no other check of a real server's history was."},

@@ -179,14 +179,17 @@ Rule rule_of_intermittent_errors(std::string_view check) {
       check, "intermittent errors", kUnknown, intermittent_errors,
       fmt::format("A kind of request succeeded {} or more times before the faults and never "
                   "failed, but after the recovery time it fails in {} or more spells, too often "
-                  "for chance. Clients that retry, and `serving: any`, turn this rule off.",
+                  "for chance: 26% of the requests after 10 successes, or 3% after 100. Chance "
+                  "explains so clean a start in at most 5% of the runs. Clients that retry, and "
+                  "`serving: any`, turn this rule off.",
                   kEnough, kSpells)};
 }
 
 Rule rule_of_avoided_server(std::string_view check) {
   return {check, "avoided server", kUnknown, avoided_server,
           "With `serving: all`, the last request to a real server failed, and it has served none "
-          "since the faults, for example because a proxy has ejected it."};
+          "since the faults, for example because a proxy has ejected it. The audit waits for such "
+          "a server until 40s after the faults."};
 }
 
 std::vector<Rule> rules_of_recovery() {

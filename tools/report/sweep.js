@@ -110,8 +110,8 @@ function experiments() {
     for (const row of search.rows) triggers.get(row.trigger).set(row.fault, marks[row.outcome]);
     const faults = [...new Set(search.rows.map((row) => row.fault))].sort();
     const rows = [...triggers].map(([trigger, own]) => [trigger, ...faults.map((fault) => own.get(fault) ?? "")]);
-    const meanings = Object.entries(marks).map(([outcome, mark]) => `${mark} ${outcome}`);
-    const omitted = search.left_out.map((kind) => ` Left out: ${kind}.`).join("");
+    const meanings = Object.entries(marks).map(([outcome, mark]) => `${mark} ${outcome.replace("struck", "injected")}`);
+    const omitted = search.left_out.map((kind) => ` Omitted: ${kind}.`).join("");
     const legend = element("p", { class: "dim" }, `${meanings.join(", ")}. An empty cell is no experiment.${omitted}`);
     const title = result.scenarios.length > 1 ? `Experiments of ${name}` : "Experiments";
     return [section(title, legend, table(["trigger", ...faults], rows))];

@@ -53,8 +53,7 @@ std::vector<std::string> experiment_lines(const SweepSummary& summary, std::uint
         fmt::format("  {} ({}) failed only in an earlier sweep; replay that run to confirm a fix",
                     standard_fault_name(old.fault), old.trigger));
   }
-  for (const std::string& omission : omissions_of(swept))
-    lines.push_back("  left out: " + omission);
+  for (const std::string& omission : omissions_of(swept)) lines.push_back("  omitted: " + omission);
   return lines;
 }
 

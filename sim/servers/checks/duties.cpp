@@ -84,7 +84,7 @@ DeclaredDuties all_duties(const Run& run, bool is_swarm) {
   if (is_swarm) std::ranges::copy(cluster_duties(run), std::back_inserter(duties));
   const bool has_struck = c.evidence().disturbances.any(&verdict::Disturbance::has_struck);
   if (is_swarm && std::ranges::none_of(scenario.swarm, excludes_all_faults))
-    duties.push_back({"injected a fault", has_struck ? "" : "none struck"});
+    duties.push_back({"injected a fault", has_struck ? "" : "none had an effect"});
   // With `survives`, the scenario has said which losses excuse its services.
   if (std::ranges::any_of(application.services, &verdict::Service::has_health_check) &&
       !scenario.promise.survives) {

@@ -83,7 +83,7 @@ void name_blind_audit(const Run& run, const std::vector<Operation>& operations,
     if (check == nullptr || check->violations.empty()) continue;
     if (check->name != verdict::kRunning && check->name != verdict::kRecovery) continue;
     check->violations.front().message +=
-        "\nthe audit was blind: nothing could be read after a majority of the servers had "
+        "\ndata may be lost too: nothing could be read after a majority of the servers had "
         "restarted; if the cluster then needs an operator, name that action in `promise.repair`";
     return;
   }

@@ -111,7 +111,7 @@ std::string why_episode_is_incomplete(const Run& run, std::size_t entry) {
       !(is_skipped || bind_parameters<servers::Parameters>(s.parameters).requires_strikes))
     return "";
   const std::string why = why_entry_missed(run, entry);
-  return why.empty() ? "" : fmt::format("episode {} did not strike: {}", step.episode, why);
+  return why.empty() ? "" : fmt::format("episode {} was not injected: {}", step.episode, why);
 }
 
 std::vector<std::string> notes_on_unstruck(const Run& run) {
@@ -136,10 +136,12 @@ std::vector<std::string> notes_on_unstruck(const Run& run) {
     if (has_struck(record, i) || (run.scenario().progress && !entry.is_generated)) continue;
     const std::string fault(standard_fault_name(name_of(entry.one_of.front())));
     if (entry.episode == 0) {
-      groups["faults that never struck"].push_back(entry.is_generated ? fault : entry.spelled);
+      groups["faults that were never injected"].push_back(entry.is_generated ? fault
+                                                                             : entry.spelled);
     } else if (named.insert(entry.episode).second) {
-      groups[entry.episode > journal.episodes.number ? never_began
-                                                     : "episodes with a fault that never struck"]
+      groups[entry.episode > journal.episodes.number
+                 ? never_began
+                 : "episodes with a fault that was never injected"]
           .push_back(fmt::format("{} ({})", entry.episode, fault));
     }
   }

@@ -151,7 +151,8 @@ struct Parameters {
 
   constexpr void search_parameters(auto& p) {
     p("requires_strikes", requires_strikes,
-      "whether a run is unknown unless each fault of its episodes strikes, as with --experiment",
+      "whether a run is unknown unless each fault of its episodes is injected, as with "
+      "--experiment",
       kNotDrawn);
     size_parameters(p);
     cluster_parameters(p);

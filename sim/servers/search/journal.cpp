@@ -169,7 +169,7 @@ class Journal final : public ExperimentJournal {
     if (!dropped_.empty())
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
-      lines += fmt::format("further points (the table is limited to {} rows)\n", kMostRows);
+      lines += fmt::format("further points (a sweep is limited to {} experiments)\n", kMostRows);
     if (!pilot_.audit_failure.empty()) {
       lines += fmt::format(
           "load after an audit (in the pilot run, {}; that is a bug unless the final commands "

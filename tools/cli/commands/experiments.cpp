@@ -53,7 +53,7 @@ SweepSummary fresh_table(const ScenarioOptions& options) {
 std::string table_text(const ExperimentRecords& records) {
   std::map<std::string, std::map<std::string, std::string>> groups;
   for (const auto& [name, record] : records) {
-    std::string outcome(name_of(record.outcome));
+    std::string outcome(text_of(record.outcome));
     if (!record.reason.empty()) outcome += fmt::format(" ({})", record.reason);
     std::string& faults = groups[record.trigger][outcome];
     faults += fmt::format("{}{}", faults.empty() ? "" : ", ", standard_fault_name(record.fault));

@@ -135,7 +135,7 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
   }
   std::set<std::string> changes;
   for (const auto& [service, name, reason] : repairs) {
-    if (name.empty()) changes.insert(fmt::format("{} is left out: {}.", service, reason));
+    if (name.empty()) changes.insert(fmt::format("{} is omitted: {}.", service, reason));
     else if (std::ranges::count(key.without, service) == 0)
       changes.insert(fmt::format("{} runs without `{}`: {}.", service, name, reason));
   }

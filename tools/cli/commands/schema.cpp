@@ -3,6 +3,7 @@
 
 #include "sim/scenario/scenario_reader.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/help/glossary.h"
 #include "tools/cli/help/rules.h"
 
 namespace seedbed::cli {
@@ -11,7 +12,7 @@ namespace {
 
 struct SchemaOptions {
   std::vector<std::string> plugins;
-  bool markdown = false, checks = false;
+  bool markdown = false, checks = false, glossary = false;
 };
 
 }  // namespace
@@ -19,6 +20,7 @@ struct SchemaOptions {
 static int schema(const SchemaOptions& options) {
   load_plugins(options.plugins);
   if (options.checks) fmt::print("{}", reference_of_checks());
+  else if (options.glossary) fmt::print("{}", glossary_page());
   else fmt::print("{}", options.markdown ? scenario_reference() : scenario_schema() + "\n");
   return kAsExpected;
 }
@@ -28,6 +30,7 @@ void add_schema_command(CLI::App& app, int& exit_code) {
       add_command(app, "schema", "Print the JSON Schema for scenario files", schema, exit_code);
   add_plugins(*command, options.plugins);
   command->add_flag("--checks", options.checks, "print the rules of all checks as Markdown");
+  command->add_flag("--glossary", options.glossary, "print the glossary as Markdown");
   command->add_flag("--markdown", options.markdown,
                     "print a reference of all scenario keys in Markdown instead");
 }

@@ -1,5 +1,10 @@
 #include "tools/cli/help/glossary.h"
 
+#include <fmt/format.h>
+
+#include <cctype>
+#include <map>
+
 namespace seedbed::cli {
 
 namespace {
@@ -90,7 +95,7 @@ constexpr GlossaryEntry kGlossary[] = {
      "timers and disk writes between it and the simulator."},
     {"point", "",
      "A system call of a real server that has an effect outside its process, such as a write, a "
-     "sync or a send. The condition `reaches \"TEXT\"` makes a fault strike right before it."},
+     "sync or a send. The condition `reaches \"TEXT\"` injects a fault right before it."},
     {"pilot", "pilot run",
      "The run with which a swarm of real programs begins. It lists the points that the servers "
      "reach and measures how long they take to recover, so that the seeds can aim their faults."},
@@ -103,14 +108,54 @@ constexpr GlossaryEntry kGlossary[] = {
      "`episode` number. The next episode begins once the service works again."},
     {"audit", "final audit",
      "The operations that a built-in workload makes after the faults have ended, to check that "
-     "the service works again. Runs of test commands have their own final commands instead."},
+     "the service works again and has kept its data. Runs of test commands have their own final "
+     "commands instead."},
+    {"recovery time", "",
+     "The time after a fault within which the service must work again. The key `promise.recovery` "
+     "sets it, and the check `recovery` enforces it."},
+    {"disturbance", "",
+     "Something that happened in a run and can explain a failed request: a fault that had an "
+     "effect, a lost packet or a very late one. A setting alone is no disturbance."},
+    {"exemption", "",
+     "A reason why a protocol model need not recover or keep its writes in a run, such as the loss "
+     "of its majority. The result lists the check as not checked, with that reason."},
+    {"journal", "",
+     "The record of the experiments that sweeps have tried, and of their outcomes. `sweep --out` "
+     "stores it, and `sweep --journal` continues from it after the programs have changed."},
     {"duty", "duties",
      "Something that must be seen to work before a test passes. In the final audit, each kind of "
      "operation must succeed again. In a sweep of real servers, each declared test command, "
      "action and upgrade must complete in at least one run. Otherwise the sweep is UNKNOWN, and "
      "its JSON lists what is missing under `unmet_duties`."},
+    {"real program", "",
+     "An unmodified Linux program, such as a server, that runs in the simulation. In contrast, a "
+     "protocol model is written in C++ for the simulator."},
+    {"boot", "",
+     "The start of a run of real servers, before any fault or test. It lasts for `with.warmup`, "
+     "and in an application until every service is up. One boot can serve several experiments."},
+    {"stub", "stubs",
+     "A built-in service that answers in place of an outside API or a mail server, and records "
+     "the calls that it receives. A group becomes one with `like: stub` or `like: smtp`."},
+    {"HTTP round", "",
+     "One pass of a client through the requests of the workload `http`, with a new identifier. It "
+     "is accepted if every request gets the expected response."},
+    {"HTTP route", "",
+     "A group of similar requests, such as `GET /orders/*` or `INSERT orders`. Faults on requests "
+     "and objectives name a route, and `run --verbose` lists them."},
+    {"conversation", "",
+     "Requests of the workload `http` that depend on each other, through a login, cookies or a "
+     "value that an earlier response has supplied."},
+    {"standby instance", "",
+     "An instance of a service that correctly refuses requests while another one serves them. "
+     "`workload.standbys` names the services that have such instances."},
+    {"thread hold", "",
+     "A short delay of one thread of a real program at a system call or a lock, which lets other "
+     "threads overtake it. The fault `hold_threads` and `seedbed test` make such holds."},
+    {"final command", "",
+     "A test command that checks the outcome after the faults have ended. Its name begins with "
+     "eventually_ or finally_."},
     {"driver", "",
-     "A test command that sends requests to an application while faults strike. Its name begins "
+     "A test command that sends requests to an application during the faults. Its name begins "
      "with parallel_driver_, serial_driver_ or singleton_driver_."},
     {"template", "test template",
      "A subfolder of test commands, which is a separate test of an application. Each seed chooses "
@@ -158,5 +203,20 @@ constexpr GlossaryEntry kGlossary[] = {
 }  // namespace
 
 std::span<const GlossaryEntry> glossary() { return kGlossary; }
+
+std::string glossary_page() {
+  std::map<std::string, const GlossaryEntry*> sorted;
+  for (const GlossaryEntry& entry : kGlossary) {
+    std::string key(entry.name);
+    for (char& c : key) c = static_cast<char>(std::tolower(c));
+    sorted[key] = &entry;
+  }
+  std::string page =
+      "# Glossary\n\n`seedbed schema --glossary` generates this page, and `seedbed explain TERM` "
+      "prints one definition.\n";
+  for (const auto& [key, entry] : sorted)
+    page += fmt::format("\n## {}\n\n{}\n", entry->name, entry->definition);
+  return page;
+}
 
 }  // namespace seedbed::cli

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <span>
+#include <string>
 #include <string_view>
 
 namespace seedbed::cli {
@@ -14,5 +15,7 @@ struct GlossaryEntry {
 };
 
 std::span<const GlossaryEntry> glossary();
+/// Returns tools/guides/glossary.md.
+std::string glossary_page();
 
 }  // namespace seedbed::cli

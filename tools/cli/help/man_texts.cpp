@@ -92,8 +92,9 @@ constexpr ManText kManTexts[] = {
        {"Hunt in two of them", "hunt etcd redis --budget 5min"}}}},
     {"experiments",
      "Lists the faults that a swarm tries on real servers, by their triggers. For a scenario, it "
-     "records a pilot run and lists the first rows. For the database of a sweep, it also lists the "
-     "rows that the runs have added, and what became of each.",
+     "records a pilot run and lists the first experiments. For the database of a sweep, it also "
+     "lists the "
+     "ones that the runs have added, and what became of each.",
      {{{"List the experiments for etcd",
         "experiments scenarios/servers/etcd/linearizable-reads.yaml"}}}},
     {"merge",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Places a few orders while faults strike, and records those that the shop has accepted."""
+"""Places a few orders under faults, and records those that the shop has accepted."""
 import os
 import random
 import time
