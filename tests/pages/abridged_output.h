@@ -12,6 +12,11 @@
 
 namespace seedbed::testing {
 
+/// A block of the language `console` shows only some lines of its commands' output.
+inline bool has_abridged_output(const std::string& page) {
+  return page.find("\n```console\n") != page.npos;
+}
+
 /// Ignores numbers, and the line breaks that depend on them.
 inline void expect_lines_of(const Command& command, const Outcome& outcome) {
   const auto words_of = [](const std::string& text) {

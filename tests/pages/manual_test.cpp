@@ -48,6 +48,10 @@ std::vector<std::string> prose_of(const std::string& page) {
 /// Each has a standard equivalent, such as "network conditions", "Byzantine node" or "in flight".
 const std::set<std::string> kNonstandardTerms = {"anew",
                                                  "cheapest",
+                                                 "dealt",
+                                                 "strike",
+                                                 "strikes",
+                                                 "struck",
                                                  "dies by",
                                                  "drawn",
                                                  "for good",

@@ -7,6 +7,7 @@
 #include <regex>
 
 #include "tests/cli/command_line.h"
+#include "tests/pages/abridged_output.h"
 #include "tests/pages/page.h"
 #include "tests/support/scenarios.h"
 #include "tests/support/temporary_folder.h"
@@ -102,6 +103,9 @@ TEST_P(Pages, ShowWhatTheirCommandsPrint) {
 std::vector<std::string> unabridged_pages() {
   std::vector<std::string> pages = pages_in(source_dir());
   std::erase(pages, "README.md");  // readme_test.cpp runs its commands.
+  std::erase_if(pages, [](const auto& page) {
+    return has_abridged_output(slurp(source_dir() + "/" + page));
+  });
   return pages;
 }
 
