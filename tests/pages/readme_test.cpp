@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <sstream>
 
@@ -38,7 +39,7 @@ class Readme : public ::testing::Test {
 
   const TemporaryFolder root_;
   const std::string page_ = slurp(source_dir() + "/README.md");
-  /// The first two commands and the last two have tests of their own.
+  /// The first two commands and that of the real bug have tests of their own.
   const std::vector<Command> commands_ = commands_of(page_);
 };
 
@@ -68,10 +69,15 @@ void expect_exact_lines_of(const Command& command, const Outcome& outcome) {
   }
 }
 
+bool shows_the_real_bug(const Command& command) {
+  return command.text.find("pysyncobj") != std::string::npos;
+}
+
 TEST_F(Readme, ItsExamplesPrintWhatItShows) {
   SEEDBED_NEEDS("python3");
   ASSERT_GT(commands_.size(), 4U);
-  for (auto command = commands_.begin() + 2; command != commands_.end() - 2; ++command) {
+  for (auto command = commands_.begin() + 2; command != commands_.end(); ++command) {
+    if (shows_the_real_bug(*command)) continue;
     const Outcome outcome = run(command->text);
     const bool runs_the_shop = command->text.starts_with("seedbed run build/shop");
     const bool finds_a_bug = runs_the_shop || command->text.starts_with("seedbed sweep");
@@ -82,16 +88,19 @@ TEST_F(Readme, ItsExamplesPrintWhatItShows) {
 
 class RealBugOnDebianServers : public Readme, public ::testing::WithParamInterface<int> {};
 
-TEST_P(RealBugOnDebianServers, DamagesTheRowsThatTheReadmeShows) {
-  SEEDBED_NEEDS("npm");
-  const Outcome outcome = run(commands_.end()[-2].text + " && " + commands_.back().text);
+TEST_P(RealBugOnDebianServers, LosesTheWriteThatTheReadmeShows) {
+  if (run("/usr/bin/python3 -c 'import pysyncobj'").code != 0)
+    GTEST_SKIP() << "python3-pysyncobj is not installed";
+  const auto command = std::ranges::find_if(commands_, shows_the_real_bug);
+  ASSERT_NE(command, commands_.end());
+  const Outcome outcome = run(command->text);
   ASSERT_EQ(outcome.code, 1) << outcome.out << outcome.err;
-  expect_lines_of(commands_.back(), outcome);
+  expect_lines_of(*command, outcome);
 }
 
-// `tools/test --servers` installs npm for a test with this name.
+// `tools/test --servers` installs the library for a test with this name.
 INSTANTIATE_TEST_SUITE_P(Readme, RealBugOnDebianServers, ::testing::Values(0),
-                         [](const auto&) { return "servers_ladybug_example"; });
+                         [](const auto&) { return "servers_pysyncobj_example"; });
 
 }  // namespace
 }  // namespace seedbed::testing

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <regex>
@@ -35,32 +36,41 @@ void follow(const std::string& guide) {
   const TemporaryFolder folder;
   std::filesystem::create_directory(folder / "bin");
   std::filesystem::create_symlink(binary(), folder / "bin/seedbed");
-  std::filesystem::create_directory_symlink(source_dir() + "/scenarios", folder / "scenarios");
+  for (const char* name : {"scenarios", "tests"})
+    std::filesystem::create_directory_symlink(source_dir() + "/" + name, folder / name);
   write_files_of(page, folder);
   const std::vector<Command> commands = commands_of(page);
   ASSERT_THAT(commands, ::testing::Not(::testing::IsEmpty()));
   for (const Command& command : commands) {
     // The system's Python starts faster than one with many packages.
-    const Outcome outcome = shell("cd '" + folder / "." + "' && XDG_CACHE_HOME=$PWD/cache " +
-                                  "PATH=$PWD/bin:/usr/bin:$PATH " + command.text);
+    const Outcome outcome = shell("cd '" + folder / "." + "' && export XDG_CACHE_HOME=$PWD/cache " +
+                                  "PATH=$PWD/bin:/usr/bin:$PATH && " + command.text);
     ASSERT_EQ(outcome.code, exit_code_shown_for(command))
         << command.text << outcome.out << outcome.err;
     expect_lines_of(command, outcome);
   }
 }
 
-constexpr const char* kGuideWithEtcd = "tools/guides/clusters.md";
+struct GuideWithServer {
+  std::string page, program;
+  std::string test;  // `tools/test --servers` installs the system in this name.
+};
+
+const GuideWithServer kGuidesWithServers[] = {
+    {"tools/guides/clusters.md", "etcdctl", "servers_etcd_members"},
+    {"tools/guides/bugs.md", "npm", "servers_ladybug_example"}};
 
 std::vector<std::string> guides_without_servers() {
   std::vector<std::string> pages = pages_in(source_dir());
   std::erase_if(pages, [](const std::string& page) {
-    return page == kGuideWithEtcd || !has_abridged_output(slurp(source_dir() + "/" + page));
+    return std::ranges::count(kGuidesWithServers, page, &GuideWithServer::page) > 0 ||
+           !has_abridged_output(slurp(source_dir() + "/" + page));
   });
   return pages;
 }
 
 class WorkedExamples : public ::testing::TestWithParam<std::string> {};
-class WorkedExamplesOnDebianServers : public WorkedExamples {};
+class WorkedExamplesOnDebianServers : public ::testing::TestWithParam<GuideWithServer> {};
 
 TEST_P(WorkedExamples, PrintWhatTheGuideShows) {
   SEEDBED_NEEDS("python3");
@@ -68,15 +78,15 @@ TEST_P(WorkedExamples, PrintWhatTheGuideShows) {
 }
 
 TEST_P(WorkedExamplesOnDebianServers, PrintWhatTheGuideShows) {
-  SEEDBED_NEEDS("etcd");
-  SEEDBED_NEEDS("etcdctl");
-  follow(GetParam());
+  SEEDBED_NEEDS(GetParam().program);
+  follow(GetParam().page);
 }
 
 INSTANTIATE_TEST_SUITE_P(Manual, WorkedExamples, ::testing::ValuesIn(guides_without_servers()),
                          [](const auto& tested) { return test_name(tested.param); });
-INSTANTIATE_TEST_SUITE_P(Manual, WorkedExamplesOnDebianServers, ::testing::Values(kGuideWithEtcd),
-                         [](const auto&) { return "servers_etcd_members"; });
+INSTANTIATE_TEST_SUITE_P(Manual, WorkedExamplesOnDebianServers,
+                         ::testing::ValuesIn(kGuidesWithServers),
+                         [](const auto& tested) { return tested.param.test; });
 
 }  // namespace
 }  // namespace seedbed::testing
