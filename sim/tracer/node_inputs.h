@@ -27,8 +27,10 @@ std::uint64_t hash_fields(const auto&... values) {
 
 /// The bindings stop compiling when a field is added.
 inline std::uint64_t input_hash(const SwitchOptions& options) {
-  const auto& [hold, names, lengths, odds, is_everywhere, includes_jobs] = options;
-  return hash_fields(hold, names, lengths, odds, is_everywhere, includes_jobs);
+  const auto& [hold, names, lengths, odds, is_everywhere, includes_jobs, is_steady, at_inversion] =
+      options;
+  return hash_fields(hold, names, lengths, odds, is_everywhere, includes_jobs, is_steady,
+                     at_inversion);
 }
 /// The path of a log does not affect a program.
 inline std::uint64_t input_hash(const ProgramOptions& options) {

@@ -15,10 +15,13 @@ struct SwitchOptions {
   /// occurrence. If there is no list, they are drawn.
   std::optional<std::vector<std::string>> names = {};
   std::vector<Nanoseconds> lengths = {};  // Of those holds. With 0 or none, `hold` applies.
-  std::uint64_t odds = 4;                 // About one in so many stops is drawn.
+  std::uint64_t odds = 4;                 // At first, one in so many stops is a hold.
   /// Otherwise only locks and channels are stops, and each hold has the longest time.
   bool is_everywhere = false;
   bool includes_jobs = false;  // On a server, jobs are health checks and actions, which are spared.
+  bool is_steady = false;      // Otherwise holds become rarer as they add up.
+  /// A thread in the middle of a lock inversion is held for at least this time.
+  Nanoseconds at_inversion = 250 * kMillisecond;
 };
 
 struct ThreadSwitch {

@@ -85,8 +85,10 @@ std::map<std::string, std::string> request_fault_duties(const Run& run) {
             ? "{} ({}) made no hold; the code may have changed, so remove `holds`"
         : is_race ? "{} ({}) had no effect; `seedbed experiments` lists what can race"
                   : "{} met no request `{}`; --verbose lists the routes";
+    const bool is_hold = fault.kind == &kHoldThreads || fault.kind == &kSwitchThreads;
+    const char* const what = is_hold ? "applied {} ({})" : "applied {} to {}";
     const auto duty =
-        duties.try_emplace(fmt::format("applied {} to {}", fault.name, fault.subject),
+        duties.try_emplace(fmt::format(fmt::runtime(what), fault.name, fault.subject),
                            fmt::format(fmt::runtime(miss), fault.name, fault.subject));
     if (fault.has_struck) duty.first->second.clear();
   }

@@ -113,8 +113,8 @@ struct Parameters {
         .known_as("go_direct_io");
     p("processors", processors, "number of CPUs reported to the programs", 1U, 64U, kNotDrawn);
     p("shuffle", shuffle,
-      "whether the seed may let other threads go first at any system call, and gives calls a small "
-      "cost",
+      "whether the seed may hold a thread for some microseconds at any system call, so that others "
+      "go first",
       " | true");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
     p("exits", exits,

@@ -93,7 +93,8 @@ void begin_holds(World& world, Firing& firing) {
     const std::uint64_t first = firing.rng.below(kPowersOfOdds);
     odds = std::uint64_t{2} << std::min(first, firing.rng.below(kPowersOfOdds));
   }
-  start_holds(world, firing, {.hold = longest.count(), .odds = odds, .is_everywhere = true},
+  start_holds(world, firing,
+              {.hold = longest.count(), .odds = odds, .is_everywhere = true, .at_inversion = 0},
               "at any stop");
 }
 

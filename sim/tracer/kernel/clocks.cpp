@@ -29,7 +29,6 @@ void NodeClocks::start(Clocks now, Nanoseconds delay) {
 }
 
 bool NodeClocks::set(Clocks now) {
-  constexpr Nanoseconds kLargestLead = 2 * kMillisecond;
   const Nanoseconds world = now.monotonic + kUptime;
   const Nanoseconds old_offset = wall() - monotonic();
   // Reading the clock advances it, so the program may be slightly ahead of the world.

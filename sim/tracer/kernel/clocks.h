@@ -33,6 +33,8 @@ class NodeClocks {
   /// Whether reads have taken the clocks as far ahead of the world as they may be.
   bool is_far_ahead() const { return page_->monotonic >= page_->limit; }
 
+  /// The monotonic clock would show this time if it were not ahead.
+  Nanoseconds world() const { return page_->limit - kLargestLead; }
   Nanoseconds monotonic() const { return page_->monotonic; }
   Nanoseconds wall() const { return page_->wall; }
   Deadline after(Nanoseconds duration) const { return {later(monotonic(), duration)}; }
@@ -50,6 +52,7 @@ class NodeClocks {
  private:
   /// The monotonic clock does not start at 0, because Go treats that as a broken clock.
   static constexpr Nanoseconds kUptime = 1'000 * kSecond;
+  static constexpr Nanoseconds kLargestLead = 2 * kMillisecond;
 
   std::string file_;
   Nanoseconds epoch_;

@@ -22,8 +22,7 @@ class HoldRule {
     std::string site;
     std::uint64_t context = 0;  // It tells apart the callers of one site.
     std::uint64_t rarity = 1;   // It multiplies the odds. With 0, the first holds are certain.
-    bool is_packet =
-        false;  // In half of the seeds, each one has at least a short hold: its latency.
+    bool is_packet = false;     // In half of the seeds, each one has a latency.
   };
 
   HoldRule(SwitchOptions options, std::uint64_t seed) : options_(std::move(options)), seed_(seed) {
@@ -44,7 +43,7 @@ class HoldRule {
   /// Counts the stop, and returns its hold if it has one.
   std::optional<ThreadSwitch> decide(const Stop& stop) {
     Site& site = sites_[stop.site];
-    ThreadSwitch hold = {stop.site + " #" + std::to_string(++site.stops)};
+    ThreadSwitch hold = {name_of(stop.site, ++site.stops)};
     if (options_.names) {
       const auto listed = listed_.find(listed_.contains(hold.name) ? hold.name : stop.site);
       hold.hold = listed == listed_.end() ? 0 : listed->second;
@@ -52,17 +51,9 @@ class HoldRule {
     }
     constexpr std::uint64_t kMostCertainHolds = 8;
     std::uint64_t& earlier = site.holds_by_context[stop.context];
-    // Fading odds leave time for the rare sites. Constant ones reach a busy site at a rare moment.
-    const bool fades = !options_.is_everywhere || draw("fades") % 4 != 0;
-    const std::uint64_t of_site = site.holds * site.holds / (options_.is_everywhere ? 64 : 4);
-    const std::uint64_t odds =
-        options_.odds * stop.rarity + (fades ? earlier * earlier + of_site : 0);
-    // The odds also double with the time that was held, which therefore grows only logarithmically.
-    constexpr Nanoseconds kHoldsPerDoubling = 32, kMostDoublings = 24;
-    const Nanoseconds doublings =
-        std::min(held_ / options_.hold / kHoldsPerDoubling, kMostDoublings);
     const std::uint64_t bits = draw(hold.name);
-    if (stop.rarity == 0 ? earlier >= kMostCertainHolds : bits % (odds << doublings) != 0) {
+    if (stop.rarity == 0 ? earlier >= kMostCertainHolds
+                         : bits % odds_at(site, earlier, stop.rarity) != 0) {
       if (!stop.is_packet || draw("latency") % 2 != 0) return std::nullopt;
       constexpr Nanoseconds kLongestLatency = 500 * kMicrosecond;
       const auto most =
@@ -76,11 +67,38 @@ class HoldRule {
     return hold;
   }
 
+  /// Returns how many of the next stops at a site have no hold, up to `most`.
+  std::uint64_t stops_before_hold(const std::string& site, std::uint64_t most) {
+    SEEDBED_ASSERT(options_.is_steady && !options_.names, "only steady odds are known in advance");
+    const std::uint64_t next = sites_[site].stops + 1;
+    std::uint64_t stops = 0;
+    while (stops < most && draw(name_of(site, next + stops)) % options_.odds != 0) ++stops;
+    return stops;
+  }
+  /// Counts stops that are known to have no hold.
+  void pass(const std::string& site, std::uint64_t stops) { sites_[site].stops += stops; }
+
  private:
   struct Site {
     std::uint64_t stops = 0, holds = 0;
     std::map<std::uint64_t, std::uint64_t> holds_by_context;
   };
+
+  static std::string name_of(const std::string& site, std::uint64_t stop) {
+    return site + " #" + std::to_string(stop);
+  }
+
+  /// `earlier` counts the holds with the same context.
+  std::uint64_t odds_at(const Site& site, std::uint64_t earlier, std::uint64_t rarity) const {
+    if (options_.is_steady) return options_.odds * rarity;
+    // Fading odds leave time for the rare sites. Constant ones reach a busy site at a rare moment.
+    const bool fades = !options_.is_everywhere || draw("fades") % 4 != 0;
+    const std::uint64_t of_site = site.holds * site.holds / (options_.is_everywhere ? 64 : 4);
+    // The odds also double with the time that was held, which therefore grows only logarithmically.
+    constexpr Nanoseconds kHoldsPerDoubling = 32, kMostDoublings = 24;
+    return (options_.odds * rarity + (fades ? earlier * earlier + of_site : 0))
+           << std::min(held_ / options_.hold / kHoldsPerDoubling, kMostDoublings);
+  }
 
   /// The lengths are whole microseconds, and about uniform on a logarithmic scale.
   Nanoseconds length_for(std::uint64_t bits) const {

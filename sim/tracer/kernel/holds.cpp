@@ -2,8 +2,8 @@
 // library, and at Go's locks and channels.
 //
 // A held thread is runnable, but does not get the processor. So it stays queued, and no signal or
-// deadline affects it. SIGSTOP is a hold without a deadline. `shuffle` makes holds without a
-// length, which end as soon as the other threads that can run have had a slice.
+// deadline affects it. SIGSTOP is a hold without a deadline. The faults and `shuffle` differ only
+// in the options that they give to the rule.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -125,7 +125,6 @@ bool Kernel::holds_at_go_stop(Task& task) {
 }
 
 bool Kernel::on_breakpoint(Task& task, const Breakpoints::Hit& hit) {
-  constexpr Nanoseconds kHoldOfInversion = 250 * kMillisecond;
   constexpr std::uint64_t kRarityOfInternalLock = 6;
   if (hit.interruption) return on_stop(task, *hit.interruption);
   if (!hit.has_passed || !holding_) return true;
@@ -142,41 +141,34 @@ bool Kernel::on_breakpoint(Task& task, const Breakpoints::Hit& hit) {
   // Further holds would keep the other thread of an inversion from arriving in time.
   if (!made || (!inverts && !rule.options().names && !clocks_.has_passed(holding_->inversion)))
     return true;
-  if (inverts && !rule.options().is_everywhere) {
-    made->hold = std::max(made->hold, kHoldOfInversion);
+  if (inverts) {
+    made->hold = std::max(made->hold, rule.options().at_inversion);
     holding_->inversion = clocks_.after(made->hold);
   }
   made->is_at_followed_lock = true;
   hold(task, *made, [&] { return task.locks.caller; });
+  task.demoted_until = task.held_until.time;
   return false;
 }
 
-// --- Holds without a length
+// --- Shuffling
 
-/// These draws are named by the thread and its count of stops, so the next one is known in advance.
-std::uint64_t Kernel::stops_before_shuffle(const Task& task, std::uint64_t most) const {
-  std::uint64_t stops = 0;
-  while (stops < most &&
-         hash_of(options_.seed, static_cast<std::uint64_t>(task.number), task.stops + stops) %
-                 shuffle_odds() !=
-             0)
-    ++stops;
-  return stops;
+/// The holds are so short that they amount to the cost of the calls: about 1 µs for each one.
+std::optional<HoldRule> Kernel::rule_of_shuffle(int thread) const {
+  constexpr Nanoseconds kLongestPerCall = 8 * kMicrosecond;
+  if (!options_.shuffle) return std::nullopt;
+  const std::uint64_t odds = std::uint64_t{2} << scramble(options_.seed) % 4;
+  return HoldRule({.hold = kLongestPerCall * static_cast<Nanoseconds>(odds),
+                   .odds = odds,
+                   .is_everywhere = true,
+                   .is_steady = true},
+                  hash_of(options_.seed, static_cast<std::uint64_t>(thread)));
 }
 
-/// A thread also pays here for its calls since the last time, some of which have had no stop.
 bool Kernel::shuffles_at(Task& task) {
-  if (!options_.shuffle) return false;
-  const bool is_drawn = stops_before_shuffle(task, 1) == 0;
-  ++task.stops;
-  if (!is_drawn) return false;
-  constexpr std::uint64_t kLeastCost = 200, kMostCost = 2'000;  // In nanoseconds.
-  const std::uint64_t cost =
-      kLeastCost + hash_of(options_.seed, task.stops) % (kMostCost - kLeastCost);
-  clocks_.charge(static_cast<Nanoseconds>(cost * shuffle_odds()));
-  task.gives_way = true;
-  enqueue(task);
-  return true;
+  const auto made = task.shuffle ? task.shuffle->decide({kAnyCall}) : std::nullopt;
+  if (made) task.held_until = clocks_.after(made->hold), enqueue(task);
+  return made.has_value();
 }
 
 // --- The queue
@@ -185,13 +177,11 @@ bool Kernel::shuffles_at(Task& task) {
 /// (Burckhardt et al., ASPLOS 2010). Otherwise it would take back CPython's global lock before the
 /// other thread has reached its own critical section.
 int Kernel::take_next_task() {
-  const auto end_of_hold = [this](int number) {
+  const auto rank = [this](int number) {
     const auto task = tasks_.find(number);
-    return task == tasks_.end() ? 0 : task->second->held_until.time;
+    return task == tasks_.end() ? 0 : task->second->demoted_until;
   };
-  const bool has_priorities = holding_ && !holding_->rule.options().is_everywhere;
-  const auto next =
-      has_priorities ? std::ranges::min_element(queue_, {}, end_of_hold) : queue_.begin();
+  const auto next = holding_ ? std::ranges::min_element(queue_, {}, rank) : queue_.begin();
   const int number = *next;
   queue_.erase(next);
   return number;
@@ -201,12 +191,23 @@ bool Kernel::is_held(const Task& task) const {
   return task.process.is_stopped || !clocks_.has_passed(task.held_until);
 }
 
-/// The thread's slice may have ended the wait of others, which then go first.
-void Kernel::give_way(int number) {
-  ++generation_;
-  enqueue_ready_tasks();
-  const auto place = std::ranges::find(queue_, number);
-  if (place != queue_.end()) std::rotate(place, place + 1, queue_.end());
+/// Ending a turn costs more than a call. So if the next thing to happen is the end of a hold, the
+/// node's clocks may run slightly ahead of the world instead. Returns whether they have.
+bool Kernel::ends_short_hold() {
+  constexpr Nanoseconds kLargestLead = 100 * kMicrosecond;
+  Nanoseconds end = kNever;
+  for (const int number : held_) {
+    const auto task = tasks_.find(number);
+    if (task != tasks_.end() && !task->second->process.is_stopped)
+      end = std::min(end, task->second->held_until.time);
+  }
+  if (end > clocks_.world() + kLargestLead ||
+      NodeClocks::for_world(end) > std::min(wakes(), machine().network().wakes()))
+    return false;
+  clocks_.charge(clocks_.left_until({end}));
+  release_held_tasks();
+  SEEDBED_ASSERT(has_runnable_task(), "the earliest hold must have ended");
+  return true;
 }
 
 void Kernel::release_held_tasks() {

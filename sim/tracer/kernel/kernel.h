@@ -227,6 +227,8 @@ class Kernel final : public RunningProgram {
     Deadline ends = {};        // Once it is set, there are no more holds.
     Deadline inversion = {0};  // A thread waits in the middle of a lock inversion until then.
   };
+  /// A shortcut does not tell its call in advance, so all calls are one site for `shuffle`.
+  static constexpr const char* kAnyCall = "call";
   void set_breakpoints(Task& task);
   void remove_breakpoints();
   void on_new_thread(Task& parent);
@@ -237,11 +239,10 @@ class Kernel final : public RunningProgram {
   bool holds_at_call(Task& task, std::string_view side);
   bool holds_at_go_stop(Task& task);
   bool shuffles_at(Task& task);
-  std::uint64_t shuffle_odds() const { return std::uint64_t{2} << scramble(options_.seed) % 4; }
-  std::uint64_t stops_before_shuffle(const Task& task, std::uint64_t most) const;
+  std::optional<HoldRule> rule_of_shuffle(int thread) const;
   int take_next_task();
   bool is_held(const Task& task) const;
-  void give_way(int number);
+  bool ends_short_hold();
   void release_held_tasks();
   /// Returns whether the task can continue.
   bool on_breakpoint(Task& task, const Breakpoints::Hit& hit);

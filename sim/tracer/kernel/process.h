@@ -36,6 +36,7 @@ struct TracedProcess {
   bool is_sanitized = false;
   Nanoseconds started = 0;  // On the monotonic clock.
   bool is_go = false;
+  bool may_probe_rseq = false;  // The C library does so once after `exec`.
   int nice = 0;
   Account account;
   /// Counts the signals that were sent to it. The tracer asks the kernel only after a change.

@@ -38,11 +38,14 @@ pid_t Kernel::former_id(std::int64_t id) const {
 // --- Creation
 
 Task& Kernel::add_task(TracedProcess& process, pid_t id, int number) {
-  return *(tasks_[number] = std::make_unique<Task>(*this, process, id, number));
+  Task& task = *(tasks_[number] = std::make_unique<Task>(*this, process, id, number));
+  task.shuffle = rule_of_shuffle(number);
+  return task;
 }
 
 void Kernel::on_clone(Task& parent, Stop::Kind kind) {
   const pid_t id = parent.tracee.child();
+  parent.owes_clone = false;
   if (tasks_.size() >= options_.threads) {
     kill(id, SIGKILL);
     while (waitpid(id, nullptr, __WALL) < 0 && errno == EINTR) continue;
@@ -57,7 +60,6 @@ void Kernel::on_clone(Task& parent, Stop::Kind kind) {
     process.parent_thread = parent.number;
     process.is_sanitized = parent.process.is_sanitized;
     parent.pacing.on_fork();
-    if (options_.shuffle) clocks_.charge(100 * kMicrosecond);
     process.nice = parent.process.nice;
     process.account = parent.process.account;
     process.files = parent.process.files;
@@ -92,6 +94,7 @@ void Kernel::on_exec(Task& task) {
                 [&](const auto& file) { return link_of(task.id(), file.first).empty(); });
   std::erase_if(process.timers, [](const auto& timer) { return timer.first >= 0; });
   process.unwinder = {};
+  process.may_probe_rseq = true;
   process.locks = {}, task.locks = {};
   process.shortcuts = {process.shortcuts.may_watch_reads};
   note_close();

@@ -78,10 +78,8 @@ void Kernel::run(Clocks now) {
         }
         has_run = true;
         run_slice(*tasks_.at(number));
-        const auto task = tasks_.find(number);
-        if (task != tasks_.end() && std::exchange(task->second->gives_way, false)) give_way(number);
       }
-    } while (enqueue_ready_tasks());
+    } while (enqueue_ready_tasks() || ends_short_hold());
     const bool made_room =
         has_run && !options_.output_to_log && streams_.drain_output() >= kMuchOutput;
     if (!network.collect() && !made_room) break;
@@ -95,7 +93,7 @@ void Kernel::run(Clocks now) {
     if (task->blocked && !task->waits_for<Blocked::Paused>()) task->pacing.on_idle();
   }
   incidents_.deadlock = deadlocks_.take_confirmed(*this);
-  has_been_idle_ = true;
+  has_been_idle_ |= held_.empty();
 }
 
 // --- Waits
@@ -191,8 +189,8 @@ void Kernel::run_slice(Task& task) {
 /// decision and the call that it lets through.
 void Kernel::run_until_blocked(Task& task) {
   // A thread that has been woken may be late, like a new one.
-  if (task.is_returning && (shuffles_at(task) || (std::exchange(task.is_returning, false) &&
-                                                  holds_at_call(task, "after"))))
+  if (std::exchange(task.is_returning, false) &&
+      (holds_at_call(task, "after") || shuffles_at(task)))
     return;
   if (!prepare(task)) return;
   if (task.deferred && !on_stop(task, *std::exchange(task.deferred, std::nullopt))) return;

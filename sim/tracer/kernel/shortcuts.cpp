@@ -35,7 +35,7 @@ void Kernel::allow_shortcuts(Task& task, std::uint64_t rest_of_slice) {
   TracedProcess& process = task.process;
   if (!process.shortcuts.is_installed || options_.logs_syscalls || has_direct_sockets()) return;
   if (has_closed_ || !task.point_after_call.empty() || syscalls_.needs_next_call(task)) return;
-  if (holds_everywhere() || (options_.shuffle && clocks_.is_far_ahead())) return;
+  if (holds_everywhere() || (task.shuffle && clocks_.is_far_ahead())) return;
   shortcuts::Answers& answers = shortcuts::Answers::of(machine());
   shortcuts::Page& page = *answers.page();
   page.waiter_count = 0;
@@ -45,7 +45,7 @@ void Kernel::allow_shortcuts(Task& task, std::uint64_t rest_of_slice) {
     page.waiters[page.waiter_count++ % shortcuts::kMostWaiters] = futex->address;
   }
   std::uint64_t limit = std::min(task.pacing.calls_without_pause(), shortcuts::kMostCalls);
-  if (options_.shuffle) limit = stops_before_shuffle(task, limit);
+  if (task.shuffle) limit = task.shuffle->stops_before_hold(kAnyCall, limit);
   page.limit_after_wake = std::min(limit, rest_of_slice);
   page.limit = has_runnable_task() ? page.limit_after_wake : limit;
   page.count = 0;
@@ -89,7 +89,7 @@ std::uint64_t Kernel::complete_shortcuts(Task& task) {
     if (number == SYS_futex) syscalls_.handle(task);
     if (Costs* const costs = Costs::of_this_thread()) ++costs->shortcuts[number];
   }
-  task.stops += count;
+  if (task.shuffle) task.shuffle->pass(kAnyCall, count);
   forbid_shortcuts();
   return count;
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/tracer/gap.h"
+#include "sim/tracer/kernel/hold_rule.h"
 #include "sim/tracer/kernel/pacing.h"
 #include "sim/tracer/kernel/process.h"
 #include "sim/tracer/kernel/syscall_result.h"
@@ -146,6 +147,7 @@ class Task {
   int short_sleeps = 0;                 // Since the last long one.
   Pacing pacing;
   ThreadLocks locks;
+  bool owes_clone = false;  // Its `clone3` was refused, and it has yet to call `clone` instead.
   mutable std::uint64_t strings_read = 0;  // A hash of those that the present call has named.
 
   // --- The scheduler's state.
@@ -166,12 +168,12 @@ class Task {
   Nanoseconds spin_time = 0;     // The CPU time that it has been preempted for since its last call.
   std::uint64_t spin_holds = 0;  // How often it has been held in a loop.
   bool is_queued = false;
-  Deadline held_until = {0};  // It does not run before then, even if it is queued.
-  std::uint64_t stops = 0;    // Those at which `shuffle` has drawn.
+  Deadline held_until = {0};      // It does not run before then, even if it is queued.
+  Nanoseconds demoted_until = 0;  // The end of its latest hold at a lock of the C library.
+  std::optional<HoldRule> shuffle;
   bool has_called = false;
   bool is_returning = true;  // It has yet to pass the stop after its latest call, or its first one.
   bool was_held = false;     // The hold at the stop in `deferred` has been decided.
-  bool gives_way = false;    // The other threads that can run go first.
   bool has_reported_point = false;  // That of the call in `deferred`.
   bool is_after_call = false;       // That point belongs to its previous call.
   std::string point_after_call;     // It has yet to report this one.
