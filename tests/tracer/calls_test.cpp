@@ -91,6 +91,20 @@ TEST_F(SystemCalls, GapsAreRecordedAndLeaveTheProgramsOwnErrorAlone) {
   EXPECT_EQ(driver_.node.log_tail().back(), "AssertionError: no ring");
 }
 
+TEST_F(SystemCalls, ARefusalThatTheLibraryWorksAroundIsNoGap) {
+  driver_.probe("calls", {"leave_newer_calls_to_the_library"});
+  EXPECT_THAT(driver_.node.incidents().gaps, ::testing::IsEmpty());
+  EXPECT_EQ(driver_.node.end(), "ended by itself with exit code 0");
+}
+
+TEST_F(SystemCalls, EveryOtherRefusalIsAGap) {
+  driver_.probe("calls", {"insist_on_newer_calls"});
+  constexpr Gap::Kind kRefused = Gap::Kind::kRefusedCall;
+  EXPECT_THAT(driver_.node.incidents().gaps,
+              ElementsAre(Gap{kRefused, "clone3"}, Gap{kRefused, "fchmodat2"},
+                          Gap{kRefused, "rseq"}, Gap{kRefused, "unshare"}));
+}
+
 TEST_F(SystemCalls, TheLogOfATurnSurvivesACallThatIsNotSimulated) {
   EXPECT_NE(what_is_not_simulated(
                 "import ctypes, os; os.write(2, b'why\\n'); ctypes.CDLL(None).syscall(240)"),

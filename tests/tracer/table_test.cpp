@@ -32,7 +32,8 @@ std::string list_of_calls() {
       {Treatment::kNative,
        "Native\n\nThese affect only the program itself. They do not stop, and are not logged."},
       {Treatment::kFixed,
-       "Fixed result\n\nThese return the value or error that is shown, and then have no effect."},
+       "Fixed result\n\nThese return the value or error that is shown, and then have no effect. An "
+       "error is reported as a gap."},
       {Treatment::kDeclined,
        "Declined\n\nThese, and calls that are newer than this list, fail with ENOSYS and are "
        "reported as gaps."},

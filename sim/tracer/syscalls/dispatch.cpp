@@ -32,6 +32,7 @@ bool writes_no_file(long call) {
 
 SyscallResult dispatch(Task& task) {
   task.machine().may_have_output |= !writes_no_file(task.call.number);
+  if (std::exchange(task.owes_clone, false)) task.record_gap(Gap::Kind::kRefusedCall, "clone3");
   const ObservedCall observed(task);
   const Syscall* const row = find_syscall(task.call.number);
   switch (row == nullptr ? Treatment::kDeclined : row->treatment) {
@@ -45,7 +46,9 @@ SyscallResult dispatch(Task& task) {
     case Treatment::kNative:
       if (row->number == SYS_mprotect || row->number == SYS_mremap) return change_mappings(task);
       return Native{};
-    case Treatment::kFixed: return row->result;
+    case Treatment::kFixed:
+      if (row->result >= 0) return row->result;
+      return decline(task, std::string(row->name), static_cast<int>(-row->result));
     case Treatment::kDeclined: return decline(task, syscall_name(task.call.number), ENOSYS);
     case Treatment::kUnsupported: break;
   }
@@ -53,7 +56,8 @@ SyscallResult dispatch(Task& task) {
 }
 
 bool needs_next_call(Task& task) {
-  return inotify::awaits_close(task) || has_moved_files(task) || traps_stores(task);
+  return task.owes_clone || inotify::awaits_close(task) || has_moved_files(task) ||
+         traps_stores(task);
 }
 
 std::vector<FilterRule> filter_rules(const ProgramOptions& options) {

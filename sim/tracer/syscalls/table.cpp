@@ -317,7 +317,7 @@ const Syscall kSyscalls[] = {
     EMULATE(getrlimit, int, Ptr<rlimit>),
     EMULATE(setrlimit, int, Ptr<rlimit>),
 
-    // These fail as they do for any user without privileges.
+    // These fail as they do for a user without privileges.
     FIXED(mount, -EPERM), FIXED(umount2, -EPERM), FIXED(chroot, -EPERM), FIXED(pivot_root, -EPERM),
     FIXED(unshare, -EPERM), FIXED(setns, -EPERM), FIXED(reboot, -EPERM), FIXED(swapon, -EPERM),
     FIXED(swapoff, -EPERM), FIXED(sethostname, -EPERM), FIXED(setdomainname, -EPERM),
@@ -329,13 +329,14 @@ const Syscall kSyscalls[] = {
     FIXED(fsopen, -EPERM), FIXED(fsmount, -EPERM), FIXED(fspick, -EPERM), FIXED(move_mount, -EPERM),
     FIXED(mount_setattr, -EPERM),
 
-    // These fail as on an older kernel. The C library or the runtime always has another way.
-    FIXED(rseq, -ENOSYS), FIXED(clone3, -ENOSYS), FIXED(faccessat2, -ENOSYS),
-    FIXED(fchmodat2, -ENOSYS),
+    // The C library tries these, and has another way: newer_calls.cpp.
+    EMULATE(rseq).with_note("It fails with ENOSYS: a gap, except in the C library's probe."),
+    EMULATE(clone3).with_note("It fails with ENOSYS: a gap, unless the thread uses `clone`."),
+    EMULATE(faccessat2, int, Text, Flags, Flags).with_note("It refuses all flags but AT_EACCESS."),
 
     // Optional features, on which a program may insist.
     DECLINE(io_uring_setup), DECLINE(io_uring_enter), DECLINE(io_uring_register),
-    DECLINE(openat2), DECLINE(seccomp),
+    DECLINE(openat2), DECLINE(seccomp), DECLINE(fchmodat2),
     DECLINE(execveat), DECLINE(pidfd_getfd), DECLINE(userfaultfd),
     DECLINE(keyctl), DECLINE(add_key), DECLINE(request_key), DECLINE(move_pages),
     DECLINE(migrate_pages), DECLINE(set_mempolicy_home_node), DECLINE(landlock_create_ruleset),

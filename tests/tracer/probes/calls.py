@@ -3,6 +3,7 @@ import ctypes
 import os
 import socket
 import sys
+import threading
 
 LIBC = ctypes.CDLL(None)
 
@@ -18,6 +19,20 @@ def fail_after_gaps():
     socket.socket().setsockopt(socket.SOL_TCP, socket.TCP_DEFER_ACCEPT, 1)
     os.path.exists("/proc/self/pagemap")
     assert ring >= 0, "no ring"
+
+
+def leave_newer_calls_to_the_library():
+    thread = threading.Thread(target=lambda: None)
+    thread.start()
+    thread.join()
+    assert os.access("/", os.R_OK, effective_ids=True)
+    assert not os.access("/none", os.F_OK, effective_ids=True)
+    assert LIBC.syscall(439, -100, b"/", 0, 0) == 0  # faccessat2
+
+
+def insist_on_newer_calls():
+    rseq, clone3, fchmodat2, unshare = 334, 435, 452, 272
+    print(*(LIBC.syscall(call, 0, 0, 0, 0) for call in (rseq, clone3, fchmodat2, unshare)))
 
 
 def serve():
