@@ -15,10 +15,11 @@ namespace {
 using FaultIndexes = std::vector<std::size_t>;
 
 /// Omitting a fault shifts later events a little. A violation at quite another time is another
-/// occurrence of the bug, which says nothing about the faults that this one needs.
+/// occurrence of the bug, which says nothing about the faults that this one needs. Nor does one
+/// that a sweep would put into another group.
 bool is_same_violation(const Violation& a, const Violation& b) {
   constexpr Duration kMostShift = 500_ms;
-  return a.check == b.check && std::max(a.at - b.at, b.at - a.at) <= kMostShift;
+  return a.fingerprint() == b.fingerprint() && std::max(a.at - b.at, b.at - a.at) <= kMostShift;
 }
 
 bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario> scenario,

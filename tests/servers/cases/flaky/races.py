@@ -68,6 +68,12 @@ def misses_two_deadlines():
     assert elapsed < 0.002, "the short deadline has passed"
 
 
+def fails_in_two_ways():
+    start = time.monotonic()
+    os.mkdir("/tmp/folder")
+    sys.exit(3 if time.monotonic() - start > 0.02 else 4)
+
+
 def reads_the_clock():
     stamps = [time.monotonic() for _ in range(300_000)]
     assert stamps[-1] - stamps[0] < 1
