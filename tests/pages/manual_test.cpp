@@ -14,6 +14,7 @@
 #include "sim/workload/workload.h"
 #include "tests/cli/command_line.h"
 #include "tests/pages/page.h"
+#include "tests/support/programs.h"
 #include "tests/support/scenarios.h"
 #include "tests/support/temporary_folder.h"
 
@@ -169,6 +170,12 @@ TEST(Manual, ItsTableOfContentsListsEveryGuide) {
                     contents = slurp(guides + "/README.md");
   for (const std::string& page : pages_in(guides))
     EXPECT_TRUE(page == "README.md" || contents.find("](" + page) != contents.npos) << page;
+}
+
+TEST(Manual, ItsThresholdsAreThoseOfTheCode) {
+  SEEDBED_NEEDS("python3");
+  const Outcome generated = shell("'" + source_dir() + "/tools/thresholds'");
+  EXPECT_EQ(generated.out, slurp(source_dir() + "/tools/guides/thresholds.md")) << generated.err;
 }
 
 TEST(Manual, IsSoundWhenInstalled) {
