@@ -17,6 +17,14 @@ inline bool has_abridged_output(const std::string& page) {
   return page.find("\n```console\n") != page.npos;
 }
 
+/// Other tests run these scenarios, because their output depends on the servers' versions.
+inline bool needs_a_server(const Command& command) {
+  return command.text.find("scenarios/servers/") != std::string::npos ||
+         command.text.starts_with("tools/seedbed hunt") ||
+         command.text.find("etcd-small.yaml") != std::string::npos ||
+         command.text.find("myshop") != std::string::npos;
+}
+
 /// Ignores numbers, and the line breaks that depend on them.
 inline void expect_lines_of(const Command& command, const Outcome& outcome) {
   const auto words_of = [](const std::string& text) {

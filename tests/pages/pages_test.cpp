@@ -27,14 +27,6 @@ constexpr std::string_view kLeftOut[] = {
     "tools/seedbed bench scenarios/papers/",  // thousands of trials: run.Published checks figures
 };
 
-/// Other tests run these scenarios, because their output depends on the servers' versions.
-bool needs_a_server(const Command& command) {
-  return command.text.find("scenarios/servers/") != std::string::npos ||
-         command.text.starts_with("tools/seedbed hunt") ||
-         command.text.find("etcd-small.yaml") != std::string::npos ||
-         command.text.find("myshop") != std::string::npos;
-}
-
 /// Many seeds are for a night; here they are few, unless the page shows what they find.
 std::string shortened(const Command& command) {
   if (command.output) return command.text;

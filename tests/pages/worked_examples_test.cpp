@@ -31,20 +31,21 @@ int exit_code_shown_for(const Command& command) {
   return output.find("\nUNKNOWN") != output.npos ? 3 : 0;
 }
 
-void follow(const std::string& guide) {
+void follow(const std::string& guide, bool has_servers) {
   const std::string page = slurp(source_dir() + "/" + guide);
   const TemporaryFolder folder;
-  std::filesystem::create_directory(folder / "bin");
-  std::filesystem::create_symlink(binary(), folder / "bin/seedbed");
+  std::filesystem::create_directory(folder / "tools");
+  std::filesystem::create_symlink(binary(), folder / "tools/seedbed");
   for (const char* name : {"scenarios", "tests"})
     std::filesystem::create_directory_symlink(source_dir() + "/" + name, folder / name);
   write_files_of(page, folder);
   const std::vector<Command> commands = commands_of(page);
   ASSERT_THAT(commands, ::testing::Not(::testing::IsEmpty()));
   for (const Command& command : commands) {
+    if (!has_servers && needs_a_server(command)) continue;
     // The system's Python starts faster than one with many packages.
     const Outcome outcome = shell("cd '" + folder / "." + "' && export XDG_CACHE_HOME=$PWD/cache " +
-                                  "PATH=$PWD/bin:/usr/bin:$PATH && " + command.text);
+                                  "PATH=$PWD/tools:/usr/bin:$PATH && (" + command.text + "\n)");
     ASSERT_EQ(outcome.code, exit_code_shown_for(command))
         << command.text << outcome.out << outcome.err;
     expect_lines_of(command, outcome);
@@ -74,12 +75,12 @@ class WorkedExamplesOnDebianServers : public ::testing::TestWithParam<GuideWithS
 
 TEST_P(WorkedExamples, PrintWhatTheGuideShows) {
   SEEDBED_NEEDS("python3");
-  follow(GetParam());
+  follow(GetParam(), /*has_servers=*/false);
 }
 
 TEST_P(WorkedExamplesOnDebianServers, PrintWhatTheGuideShows) {
   SEEDBED_NEEDS(GetParam().program);
-  follow(GetParam().page);
+  follow(GetParam().page, /*has_servers=*/true);
 }
 
 INSTANTIATE_TEST_SUITE_P(Manual, WorkedExamples, ::testing::ValuesIn(guides_without_servers()),
