@@ -87,9 +87,11 @@ void follow_locks(Task& task) {
   ProcessLocks& locks = task.process.locks;
   if (locks.code || !locks.has_threads || task.has_left) return;
   locks.code = std::make_shared<const LockCode>(task.id());
-  // Linux resets the handler if a thread that blocks the signal reaches a breakpoint.
-  if ((signals_of(task.id()).caught >> (SIGTRAP - 1) & 1) != 0)
-    task.record_gap(Gap::Kind::kIgnoredOption, "blocking SIGTRAP while locks are stops");
+  // At a breakpoint, Linux resets the signal's action if it is ignored, or the thread blocks it.
+  if (const SignalSets sets = signals_of(task.id());
+      ((sets.caught | sets.ignored) >> (SIGTRAP - 1) & 1) != 0)
+    task.record_gap(Gap::Kind::kIgnoredOption,
+                    "blocking or ignoring SIGTRAP while locks are stops");
   for (const auto& [address, use] : locks.code->functions)
     locks.breakpoints.insert(task.id(), address);
 }

@@ -107,6 +107,11 @@ void Kernel::on_signal(Task& task, int signal) {
   task.tracee.set_signal_info(info);
   task.signal = signal;
   report_if_fatal(task, info);
+  if (signal == SIGTSTP || signal == SIGTTIN || signal == SIGTTOU) {
+    const SignalSets sets = signals_of(task.id());
+    if (((sets.caught | sets.ignored) & bit_of(signal)) == 0)
+      task.record_gap(Gap::Kind::kIgnoredOption, "a stop by a signal of job control");
+  }
   if (options_.logs_syscalls) {
     log_.push_back(fmt::format("{} --- signal {} ---", visible_id(task.number), signal));
   }
