@@ -236,36 +236,47 @@ bool sends_identifier(const conversation::Request& request) {
   return request.stage == conversation::Stage::kRound && request.sends_identifier();
 }
 
-/// A refusal has no captures, so only a stub or a request without them can show its effect.
-void mark_refusable(const Cursor& keys, const HttpSettings& settings, const TestSuite& suite,
-                    Requests& requests) {
-  using conversation::Refusable;
-  const Texts& routes = settings.refusable.words();
-  if (routes.empty()) {
-    if (conversation::Request* const first = guess_refusable(requests); first && settings.verify)
-      first->refusable = Refusable::kYes, first->is_guess = true;
-    return;
-  }
-  const bool is_none = routes == Texts{"none"};
-  const std::vector<bool> is_named =
-      named_requests(keys.nearest("refusable"), is_none ? Texts{} : routes, suite);
-  bool can_show = is_none || suite.round.empty() || settings.exactly_once || settings.at_least_once;
+/// A refusal has no captures, so `verify` can show its effect only in a request without them.
+bool verify_shows_refusals(const Requests& requests) {
   std::set<std::string> unknown;
-  auto named = is_named.begin();
-  for (conversation::Request& request : requests) {
+  for (const conversation::Request& request : requests) {
     if (request.stage == conversation::Stage::kRound) {
-      request.refusable = *named++ ? Refusable::kYes : is_none ? Refusable::kAny : Refusable::kNo;
-      if (request.refusable == Refusable::kYes) unknown.clear();
+      if (request.refusable == conversation::Refusable::kYes) unknown.clear();
       for (const auto& capture : request.captures) unknown.insert(capture.name);
     } else if (request.stage == conversation::Stage::kVerify) {
       bool is_known = true;
       conversation::with_variables(request.text(), [&](const std::string& name, auto) {
         return is_known &= !unknown.contains(name), "";
       });
-      can_show |= is_known;
+      if (is_known) return true;
     }
   }
-  if (can_show) return;
+  return false;
+}
+
+void mark_refusable(const Cursor& keys, const HttpSettings& settings, const TestSuite& suite,
+                    Requests& requests) {
+  using conversation::Refusable;
+  const auto can_show = [&] {
+    return settings.exactly_once || settings.at_least_once || verify_shows_refusals(requests);
+  };
+  const Texts& routes = settings.refusable.words();
+  if (routes.empty()) {
+    if (conversation::Request* const first = guess_refusable(requests); first && settings.verify) {
+      first->refusable = Refusable::kYes;
+      first->is_guess = can_show();  // Otherwise its note would ask for a key that is refused.
+    }
+    return;
+  }
+  const bool is_none = routes == Texts{"none"};
+  const std::vector<bool> is_named =
+      named_requests(keys.nearest("refusable"), is_none ? Texts{} : routes, suite);
+  auto named = is_named.begin();
+  for (conversation::Request& request : requests) {
+    if (request.stage != conversation::Stage::kRound) continue;
+    request.refusable = *named++ ? Refusable::kYes : is_none ? Refusable::kAny : Refusable::kNo;
+  }
+  if (is_none || suite.round.empty() || can_show()) return;
   keys.nearest("refusable")
       .key_error(
           "requires `exactly_once`, `at_least_once`, or a request in `verify` that needs no "
