@@ -73,10 +73,12 @@ Mentions mentions_of(const std::string& word, const traffic::Traffic& traffic,
 
 }  // namespace
 
-Mentions follow_identifier(const std::string& message, const traffic::Traffic& traffic,
-                           const LogRecorder& logs, NodeId last_server) {
+Mentions follow_identifier(const std::string& message, const std::string& scenario_path,
+                           const traffic::Traffic& traffic, const LogRecorder& logs,
+                           NodeId last_server) {
   const std::size_t most = std::max<std::size_t>(traffic.exchanges().size() / 2, 20);
   for (const std::string& word : candidates_in(message)) {
+    if (mentions(scenario_path, word)) continue;
     const auto is_in = [&](const traffic::Exchange& exchange) {
       return mentions(exchange.request, word);
     };

@@ -18,8 +18,10 @@ struct Mentions {
 };
 
 /// An identifier is a word with a digit that only a few different requests and lines contain.
-Mentions follow_identifier(const std::string& message, const traffic::Traffic& traffic,
-                           const LogRecorder& logs, NodeId last_server);
+/// The folders of `scenario_path`, which a backtrace names, are no identifiers.
+Mentions follow_identifier(const std::string& message, const std::string& scenario_path,
+                           const traffic::Traffic& traffic, const LogRecorder& logs,
+                           NodeId last_server);
 
 /// Returns the route, and the part of the request around the identifier.
 std::string request_gist(const traffic::Exchange& exchange, const std::string& identifier);

@@ -4,12 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <set>
 
 #include "sim/base/text.h"
 #include "sim/interfaces/kv.h"
 #include "sim/os/point_template.h"
+#include "sim/program_node/log.h"
 #include "sim/program_node/program_node.h"
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
@@ -284,7 +286,8 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
   const auto traffic = server_journal(run.world()).shared_traffic;
   const Mentions mentions =
       violation.subjects.operations.empty() || runs_commands(scenario->workload)
-          ? follow_identifier(violation.message, *traffic, logs, {run.world().servers()})
+          ? follow_identifier(violation.message, std::filesystem::current_path() / scenario->file,
+                              *traffic, logs, {run.world().servers()})
           : Mentions{};
   const auto& faults = run.chaos().records();
   std::map<std::size_t, Time> strikes;
