@@ -153,7 +153,7 @@ TEST_F(Commands, AnInstallationIsLoggedAndRunsOncePerSweep) {
       "install: sh install.sh, command: 'cmp l h && grep -q data h || kill -SEGV $$; sleep 99'";
   write_scenario(with + ", writable: runs", "nodes: 2\nduration: 3s\n");
   const Outcome swept = seedbed("sweep " + path("s.yaml") + " --seeds 1..8 --jobs 4");
-  EXPECT_THAT(swept.out, HasSubstr("8 undecided")) << "none may fail";
+  EXPECT_THAT(swept.out, HasSubstr("8 unknown")) << "none may fail";
   EXPECT_EQ(slurp(path("runs")).size(), 6U) << slurp(path("runs"));
   EXPECT_THAT(run(with), HasSubstr("n1 install: built"));
 }

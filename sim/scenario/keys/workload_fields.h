@@ -130,7 +130,10 @@ void own_fields(F& f, WorkloadConfig& config, const Workload* kind) {
     config.settings.resize(workload->parameters.size());
     for (std::size_t i = 0; i < config.settings.size(); ++i) {
       const Parameter& p = workload->parameters[i];
-      const std::string about = fmt::format("{} (default: {})", p.about, to_text(p, p.initial));
+      std::string about(p.about);
+      // A default that depends on other keys is part of the description.
+      if (about.find("(default: ") == about.npos)
+        about += fmt::format(" (default: {})", to_text(p, p.initial));
       f(p.name, config.settings[i], about, SettingForm{&p});
     }
   }
@@ -161,8 +164,7 @@ void workload_fields(F& f, WorkloadConfig& config, const Workload* kind) {
   }
   if (kind == nullptr || std::ranges::count(kind->parameters, "servers", &Parameter::name) == 0) {
     f("servers", config.server_names,
-      "with real servers: the services or servers that clients call (default: all)",
-      NamesForm{});
+      "with real servers: the services or servers that clients call (default: all)", NamesForm{});
   }
   own_fields(f, config, kind);
   if (kind == nullptr || kind == &kKvWorkload || kind == &kTxnWorkload || kind == &kBankWorkload ||

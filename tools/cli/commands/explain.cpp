@@ -107,7 +107,7 @@ std::string explain_protocol(const Protocol& p) {
     text += fmt::format("  {}{}{}", r.name, r.plural.empty() ? "" : ", ", r.plural);
     text += r.also.empty() ? "\n" : fmt::format(" (also: {}, {})\n", r.also, r.also_plural);
   }
-  text += heading("invariants (checked after every event)");
+  text += heading("invariants");
   for (const InvariantInfo& i : p.invariants) {
     text += fmt::format("  {}: {} ({})\n", i.name, i.about, i.source);
   }
@@ -232,8 +232,11 @@ void explain_all(std::string_view name, const ExplainOptions& options,
     if (p->name == name) add(explain_protocol(*p));
     for (const InvariantInfo& i : p->invariants) {
       if (i.name != name) continue;
-      add(fmt::format("{}: {}\nAn invariant of {}, checked after every event ({}).\n",
-                      styled(Style::kBold, i.name), i.about, p->name, i.source));
+      add(fmt::format("{}: {}\nAn invariant of {}, checked {} ({}).\n",
+                      styled(Style::kBold, i.name), i.about, p->name,
+                      i.at_end || i.kind == InvariantKind::kLiveness ? "at the end of a run"
+                                                                     : "after every event",
+                      i.source));
     }
     for (const ProtocolAction& a : p->actions) {
       if (a.name == name) add(explain_action(*p, a));

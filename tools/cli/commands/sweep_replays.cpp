@@ -35,7 +35,7 @@ class FailureReplay {
     const nlohmann::json result = result_in(output);
     if (!result.contains("verdict"))
       return fmt::format("exits with code {} ({})", code, output.substr(0, output.find('\n')));
-    if (result["verdict"] != "fail") return result["verdict"] == "pass" ? "passes" : "is undecided";
+    if (result["verdict"] != "fail") return result["verdict"] == "pass" ? "passes" : "is unknown";
     const auto is_same_failure = [&](const nlohmann::json& check) {
       return check["name"] == host::utf8(row_.check) && check["verdict"] == "fail";
     };

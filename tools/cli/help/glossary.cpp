@@ -47,11 +47,11 @@ constexpr GlossaryEntry kGlossary[] = {
     {"measure", "",
      "A quantity that is computed from a run, such as the time to elect a leader. `seedbed explain "
      "PROTOCOL` lists the measures, and `seedbed bench` compares them."},
-    {"verdict", "",
+    {"verdict", "undecided",
      "The result of a check, run or sweep. PASS means that no evaluated check was violated; it is "
      "evidence from the runs tried, not a proof. FAIL means that a check was violated, or that a "
      "run crashed or exceeded a limit. UNKNOWN means that a check could not be decided or that "
-     "runs are missing."},
+     "runs are missing. JSON keys and stored results also call such a run undecided."},
     {"violation", "",
      "A failure of a check, reported with the time, the event number and the nodes involved. "
      "`seedbed why` shows how it happened."},
@@ -130,9 +130,10 @@ constexpr GlossaryEntry kGlossary[] = {
     {"real program", "",
      "An unmodified Linux program, such as a server, that runs in the simulation. In contrast, a "
      "protocol model is written in C++ for the simulator."},
-    {"boot", "",
-     "The start of a run of real servers, before any fault or test. It lasts for `with.warmup`, "
-     "and in an application until every service is up. One boot can serve several experiments."},
+    {"boot", "warm-up",
+     "The start of a run of real servers, before any fault or test. It consists of the warm-up, "
+     "which lasts for `with.warmup`, and in an application of any further time until every "
+     "service is up. One boot can serve several experiments."},
     {"stub", "stubs",
      "A built-in service that answers in place of an outside API or a mail server, and records "
      "the calls that it receives. A group becomes one with `like: stub` or `like: smtp`."},
@@ -150,7 +151,8 @@ constexpr GlossaryEntry kGlossary[] = {
      "`workload.standbys` names the services that have such instances."},
     {"thread hold", "",
      "A short delay of one thread of a real program at a system call or a lock, which lets other "
-     "threads overtake it. The fault `hold_threads` and `seedbed test` make such holds."},
+     "threads overtake it. The fault `hold_threads` and `seedbed test` make such holds. The "
+     "faults `hold` and `interleave` are different: they delay messages and requests."},
     {"final command", "",
      "A test command that checks the outcome after the faults have ended. Its name begins with "
      "eventually_ or finally_."},
@@ -171,6 +173,22 @@ constexpr GlossaryEntry kGlossary[] = {
      "A version of a protocol with one deliberate bug. A check kills a mutant by failing on it, "
      "which shows that the check can detect that bug. Run one with --mutant NAME; `seedbed list "
      "mutants` lists them."},
+    {"fault", "",
+     "A failure that Seedbed injects into a run, such as a crash, a partition or a slow disk. A "
+     "scenario lists its faults under `chaos`, and `seedbed list faults` lists all kinds."},
+    {"persistent fault", "",
+     "A fault with `persists: true`, which still lasts during the final audit. The key "
+     "`promise.serves_through` lists those under which the service must keep working."},
+    {"slight fault", "",
+     "A fault that a correct system serves through, such as a duplicated message or a delay of a "
+     "few milliseconds. It excuses no failed request."},
+    {"trigger", "",
+     "The moment at which an experiment injects its fault, such as a system call of a server, a "
+     "line of its log or a request."},
+    {"protocol action", "action",
+     "An operation of an administrator that a scenario schedules under `chaos` like a fault, such "
+     "as a transfer of the leadership. A protocol declares its actions in C++, and real servers "
+     "have theirs in `with.actions`."},
     {"fault model", "failure model",
      "The faults that a protocol is designed to tolerate. Raft, for example, tolerates crashes, "
      "partitions and message loss, but not Byzantine nodes. A protocol declares the faults outside "

@@ -26,7 +26,7 @@ std::string counts_text(const Tally& t) {
   add(t.crash, "crashed");
   add(t.timeout, "timed out");
   add(t.memory, "ran out of memory");
-  add(t.unknown, "undecided");
+  add(t.unknown, "unknown");
   return text;
 }
 
@@ -36,7 +36,7 @@ std::string undecided_text(const SweepReport& report) {
     const RunRow* const row = report.summary->first_undecided(i);
     if (row == nullptr || report.summary->verdict(i) == Verdict::kPass) continue;
     const std::string title =
-        fmt::format("undecided  {}", count_of(report.summary->tallies()[i].unknown, "seed"));
+        fmt::format("unknown  {}", count_of(report.summary->tallies()[i].unknown, "seed"));
     text += fmt::format(
         "{}\n  first seed {}{}\n{}\n  {}\n\n", styled(Style::kYellow, title), row->job.seed,
         of_scenario(report, *row),
