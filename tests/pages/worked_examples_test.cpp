@@ -27,7 +27,7 @@ void write_files_of(const std::string& page, const TemporaryFolder& folder) {
 /// A command must exit as the verdict below it says.
 int exit_code_shown_for(const Command& command) {
   const std::string output = '\n' + command.output.value_or("");
-  if (output.find("\nFAIL") != output.npos) return 1;
+  if (output.find("\nFAIL") != output.npos || output.starts_with("\nfail ")) return 1;
   return output.find("\nUNKNOWN") != output.npos ? 3 : 0;
 }
 
