@@ -1,8 +1,8 @@
 // Applies hold_rule.h at the stops of a thread: before a system call, after one, at a lock of the C
 // library, and at Go's locks and channels.
 //
-// A held thread is runnable, but does not get the processor. So it stays queued, and no signal or
-// deadline affects it. SIGSTOP is a hold without a deadline. The faults and `shuffle` differ only
+// A held thread is runnable, but does not get the processor. So it stays queued, and signals and
+// deadlines wait for it. SIGSTOP is a hold without a deadline. The faults and `shuffle` differ only
 // in the options that they give to the rule.
 #include <fmt/format.h>
 
@@ -35,6 +35,7 @@ std::vector<std::string> stack_at(Task& task, Tracee::Frame frame) {
   std::vector<std::string> frames = task.process.unwinder.sources_of(task.id(), frame);
   if (const LockCode code(task.id()); code.python)
     frames = code.python->stack_of(task.id(), kMostFrames);
+  if (frames.empty()) return {stem_of_module(link_of(fmt::format("/proc/{}/exe", task.id())))};
   frames.resize(std::min(frames.size(), kMostFrames));
   return frames;
 }

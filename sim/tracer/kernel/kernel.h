@@ -263,6 +263,7 @@ class Kernel final : public RunningProgram {
   // signals.cpp
   void signal_expiry(TracedProcess& process, int timer_id, std::uint64_t count);
   bool interrupt_if_signalled(Task& task);
+  bool lets_signal_overtake(Task& task);
   void reconsider_interruption(Task& task);
   void on_signal(Task& task, int signal);
 

@@ -17,8 +17,11 @@ class Pacing {
   Nanoseconds before_call() {
     count(1);
     const Nanoseconds work = owed_ >= kCallsPerPause * cost() ? std::exchange(owed_, 0) : 0;
+    charged_ += work;
     return work + std::exchange(polling_delay_, 0);
   }
+  /// The time that the thread has paused for its calls, without that of its polls.
+  Nanoseconds charged() const { return charged_; }
   /// For this many calls, `before_call` returns 0, whatever their outcomes are.
   std::uint64_t calls_without_pause() const {
     const std::int64_t calls = (kCallsPerPause * cost() - owed_ - 1) / cost();
@@ -53,7 +56,7 @@ class Pacing {
   }
 
   std::int64_t calls_ = 0;  // Since the thread last waited.
-  Nanoseconds owed_ = 0, polling_delay_ = 0;
+  Nanoseconds owed_ = 0, charged_ = 0, polling_delay_ = 0;
   std::uint64_t failures_ = 0, marker_ = 0;
   int cycles_ = 0;
 };

@@ -217,10 +217,15 @@ void Kernel::run_until_blocked(Task& task) {
     const bool is_at_lock = holding_ && task.deferred->signal == SIGTRAP;
     if (kind == Stop::kSyscall || (kind == Stop::kSignal && !is_at_lock)) {
       // A thread that has read the clock for a while waits until the world has caught up.
-      if (clocks_.is_far_ahead()) incidents_.charged = clocks_.page().cpu_time;
-      if (clocks_.is_far_ahead()) return pause(task, clocks_.after(1));
-      const Nanoseconds delay = kind == Stop::kSyscall ? task.pacing.before_call() : 0;
-      if (delay != 0) return pause(task, clocks_.after(delay));
+      const bool is_ahead = clocks_.is_far_ahead();
+      const Nanoseconds delay = is_ahead                 ? 1
+                                : kind == Stop::kSyscall ? task.pacing.before_call()
+                                                         : 0;
+      if (delay != 0) {
+        const Nanoseconds charged = is_ahead ? clocks_.page().cpu_time : task.pacing.charged();
+        incidents_.charged = std::max(incidents_.charged, charged);
+        return pause(task, clocks_.after(delay));
+      }
       // One that never blocks may be polling for another runnable thread.
       if (++stops > kSlice && has_runnable_task()) return enqueue(task);
     }
@@ -278,6 +283,7 @@ bool Kernel::on_stop(Task& task, Stop stop) {
     case Stop::kSyscall:
       task.call = task.tracee.begin_call(), task.has_called = true;
       if (!was_held && (holds_at_call(task, "before") || shuffles_at(task))) return defer();
+      if (was_held && !task.has_reported_point && lets_signal_overtake(task)) return true;
       return pauses_at_point(task) ? defer() : handle_call(task);
     case Stop::kNewThread:
     case Stop::kFork:

@@ -55,6 +55,15 @@ bool Kernel::interrupt_if_signalled(Task& task) {
   return true;
 }
 
+/// A thread that was held before a call has not entered it. So a signal that has arrived meanwhile
+/// does not interrupt the call: its handler runs first, and the thread then makes the call again.
+bool Kernel::lets_signal_overtake(Task& task) {
+  const SignalSet pending = pending_signals(task);
+  if (pending == 0 || (pending & ~signals_of(task.id()).blocked) == 0) return false;
+  task.tracee.finish(kRestartAlways);
+  return true;
+}
+
 /// Another thread may have taken a signal that was sent to the process. Without one, the kernel
 /// would pass its internal result on to the program, or wait for ever in `sigsuspend`.
 void Kernel::reconsider_interruption(Task& task) {

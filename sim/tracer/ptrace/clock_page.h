@@ -53,7 +53,7 @@ constexpr std::uintptr_t kScratchAddress = kPageAddress + offsetof(ClockPage, sc
 /// end between two particular reads.
 __attribute__((always_inline)) inline void count_read(ClockPage& page) {
   constexpr std::int64_t kManyReads = 10'000, kStep = 23, kLongStep = 997;
-  constexpr std::int64_t kPlausibleReads = 1'000'000, kMostDoublings = 7;
+  constexpr std::int64_t kPlausibleReads = 10'000'000, kMostDoublings = 7;
   const std::int64_t excess = ++page.reads - kManyReads;
   // The step doubles only much later, because a program that does real work reads the clock too.
   const std::int64_t rounds = excess > kPlausibleReads ? (excess - kPlausibleReads) / 100'000 : 0;

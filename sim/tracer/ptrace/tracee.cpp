@@ -89,7 +89,7 @@ std::int64_t Tracee::execute(const Call& call) {
 
 void Tracee::finish(std::int64_t result) {
   // The kernel restarts a call only from its end, so a call that is skipped must get there.
-  const bool restarts = result == kRestartIfAllowed || result == kRestartWithoutHandler;
+  const bool restarts = result <= kRestartIfAllowed && result >= kRestartWithoutHandler;
   if (restarts && !has_executed_) execute({});
   Registers r = entry_;
   r.rax = static_cast<std::uint64_t>(result);

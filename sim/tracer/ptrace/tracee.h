@@ -24,9 +24,10 @@ struct Call {
   bool operator==(const Call&) const = default;
 };
 
-/// Results that make the kernel restart a call after a signal. It turns them into EINTR if a
-/// handler runs: the first one only if that handler lacks SA_RESTART.
-constexpr std::int64_t kRestartIfAllowed = -512, kRestartWithoutHandler = -514;
+/// Results that make the kernel restart a call after a signal. If a handler runs, it turns the
+/// last one into EINTR, and the first one too if that handler lacks SA_RESTART.
+constexpr std::int64_t kRestartIfAllowed = -512, kRestartAlways = -513,
+                       kRestartWithoutHandler = -514;
 
 struct Stop {
   enum Kind : std::uint8_t {
