@@ -62,6 +62,11 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
     add_request_fault(journal, armed, record.faults.at(armed.record));
   for (const auto& [i, strikes] : journal.races.strikes)
     add_race(run.chaos().records()[i], strikes > 0, record.faults.at(i));
+  for (const races::Switch& made : journal.races.switches) {
+    // A fault lasts until the last thread that it has held runs again.
+    verdict::Disturbance& fault = record.faults.at(made.fault);
+    if (!fault.is_open) fault.until = std::max(fault.until, made.at + Duration(made.hold));
+  }
   for (std::size_t i = 0; i < record.faults.size(); ++i) {
     verdict::Disturbance& fault = record.faults[i];
     if (fault.kind == &faults::kDiskError || fault.kind == &faults::kDiskFull)

@@ -5,8 +5,10 @@
 
 #include "sim/chaos/common_fields.h"
 #include "sim/chaos/selector.h"
+#include "sim/interfaces/adapter.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/faults/server_faults.h"
+#include "sim/servers/node/host.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/world/world.h"
 
@@ -49,6 +51,13 @@ void read_list(const std::string& list, external::SwitchOptions& options) {
   }
 }
 
+/// The first process of a node runs its program, unless it is a client with an adapter.
+void notify_program(World& world, NodeId n) {
+  if (!world.is_up(n)) return;
+  const bool is_first = dynamic_cast<const servers::Host*>(world.process(n)) != nullptr;
+  world.inject(n, is_first ? ServiceId{} : kAdapterService, races::SwitchThreads{});
+}
+
 /// `anywhere` describes the holds if they are not listed.
 void start_holds(World& world, Firing& firing, external::SwitchOptions options,
                  const char* anywhere) {
@@ -66,7 +75,7 @@ void start_holds(World& world, Firing& firing, external::SwitchOptions options,
   for (const NodeId n : firing.record.on) {
     options.includes_jobs = n.value > world.servers();
     record.switched[n] = {firing.under_way.record, options};
-    if (world.is_up(n)) world.inject(n, ServiceId{}, races::SwitchThreads{});
+    notify_program(world, n);
   }
 }
 
@@ -112,7 +121,7 @@ std::optional<Duration> add_load_at_switches(World& world, UnderWay& under_way) 
 void end_switches(World& world, const UnderWay& under_way) {
   std::erase_if(world.history().shared<ServerJournal>().races.switched, [&](const auto& entry) {
     if (entry.second.fault != under_way.record) return false;
-    if (world.is_up(entry.first)) world.inject(entry.first, ServiceId{}, races::SwitchThreads{});
+    notify_program(world, entry.first);
     return true;
   });
 }
