@@ -93,8 +93,9 @@ class RuntimeSearch {
     return {};
   }
 
-  /// It is false if `duration` is a deadline, which a shorter run would miss for another reason.
-  virtual bool may_be_cut_short(const Scenario&) const { return true; }
+  /// Whether the run is one test, with one outcome. `duration` is then a deadline, which a shorter
+  /// run would miss for another reason.
+  virtual bool is_one_test(const Scenario&) const { return false; }
 
   /// Explains a violation, or returns false to leave that to the engine. `needed` are indexes of
   /// the fault records without which it does not occur.

@@ -6,6 +6,7 @@
 #include "sim/protocol/builder.h"
 #include "sim/protocol/gap_names.h"
 #include "sim/protocol/server_status.h"
+#include "sim/servers/checks/single_test.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/adapter.h"
 #include "sim/servers/node/command_runner.h"
@@ -160,6 +161,10 @@ std::vector<std::string> notes(const World& world) {
     all.push_back(
         fmt::format("{} failed after another final command, but passes on its own", name));
   }
+  if (const Duration held = detail::time_of_holds(journal);
+      held >= 100_ms && journal.tests.has_test_ended)
+    all.push_back(fmt::format("the test's threads were held for {} in all",
+                              to_text(1_ms * (held.count() / (1_ms).count()))));
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
     const ServerRecord& record = journal.of(n);
     if (record.charged >= 100_ms) {

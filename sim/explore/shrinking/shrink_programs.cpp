@@ -164,7 +164,7 @@ class ProgramShrinker {
 
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.
   void shorter_run() {
-    if (!detail::runtime_search(*scenario_).may_be_cut_short(*scenario_)) return;
+    if (detail::runtime_search(*scenario_).is_one_test(*scenario_)) return;
     Duration too_short;
     for (;;) {
       const Duration unit = scenario_->duration > 2_s ? 1_s : 250_ms;

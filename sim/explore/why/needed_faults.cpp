@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/explore/delta_debugging.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/why/record.h"
 #include "sim/run/doubt.h"
 
@@ -16,10 +17,12 @@ using FaultIndexes = std::vector<std::size_t>;
 
 /// Omitting a fault shifts later events a little. A violation at quite another time is another
 /// occurrence of the bug, which says nothing about the faults that this one needs. Nor does one
-/// that a sweep would put into another group.
-bool is_same_violation(const Violation& a, const Violation& b) {
+/// that a sweep would put into another group. A single test can only fail once.
+bool is_same_violation(const Violation& a, const Violation& b, const Scenario& scenario) {
   constexpr Duration kMostShift = 500_ms;
-  return a.fingerprint() == b.fingerprint() && std::max(a.at - b.at, b.at - a.at) <= kMostShift;
+  const bool is_near = std::max(a.at - b.at, b.at - a.at) <= kMostShift;
+  return a.fingerprint() == b.fingerprint() &&
+         (is_near || detail::runtime_search(scenario).is_one_test(scenario));
 }
 
 bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario> scenario,
@@ -36,7 +39,7 @@ bool fails_with_only(const FaultIndexes& faults, std::shared_ptr<const Scenario>
   }
   for (const CheckResult& check : result.checks) {
     for (const Violation& violation : check.violations) {
-      if (is_same_violation(violation, original)) return true;
+      if (is_same_violation(violation, original, run.scenario())) return true;
     }
   }
   return false;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/explore/runtime_search.h"
 #include "sim/explore/shrinking/shrink.h"
 #include "sim/host/errors.h"
 #include "sim/host/interrupts.h"
@@ -160,7 +161,11 @@ Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Po
   // The events of a run say nothing about the cost of a check that reaches its limit.
   constexpr std::size_t kRunsOfDoubts = 1'000;
   const std::size_t of_models = failure.ending == Ending::kUnknown ? kRunsOfDoubts : SIZE_MAX;
-  const std::size_t runs = budget.runs.value_or(is_costly ? kRunsOfPrograms : of_models);
+  // A test is cheaper than a cluster, and has hundreds of holds to choose from.
+  constexpr std::size_t kRunsOfTests = 2'000;
+  const std::size_t of_programs =
+      detail::runtime_search(*origin).is_one_test(*origin) ? kRunsOfTests : kRunsOfPrograms;
+  const std::size_t runs = budget.runs.value_or(is_costly ? of_programs : of_models);
   // A run that exceeds a limit takes its time whatever its events are.
   const bool is_timed = budget.time || (runs == SIZE_MAX && !can_be_written_down(failure));
   const std::chrono::nanoseconds time =

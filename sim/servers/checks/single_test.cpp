@@ -30,20 +30,15 @@ void Server::end_test(Context& ctx, int status) {
 
 namespace seedbed::detail {
 
-namespace {
-
-/// Returns whether holds have taken so much of `duration` that they may explain a missing end.
-bool is_slowed_down(const Run& run, const ServerJournal& journal) {
+Duration time_of_holds(const ServerJournal& journal) {
   Duration held;
   Time counted_until;
   for (const Range<Time>& delay : journal.races.delays) {
     held += std::max(delay.max - std::max(delay.min, counted_until), Duration{});
     counted_until = std::max(counted_until, delay.max);
   }
-  return held * 2 > run.scenario().duration;
+  return held;
 }
-
-}  // namespace
 
 bool is_single_test(const Scenario& scenario) {
   return bind_parameters<servers::Parameters>(scenario.parameters).test;
@@ -52,7 +47,8 @@ bool is_single_test(const Scenario& scenario) {
 void advance_single_test(Run& run, const ServerJournal& journal) {
   const Time now = run.world().now(), deadline = Time{} + run.scenario().duration;
   if (now < deadline && !journal.tests.has_test_ended) return run.wake_at(deadline);
-  if (!journal.tests.has_test_ended && !is_slowed_down(run, journal)) {
+  // Holds that take most of `duration` may explain a missing end.
+  if (!journal.tests.has_test_ended && time_of_holds(journal) * 2 <= run.scenario().duration) {
     const auto& server = static_cast<const servers::Server&>(*run.world().process({1}));
     run.report(
         {std::string(kTestCheck),

@@ -11,6 +11,8 @@ namespace seedbed::detail {
 
 inline constexpr std::string_view kTestCheck = "test";
 
+/// The time during which any thread, packet or call was held.
+Duration time_of_holds(const ServerJournal& journal);
 bool is_single_test(const Scenario& scenario);
 /// Ends the run together with its test, or fails it if that has not ended in time.
 void advance_single_test(Run& run, const ServerJournal& journal);

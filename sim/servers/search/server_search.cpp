@@ -119,7 +119,7 @@ class SearchOfServers final : public ProgramSearch {
   std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>& s) const override {
     return choices_of_races(s);
   }
-  bool may_be_cut_short(const Scenario& s) const override { return !is_single_test(s); }
+  bool is_one_test(const Scenario& s) const override { return is_single_test(s); }
   bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,
                const std::optional<std::vector<std::size_t>>& needed, Why& why) const override {
     why = story_of_servers(s, violation, needed);

@@ -16,6 +16,7 @@
 #include "sim/run/figures/figures.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/checks/server_checks.h"
+#include "sim/servers/checks/single_test.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/search/causes.h"
@@ -285,7 +286,8 @@ Why story_of_servers(const std::shared_ptr<const Scenario>& scenario, const Viol
   run.observe(nullptr);
   const auto traffic = server_journal(run.world()).shared_traffic;
   const Mentions mentions =
-      violation.subjects.operations.empty() || runs_commands(scenario->workload)
+      !is_single_test(*scenario) &&
+              (violation.subjects.operations.empty() || runs_commands(scenario->workload))
           ? follow_identifier(violation.message, std::filesystem::current_path() / scenario->file,
                               *traffic, logs, {run.world().servers()})
           : Mentions{};

@@ -147,7 +147,9 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   }
   if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
   fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
-             s.shrunk.cut_short ? "; the budget expired, so a smaller scenario may exist" : "");
+             s.shrunk.cut_short
+                 ? "; the budget expired, so raise --runs or --budget for a smaller scenario"
+                 : "");
   if (!why.empty()) print_wrapped(stderr, "note: " + why + '\n');
   if (out.is_file() && s.failure.ending == Ending::kUnknown) {
     fmt::print(stderr, "{}: leaves the check unknown for the same reason\n", options.out);
@@ -233,8 +235,8 @@ void add_shrink_command(CLI::App& app, int& exit_code) {
       ->type_name("FILE");
   command
       ->add_option("--runs", options.runs,
-                   "number of smaller scenarios to try (default: 100 for external programs, "
-                   "otherwise as many as have 200 million events)")
+                   "number of smaller scenarios to try (default: 100 for real programs, 2000 for "
+                   "`seedbed test`, otherwise as many as have 200 million events)")
       ->check(CLI::Range(1U, 1'000'000'000U));
   command->add_option("--jobs,-j", options.jobs, kJobsHelp)->check(CLI::Range(1U, 4096U));
   command->add_flag("--json", options.json, kJsonHelp);

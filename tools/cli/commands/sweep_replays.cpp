@@ -56,14 +56,6 @@ class FailureReplay {
     return words;
   }
 
-  /// Warnings and the output of a plugin may surround the document, whose top level is not
-  /// indented.
-  static nlohmann::json result_in(const std::string& output) {
-    const std::size_t begin = output.rfind("{\n  \""), end = output.find("\n}", begin);
-    if (end == output.npos) return nullptr;
-    return nlohmann::json::parse(output.substr(begin, end + 2 - begin), nullptr, false);
-  }
-
   RunRow row_;
   host::ChildProcess child_;
 };
@@ -159,6 +151,12 @@ class FailureConfirmation {
 };
 
 }  // namespace
+
+nlohmann::json result_in(const std::string& output) {
+  const std::size_t begin = output.rfind("{\n  \""), end = output.find("\n}", begin);
+  if (end == output.npos) return nullptr;
+  return nlohmann::json::parse(output.substr(begin, end + 2 - begin), nullptr, false);
+}
 
 void confirm_failures(const host::SweepReport& report, ResultStore& store, SweepSummary& summary,
                       unsigned processes, host::Listener& listener) {

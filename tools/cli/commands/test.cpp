@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "sim/base/hash.h"
@@ -12,8 +13,10 @@
 #include "sim/os/scratch.h"
 #include "sim/report/gap_report.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "tools/cli/commands/sweep_replays.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/strict_values.h"
+#include "tools/cli/text/screen.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
 #include "tools/cli/text/summaries/sweep_text.h"
 
@@ -88,29 +91,41 @@ std::string text_of_test(const std::vector<std::string>& command,
       text_to_line(script_of(command)), text_to_line(fs::current_path().string()), environment);
 }
 
-/// Runs one seed again, and returns its exit code.
-int run_again(const ScenarioOptions& options, std::uint64_t seed,
-              const std::vector<std::string>& more) {
+/// Runs one seed again, and returns its result.
+nlohmann::json run_again(const ScenarioOptions& options, std::uint64_t seed,
+                         const std::vector<std::string>& more) {
   std::vector<std::string> words = options.arguments();
-  words.insert(words.begin(), {"run", "--seed", std::to_string(seed)});
+  words.insert(words.begin(), {"run", "--json", "--seed", std::to_string(seed)});
   words.insert(words.end(), more.begin(), more.end());
   host::ChildProcess child(words, /*errors_too=*/true);
-  for (std::string ignored; child.read_line(ignored);) continue;
-  return child.wait();
+  std::string output;
+  for (std::string line; child.read_line(line);) output += line + '\n';
+  const nlohmann::json result = result_in(output);
+  return result.is_object() ? result : nlohmann::json::object();
 }
 
-/// Each line begins with its time.
-std::string output_of(const ScenarioOptions& options, std::uint64_t seed) {
+struct TestOutput {
+  std::string log;  // Each line begins with its time.
+  std::string notes;
+};
+
+TestOutput output_of(const ScenarioOptions& options, std::uint64_t seed) {
   const fs::path logs = external::new_name("logs");
-  run_again(options, seed, {"--logs", logs.string()});
-  return bytes_of_file(logs / "n1.log");
+  const nlohmann::json result = run_again(options, seed, {"--logs", logs.string()});
+  TestOutput output = {bytes_of_file(logs / "n1.log"), ""};
+  for (const std::string& note : result.value("notes", std::vector<std::string>())) {
+    if (note != kReplaysExactly) output.notes += "note: " + note + '\n';
+  }
+  return output;
 }
 
 /// `go test` and CTest read what a test prints.
 std::string screen_without_failure(const SweepReport& report) {
   RunRow first;
   first.job.seed = report.header->seeds.first;
-  std::istringstream log(output_of(options_of(report, first), first.job.seed));
+  // A test that has exceeded the budget with its first seed is not run to its end again.
+  const bool has_ended = report.summary->tallies().at(0).runs > 0;
+  std::istringstream log(has_ended ? output_of(options_of(report, first), first.job.seed).log : "");
   std::string output;
   for (std::string line; std::getline(log, line);) output += line.substr(line.find(' ') + 1) + '\n';
   return output + gap_section(report.summary->gaps()) + open_seeds_text(report) +
@@ -120,9 +135,9 @@ std::string screen_without_failure(const SweepReport& report) {
 std::string remark_if_broken(const ScenarioOptions& options, std::uint64_t seed) {
   constexpr std::uint64_t kControls = 8;
   for (std::uint64_t i = 1; i <= kControls; ++i) {
-    if (run_again(options, seed + i, {"--set", "chaos=[]", "--set", "with.shuffle=false"}) !=
-        kNotAsExpected)
-      return "";
+    const nlohmann::json result =
+        run_again(options, seed + i, {"--set", "chaos=[]", "--set", "with.shuffle=false"});
+    if (result.value("verdict", "") != "fail") return "";
   }
   return fmt::format(
       "{} further seeds fail without any hold, so the test is not flaky. Either it is\n"
@@ -134,10 +149,10 @@ std::string test_screen(const SweepReport& report) {
   if (report.summary->groups().empty()) return screen_without_failure(report);
   const RunRow& row = report.summary->groups().front()->cheapest;
   const ScenarioOptions options = options_of(report, row);
-  std::string text = output_of(options, row.job.seed);
+  auto [text, notes] = output_of(options, row.job.seed);
   if (!text.empty())
     text = fmt::format("The output of the test with seed {}:\n{}\n", row.job.seed, text);
-  text += sweep_screen(report);
+  text += sweep_screen(report) + wrapped(notes, screen_width(stdout));
   const std::string remark = remark_if_broken(options, row.job.seed);
   if (!remark.empty()) return text + remark;
   return text + fmt::format("why:    {}\nshrink: {}\n",

@@ -1,6 +1,7 @@
 """Tests with a race each: races.py NAME. With the further argument `fixed`, they cannot fail."""
 import os
 import select
+import signal
 import socket
 import struct
 import sys
@@ -72,6 +73,24 @@ def fails_in_two_ways():
     start = time.monotonic()
     os.mkdir("/tmp/folder")
     sys.exit(3 if time.monotonic() - start > 0.02 else 4)
+
+
+def loses_a_signal():
+    has_arrived = []
+    signal.signal(signal.SIGUSR1, lambda *_: has_arrived.append(True))
+    if os.fork() == 0:
+        time.sleep(0.01)
+        os.kill(os.getppid(), signal.SIGUSR1)
+        os._exit(0)
+    if not has_arrived:
+        signal.pause()
+
+
+def makes_many_calls():
+    start = time.monotonic()
+    for _ in range(120_000):
+        os.getppid()
+    assert time.monotonic() - start < 0.3
 
 
 def reads_the_clock():
