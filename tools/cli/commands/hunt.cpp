@@ -67,7 +67,9 @@ std::string hunt_screen(const SweepReport& report) {
       if (found == group->parts.end()) continue;
       const FailureGroup::Part& part = found->second;
       const std::uint64_t unexpected = report.summary->is_expected(part.first) ? 0 : part.count;
-      text += '\n' + group_text(report, {{*found}, part.first, part.count, unexpected});
+      FailureGroup own = {{*found}, part.first, part.count, unexpected};
+      own.is_known = group->is_known;
+      text += '\n' + group_text(report, own);
     }
   }
   const std::string open = open_seeds_text(report);
