@@ -45,7 +45,11 @@ std::string why_service_is_not_owed(const Run& run, const std::string& check) {
         detail::lost_servers(run, detail::disturbances_of(run)).against_promise());
   }
   const std::string why = why_no_recovery(run);
-  return why.empty() ? "" : why + ". If the service must work nevertheless, extend `promise`";
+  return why.empty()
+             ? ""
+             : why +
+                   ". If the service must work nevertheless, extend `promise`: `survives` counts "
+                   "the lost servers, and `serves_through` lists the persistent faults";
 }
 
 CheckOutcome command_outcome(const Run& run, const std::string& name, const CommandRecord& record) {
