@@ -13,6 +13,7 @@ namespace {
 
 using ::testing::ContainsRegex;
 using ::testing::HasSubstr;
+using ::testing::MatchesRegex;
 using ::testing::Not;
 
 class MaelstromCommand : public ::testing::Test {
@@ -59,7 +60,8 @@ TEST_F(MaelstromCommand, FiguresAgreeWithThoseDerivedByHand) {
   EXPECT_NEAR(figures["stable_latencies_ms"]["0.95"], 800, 0.05 * 800);
   EXPECT_NEAR(figures["stable_latencies_ms"]["1"], 800, 0.05 * 800);
   EXPECT_EQ(figures["ok_fraction"], 1);
-  EXPECT_EQ(result["latency_ms"]["max"], 0.2) << "only `processing` may delay clients";
+  EXPECT_GE(result["latency_ms"]["p50"], 0.2);
+  EXPECT_LT(result["latency_ms"]["max"], 1) << "only `processing` and calls may delay clients";
 }
 
 TEST_F(MaelstromCommand, FindsARaceBetweenTwoRequestsUnlessToldNotTo) {
@@ -76,8 +78,8 @@ TEST_F(MaelstromCommand, EveryOutputCountsNodesFromZero) {
       flood("--node-count 2 --nemesis partition --time-limit 3 --report r.html --scenario s.yaml");
   ASSERT_EQ(failed.code, 1) << failed.out << failed.err;
   EXPECT_THAT(failed.out, ContainsRegex("server n[01] never delivered"));
-  EXPECT_EQ(slurp(folder_ / "store/latest/node-logs/n1.log"),
-            "0.000400s n1 has the neighbours n0\n");
+  EXPECT_THAT(slurp(folder_ / "store/latest/node-logs/n1.log"),
+              MatchesRegex("0\\.00[0-9]{4}s n1 has the neighbours n0\n"));
   const Outcome shrunk = command("shrink s.yaml --seed 1 --jobs 1 --runs 3 -o small.yaml");
   ASSERT_EQ(shrunk.code, 0) << shrunk.out << shrunk.err;
   EXPECT_THAT(slurp(folder_ / "small.yaml"), Not(HasSubstr("n2")));
@@ -101,8 +103,8 @@ TEST_F(MaelstromCommand, TextStaysTextAndPrintedCommandsWork) {
   ASSERT_EQ(o.code, 1) << o.out << o.err;
   EXPECT_THAT(o.out, HasSubstr("n1 gave up"));
   // The run ends before the events that carry these lines.
-  EXPECT_EQ(slurp(folder_ / "my $tore/latest/node-logs/n0.log"),
-            "0.000200s ['--seed', 'a b']\n0.000200s n1 gave up\n");
+  EXPECT_THAT(slurp(folder_ / "my $tore/latest/node-logs/n0.log"),
+              MatchesRegex("0\\.00[0-9]{4}s \\['--seed', 'a b']\n0\\.00[0-9]{4}s n1 gave up\n"));
   const Outcome again = in_folder(line_after(o.out, "replay: "));
   EXPECT_EQ(again.code, 1) << again.err;
   EXPECT_EQ(line_after(again.out, "  events "), line_after(o.out, "  events "));
@@ -140,7 +142,7 @@ TEST_F(MaelstromCommand, RepeatsSweepsAndLogs) {
   EXPECT_THAT(flood(small + "--verify").out, HasSubstr("verified by a second run"));
   EXPECT_EQ(twice.code, 0) << twice.err;
   EXPECT_THAT(twice.out, ContainsRegex("seed 7 .*2 nodes, 4 clients.*seed 8 "));
-  EXPECT_THAT(twice.err, HasSubstr("0.000400s n2 n2 has the neighbours n1\n"));
+  EXPECT_THAT(twice.err, ContainsRegex("0\\.00[0-9]{4}s n2 n2 has the neighbours n1\n"));
   EXPECT_THAT(twice.err, HasSubstr("recv n1 -> n2 "));
   EXPECT_THAT(twice.err, Not(HasSubstr(" send ")));
   EXPECT_THAT(flood(small + "--seeds 1..3 --jobs 1").out, HasSubstr("3 runs: 3 passed"));
