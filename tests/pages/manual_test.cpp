@@ -268,6 +268,18 @@ TEST(Manual, ExplainPrintsEachRuleOfTheVerdict) {
   }
 }
 
+TEST(Manual, ExplainKnowsEachKeyAsTheReferenceWritesIt) {
+  std::set<std::string> keys;
+  for (const std::string& line : split_lines(slurp(source_dir() + "/tools/guides/reference.md"))) {
+    if (line.starts_with("| `")) keys.insert(line.substr(3, line.find('`', 3) - 3));
+  }
+  keys.erase("operations[].NAME");  // This row stands for the names that a workload defines.
+  ASSERT_THAT(keys, ::testing::IsSupersetOf({"topology.regions", "groups[].region"}));
+  for (const std::string& key : keys) {
+    EXPECT_EQ(seedbed(fmt::format("explain '{}'", key)).code, 0) << key;
+  }
+}
+
 TEST(Manual, ProtocolPagesHaveTheSameSections) {
   for (const Protocol* protocol : all_protocols()) {
     if (protocol->real_programs) continue;  // Their pages are guides.

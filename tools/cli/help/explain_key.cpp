@@ -37,9 +37,11 @@ void each_key(const Shape& shape, const std::string& path, const Visit& visit) {
   for (const Shape& part : shape.parts) each_key(part, path, visit);
 }
 
-/// Returns whether `name` is the key's name or its path, in either spelling.
-bool is_called(std::string_view name, const std::string& path, const FieldShape& field) {
-  if (name == field.name || Aliases().path(name, Spelling::kStandard) == path) return true;
+/// Returns whether `name` is the key's name or path, in either spelling. As in the reference, a
+/// path may omit its first keys and mark lists with `[]`.
+bool is_called(std::string name, const std::string& path, const FieldShape& field) {
+  for (std::size_t at = 0; (at = name.find("[]")) != std::string::npos;) name.erase(at, 2);
+  if (path.ends_with("." + name) || Aliases().path(name, Spelling::kStandard) == path) return true;
   if (field.released.empty()) return false;
   return name == field.released || (path.starts_with("with.") && name == "with." + field.released);
 }
@@ -171,7 +173,7 @@ std::string explain_key(std::string_view name) {
   };
   std::vector<Key> keys;
   each_key(known_shape(), "", [&](const std::string& path, const FieldShape& field) {
-    if (!is_called(name, path, field) || field.about.empty()) return;
+    if (!is_called(std::string(name), path, field) || field.about.empty()) return;
     auto key = std::find_if(keys.begin(), keys.end(),
                             [&](const Key& k) { return k.path == path && k.about == field.about; });
     if (key == keys.end()) key = keys.insert(key, {path, field.about, field.released, {}, ""});
