@@ -26,6 +26,8 @@ using conversation::Mark;
 using Texts = std::vector<std::string>;
 using Requests = std::vector<conversation::Request>;
 
+constexpr std::size_t kLargestFile = 1 << 20;
+
 std::string with_case(std::string text, char from, char to) {
   for (char& c : text) c = c >= from && c < from + 26 ? static_cast<char>(c - from + to) : c;
   return text;
@@ -85,11 +87,11 @@ void read_entry(const Cursor& at, const std::string& text, conversation::Script&
   const std::string folder = is_file ? text.substr(0, text.rfind('/') + 1) : "";
   script.read_file = [at, folder](const std::string& name) {
     const auto file =
-        read_any_file(at.in_project(), name.starts_with('/') ? name : folder + name, 1 << 20);
+        read_any_file(at.in_project(), name.starts_with('/') ? name : folder + name, kLargestFile);
     return file ? file->text : throw conversation::Refusal("");
   };
   if (!is_file) return conversation::read_requests(text, kUnknown, script);
-  const std::optional<DataFile> file = read_data_file(at.in_project(), text, 1 << 20);
+  const std::optional<DataFile> file = read_data_file(at.in_project(), text, kLargestFile);
   if (!file) throw conversation::Refusal("");
   conversation::read_requests(file->text, ending == "hurl" ? kHurl : kHttpFile, script);
 }
