@@ -176,6 +176,9 @@ Shape BooleanForm::shape() const {
 }
 
 void TextForm::read(const Cursor& at, std::string& out) const {
+  if (at.node().is_map()) {
+    return at.error("expected a string, got a map; if the text contains ': ', put it in quotes");
+  }
   const auto text = at.scalar("a string");
   if (!text) return;
   if (needed && text->empty()) return at.error("must not be empty");

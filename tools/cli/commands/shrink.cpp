@@ -142,8 +142,8 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   if (s.failure.check == detail::kTestCheck && s.shrunk.failure.message != s.failure.message) {
     fmt::print(stderr, "after shrinking, {}\n", s.shrunk.failure.message);
     print_wrapped(stderr,
-                  "note: if that is another failure, shrink with --set with.symptoms=TEXT, where "
-                  "TEXT is a part of a line that only the first one prints\n");
+                  "note: if that is another failure, shrink with --set 'with.symptoms=\"TEXT\"', "
+                  "where TEXT is a part of a line that only the first one prints\n");
   }
   if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
   fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
