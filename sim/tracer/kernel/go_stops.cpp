@@ -7,6 +7,8 @@ namespace seedbed::external {
 
 namespace {
 
+constexpr std::uint64_t kMostTrapsOfSite = 1'000;  // A busy one must leave traps for the others.
+
 using Sites = std::map<std::uint64_t, std::string>;
 
 /// A sweep starts the same few programs again and again.
@@ -33,21 +35,20 @@ void arm_go_stops(Task& task, const HoldRule& rule) {
     const std::uint64_t share =
         std::max(kShares[rule.draw("share") % std::size(kShares)], sites.size() / kMostSites + 1);
     for (const auto& [address, site] : sites) {
-      const bool is_wanted = rule.options().names ? rule.lists(site) : rule.draw(site) % share == 0;
+      const bool is_wanted = (rule.options().names || rule.draw(site) % share == 0) &&
+                             rule.stops_left(site, kMostTrapsOfSite) > 0;
       if (is_wanted && locks.breakpoints.insert(task.id(), file.bias + address))
-        (*locks.go_stops)[file.bias + address] = {site};
+        (*locks.go_stops)[file.bias + address] = site;
     }
   }
 }
 
 std::string on_go_breakpoint(Task& task, std::uint64_t address, const HoldRule& rule) {
-  constexpr std::uint64_t kMostTrapsOfSite = 1'000;  // A busy one must leave traps for the others.
   ProcessLocks& locks = task.process.locks;
   if (!locks.go_stops || !locks.go_stops->contains(address)) return "";
-  GoStop& stop = locks.go_stops->at(address);
-  if (++stop.traps == kMostTrapsOfSite && !rule.options().names)
-    locks.breakpoints.remove(task.id(), address);
-  return stop.site;
+  const std::string& site = locks.go_stops->at(address);
+  if (rule.stops_left(site, kMostTrapsOfSite) <= 1) locks.breakpoints.remove(task.id(), address);
+  return site;
 }
 
 }  // namespace seedbed::external

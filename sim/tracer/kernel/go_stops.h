@@ -12,12 +12,8 @@ namespace seedbed::external {
 
 class Task;
 
-struct GoStop {
-  std::string site;
-  std::uint64_t traps = 0;
-};
-/// By their addresses. It is set once the breakpoints of a process have been chosen.
-using GoStops = std::optional<std::map<std::uint64_t, GoStop>>;
+/// The sites by their addresses. It is set once the breakpoints of a process have been chosen.
+using GoStops = std::optional<std::map<std::uint64_t, std::string>>;
 
 /// Sets the breakpoints that the rule lists, or else a random part of all.
 void arm_go_stops(Task& any_thread, const HoldRule& rule);

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -31,14 +33,24 @@ class HoldRule {
       const std::string& name = (*options_.names)[i];
       const Nanoseconds length = i < options_.lengths.size() ? options_.lengths[i] : 0;
       listed_[name] = length > 0 ? length : options_.hold;
-      listed_.try_emplace(name.substr(0, name.rfind(" #")), 0);
+      const std::size_t mark = name.rfind(" #");
+      std::uint64_t number = UINT64_MAX;  // A name without a number lists each stop at its site.
+      if (mark != name.npos) std::from_chars(&name[mark + 2], name.data() + name.size(), number);
+      std::uint64_t& last = sites_[name.substr(0, mark)].last_listed;
+      last = std::max(last, number);
     }
   }
 
   const SwitchOptions& options() const { return options_; }
   std::uint64_t draw(std::string_view name) const { return hash_of(seed_, hash_text(name)); }
-  /// Whether a list names any stop at this site.
-  bool lists(const std::string& site) const { return listed_.contains(site); }
+  /// Returns how many more stops at a site are worth a breakpoint: up to the last one that a list
+  /// names, or else up to `most` in all. So a list needs no more traps than the run that made it.
+  std::uint64_t stops_left(const std::string& name, std::uint64_t most) const {
+    const auto site = sites_.find(name);
+    if (site == sites_.end()) return options_.names ? 0 : most;
+    const std::uint64_t last = options_.names ? site->second.last_listed : most;
+    return last - std::min(last, site->second.stops);
+  }
 
   /// Counts the stop, and returns its hold if it has one.
   std::optional<ThreadSwitch> decide(const Stop& stop) {
@@ -80,7 +92,7 @@ class HoldRule {
 
  private:
   struct Site {
-    std::uint64_t stops = 0, holds = 0;
+    std::uint64_t stops = 0, holds = 0, last_listed = 0;
     std::map<std::uint64_t, std::uint64_t> holds_by_context;
   };
 
@@ -111,7 +123,7 @@ class HoldRule {
   SwitchOptions options_;
   std::uint64_t seed_;
   Nanoseconds held_ = 0;                       // The sum of the drawn lengths.
-  std::map<std::string, Nanoseconds> listed_;  // A site has 0 unless each of its stops is listed.
+  std::map<std::string, Nanoseconds> listed_;  // The lengths, by the name of a stop or a site.
   std::map<std::string, Site> sites_;
 };
 

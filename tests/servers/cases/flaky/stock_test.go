@@ -7,8 +7,13 @@ import (
 )
 
 // Two buyers check the stock and take from it in separate critical sections, unless $FIXED is set.
+// With $BUSY, another lock is first taken more often than Seedbed would stop there.
 func TestLastItem(t *testing.T) {
 	var shelf, queue sync.Mutex
+	for i := 0; os.Getenv("BUSY") != "" && i < 50000; i++ {
+		queue.Lock()
+		queue.Unlock()
+	}
 	stock, done := 1, make(chan bool)
 	buy := func() {
 		if os.Getenv("FIXED") != "" {
