@@ -2,6 +2,7 @@
 
 #include "sim/run/own_names.h"
 #include "sim/workload/client_timers.h"
+#include "sim/workload/kv_client.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -40,6 +41,8 @@ bool needs_witnesses(const Scenario& scenario) {
   if (!scenario.workload || !scenario.workload->listed.empty() || scenario.published) return false;
   if (scenario.allows_lost_writes || scenario.protocol->count_writes != nullptr) return false;
   const WorkloadConfig& workload = *scenario.workload;
+  // Rereading after errors is not enough, because a client can be idle for a whole outage.
+  if (KvClient::rereads(workload)) return true;
   // These two checks notice a loss at the next read, provided that the clients read at all.
   if (workload.kind == &kKvWorkload) {
     return !judges_clients_by(scenario, "linearizable") || !(workload.mix.read || workload.mix.cas);

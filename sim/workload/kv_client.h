@@ -47,6 +47,9 @@ class KvClient
 
   static constexpr std::size_t kConcurrentFinalReads = 64;
 
+  /// Whether the workload has the key `rereads`.
+  static bool rereads(const WorkloadConfig& config);
+
   void prepare(Context& ctx);
   void prefer(NodeId server) {
     server_ = server;

@@ -51,6 +51,22 @@ TEST(Durability, LaterWritesDoNotHideALoss) {
   }
 }
 
+TEST(Durability, RereadsShowALossThatNoErrorHasAnnounced) {
+  const auto verdict_after = [](std::string_view fault) {
+    const std::string yaml = fmt::format(R"(protocol: quorum_store
+with: {{ resolve: latest }}
+check: [linearizable]
+duration: 6s
+chaos: [{{ at: 1.5s, {}: all, for: 10ms }}]
+workload: {{ kind: kv, clients: 1, keys: 1, think: 1s, mix: {{ read: 1%, write: 99% }},
+            rereads: true }})",
+                                         fault);
+    return judge(finished(yaml)).verdict;
+  };
+  EXPECT_EQ(verdict_after("crash"), Verdict::kPass);
+  EXPECT_EQ(verdict_after("wipe"), Verdict::kFail);
+}
+
 TEST(Durability, IsCheckedWithoutBeingListed) {
   EXPECT_EQ(durability_of(early("crash", kWeakStore)), "pass");
   EXPECT_EQ(durability_of(early("crash", kWeakStore) + "lost_writes: allow"),
