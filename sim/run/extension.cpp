@@ -2,7 +2,6 @@
 
 #include "sim/run/own_names.h"
 #include "sim/workload/client_timers.h"
-#include "sim/workload/kv_client.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -40,17 +39,8 @@ bool can_extend(const Run& run) {
 bool needs_witnesses(const Scenario& scenario) {
   if (!scenario.workload || !scenario.workload->listed.empty() || scenario.published) return false;
   if (scenario.allows_lost_writes || scenario.protocol->count_writes != nullptr) return false;
-  const WorkloadConfig& workload = *scenario.workload;
-  // Rereading after errors is not enough, because a client can be idle for a whole outage.
-  if (KvClient::rereads(workload)) return true;
-  // These two checks notice a loss at the next read, provided that the clients read at all.
-  if (workload.kind == &kKvWorkload) {
-    return !judges_clients_by(scenario, "linearizable") || !(workload.mix.read || workload.mix.cas);
-  }
-  if (workload.kind == &kTxnWorkload) {
-    return !judges_clients_by(scenario, "strict-serializable") || !workload.txn.reads;
-  }
-  return workload.kind == &kTablesWorkload;
+  const Workload* const kind = scenario.workload->kind;
+  return kind == &kKvWorkload || kind == &kTxnWorkload || kind == &kTablesWorkload;
 }
 
 }  // namespace seedbed

@@ -9,6 +9,7 @@
 
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/forms/aliases.h"
+#include "sim/scenario/forms/retired_keys.h"
 #include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/units.h"
 
@@ -238,6 +239,7 @@ void detail::SettingCache::apply_settings(std::span<const Setting> settings, Yam
         known.emplace(Entries::Key{protocol, path, value}, std::move(*parsed));
     }
   }
+  drop_retired_keys(root, protocol);
 }
 
 }  // namespace seedbed

@@ -47,9 +47,6 @@ class KvClient
 
   static constexpr std::size_t kConcurrentFinalReads = 64;
 
-  /// Whether the workload has the key `rereads`.
-  static bool rereads(const WorkloadConfig& config);
-
   void prepare(Context& ctx);
   void prefer(NodeId server) {
     server_ = server;
@@ -67,7 +64,7 @@ class KvClient
   void identity(auto& h) const {
     ClientDriver::identity(h);
     h(server_, session_, session_used_, session_timeout_, wants_session_, write_server_, siblings_,
-      last_seen_, unread_, final_keys_);
+      last_seen_, unread_, is_in_outage_, final_keys_);
   }
 
  private:
@@ -97,7 +94,8 @@ class KvClient
   NodeId write_server_;  // The last response's hint, such as the head of a chain; or none.
   FlatMap<kv::Key, versioned::Copy> siblings_;  // Empty unless the store exposes versions.
   FlatMap<kv::Key, kv::Value> last_seen_;  // what a cas expects
-  kv::Key unread_ = 0;  // The keys below this are read before any other operation.
+  kv::Key unread_ = 0;  // After an outage, the keys below this are read before any other operation.
+  bool is_in_outage_ = false;  // No operation has succeeded since the last error.
   std::vector<kv::Key> final_keys_;  // They await their final reads, the last one first.
   detail::AuditMix<kv::Function> audit_mix_;  // It stays empty without adapters.
 };

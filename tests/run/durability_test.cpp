@@ -51,15 +51,14 @@ TEST(Durability, LaterWritesDoNotHideALoss) {
   }
 }
 
-TEST(Durability, RereadsShowALossThatNoErrorHasAnnounced) {
+TEST(Durability, WitnessesShowALossThatNoErrorHasAnnounced) {
   const auto verdict_after = [](std::string_view fault) {
     const std::string yaml = fmt::format(R"(protocol: quorum_store
 with: {{ resolve: latest }}
 check: [linearizable]
 duration: 6s
 chaos: [{{ at: 1.5s, {}: all, for: 10ms }}]
-workload: {{ kind: kv, clients: 1, keys: 1, think: 1s, mix: {{ read: 1%, write: 99% }},
-            rereads: true }})",
+workload: {{ kind: kv, clients: 1, keys: 1, think: 1s, mix: {{ read: 1%, write: 99% }} }})",
                                          fault);
     return judge(finished(yaml)).verdict;
   };

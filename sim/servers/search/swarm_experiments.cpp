@@ -125,9 +125,6 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
     drawn.entries.insert(drawn.entries.begin(),
                          draw_action_entry(scenario, drawn.duration, name, draws));
   }
-  if (scenario.workload && scenario.workload->kind == &kKvWorkload &&
-      scenario.workload->listed.empty())
-    drawn.settings.emplace_back("workload.rereads", "true");
   if (runs_commands(scenario.workload)) drawn.settings.emplace_back("with.forks_python", "true");
   if (may_choose_file_system(scenario, without) && draws.happens("file system", 33))
     drawn.settings.emplace_back("disk.file_system", draws.happens("xfs", 50) ? "xfs" : "ext4");
