@@ -67,9 +67,8 @@ Observations observations_of(const World& world) { return Server().observations_
 
 /// Returns notes on whether the run can be replayed, on refused connections and on the command.
 std::vector<std::string> notes(const World& world) {
-  std::vector<std::string> all =
-      programs::notes_on(observations_of(world), kProtocol.name,
-                         "nodes must communicate through standard input and output");
+  std::vector<std::string> all = programs::notes_on(
+      observations_of(world), "nodes must communicate through standard input and output");
   const ProcessBase& server = world.prototype(NodeId{1});
   if (&server.type() == &Server::kType) {
     note_dashes(static_cast<const Server&>(server).settings().command, all);
@@ -95,8 +94,7 @@ constexpr Protocol kDescription = {
         "clocks, random bytes and disk, so a seed determines the whole run, including threads and "
         "timers. This requires Linux on x86-64 and permission to use ptrace: if "
         "kernel.yama.ptrace_scope is 2 or more, set it to 1, and give a container that forbids "
-        "ptrace --cap-add=SYS_PTRACE. Otherwise programs run in real time, and only message order "
-        "and latency are simulated.",
+        "ptrace --cap-add=SYS_PTRACE.",
     .workload = "broadcast, counter, echo, kv, log, set, txn, unique-ids",
     .beyond_its_model = kBeyondItsModel,
     .weather_beyond_its_model = kWeatherBeyond,

@@ -1,7 +1,6 @@
 #include "sim/os/platform.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -14,7 +13,6 @@
 #include <cstring>
 #include <ctime>
 #include <fstream>
-#include <iterator>
 
 namespace seedbed::external {
 
@@ -54,34 +52,7 @@ bool open_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC) == 0; }
 
 void die_with_parent() { prctl(PR_SET_PDEATHSIG, SIGKILL); }
 
-void execute(char* const* arguments, char* const* variables) {
-  execvpe(arguments[0], arguments, variables);
-}
-
 const char* signal_name(int signal) { return sigabbrev_np(signal); }
-
-std::map<std::string, std::string> sleeping_threads(int process) {
-  std::map<std::string, std::string> seen;
-  const auto text_of = [](const std::filesystem::path& path) {
-    std::ifstream file(path);
-    return std::string((std::istreambuf_iterator<char>(file)), {});
-  };
-  std::error_code gone;
-  for (const auto& thread :
-       std::filesystem::directory_iterator(fmt::format("/proc/{}/task", process), gone)) {
-    const std::string stat = text_of(thread.path() / "stat");
-    const std::size_t name = stat.rfind(')');
-    if (name == std::string::npos || stat[name + 2] != 'S') return {};
-    seen[thread.path().filename().string()] = text_of(thread.path() / "schedstat");
-  }
-  return seen;
-}
-
-std::int64_t real_time() {
-  timespec t = {};
-  syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &t);
-  return t.tv_sec * std::int64_t{1'000'000'000} + t.tv_nsec;
-}
 
 std::int64_t cpu_time_of(int process) {
   clockid_t clock = 0;

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <string>
 
@@ -22,14 +21,8 @@ const char* invocation_name();
 bool open_pipe(int ends[2]);
 /// Makes the kernel kill this process when its parent exits.
 void die_with_parent();
-/// Replaces this process with a program from PATH. Returns only on failure.
-void execute(char* const* arguments, char* const* variables);
 /// Returns "SEGV" for SIGSEGV, or null for an unknown signal. It is async-signal-safe.
 const char* signal_name(int signal);
-/// Returns how often each of the process's threads was scheduled, or nothing if one is running.
-std::map<std::string, std::string> sleeping_threads(int process);
-/// Returns the real time in nanoseconds.
-std::int64_t real_time();
 /// Returns the nanoseconds of CPU time that a process has used, or 0 if it is gone.
 std::int64_t cpu_time_of(int process);
 

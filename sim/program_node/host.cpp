@@ -74,6 +74,8 @@ void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step,
   try {
     step(ProgramNode(ctx, skipped_time(ctx), has_instant_syncs(ctx)));
     send_traffic(ctx);
+  } catch (const external::NotTraceable& reason) {
+    throw CannotRun(refusal_text(reason));
   } catch (const external::ProgramFailed& failed) {
     record_turn(ctx);
     if (dynamic_cast<const external::OutOfCpuTime*>(&failed) != nullptr) {
@@ -103,7 +105,6 @@ void Host::record_turn(Context& ctx) {
   }
   if (const std::string bytes = node->take_sdk_output(); !bytes.empty()) on_sdk_output(ctx, bytes);
   Observations& seen = observations(ctx);
-  if (!node->untraced().empty()) seen.untraced = node->untraced();
   if (!node->refused().empty()) seen.refused.insert(node->refused());
   observe(seen, ctx.self(), node->nondeterminism(), node->incidents());
   on_incidents(ctx, node->incidents());
@@ -132,9 +133,8 @@ void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
   }
 }
 
-std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
-                                  std::string_view reachable) {
-  std::vector<std::string> all = {replay_warning(observations, protocol)};
+std::vector<std::string> notes_on(const Observations& observations, std::string_view reachable) {
+  std::vector<std::string> all = {replay_warning(observations)};
   if (all[0].empty()) all[0] = kReplaysExactly;
   if (!observations.inherited.empty()) {
     all.push_back(fmt::format("the programs inherit {} from this shell; a replay needs the same",
@@ -145,6 +145,11 @@ std::vector<std::string> notes_on(const Observations& observations, std::string_
                               fmt::join(observations.refused, ", "), reachable));
   }
   return all;
+}
+
+std::string refusal_text(const external::NotTraceable& reason) {
+  return fmt::format("real programs cannot run here: {} (see `seedbed explain servers`)",
+                     reason.what());
 }
 
 std::string signal_name(int signal) {

@@ -103,8 +103,10 @@ void observe(Observations& seen, NodeId node, const std::string& nondeterminism,
 
 /// Returns a run's notes on whether it can be replayed, and on refused connections. `reachable`
 /// says what the programs of this protocol can connect to.
-std::vector<std::string> notes_on(const Observations& observations, std::string_view protocol,
-                                  std::string_view reachable);
+std::vector<std::string> notes_on(const Observations& observations, std::string_view reachable);
+
+/// Says why this machine runs no program. Without the tracer, nothing would protect the host.
+std::string refusal_text(const external::NotTraceable& reason);
 
 /// "SIGSEGV", or "signal 40".
 std::string signal_name(int signal);

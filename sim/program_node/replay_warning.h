@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <string>
-#include <string_view>
 
 #include "sim/protocol/observations.h"
 
@@ -18,13 +17,7 @@ inline constexpr const char* kReplayWarning = "replay";
 inline constexpr const char* kExceedsLimit = "program: does not come to rest";
 
 /// Returns "" if the tracer has seen no reason.
-inline std::string replay_warning(const Observations& seen, std::string_view protocol) {
-  if (!seen.untraced.empty()) {
-    return fmt::format(
-        "replay not possible: programs cannot be traced here ({}), so they use real time and "
-        "real randomness (see `explain {}`)",
-        seen.untraced, protocol);
-  }
+inline std::string replay_warning(const Observations& seen) {
   if (seen.nondeterminism.empty()) return "";
   return fmt::format("replay may differ: a program {}; use `run --verify` to check",
                      fmt::join(seen.nondeterminism, "; "));

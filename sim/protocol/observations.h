@@ -17,7 +17,6 @@ class World;
 struct Observations {
   std::set<std::string> nondeterminism;  // Reasons why a replay may differ.
   std::set<std::string> refused;         // Connections that were refused.
-  std::string untraced;                  // The reason why programs run in real time.
   std::map<NodeId, std::set<external::Gap>> gaps;
   /// The first few paths of each kind that each node has changed outside itself.
   std::map<NodeId, std::map<std::string, external::HostChange>> host_changes;

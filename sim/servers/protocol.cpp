@@ -146,7 +146,7 @@ void note_containers(const World& world, const ServerJournal& journal,
 std::vector<std::string> notes(const World& world) {
   const ServerJournal journal = server_journal(world);
   std::vector<std::string> all =
-      programs::notes_on(journal.observations, kProtocol.name, "programs can reach only the nodes");
+      programs::notes_on(journal.observations, "programs can reach only the nodes");
   if (journal.setup_completed_at > journal.available_at && journal.available_at) {
     all.push_back(
         fmt::format("the tests began before the setup completed at {}; set `with.setup_timeout`",

@@ -15,7 +15,6 @@
 #include "sim/tracer/machine/sdk_files.h"
 #include "sim/tracer/program_files.h"
 #include "sim/tracer/real_node.h"
-#include "sim/tracer/watched_program.h"
 
 namespace seedbed::external {
 
@@ -46,15 +45,8 @@ struct RealNode::Body {
       waiting[last_sync] = sync;
       begun.push_back({last_sync, machine.disk().bytes_of(mark)});
     };
-    try {
-      program = traced_program(options);
-      program->start(now.clocks);
-    } catch (const NotTraceable& refused) {
-      if (machine.has_network()) throw;  // An untraced program would get real sockets.
-      untraced = refused.what();
-      program = std::make_unique<WatchedProgram>(with_real_paths(machine, options));
-      program->start(now.clocks);
-    }
+    program = traced_program(options);
+    program->start(now.clocks);
   }
 
   void age_disk(std::int64_t time) {
@@ -110,12 +102,11 @@ struct RealNode::Body {
   }
 
   TurnResult take_result() {
-    const bool has_output = std::exchange(machine.may_have_output, false) || !untraced.empty();
+    const bool has_output = std::exchange(machine.may_have_output, false);
     TurnResult result = {.network_wakes = machine.network().wakes(),
                          .error_output = has_output ? log.take() : "",
                          .packets = machine.network().take(),
-                         .syncs = std::exchange(begun, {}),
-                         .untraced = untraced};
+                         .syncs = std::exchange(begun, {})};
     if (program == nullptr) return result;
     if (has_output && machine.has_network()) result.sdk_output = sdk_output.take();
     result.jobs = take_job_reports(has_output);
@@ -139,7 +130,6 @@ struct RealNode::Body {
   std::unique_ptr<RunningProgram> program;
   std::int64_t durable_at = kNever;
   bool counts_usage = false;
-  std::string untraced;
   std::map<int, UndoLog::Mark> marks;  // The syncs that are not durable yet.
   std::map<int, int> waiting;          // The program's numbers of the syncs that it waits for.
   int last_sync = 0;

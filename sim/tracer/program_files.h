@@ -30,13 +30,4 @@ inline void share_files(Machine& machine, const ProgramOptions& options) {
   }
 }
 
-/// Nothing translates the paths of a program that is not traced.
-inline ProgramOptions with_real_paths(const Machine& machine, ProgramOptions options) {
-  for (std::string& word : options.command) {
-    if (is_below(word, kNestedProject)) word = machine.real(word);
-  }
-  if (options.environment == node_environment()) options.environment = environment();
-  return options;
-}
-
 }  // namespace seedbed::external

@@ -131,7 +131,6 @@ void RealNode::apply(TurnResult result) {
   state_.ended = result.ended;
   state_.program_wakes = result.program_wakes;
   state_.network_wakes = result.network_wakes;
-  state_.untraced = std::move(result.untraced);
   state_.incidents = std::move(result.incidents);
   if (result.has_program) {
     state_.output += result.output;

@@ -92,8 +92,6 @@ class RealNode {
   std::vector<std::string> take_syscalls();
   /// The last 32 lines of standard error since the program started.
   const std::deque<std::string>& log_tail() const { return state_.log_tail; }
-  /// The reason why the program runs untraced in real time, or "" if it is traced.
-  const std::string& untraced() const { return state_.untraced; }
   /// See RunningProgram.
   const std::string& nondeterminism() const { return state_.nondeterminism; }
   const std::string& refused() const { return state_.refused; }
@@ -173,7 +171,7 @@ class RealNode {
     std::deque<std::string> log_tail;
     std::vector<ip::Packet> packets;
     std::vector<Sync> syncs;
-    std::string untraced, nondeterminism, refused;
+    std::string nondeterminism, refused;
     Incidents incidents;
     std::string sdk_output;
     std::vector<JobReport> jobs, debugger_job;

@@ -1,5 +1,4 @@
-// The interface to a node's program, which is either traced (kernel/kernel.h) or, if the machine
-// forbids tracing, only observed (watched_program.h).
+// The interface to a node's traced program. kernel/kernel.h implements it where the tracer exists.
 #pragma once
 
 #include <cstdint>
@@ -127,19 +126,19 @@ class RunningProgram {
   /// Runs the program until it is idle.
   virtual void run(Clocks now) = 0;
   /// Sends a signal other than SIGKILL to the first process or, if that has exited, to the daemons
-  /// that it has left. This and the next six require a traced program.
-  virtual void send_signal(int /*signal*/) {}
+  /// that it has left.
+  virtual void send_signal(int signal) = 0;
   /// Creates a job, which runs in the next turn. Throws ProgramFailed.
-  virtual void start_job(const JobOptions& /*job*/) { throw NotTraceable("jobs require tracing"); }
+  virtual void start_job(const JobOptions& job) = 0;
   /// Kills all processes of a job.
-  virtual void kill_job(int /*number*/) {}
+  virtual void kill_job(int number) = 0;
   /// Holds the thread that waits at a point, or else the next one that reaches one.
-  virtual void stall() {}
+  virtual void stall() = 0;
   /// Ends the oldest stall.
-  virtual void end_stall() {}
-  virtual void switch_threads(const SwitchOptions& /*options*/) {}
+  virtual void end_stall() = 0;
+  virtual void switch_threads(const SwitchOptions& options) = 0;
   /// Returns the waitpid status of each job whose first process has exited since the last call.
-  virtual std::map<int, int> take_ended_jobs() { return {}; }
+  virtual std::map<int, int> take_ended_jobs() = 0;
   /// Returns the next wake-up on its monotonic clock, or kNever if it waits only for messages.
   virtual std::int64_t wakes() const = 0;
   /// Returns what it wrote to standard output since the last call.
@@ -152,17 +151,15 @@ class RunningProgram {
   virtual const std::string& nondeterminism() const = 0;
   /// Lists the addresses of refused connections, or returns "".
   virtual const std::string& refused() const = 0;
-  /// Returns the incidents since the last call. Only a traced program reports any.
-  virtual Incidents take_incidents() { return {}; }
+  /// Returns the incidents since the last call.
+  virtual Incidents take_incidents() = 0;
   /// With `logs_syscalls`, returns a line for each system call since the last call.
-  virtual std::vector<std::string> take_syscalls() { return {}; }
-  virtual Usage usage() const { return {}; }
-  /// Lists the processes of a traced program, from the oldest on. Neither of these changes them.
-  virtual std::vector<ProcessInfo> list_processes() const { return {}; }
+  virtual std::vector<std::string> take_syscalls() = 0;
+  virtual Usage usage() const = 0;
+  /// Lists its processes, from the oldest on. Neither of these changes them.
+  virtual std::vector<ProcessInfo> list_processes() const = 0;
   /// The process must be one of those. Throws ProgramFailed if the file cannot be written.
-  virtual CoreFile write_core(int /*process*/, const std::string& /*path*/) const {
-    throw NotTraceable("core files require tracing");
-  }
+  virtual CoreFile write_core(int process, const std::string& path) const = 0;
 
  protected:
   RunningProgram() = default;

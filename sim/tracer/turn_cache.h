@@ -39,7 +39,7 @@ struct TurnResult {
   std::string output = {}, error_output = {};
   std::vector<ip::Packet> packets = {};
   std::vector<BegunSync> syncs = {};
-  std::string untraced = {}, nondeterminism = {}, refused = {};
+  std::string nondeterminism = {}, refused = {};
   Incidents incidents = {};
   std::string sdk_output = {};
   std::vector<JobReport> jobs = {};

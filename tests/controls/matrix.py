@@ -70,7 +70,7 @@ def can_exhaust(host: str, workload: str) -> bool:
 
 def can_trace_programs() -> bool:
     done = probe(Cell("maelstrom", "run", "echo", CORRECT, "quiet"), "--set", "duration=1s")
-    return "replay not possible" not in done.stdout
+    return "real programs cannot run here" not in done.stderr
 
 
 def cells_matching(patterns: list[str]) -> list[Cell]:

@@ -88,10 +88,6 @@ bool Host::has_instant_syncs(Context& ctx) const {
 Observations& Host::observations(Context& ctx) const { return server_journal(ctx).observations; }
 
 void Host::check_setup(Context& ctx, const external::ProgramFailed& failed, bool) const {
-  if (dynamic_cast<const external::NotTraceable*>(&failed) != nullptr) {
-    throw CannotRun(fmt::format("real servers cannot run here: {} (see `seedbed explain servers`)",
-                                failed.what()));
-  }
   if (ctx.true_now() != Time{}) return;
   throw CannotRun(
       fmt::format("the program {}{}{}", failed.what(), own_gaps(ctx), quoted_log(log_excerpt())));

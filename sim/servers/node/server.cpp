@@ -47,8 +47,9 @@ void Server::on_new_machine(Context& ctx) {
   std::shared_ptr<const external::Installation> done;
   try {
     done = external::install(ProgramNode(ctx).completed(how.machine), how.program);
+  } catch (const external::NotTraceable& reason) {
+    throw CannotRun(programs::refusal_text(reason));
   } catch (const external::ProgramFailed& failed) {
-    if (dynamic_cast<const external::NotTraceable*>(&failed)) check_setup(ctx, failed, true);
     throw CannotRun(fmt::format("{} {}", subject, failed.what()));
   }
   programs::observe(server_journal(ctx).observations, ctx.self(), done->nondeterminism,

@@ -88,7 +88,7 @@ void ProgramRuntime::add_results(const Run& run, Result& result) const {
   const World& world = run.world();
   const auto* const program = dynamic_cast<const ObservedProgram*>(&world.prototype(NodeId{1}));
   if (program == nullptr) return;
-  std::string warning = programs::replay_warning(program->observations_in(world), result.protocol);
+  std::string warning = programs::replay_warning(program->observations_in(world));
   if (!warning.empty()) result.warnings.emplace_back(programs::kReplayWarning, std::move(warning));
 }
 

@@ -174,7 +174,7 @@ def enter_project():
     folder = tempfile.mkdtemp(prefix="seedbed-conformance-")
     write_project(folder)
     os.chdir(folder)
-    if "real servers cannot run here" in execute(*run_of("echo", ["duration=1s"])).stderr:
+    if "real programs cannot run here" in execute(*run_of("echo", ["duration=1s"])).stderr:
         print("Programs cannot be traced on this machine; see `seedbed explain servers`.")
         sys.exit(SKIPPED)
     return folder
