@@ -51,7 +51,7 @@ struct Parameters {
       1U, 1'000'000'000U);
     p("open_loop", open_loop,
       "whether a client starts an operation on schedule while it awaits a response; otherwise it "
-      "waits, as in Maelstrom. It is false by default in a scenario with `first_node`",
+      "waits, as in Maelstrom",
       kNotDrawn);
     p("stop_after_reads", stop_after_reads,
       "whether the programs stop running once the final reads are complete, as in Maelstrom",

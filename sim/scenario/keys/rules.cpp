@@ -219,14 +219,11 @@ void check_called_servers(const Cursor& root, const Scenario& s) {
   root.nearest("workload").nearest("servers").key_error("requires `protocol: servers`");
 }
 
-/// Released versions of `maelstrom test` wrote `first_node`, which earlier scenarios cannot have,
-/// and their clients waited for each response. The polls of a log have never overlapped.
-bool has_open_loop(const Cursor& root, Scenario& s) {
+/// The polls of a log never overlap.
+bool has_open_loop(const Scenario& s) {
   const auto& parameters = s.protocol->parameters;
   const auto found = std::ranges::find(parameters, "open_loop", &Parameter::name);
-  Value& value = s.parameters.at(static_cast<std::size_t>(found - parameters.begin()));
-  const bool is_given = root.nearest("with").node().find("open_loop") != nullptr;
-  if (!is_given && root.node().find("first_node") != nullptr) value = {};
+  const Value& value = s.parameters.at(static_cast<std::size_t>(found - parameters.begin()));
   return value != Value{} && s.workload->kind != &kLogWorkload;
 }
 
@@ -242,7 +239,7 @@ void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   WorkloadConfig& w = *s.workload;
   w.maelstrom.is_used = true;
   w.maelstrom.allows_duplicates = !s.names("no_duplication");
-  w.maelstrom.open_loop = has_open_loop(root, s);
+  w.maelstrom.open_loop = has_open_loop(s);
   if (!has("arrivals") && !w.maelstrom.open_loop) w.arrivals = Arrivals::kUniform;
   // A grow-only counter is a counter whose decrements are left out, so reads outnumber adds.
   const bool only_grows = w.kind == &kCounterWorkload && !w.counter.decrements;

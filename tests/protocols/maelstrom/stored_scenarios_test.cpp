@@ -83,17 +83,17 @@ TEST_F(MaelstromUsage, ReleasedNamesSelectOneDirectionOfALinkOrAFault) {
   EXPECT_EQ(result.faults.at(0).touched, 10U);
 }
 
-TEST_F(MaelstromUsage, RateIsAnOpenLoopUnlessMaelstromTestWroteTheScenario) {
+TEST_F(MaelstromUsage, RateIsAnOpenLoopWhateverTheNodesAreCalled) {
   const std::string workload = "clients: 1, rate: 100/s, arrivals: even";
   const std::string slow = "nodes: 1\nnetwork: { latency: 50ms }\n";
   EXPECT_EQ(run(workload, slow).verdict, Verdict::kPass);
   EXPECT_EQ(invocations(), 199U);
   run(workload, slow + "first_node: n0");
-  EXPECT_EQ(invocations(), 20U);
+  EXPECT_EQ(invocations(), 199U);
   run(workload, slow, ", open_loop: false");
   EXPECT_EQ(invocations(), 20U);
-  run(workload, slow + "first_node: n0", ", open_loop: true");
-  EXPECT_EQ(invocations(), 199U);
+  run(workload, slow + "first_node: n0", ", open_loop: false");
+  EXPECT_EQ(invocations(), 20U);
 }
 
 TEST_F(MaelstromUsage, AClientContinuesWhenTheRunIsExtended) {
