@@ -1,13 +1,15 @@
-// Asks PostgreSQL's own parser, libpg_query, about a statement that its first words do not explain.
+// Finds the table of a PostgreSQL statement that begins with WITH. It reads only the clauses that
+// name tables, so the result is the same on every machine, and for the syntax of every release.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
 namespace seedbed::traffic {
 
-/// Returns the first table that a statement with WITH changes, or else the first that it reads. It
-/// returns "" if there is none, if the statement is wrong, or if this machine lacks the library.
-std::string table_of_postgres(std::string_view sql);
+/// Returns the first table that the first statement changes, or else the first that it reads, or
+/// "". The tokens are those of `tokens_of_sql`.
+std::string table_of_postgres(std::span<const std::string_view> tokens);
 
 }  // namespace seedbed::traffic

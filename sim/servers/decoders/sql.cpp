@@ -85,16 +85,15 @@ std::string route_of_sql(std::string_view sql, Dialect dialect) {
   // For each open parenthesis, whether it holds a query. A FROM elsewhere is part of a function.
   std::vector<bool> is_query = {true};
   bool expects_table = false;
-  for (const std::string_view token : tokens_of_sql(sql, dialect)) {
+  const std::vector<std::string_view> tokens = tokens_of_sql(sql, dialect);
+  for (const std::string_view token : tokens) {
     if (token == "(") is_query.push_back(false);
     if (token == ")" && is_query.size() > 1) is_query.pop_back();
     const std::string word = in_upper_case(token);
     if (!is_in_sql_name(token[0]) || list_contains("ONLY, IGNORE, LOW_PRIORITY", word)) continue;
     if (route.empty()) route = word;
     if (route == "WITH" && dialect == Dialect::kPostgres) {
-      if (const std::string table = table_of_postgres(sql); !table.empty())
-        append_word(route, table);
-      return route;
+      return append_word(route, table_of_postgres(tokens)), route;
     }
     if (word == "SELECT") is_query.back() = true;
     if (expects_table && word != "SELECT") {
