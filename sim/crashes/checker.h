@@ -61,6 +61,7 @@ class CrashChecker {
 
   explicit CrashChecker(const CrashOptions& options) : options_(options) {}
 
+  const CrashOptions& options() const { return options_; }
   crash::Workbench& workbench();
   /// Call this before a fork, and before a forked process ends.
   void clear_workbench() { workbench_.reset(); }

@@ -40,9 +40,9 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
     controls.no_verdict = "without any crash, " + failure;
   } else if (const std::string early = check(start, model.recording().printed_at(0));
              !early.empty()) {
-    controls.notes.emplace_back(
-        "The check fails before the run has changed anything. It must accept that state, unless "
-        "--setup creates the files.");
+    controls.no_pass.emplace_back(
+        "the check fails before the run has changed anything; it must accept that state, unless "
+        "--setup creates the files");
   } else if (check(start, output).empty()) {
     controls.notes.emplace_back(
         "The check also passes if all of the run's changes are lost. To test durability, let the "
@@ -50,7 +50,8 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
         "what it has completed; the check gets that as its input.");
     if (check(destroyed(end, start, false), output).empty() &&
         check(destroyed(end, start, true), output).empty())
-      controls.no_pass = "the check passes even if the run's files are empty or hold random bytes";
+      controls.no_pass.emplace_back(
+          "the check passes even if the run's files are empty or hold random bytes");
   } else if (std::ranges::count(output, '\n') > 1 && model.recording().calls.back().printed == 0) {
     controls.notes.emplace_back(
         "The run prints only after its last change. If it buffers its output, flush each line, so "
@@ -58,15 +59,10 @@ void examine_check(CrashControls& controls, CrashChecker& checker) {
   }
 }
 
-/// A check that writes, and a run that starts from scratch, may not be meant to be repeated.
+/// A check that writes, and a run that starts from scratch, may not be meant to be repeated. Only
+/// the user can say so, but the other stages may still find a failure.
 void examine_repetition(CrashControls& controls, CrashChecker& checker) {
   const crash::Model& model = *controls.model;
-  const auto skip = [&](CrashStage stage, std::string_view why) {
-    controls.skipped.insert(stage);
-    controls.notes.push_back(fmt::format("There are no {}, because {}.",
-                                         kCrashStages.at(static_cast<std::size_t>(stage)).about,
-                                         why));
-  };
   if (!controls.skipped.contains(CrashStage::kRecovery)) {
     const CrashChecker::State end =
         checker.state_of({CrashStage::kPower, controls.model, {model.end()}});
@@ -75,20 +71,17 @@ void examine_repetition(CrashControls& controls, CrashChecker& checker) {
     const SharedModel recovery = checker.record(command, end.disk).model;
     if (!checker
              .check({recovery->state({recovery->end()}), end.input, recovery->recording().ended_at})
-             .empty())
-      skip(CrashStage::kRecovery, "the check fails on the files that it has left itself");
+             .empty()) {
+      controls.skipped.insert(CrashStage::kRecovery);
+      controls.no_pass.emplace_back(
+          "even without a fault, the check fails on the files that it has left itself; correct it, "
+          "or add --skip recovery if it is meant to run only once");
+    }
   }
   if (controls.skipped.contains(CrashStage::kRerun) &&
       controls.skipped.contains(CrashStage::kRestart))
     return;
   examine_second_run(controls, checker);
-  if (!controls.accepts_second_run && !controls.skipped.contains(CrashStage::kRerun))
-    skip(CrashStage::kRerun,
-         "the check fails after two runs even without a fault. Unless the program is meant to run "
-         "only once, correct it or the check");
-  if (!checker.traits.refusal.empty() && !controls.skipped.contains(CrashStage::kRerun))
-    controls.notes.emplace_back("Even without a fault, a second run " + checker.traits.refusal +
-                                ". So that does not count as a failure after a crash.");
   if (checker.traits.starts_over)
     controls.notes.emplace_back(
         "A second run undoes the work of the first and repeats it. So until its end, the files "

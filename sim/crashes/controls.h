@@ -21,7 +21,7 @@ struct CrashControls {
   std::size_t syncs = 0, allocations = 0;
   std::string failure;               // That of the setup or the run, or "".
   std::string no_verdict;            // Why the search is pointless, or "".
-  std::string no_pass;               // Why it can only fail, or "".
+  std::vector<std::string> no_pass;  // Why it can only fail. The first is the most important.
   bool accepts_second_run = true;    // The check passes after one, even if that refuses to work.
   bool repeats_finished_run = true;  // Otherwise the user has skipped `rerun`.
   std::set<CrashStage> skipped;

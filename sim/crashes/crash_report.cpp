@@ -71,6 +71,7 @@ std::string crashes_command_line(const CrashOptions& options) {
   for (const std::string& folder : options.disk) line += " --disk " + shell_quoted(folder);
   for (const CrashStage stage : options.skipped)
     line += fmt::format(" --skip {}", stage_name(stage));
+  if (options.skips_single_stores) line += fmt::format(" --skip {}", kSingleStores);
   return options.until_failure ? line + " --until-failure" : line;
 }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cctype>
 #include <map>
 #include <thread>
 #include <tuple>
@@ -73,10 +74,11 @@ class CrashSearch {
   }
 
   /// With `until_failure`, the result must not depend on how far the other workers have come.
-  void report(CrashResult& result) {
+  /// Adds to the reasons why it is no pass.
+  void report(CrashResult& result, std::vector<std::string>& no_pass) {
     std::vector<CrashCase> failing;
     std::map<CrashStage, std::size_t> incomplete;
-    std::string gap = controls_.stores.gap;
+    std::string gap = controls_.stores.gap, not_simulated;
     for (std::size_t i = 0; i < tasks_.size(); ++i) {
       const auto [ending, failing_case] = results_[i];
       CrashResult::Tally& tally = result.stages.at(static_cast<std::size_t>(tasks_[i].stage));
@@ -87,18 +89,26 @@ class CrashSearch {
       if (ending == Ending::kIncomplete) ++incomplete[tasks_[i].stage], --tally.planned;
       if (ending == Ending::kFailed) failing.push_back(cases_of(tasks_[i]).all.at(failing_case));
       if (ending == Ending::kPassedWithGap && gap.empty()) gap = cases_of(tasks_[i]).gap;
-      if (ending == Ending::kNotSimulated && result.reason.empty())
-        result.reason = why_not_simulated(tasks_[i]);
+      if (ending == Ending::kNotSimulated && not_simulated.empty())
+        not_simulated = why_not_simulated(tasks_[i]);
     }
+    if (!not_simulated.empty()) no_pass.push_back(not_simulated);
+    if (!gap.empty()) no_pass.push_back(gap);
     for (const auto& [stage, count] : incomplete) {
+      const std::string_view about = kCrashStages.at(static_cast<std::size_t>(stage)).about;
+      if (stage == CrashStage::kRestart) {
+        no_pass.push_back(fmt::format(
+            "in {} of the {}, the check fails even before the power does; correct the program or "
+            "the check, or add --skip restart if the program is not meant to be restarted",
+            count, about));
+        continue;
+      }
+      SEEDBED_ASSERT(options_.skipped.contains(CrashStage::kPower), "`power` reports its states");
       result.notes.push_back(
-          fmt::format("The verdict excludes {} of the {}, because the check fails even without "
-                      "that last power failure.",
-                      count, kCrashStages.at(static_cast<std::size_t>(stage)).about));
+          fmt::format("The verdict excludes {} of the {}, which start from a failure that --skip "
+                      "power has waived.",
+                      count, about));
     }
-    if (!gap.empty() && options_.accepted_share != Probability::percent(100))
-      result.notes.push_back("The search has a gap: " + gap + ".");
-    else if (!gap.empty() && result.reason.empty()) result.reason = gap;
     result.states = checker_.states();
     std::ranges::stable_sort(failing, {}, [this](const CrashCase& c) {
       // The recording with single stores explains more.
@@ -157,8 +167,8 @@ class CrashSearch {
       if (counts().stops) return {Ending::kNone, 0};
       if (!checker_.passes(cases[i])) return {Ending::kFailed, i};
     }
-    if (!gap.empty()) return {Ending::kPassedWithGap, 0};
-    return {is_complete ? Ending::kPassed : Ending::kIncomplete, 0};
+    if (!is_complete) return {Ending::kIncomplete, 0};
+    return {gap.empty() ? Ending::kPassed : Ending::kPassedWithGap, 0};
   }
 
   std::string why_not_simulated(const CrashTask& task) try {
@@ -178,6 +188,11 @@ class CrashSearch {
   SharedArray<TaskResult> results_;
   SharedArray<Counts> counts_{1};
 };
+
+std::string in_sentence_case(std::string text) {
+  text.at(0) = static_cast<char>(std::toupper(text[0]));
+  return text;
+}
 
 std::string why_unfinished(CrashResult::Tally total, Probability accepted) {
   if (total.done == 0) return "no state was checked";
@@ -221,15 +236,20 @@ CrashResult check_crashes(const CrashOptions& options, Listener& listener) try {
     result.is_sample |= !controls.skipped.contains(stage);
   CrashSearch search(options, checker, controls, plan_tasks(controls, std::move(plans.all)), began);
   search.run(listener);
-  search.report(result);
-  if (result.reason.empty()) result.reason = controls.no_pass;
-  if (result.reason.empty()) result.reason = why_unfinished(result.total(), options.accepted_share);
-  if (!result.failures.empty()) result.reason.clear();
+  std::vector<std::string> no_pass = controls.no_pass;
+  search.report(result, no_pass);
+  if (result.failures.empty()) {
+    result.reason =
+        no_pass.empty() ? why_unfinished(result.total(), options.accepted_share) : no_pass[0];
+  }
+  for (const std::string& reason : no_pass) {
+    if (reason != result.reason) result.notes.push_back(in_sentence_case(reason) + ".");
+  }
   if (result.reason.empty())
     result.verdict = result.failures.empty() ? Verdict::kPass : Verdict::kFail;
   return result;
 } catch (const external::NotTraceable& refused) {
-  throw BadInput(std::string("programs cannot be traced here: ") + refused.what());
+  throw BadInput(std::string("real programs cannot run here: ") + refused.what());
 } catch (const external::NotSimulated& gap) {
   return {.reason = gap.what()};
 }

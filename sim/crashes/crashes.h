@@ -39,12 +39,16 @@ inline constexpr std::array<CrashStageInfo, 6> kCrashStages = {{
     {"restart", "restarts before a power failure"},
 }};
 
+/// `--skip` also takes this name, for the repetitions of a command with a trap on each store.
+inline constexpr std::string_view kSingleStores = "single-stores";
+
 struct CrashOptions {
   std::string setup, run, check;       // Shell commands.
   std::string folder;                  // The disk begins as a copy of it.
   std::vector<std::string> disk = {};  // Further folders on the disk.
   detail::FileSystem file_system = detail::FileSystem::kExt4;
   std::set<CrashStage> skipped = {};
+  bool skips_single_stores = false;
   std::optional<std::chrono::nanoseconds> budget = {};
   bool until_failure = false;
   unsigned jobs = 1;

@@ -73,11 +73,20 @@ void examine_second_run(CrashControls& controls, CrashChecker& checker) {
   const TwoRuns runs = {first, second, checker};
   controls.accepts_second_run =
       runs.accepts(second, second.end(), runs.first_output + second.recording().output);
-  if (!controls.accepts_second_run && !controls.skipped.contains(CrashStage::kRerun) &&
-      runs.loses_first_run())
-    controls.no_pass =
-        "even without a fault, a second run destroys what the first has reported; if that is "
-        "intended, add --skip rerun";
+  if (!controls.skipped.contains(CrashStage::kRerun) && !controls.accepts_second_run) {
+    controls.skipped.insert(CrashStage::kRerun);
+    controls.no_pass.emplace_back(
+        runs.loses_first_run()
+            ? "even without a fault, a second run destroys what the first has reported; if that is "
+              "intended, add --skip rerun"
+            : "even without a fault, the check fails after two runs; correct the program or the "
+              "check, or add --skip rerun if the program is meant to run only once");
+  }
+  if (!controls.skipped.contains(CrashStage::kRerun) && !run.result.failure.empty()) {
+    controls.no_pass.push_back("even without a fault, a second run " + run.result.failure +
+                               ", which would hide the same failure after a crash; let it exit "
+                               "with 0 if it has nothing to do, or add --skip rerun");
+  }
   checker.traits = {run.result.failure, runs.starts_over(), runs.needs_all_reports()};
   if (has_new_situation(second, controls.situations)) controls.second = std::move(run);
 }

@@ -33,14 +33,15 @@ bool is_same_run(const crash::Model& a, const crash::Model& b) {
 }
 
 std::string gap_because(const std::string& reason) {
-  return "some stores into a mapped file were seen only at the next system call, because " + reason;
+  return "some stores into a mapped file were seen only at the next system call, because " +
+         reason + "; if that suffices, add --skip " + std::string(kSingleStores);
 }
 
 }  // namespace
 
 SingleStores single_stores(const RecordedRun& plain, crash::Command command,
                            const crash::DiskState& disk, CrashChecker& checker) try {
-  if (plain.model->recording().mapped.empty()) return {};
+  if (plain.model->recording().mapped.empty() || checker.options().skips_single_stores) return {};
   command.traps_stores = true;
   const auto [result, model] = checker.record(command, disk);
   if (result.failure != plain.result.failure || !is_same_run(*plain.model, *model))

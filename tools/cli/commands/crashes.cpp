@@ -51,6 +51,7 @@ CrashOptions search_of(const CrashesOptions& options) {
     if (std::ranges::count(options.skipped, kCrashStages.at(i).name) > 0)
       search.skipped.insert(static_cast<CrashStage>(i));
   }
+  search.skips_single_stores = std::ranges::count(options.skipped, kSingleStores) > 0;
   for (const std::string& folder : search.disk) {
     if (const std::string problem = external::disk_folder_problem(folder); !problem.empty())
       throw BadInput(fmt::format("--disk {}: {}", shown(folder), problem));
@@ -188,14 +189,15 @@ void add_crashes_command(CLI::App& app, int& exit_code) {
       ->add_option("--disk", search.disk,
                    "absolute folder that is on the simulated disk, besides the current one")
       ->type_name("DIR");
+  std::vector<std::string> skippable = names_in_table(kCrashStages);
+  skippable.emplace_back(kSingleStores);
   command->add_option("--skip", options.skipped, "stages to leave out")
       ->delimiter(',')
-      ->transform(CLI::IsMember(names_in_table(kCrashStages), CLI::ignore_case));
+      ->transform(CLI::IsMember(skippable, CLI::ignore_case));
   command->add_option("--budget", options.budget, "time limit, such as 60s (default: none)");
   command
       ->add_option("--accept", options.accepted_share,
-                   "share of the search that suffices for a pass, if the budget ends it; "
-                   "below 100%, stores that could not be trapped are only a note")
+                   "share of the search that suffices for a pass, if the budget ends it")
       ->type_name("SHARE")
       ->capture_default_str();
   command->add_flag("--until-failure", search.until_failure, "stop at the first failure");
