@@ -33,6 +33,7 @@ struct Delivery {
   bool is_below_route = false;
   bool is_indirect = false;  // It came only in an idempotency key, or as a number of the stub.
   bool is_doubtful = false;  // An unstated key may explain why it came in several calls.
+  bool may_be_unreadable = false;  // A call that counts may hold it in an unknown encoding.
 };
 
 inline constexpr RoundRule<Delivery> kDeliveryRules[] = {
@@ -51,6 +52,10 @@ inline constexpr RoundRule<Delivery> kDeliveryRules[] = {
     {"indirect", false, [](const Delivery& d) { return d.is_accepted && d.is_indirect; },
      "A call names its round only in a header or its idempotency key, or by a number that the stub "
      "has issued, and `workload.identifier_field` is not set."},
+    {"unreadable", false,
+     [](const Delivery& d) { return d.is_accepted && d.most == 0 && d.may_be_unreadable; },
+     "An accepted identifier was not found, and a call that counts may hold it in an encoding that "
+     "Seedbed cannot read."},
     {"lost", true, [](const Delivery& d) { return d.is_accepted && d.most == 0; },
      "An accepted identifier did not reach the stub within `workload.within`."},
     {"batch", false, [](const Delivery& d) { return d.most > 1; },

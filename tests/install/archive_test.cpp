@@ -89,8 +89,10 @@ TEST(Archive, AGeneratedProjectKeepsAnExistingJobAndInstallsWhatItNeeds) {
   ASSERT_EQ(seedbed("new server mydb '" + folder / "" + "' --like mnesia").code, 0);
   EXPECT_EQ(slurp(folder / ".gitlab-ci.yml"), "mine\n");
   EXPECT_THAT(slurp(folder / "seedbed.gitlab-ci.yml"), HasSubstr("python3 ci.py 10min"));
-  EXPECT_THAT(slurp(folder / ".github/workflows/seedbed.yml"),
-              HasSubstr("curl erlang-base erlang-mnesia libdw1 libnghttp2-14 libxml2 python3\n"));
+  EXPECT_THAT(
+      slurp(folder / ".github/workflows/seedbed.yml"),
+      HasSubstr(
+          "curl erlang-base erlang-mnesia libdw1 libgmime-3.0-0 libnghttp2-14 libxml2 python3\n"));
 }
 
 TEST(Version, NamesTheCommitAndChangesWithTheSources) {

@@ -94,6 +94,8 @@ TEST(RoundRules, DecideADelivery) {
   EXPECT_EQ(rule({}), "pass");
   EXPECT_EQ(rule({.is_accepted = true}), "lost");
   EXPECT_EQ(rule({.is_accepted = true, .is_below_route = true}), "longer path");
+  EXPECT_EQ(rule({.is_accepted = true, .may_be_unreadable = true}), "unreadable");
+  EXPECT_EQ(rule({.is_accepted = true, .least = 1, .most = 1, .may_be_unreadable = true}), "pass");
   EXPECT_EQ(rule({.is_accepted = true, .least = 2, .most = 2}), "pass");
   EXPECT_EQ(rule({.must_be_single = true, .least = 1, .most = 1}), "pass");
   EXPECT_EQ(rule({.must_be_single = true, .least = 1, .most = 2}), "batch");

@@ -106,14 +106,24 @@ class Attribution {
     }
     if (!is_wanted) return;
     if (!mentions.empty()) deliver(call, fields, mentions);
-    if (!is_stated && traced.empty() && note_headers(call, fields)) return;
-    if (is_stated || !traced.empty()) return;
-    // A call that is the same each time, as for a token, cannot stand for a round.
-    ++found_.anonymous;
     const std::string pattern = traffic::with_wildcards(line_of(call), traffic::is_identifier);
-    const std::string text = call.target + call.body;
-    if (call.method != kMail && anonymous_.try_emplace(pattern, text).first->second != text)
-      found_.varying = pattern;
+    if (!traced.empty() || !mentions.empty() || (!is_stated && note_headers(call, fields))) {
+      readable_routes_.insert(pattern);
+    } else if (!is_stated) {
+      note_anonymous(call, pattern);
+    } else if (!values_of(fields, rules_.identifier_fields).empty()) {
+      anonymous_.try_emplace(pattern);
+    }
+  }
+
+  /// A call without a readable identifier may hold one in an unknown encoding. That is ruled out
+  /// only if others are readable, and if it is the same each time and has a route of its own, as a
+  /// request for a token does. With `identifier_field`, one readable call shows the encoding.
+  void weigh_anonymous_calls() {
+    for (const auto& [pattern, text] : anonymous_) {
+      if (readable_routes_.empty() || (!text.empty() && readable_routes_.contains(pattern)))
+        found_.unreadable = pattern;
+    }
   }
 
   /// A duplicate is certain only if it is one whatever the unstated keys would say.
@@ -128,6 +138,13 @@ class Attribution {
   }
 
  private:
+  void note_anonymous(const Call& call, const std::string& pattern) {
+    const std::string text = call.target + call.body;
+    if (anonymous_.try_emplace(pattern, text).first->second == text) return;
+    found_.unreadable = pattern;
+    if (call.method != kMail) found_.varying = pattern;
+  }
+
   /// Like a payment provider, the stub lets such a call take effect once.
   bool is_repetition(const Call& call, const std::string& key, bool is_wanted) {
     if (key.empty() && call.method != "PUT" && call.method != "DELETE") return false;
@@ -169,7 +186,7 @@ class Attribution {
     std::size_t length = SIZE_MAX;
     for (const auto& [field, value] : fields) {
       if (!field.empty() && value.size() < length &&
-          with_identifiers(value).find(identifier) != value.npos)
+          with_identifiers(readable(value)).find(identifier) != value.npos)
         name = field, length = value.size();
     }
     return name;
@@ -225,9 +242,11 @@ class Attribution {
   const std::vector<std::string> guessed_key_ = {conversation::kGuessedKey};
   ItemKeys item_keys_;
   KeySearch key_search_;
-  std::map<std::string, std::string> bodies_;     // Of the calls that take effect once.
-  std::map<std::string, std::string> issued_;     // The identifier for each number of the stub.
-  std::map<std::string, std::string> anonymous_;  // The first such call of each route.
+  std::map<std::string, std::string> bodies_;  // Of the calls that take effect once.
+  std::map<std::string, std::string> issued_;  // The identifier for each number of the stub.
+  /// The first call of each route that belongs to no round. It is "" with `identifier_field`.
+  std::map<std::string, std::string> anonymous_;
+  std::set<std::string> readable_routes_;
 };
 
 }  // namespace
@@ -237,6 +256,7 @@ Arrivals::Arrivals(std::span<const Call> calls, const std::string& route, const 
   Attribution attribution(*this, sent, rules);
   for (const Call& call : calls) attribution.add(call, route);
   attribution.weigh_duplicates();
+  attribution.weigh_anonymous_calls();
 }
 
 }  // namespace seedbed::http

@@ -34,8 +34,8 @@ struct Arrivals {
            const CallRules& rules);
 
   std::map<std::string, Arrival> rounds;  // By their identifiers.
-  int anonymous = 0;                      // The calls that count, and that belong to no round.
-  std::string varying;      // A route of such calls that differ from each other, or "".
+  std::string varying;      // A route of differing calls that count and belong to no round, or "".
+  std::string unreadable;   // A route of calls that may hold an encoded identifier, or "".
   std::string conflict;     // A call that has repeated an idempotency key with another body, or "".
   std::string usual_field;  // One that has held an identifier.
   bool has_used_key = false;

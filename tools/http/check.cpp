@@ -66,9 +66,15 @@ std::string doubt_text(std::string_view rule, const std::string& identifier,
 
 void add_finding(const verdict::RoundRule<verdict::Delivery>& rule, const std::string& identifier,
                  const std::string& target, const Arrival& arrival, const std::string& refusal,
-                 int anonymous, const CallRules& rules, Findings& found) {
+                 const Arrivals& arrivals, const CallRules& rules, Findings& found) {
   found.is_waiting |= arrival.most == 0;
-  if (!rule.fails) {
+  if (rule.name == "unreadable") {
+    found.doubt = "Seedbed cannot observe whether " + identifier + " has reached " + target +
+                  ", because it reads no identifier in " + arrivals.unreadable +
+                  "; if those calls do not count, name those that do in `workload." +
+                  (rules.must_be_single ? "exactly_once`" : "at_least_once`") +
+                  ", or their field in `workload.identifier_field`";
+  } else if (!rule.fails) {
     found.doubt = doubt_text(rule.name, identifier, target, arrival);
   } else if (rule.name == "refused") {
     found.surplus = "refused: " + identifier + " has reached " + target + ", although " + refusal;
@@ -82,9 +88,6 @@ void add_finding(const verdict::RoundRule<verdict::Delivery>& rule, const std::s
   } else if (found.missing.empty()) {
     found.missing = "lost: " + identifier + " was accepted, but has not reached " + target;
     if (!arrival.other_call.empty()) found.missing += "; it came with " + arrival.other_call;
-    else if (anonymous > 0)
-      found.missing +=
-          "; " + std::to_string(anonymous) + " of the requests there had no readable identifier";
   }
 }
 
@@ -135,10 +138,11 @@ Findings examine(Arguments targets, const CallRules& rules) {
       Arrival& seen = arrivals.rounds[identifier];
       seen.is_accepted = accepted.contains(identifier);
       seen.is_refused = refusals.contains(identifier);
+      seen.may_be_unreadable = !arrivals.unreadable.empty();
       seen.must_be_single = rules.must_be_single && sent.contains(identifier);
       if (const auto* const rule = rule_for<verdict::Delivery>(verdict::kDeliveryRules, seen)) {
         add_finding(*rule, identifier, name, seen, seen.is_refused ? refusals[identifier] : "",
-                    arrivals.anonymous, rules, found);
+                    arrivals, rules, found);
       }
     }
     judge_calls(arrivals, name, rules, found);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/beast/core/detail/base64.hpp>
+#include <cctype>
 #include <charconv>
 #include <sstream>
 #include <utility>
@@ -11,6 +13,7 @@
 #include "sim/servers/conversation/text.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
+#include "tools/http/records.h"
 
 namespace seedbed::http {
 
@@ -107,6 +110,38 @@ bool is_form(const std::string& body) {
   return body.find('=') != body.npos && body.find_first_of("\r\n") >= body.size() - 2;
 }
 
+/// Removes the Base64 at the start of the text, and returns it in the standard alphabet. It may be
+/// wrapped into lines, and be part of a string of JSON.
+std::string take_base64(std::string_view& text) {
+  std::string letters;
+  for (; !text.empty(); text.remove_prefix(1)) {
+    const char c = text[0];
+    if (std::isalnum(c & 0xff) != 0 || c == '+' || c == '/') letters += c;
+    else if (c == '-' || c == '_') letters += c == '-' ? '+' : '/';
+    else if (text.starts_with("\\n") || text.starts_with("\\r")) text.remove_prefix(1);
+    else if (c != '\n' && c != '\r' && !text.starts_with("\\/")) break;
+  }
+  return letters;
+}
+
+/// Returns "" unless the result has a number as long as an identifier, which the bytes of other
+/// words lack. Such words may precede the Base64, as in a path, so each alignment is tried.
+std::string decoded_base64(std::string_view letters) {
+  constexpr std::size_t kLettersOfGroup = 4;
+  const auto is_digit = [](char c, bool) { return c >= '0' && c <= '9'; };
+  for (std::size_t skipped = 0;
+       skipped < kLettersOfGroup && letters.size() > skipped + kIdentifierDigits; ++skipped) {
+    std::string bytes(letters.size(), '\0');
+    bytes.resize(boost::beast::detail::base64::decode(bytes.data(), &letters[skipped],
+                                                      letters.size() - skipped)
+                     .first);
+    bytes = readable(bytes);
+    if (std::search_n(bytes.begin(), bytes.end(), kIdentifierDigits, true, is_digit) != bytes.end())
+      return bytes;
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string decompressed(std::string body) {
@@ -142,6 +177,19 @@ std::string unescaped(std::string_view text) {
     text.remove_prefix(is_escape ? prefix + 2 : 1);
   }
   return plain;
+}
+
+std::string readable(std::string_view text) {
+  const std::string plain = unescaped(text);
+  std::string all;
+  for (std::string_view rest = plain; !rest.empty();) {
+    const char* const from = rest.data();
+    const std::string bytes = decoded_base64(take_base64(rest));
+    if (rest.data() == from) rest.remove_prefix(1);
+    all.append(from, rest.data());
+    if (!bytes.empty()) all += " " + bytes + " ";
+  }
+  return all;
 }
 
 std::optional<Json> json_items_in(const std::string& body) {
@@ -218,7 +266,7 @@ Fields fields_in(const std::string& body) {
   }
   // A field may be a list itself, as in `ids=17,17`.
   for (const Field& field : std::exchange(fields, {})) {
-    for (std::string& text : split(unescaped(field.text), ",;|"))
+    for (std::string& text : split(readable(field.text), ",;|"))
       fields.push_back({field.depth, field.name, std::move(text)});
   }
   for (Field& field : fields)

@@ -38,5 +38,8 @@ std::string decompressed(std::string body);
 
 /// Decodes %XX and \u00XX.
 std::string unescaped(std::string_view text);
+/// The same, and inserts after each piece of Base64 what it encodes, if that can hold an
+/// identifier.
+std::string readable(std::string_view text);
 
 }  // namespace seedbed::http

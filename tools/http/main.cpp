@@ -2,6 +2,8 @@
 #include <cstdio>
 #include <exception>
 
+#include "sim/os/errors.h"
+#include "sim/servers/decoders/round_report.h"
 #include "tools/http/commands.h"
 
 int main(int count, char** words) try {
@@ -12,6 +14,9 @@ int main(int count, char** words) try {
   if (command == "stub" || command == "smtp") return run_stub(arguments, command == "smtp");
   if (command == "probe") return records_of("localhost"), 0;
   return run_client(command, arguments);
+} catch (const seedbed::external::NotSimulated& gap) {
+  std::puts(gap.what());  // What this machine lacks says nothing about the application.
+  return seedbed::detail::kUndecidedExitCode;
 } catch (const std::exception& error) {
   std::fprintf(stderr, "%s\n", error.what());
   return 2;

@@ -16,7 +16,7 @@ using Counts = std::map<std::string, int>;
 /// A longer number, such as a time, may hold an identifier by chance, so those count last.
 Identifiers identifiers_in(const std::string& escaped, const Identifiers& sent) {
   constexpr std::string_view kDigits = "0123456789";
-  const std::string both = escaped + " " + unescaped(escaped);
+  const std::string both = escaped + " " + readable(escaped);
   const std::string_view text = both;
   Identifiers whole, embedded;
   for (std::size_t from = text.find_first_of(kDigits); from != text.npos;) {

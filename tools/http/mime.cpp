@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "sim/os/shared_library.h"
-#include "sim/servers/conversation/text.h"
 
 // These declarations of GMime 3 and GLib spare a build their many headers.
 extern "C" {
@@ -26,10 +25,13 @@ void* g_mime_header_list_get_header_at(void* headers, int index);
 const char* g_mime_header_get_value(void* header);
 void* g_mime_part_get_content(void* part);
 ssize_t g_mime_data_wrapper_write_to_stream(void* content, void* stream);
+char* g_mime_text_part_get_text(void* part);
 std::size_t g_mime_part_get_type();
+std::size_t g_mime_text_part_get_type();
 std::size_t g_mime_message_part_get_type();
 int g_type_check_instance_is_a(void* object, std::size_t type);
 void g_object_unref(void* object);
+void g_free(void* memory);
 }
 
 #define SEEDBED_MIME(function) SEEDBED_FROM(kGmime, g_mime_##function)
@@ -40,7 +42,7 @@ namespace {
 
 constexpr external::SharedLibrary kGmime = {
     {"libgmime-3.0.so.0"},
-    "encoded mail needs GMime; install it with: apt-get install libgmime-3.0-0"};
+    "Seedbed cannot read mail without GMime; install it with: apt-get install libgmime-3.0-0"};
 
 using Object = std::unique_ptr<void, void (*)(void*)>;
 Object owned(void* object) { return {object, SEEDBED_FROM(kGmime, g_object_unref)}; }
@@ -67,6 +69,12 @@ void add_part(void*, void* part, void* data) {
   void* const content =
       is(SEEDBED_MIME(part_get_type)()) ? SEEDBED_MIME(part_get_content)(part) : nullptr;
   if (content == nullptr) return;
+  if (is(SEEDBED_MIME(text_part_get_type)())) {
+    // This is UTF-8. The bytes follow nevertheless, because the declared character set may be
+    // wrong.
+    const Object converted(SEEDBED_MIME(text_part_get_text)(part), SEEDBED_FROM(kGmime, g_free));
+    if (converted) text.append(static_cast<const char*>(converted.get())) += kRecordedLineEnd;
+  }
   const Object stream = owned(SEEDBED_MIME(stream_mem_new)());
   SEEDBED_MIME(data_wrapper_write_to_stream)(content, stream.get());
   SEEDBED_MIME(stream_reset)(stream.get());
@@ -88,13 +96,6 @@ void add_message(void* message, std::string& text) {
 void decode_mail(Call& mail) {
   std::string raw = mail.body;
   std::ranges::replace(raw, kRecordedLineEnd, '\n');
-  const std::string lower = "\n" + conversation::in_lower_case(raw);
-  const auto has = [&](const char* text) { return lower.find(text) != lower.npos; };
-  // A plain message needs no library.
-  if (!has("base64") && !has("quoted-printable") && !has("=?") && kGmime.open() == nullptr) {
-    const std::size_t subject = std::min(lower.find("\nsubject:"), raw.size());
-    return void(mail.target += raw.substr(subject, raw.find('\n', subject) - subject));
-  }
   [[maybe_unused]] static const bool kIsReady = (SEEDBED_MIME(init)(), true);
   const Object stream = owned(SEEDBED_MIME(stream_mem_new_with_buffer)(raw.data(), raw.size())),
                parser = owned(SEEDBED_MIME(parser_new_with_stream)(stream.get())),

@@ -17,7 +17,8 @@ const Sites& sites_of(const Symbols& file) {
   const std::string build(file.section(".note.go.buildid"));
   const std::string key = build + std::to_string(file.section(".text").size());
   constexpr std::size_t kShortestBuildId = 32;  // A reproducible build may have an empty one.
-  if (!known.contains(key) || build.size() < kShortestBuildId) known[key] = go_sites_in(file);
+  if (!known.contains(key) || build.size() < kShortestBuildId)
+    known.insert_or_assign(key, go_sites_in(file));
   return known[key];
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/os/errors.h"
 #include "sim/tracer/stacks/instruction_length.h"
 
 namespace seedbed::external {
@@ -50,6 +51,12 @@ bool is_of_runtime(std::string_view name) {
 
 std::map<std::uint64_t, std::string> go_sites_in(const Symbols& file) {
   const std::vector<Symbols::GoFunction> functions = file.go_functions();
+  if (functions.empty()) {
+    throw NotSimulated(
+        "has Go code whose locks and channels Seedbed cannot observe, so `hold_threads` and "
+        "`switch_threads` cannot hold it there; they need the table of functions of Go 1.18 or "
+        "later");
+  }
   std::map<std::uint64_t, const char*> callees;
   for (const Symbols::GoFunction& function : functions) {
     for (const auto& [name, kind] : kCallees) {
@@ -59,7 +66,6 @@ std::map<std::uint64_t, std::string> go_sites_in(const Symbols& file) {
     }
   }
   std::map<std::uint64_t, std::string> sites;
-  bool has_found_call = false;
   for (const Symbols::GoFunction& function : functions) {
     if (is_of_runtime(function.name)) continue;
     std::string_view code = function.code;
@@ -68,14 +74,12 @@ std::map<std::uint64_t, std::string> go_sites_in(const Symbols& file) {
       const std::size_t offset = function.code.size() - code.size();
       const auto callee = callees.find(callee_of(code, function.start + offset));
       if (callee == callees.end() && !is_atomic_instruction(code)) continue;
-      has_found_call |= callee != callees.end();
       sites[function.start + offset] =
           fmt::format("{} in {}+{:#x}", callee == callees.end() ? "sync" : callee->second,
                       short_name_of_go_function(function.name), offset);
     }
   }
-  // If no call leads to a known function, the table does not begin where it was assumed to.
-  return has_found_call ? sites : decltype(sites){};
+  return sites;
 }
 
 }  // namespace seedbed::external

@@ -9,8 +9,8 @@
 
 namespace seedbed::external {
 
-/// Returns names such as "send in main.work+0x2c", by the address of each instruction. It is empty
-/// unless the file has the tables of Go 1.18 or later.
+/// Returns names such as "send in main.work+0x2c", by the address of each instruction. Throws
+/// NotSimulated unless the file has the tables of Go 1.18 or later.
 std::map<std::uint64_t, std::string> go_sites_in(const Symbols& file);
 
 }  // namespace seedbed::external

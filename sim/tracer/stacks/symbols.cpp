@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdlib>
 #include <memory>
 
@@ -39,6 +40,10 @@ struct GoHeader {
 struct GoEntry {
   std::uint32_t start, details;
 };
+/// The beginning of the runtime's `moduledata`, which has a section of its own since Go 1.26.
+struct GoModule {
+  std::uint64_t header, slices[6][3], buckets, lowest, highest, text;
+};
 
 /// Removes all bracketed parts, and then whatever precedes the last of the `separators`.
 std::string last_identifier(std::string_view text, std::string_view opening,
@@ -71,6 +76,45 @@ Symbols::Symbols(std::string_view file) : file_(file), header_(value_at<Elf64_Eh
     sections_[name] = bytes_from(file, its.sh_offset).substr(0, its.sh_size);
     if (name.ends_with(".gopclntab")) go_table_ = sections_[name];
   }
+  if (is_go()) find_go_table();
+}
+
+void Symbols::find_go_table() {
+  using namespace std::string_view_literals;
+  // Before Go 1.26, the C linker merges the table of a relocatable program into this section.
+  const std::string_view merged = section(".data.rel.ro");
+  for (const auto start : {"\xf1\xff\xff\xff\0\0\1\x08"sv, "\xf0\xff\xff\xff\0\0\1\x08"sv}) {
+    if (go_table_.empty()) go_table_ = bytes_from(merged, merged.find(start));
+  }
+  const auto header = value_at<GoHeader>(go_table_, 0);
+  if (!header.is_known()) return;
+  const std::string_view module = section(".go.module");
+  if (module.empty()) {
+    go_text_ = pointer_at(go_table_, offsetof(GoHeader, text));
+    return;
+  }
+  // The runtime makes the same comparison. Here it also rejects an unknown layout.
+  const std::uint64_t text = pointer_at(module, offsetof(GoModule, text));
+  if (pointer_at(module, offsetof(GoModule, lowest)) ==
+      text + value_at<GoEntry>(go_table_, header.functions).start)
+    go_text_ = text;
+}
+
+std::uint64_t Symbols::address_of_part(std::string_view bytes) const {
+  return address_of(static_cast<std::uint64_t>(bytes.data() - file_.data()));
+}
+
+/// A relocatable file may have the value only in its relocation.
+std::uint64_t Symbols::pointer_at(std::string_view bytes, std::uint64_t offset) const {
+  if (const auto value = value_at<std::uint64_t>(bytes, offset); value != 0) return value;
+  const std::uint64_t address = address_of_part(bytes) + offset;
+  for (const std::string_view table : {section(".rela"), section(".rela.dyn")}) {
+    for (std::size_t at = 0; at < table.size(); at += sizeof(Elf64_Rela)) {
+      const auto relocation = value_at<Elf64_Rela>(table, at);
+      if (relocation.r_offset == address) return static_cast<std::uint64_t>(relocation.r_addend);
+    }
+  }
+  return 0;
 }
 
 std::string_view Symbols::section(std::string_view name) const {
@@ -139,12 +183,8 @@ std::string Symbols::variable_at(std::uint64_t address) const {
 std::vector<Symbols::GoFunction> Symbols::go_functions() const {
   const auto header = value_at<GoHeader>(go_table_, 0);
   const std::string_view text = section(".text"), table = bytes_from(go_table_, header.functions);
-  if (!header.is_known() || text.empty()) return {};
-  const std::uint64_t section_start =
-      address_of(static_cast<std::uint64_t>(text.data() - file_.data()));
-  // The header lacks this address if the program is relocatable, and since Go 1.26.
-  std::uint64_t first = header.text != 0 ? header.text : find("runtime.text");
-  if (first == 0) first = section_start;
+  if (go_text_ == 0 || text.empty()) return {};
+  const std::uint64_t section_start = address_of_part(text);  // C code may precede that of Go.
   std::vector<GoFunction> functions;
   for (std::size_t i = 0; i < std::min(header.count, table.size() / sizeof(GoEntry)); ++i) {
     const auto entry = value_at<GoEntry>(table, i * sizeof(GoEntry));
@@ -152,24 +192,24 @@ std::vector<Symbols::GoFunction> Symbols::go_functions() const {
     const std::uint32_t size =
         value_at<GoEntry>(table, (i + 1) * sizeof(GoEntry)).start - entry.start;
     functions.push_back({string_at(go_table_, header.names + name),
-                         bytes_from(text, first + entry.start - section_start).substr(0, size),
-                         first + entry.start});
+                         bytes_from(text, go_text_ + entry.start - section_start).substr(0, size),
+                         go_text_ + entry.start});
   }
   return functions;
 }
 
 std::optional<Symbols::Function> Symbols::go_function_at(std::uint64_t address) const {
   const auto header = value_at<GoHeader>(go_table_, 0);
-  if (!header.is_known() || header.text == 0) return std::nullopt;
+  if (go_text_ == 0) return std::nullopt;
   const std::string_view functions = bytes_from(go_table_, header.functions);
   for (std::size_t i = 0; i < std::min(header.count, functions.size() / sizeof(GoEntry)); ++i) {
     const auto entry = value_at<GoEntry>(functions, i * sizeof(GoEntry));
-    if (address < header.text + entry.start) break;
-    if (address >= header.text + value_at<GoEntry>(functions, (i + 1) * sizeof(GoEntry)).start)
+    if (address < go_text_ + entry.start) break;
+    if (address >= go_text_ + value_at<GoEntry>(functions, (i + 1) * sizeof(GoEntry)).start)
       continue;
     const auto name = value_at<std::uint32_t>(functions, entry.details + sizeof entry.start);
     return Function{short_name_of_go_function(string_at(go_table_, header.names + name)),
-                    header.text + entry.start};
+                    go_text_ + entry.start};
   }
   return std::nullopt;
 }

@@ -23,9 +23,7 @@ std::vector<FilterRule> filter_rules(const ProgramOptions& options) {
 }
 
 void on_exec(Task& task) {
-  const ProgramOptions& options = task.kernel.options();
-  task.process.is_go = (options.go_direct_io || options.go_monitor_sleep != 0) &&
-                       section_names(task.id()).find(".go.buildinfo") != std::string::npos;
+  task.process.is_go = section_names(task.id()).find(".go.buildinfo") != std::string::npos;
 }
 
 int move_to_direct_range(Task& task, int descriptor, bool closes_on_exec) {

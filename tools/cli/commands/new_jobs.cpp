@@ -75,7 +75,7 @@ class JobWriter {
         conda_(packages_in(scenario.value_or(""), "micromamba install -c conda-forge ")) {
     debian_.insert({"ca-certificates", "curl"});
     if (is_plugin_) debian_.insert({"cmake", "g++", "libgmock-dev", "libgtest-dev", "ninja-build"});
-    else debian_.insert({"libdw1", "libnghttp2-14", "libxml2", "python3"});
+    else debian_.insert({"libdw1", "libgmime-3.0-0", "libnghttp2-14", "libxml2", "python3"});
     if (needs_.has_images) debian_.insert({"libarchive13", "skopeo"});
     if (is_taken(root_ / ".github/workflows/seedbed.yml"))
       name_ += "-" + folder_.filename().string();

@@ -12,7 +12,7 @@ orders = ["none"]
 def pay(request):
     order, reply = request.path.removeprefix("/orders/"), ""
     for call in os.environ["CALLS"].split(";"):
-        text = call.replace("HIDDEN", base64.b64encode(order.encode()).decode()).replace("ORDER", order)
+        text = call.replace("HIDDEN", base64.b32encode(order.encode()).decode()).replace("ORDER", order)
         path, key, body = text.replace("REPLY", reply).replace("EARLIER", orders[-1]).split()
         header = os.environ.get("HEADER", "Idempotency-Key")
         with socket.create_connection(("pay", 80), 3) as stub:
