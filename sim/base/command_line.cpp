@@ -67,7 +67,10 @@ std::string to_text(const std::vector<std::string>& words) {
     if (!text.empty()) text += ' ';
     const bool plain = !word.empty() && word.find_first_of(" \t\n'\"") == std::string::npos;
     const char quote = word.find('\'') == std::string::npos ? '\'' : '"';
-    text += plain ? word : quote + word + quote;
+    if (!plain) text += quote;
+    // In a word with both kinds of quotes, each double one stands in single ones.
+    for (const char c : word) text += c == quote ? R"("'"'")" : std::string(1, c);
+    if (!plain) text += quote;
   }
   return text;
 }

@@ -29,8 +29,9 @@ constexpr ListForm<TextForm> kListOfWords = {"a list of words", {false}, 1};
 constexpr ListForm<TextForm> kServiceNames = {"a list of services", {true}};
 
 /// Looks beside the scenario, and then in the current folder.
-std::optional<std::filesystem::path> find_named_file(const Cursor& at, const std::string& word) {
-  const std::filesystem::path beside = std::filesystem::path(at.directory()) / word;
+std::optional<std::filesystem::path> find_named_file(const std::string& folder,
+                                                     const std::string& word) {
+  const std::filesystem::path beside = std::filesystem::path(folder) / word;
   for (const std::filesystem::path& path : {beside, std::filesystem::path(word)}) {
     if (std::error_code failed; std::filesystem::is_regular_file(path, failed)) return path;
   }
@@ -47,14 +48,23 @@ std::string absolute_file(const std::filesystem::path& path) {
   return std::filesystem::canonical(path.parent_path() / ".", failed) / path.filename();
 }
 
+bool is_file_of_script(const std::string& folder, const std::string& word, bool is_program) {
+  using std::filesystem::perms;
+  const auto file = find_named_file(folder, word);
+  return file &&
+         (!is_program || word.find('/') != word.npos ||
+          (std::filesystem::status(*file).permissions() & perms::owner_exec) != perms::none);
+}
+
+/// In a script, an absolute path is one of the node, unless it begins with the project's folder.
 std::vector<std::string> words_of_command(const Cursor& at, const std::string& text) {
   if (!has_shell_syntax(text)) return split_command(text);
+  std::error_code missing;
+  const std::filesystem::path folder = std::filesystem::path(at.in_project().directory()) / ".";
+  const std::string project = std::filesystem::canonical(folder, missing).string() + '/';
   return shell_command(text, [&](const std::string& word, bool is_program) {
-    using std::filesystem::perms;
-    const auto file = find_named_file(at, word);
-    return file &&
-           (!is_program || word.find('/') != word.npos ||
-            (std::filesystem::status(*file).permissions() & perms::owner_exec) != perms::none);
+    return (!word.starts_with('/') || word.starts_with(project)) &&
+           is_file_of_script(at.directory(), word, is_program);
   });
 }
 
@@ -121,7 +131,7 @@ void read_host_folder(const Cursor& at, Value& out) {
 CommandLine command_of_words(const Cursor& at, std::vector<std::string> words) {
   for (std::string& word : words) {
     if (word.empty()) continue;
-    if (const auto file = find_named_file(at, word)) word = absolute_file(*file);
+    if (const auto file = find_named_file(at.directory(), word)) word = absolute_file(*file);
   }
   const std::string& program = words[0];
   const bool is_on_node = program.starts_with("/data/") || program.starts_with("/project/") ||
@@ -132,6 +142,17 @@ CommandLine command_of_words(const Cursor& at, std::vector<std::string> words) {
                          in_quotes(program)));
   }
   return keep_command(std::move(words));
+}
+
+std::string moved_script(
+    const std::string& script, const std::string& from,
+    const std::function<std::string(const std::string& name, const std::string& file)>& new_path) {
+  const auto is_file = [&](const std::string& word, bool is_program) {
+    return !word.starts_with('/') && is_file_of_script(from, word, is_program);
+  };
+  return with_files_renamed(script, is_file, [&](const std::string& name) {
+    return new_path(name, absolute_file(find_named_file(from, name).value()));
+  });
 }
 
 void NamesForm::read(const Cursor& at, std::vector<std::string>& out) const {

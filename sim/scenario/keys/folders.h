@@ -1,6 +1,9 @@
 // Reads the parameters that are commands, or name files and folders (sim/protocol/word_list.h).
 #pragma once
 
+#include <functional>
+#include <string>
+
 #include "sim/base/parameters.h"
 #include "sim/protocol/word_list.h"
 #include "sim/scenario/forms/cursor.h"
@@ -35,6 +38,12 @@ struct NamesForm {
 
 /// Makes the names of the scenario's files absolute, and reports a program that is missing.
 CommandLine command_of_words(const Cursor& at, std::vector<std::string> words);
+
+/// Returns a command with shell syntax for a document that moves from the folder `from`. `new_path`
+/// gets each relative name of a file as it is written, and the absolute path that it stands for.
+std::string moved_script(
+    const std::string& script, const std::string& from,
+    const std::function<std::string(const std::string& name, const std::string& file)>& new_path);
 
 /// The value that names the folder of the document that holds `at`.
 Value folder_of_document(const Cursor& at);

@@ -216,6 +216,30 @@ std::size_t last_program_in(std::span<const ShellToken> tokens) {
   return found;
 }
 
+std::vector<ShellToken> files_in_script(std::string_view text, const IsFile& is_file) {
+  std::vector<ShellToken> files;
+  bool is_program = true;  // Whether a command begins at the next word.
+  std::string redirection;
+  for (const ShellToken& token : ShellScanner(text).scan()) {
+    if (token.is_operator) {
+      const bool redirects = token.text.find_first_of("<>") != std::string::npos;
+      redirection = redirects ? token.text : "";
+      is_program |= !redirects;
+      continue;
+    }
+    if (is_program && token.text == "cd") break;  // Later names are relative to that folder.
+    const bool is_literal = !token.expands && !token.expands_in_quotes && !token.has_wildcard &&
+                            !token.has_inner_dollar;
+    const bool is_input = redirection.empty() || redirection == "<";
+    if (is_literal && is_input && is_file(token.text, is_program && redirection.empty()))
+      files.push_back(token);
+    if (redirection.empty())
+      is_program &= is_shell_keyword(token.text) || is_assignment(token.text);
+    redirection.clear();
+  }
+  return files;
+}
+
 }  // namespace
 
 std::string with_final_exec(std::string_view text) {
@@ -237,43 +261,34 @@ bool has_shell_syntax(std::string_view text) {
   return false;
 }
 
-std::vector<std::string> shell_command(
-    std::string_view written,
-    const std::function<bool(const std::string& path, bool is_program)>& is_file) {
-  const std::string whole = with_final_exec(written);
-  const std::string_view text = whole;
+std::vector<std::string> shell_command(std::string_view written, const IsFile& is_file) {
+  const std::string text = with_final_exec(written);
   std::vector<std::string> words = {"/bin/sh", "-c", "", "sh"};
   std::string assignments, script;
   std::size_t copied = 0;
-  bool is_program = true;  // Whether a command begins at the next word.
-  std::string redirection;
-  for (const ShellToken& token : ShellScanner(text).scan()) {
-    if (token.is_operator) {
-      const bool redirects = token.text.find_first_of("<>") != std::string::npos;
-      redirection = redirects ? token.text : "";
-      is_program |= !redirects;
-      continue;
-    }
-    if (is_program && token.text == "cd") break;  // Later names are relative to that folder.
-    const bool is_literal = !token.expands && !token.expands_in_quotes && !token.has_wildcard &&
-                            !token.has_inner_dollar;
-    const bool is_input = redirection.empty() || redirection == "<";
-    if (is_literal && is_input && !token.text.starts_with('/') &&
-        is_file(token.text, is_program && redirection.empty())) {
-      const std::size_t number = words.size() - kFirstShellFile + 1;
-      assignments += fmt::format("seedbed_file_{0}=${{{0}}}; ", number);
-      script +=
-          fmt::format("{}\"$seedbed_file_{}\"", text.substr(copied, token.from - copied), number);
-      copied = token.to;
-      words.push_back(token.text);
-    }
-    if (redirection.empty())
-      is_program &= is_shell_keyword(token.text) || is_assignment(token.text);
-    redirection.clear();
+  for (const ShellToken& file : files_in_script(text, is_file)) {
+    const std::string variable = detail::variable_of_file(words.size());
+    assignments += fmt::format("{}=${{{}}}; ", variable, words.size() - kFirstShellFile + 1);
+    script += fmt::format("{}\"${}\"", text.substr(copied, file.from - copied), variable);
+    copied = file.to;
+    words.push_back(file.text);
   }
-  words[2] = assignments + (assignments.empty() ? "" : "set --; ") + script;
-  words[2] += text.substr(copied);
+  if (!assignments.empty()) assignments += detail::kEndOfFileAssignments;
+  words[2] = assignments + script + text.substr(copied);
   return words;
+}
+
+std::string with_files_renamed(std::string_view written, const IsFile& is_file,
+                               const std::function<std::string(const std::string&)>& new_path) {
+  std::string text;
+  std::size_t copied = 0;
+  for (const ShellToken& file : files_in_script(written, is_file)) {
+    const std::string path = new_path(file.text);
+    if (path == file.text) continue;
+    text.append(written.substr(copied, file.from - copied)).append(detail::path_in_script(path));
+    copied = file.to;
+  }
+  return text.append(written.substr(copied));
 }
 
 }  // namespace seedbed

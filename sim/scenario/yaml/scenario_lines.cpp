@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/protocol/protocol.h"
 #include "sim/run/result.h"
+#include "sim/scenario/yaml/script_text.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed {
@@ -89,6 +90,8 @@ struct FieldText {
     return text_to_line(is_directed ? only_text(fault) : value);
   }
   std::string operator()(const CommandLine& value) const {
+    if (const std::string script = detail::unwrapped_script(value.words()); !script.empty())
+      return text_to_line(script);
     std::vector<std::string> words;
     for (const std::string& word : value.words()) words.push_back(text_to_line(word));
     return words.empty() ? "" : fmt::format("[{}]", fmt::join(words, ", "));

@@ -6,6 +6,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
 #include "sim/run/plugin.h"
+#include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/shell_command.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/common/command.h"
@@ -53,28 +54,36 @@ void move_command(YamlNode& command, const std::vector<std::string>& resolved,
   }
 }
 
-/// Replaces the node with a list of the words, in which those from `first_path` on are moved.
-void move_as_list(YamlNode& node, const std::vector<std::string>& resolved, std::size_t first_path,
-                  const std::string& out) {
+/// Replaces the node with a list of the paths.
+void move_paths(YamlNode& node, const std::vector<std::string>& resolved, const std::string& out) {
   node.kind = YamlNode::Kind::kSequence;
   node.children.assign(resolved.size(), {.kind = YamlNode::Kind::kScalar, .quoted = true});
   for (std::size_t i = 0; i < resolved.size(); ++i) {
-    const bool moves = i >= first_path && !out.empty() && resolved[i].starts_with('/');
+    const bool moves = !out.empty() && resolved[i].starts_with('/');
     node.children[i].text =
         moves ? std::filesystem::proximate(resolved[i], folder_of(out)).string() : resolved[i];
   }
 }
 
+/// A script stays as it is written, except for the names of files that would no longer be found.
 void move_any_command(YamlNode& node, const std::vector<std::string>& resolved,
-                      const std::string& out) {
+                      const Scenario& origin, const std::string& out) {
+  namespace fs = std::filesystem;
   if (!node.is_scalar() || !has_shell_syntax(node.text)) return move_command(node, resolved, out);
-  if (resolved.size() > kFirstShellFile) move_as_list(node, resolved, kFirstShellFile, out);
+  const auto new_path = [&](const std::string& name, const fs::path& file) -> std::string {
+    if (out.empty())
+      return project_folder(origin) / file.lexically_relative(project_folder(origin));
+    if (std::error_code missing; fs::equivalent(folder_of(out) / name, file, missing)) return name;
+    return fs::proximate(file.parent_path(), folder_of(out)) / file.filename();
+  };
+  node.text = moved_script(node.text, folder_of(origin.file), new_path);
 }
 
 void move_words(const Parameter& parameter, YamlNode& node,
-                const std::vector<std::string>& resolved, const std::string& out) {
-  if (holds(parameter, WordList::kHostPaths)) return move_as_list(node, resolved, 0, out);
-  if (holds(parameter, WordList::kCommand)) move_any_command(node, resolved, out);
+                const std::vector<std::string>& resolved, const Scenario& origin,
+                const std::string& out) {
+  if (holds(parameter, WordList::kHostPaths)) return move_paths(node, resolved, out);
+  if (holds(parameter, WordList::kCommand)) move_any_command(node, resolved, origin, out);
 }
 
 /// The key may be absent only if the document stays in that folder.
@@ -103,6 +112,14 @@ ScenarioOptions requiring_strikes(ScenarioOptions options) {
   return options;
 }
 
+std::filesystem::path project_folder(const Scenario& scenario) {
+  for (std::size_t i = 0; i < scenario.parameters.size(); ++i) {
+    if (holds(scenario.protocol->parameters[i], WordList::kHostFolder))
+      return CommandLine{scenario.parameters[i].lo}.words().at(0);
+  }
+  return folder_of(scenario.file);
+}
+
 std::filesystem::path folder_of(const std::string& file) {
   return std::filesystem::absolute(file).parent_path();
 }
@@ -116,13 +133,13 @@ void move_to(const std::string& out, const Scenario& origin, Reproduction& r) {
     YamlNode* command = with->find(parameter.name);
     if (detail::holds_actions(parameter) && command != nullptr) {
       for (const auto& [name, text] : TextMap{origin.parameters[i].lo}.entries()) {
-        move_any_command(*command->find(name), split_command(text), out);
+        move_any_command(*command->find(name), split_command(text), origin, out);
       }
     }
     if (parameter.kind != ValueKind::kCommand) continue;
     const std::vector<std::string>& words = CommandLine{origin.parameters[i].lo}.words();
     if (holds(parameter, WordList::kHostFolder)) move_folder(*with, parameter.name, words[0], out);
-    else if (command != nullptr) move_words(parameter, *command, words, out);
+    else if (command != nullptr) move_words(parameter, *command, words, origin, out);
   }
   if (with != nullptr && with->children.empty()) r.root = without(r.root, "with");
   if (out.empty()) return;

@@ -22,5 +22,7 @@ void move_to(const std::string& out, const Scenario& origin, Reproduction& r);
 std::string document_for(const std::string& out, const Scenario& origin, Reproduction r);
 
 std::filesystem::path folder_of(const std::string& file);
+/// Returns `with.project`, or the folder of the scenario if its protocol has no such parameter.
+std::filesystem::path project_folder(const Scenario& scenario);
 
 }  // namespace seedbed::cli
