@@ -5,8 +5,7 @@
 #include <algorithm>
 #include <bit>
 #include <cstdint>
-
-#include "sim/base/credentials.h"
+#include <set>
 
 namespace seedbed::detail {
 
@@ -53,67 +52,78 @@ std::string with_unicode_escapes(std::string_view text) {
 
 }  // namespace
 
-void Secrets::add(std::string_view value) {
+bool is_distinctive(std::string_view value) {
+  const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == value.npos;
+  return value.size() >= (is_word ? 16 : 8);
+}
+
+void Secrets::add(std::string_view value, std::string_view mask) {
   if (value.size() < kShortest) return;
+  std::set<std::string> all;
   const std::string in_json = with_backslashes(value, "\"\\");
-  spellings_.insert({std::string(value), in_json, with_unicode_escapes(in_json),
-                     with_backslashes(value, "\"\\/"), with_backslashes(value, "#\\"),
-                     with_backslashes(value, "'\\")});
-  spellings_.insert(respelled(value, [](char c) { return c == '\'' ? "''" : ""; }));
+  all.insert({std::string(value), in_json, with_unicode_escapes(in_json),
+              with_backslashes(value, "\"\\/"), with_backslashes(value, "#\\"),
+              with_backslashes(value, "'\\")});
+  all.insert(respelled(value, [](char c) { return c == '\'' ? "''" : ""; }));
   for (const std::string& json : {in_json, with_unicode_escapes(in_json)})
-    spellings_.insert(with_backslashes(json, "\"\\"));
+    all.insert(with_backslashes(json, "\"\\"));
   for (const char* special : {"\\", "'\\"}) {
-    spellings_.insert(respelled(with_backslashes(value, special), [](char c) {
+    all.insert(respelled(with_backslashes(value, special), [](char c) {
       return (c & 0x80) != 0 ? fmt::format("\\x{:02x}", c & 0xff) : "";
     }));
   }
   for (const std::string_view kept : {"-._~", "-._~/", "-._*", "-._~!*'()"}) {
     for (const char* space : {"%20", "+"}) {
-      spellings_.insert(respelled(value, [&](char c) -> std::string {
+      all.insert(respelled(value, [&](char c) -> std::string {
         if (c == ' ') return space;
         return kept.find(c) != kept.npos ? "" : fmt::format("%{:02X}", c & 0xff);
       }));
     }
   }
   for (const char* apostrophe : {"", "&#39;", "&#x27;"}) {
-    spellings_.insert(respelled(value, [&](char c) {
+    all.insert(respelled(value, [&](char c) {
       if (c == '\'' || c == '"') return c == '"' ? "&quot;" : apostrophe;
       return c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : "";
     }));
   }
+  for (const std::string& spelling : all) spellings_.emplace(spelling, mask);
 }
 
-/// Returns the length of the secret with which the text begins, or 0.
-std::size_t Secrets::secret_bytes_at(std::string_view text, bool begins_word) const {
+/// Returns the length and the mask of the secret with which the text begins, or a length of 0.
+std::pair<std::size_t, std::string_view> Secrets::secret_at(std::string_view text,
+                                                            bool begins_word) const {
   constexpr std::size_t kUnmistakable = 8;
-  const auto common_with = [&](const std::string& secret) {
-    return static_cast<std::size_t>(std::ranges::mismatch(secret, text).in1 - secret.begin());
-  };
-  const auto ends_word = [&](std::size_t size) {
-    return size == text.size() || !is_letter_or_digit(text[size]);
+  const auto common_with = [&](const auto& entry) {
+    return static_cast<std::size_t>(std::ranges::mismatch(entry.first, text).in2 - text.begin());
   };
   // No spelling has more in common with the text than one of its neighbours in the order.
   const auto next = spellings_.lower_bound(text);
   const std::size_t common =
       std::max(next == spellings_.end() ? 0 : common_with(*next),
                next == spellings_.begin() ? 0 : common_with(*std::prev(next)));
-  if (common >= kUnmistakable && ends_word(common)) return common;
   for (std::size_t size = common; size >= kShortest; --size) {
-    const bool counts = size >= kUnmistakable || (begins_word && ends_word(size));
-    if (counts && spellings_.contains(text.substr(0, size))) return size;
+    const std::string_view start = text.substr(0, size), rest = text.substr(size);
+    const bool ends_word = rest.empty() || !is_letter_or_digit(rest[0]);
+    const auto& [spelling, mask] = *spellings_.lower_bound(start);
+    if (spelling == start && (size >= kUnmistakable || (begins_word && ends_word)))
+      return {size, mask};
+    // A variable may hold a URL or a path, whose beginning is also that of many others.
+    const bool is_cut = rest.empty() || rest[0] == '\n' ||
+                        rest.substr(0, 4).find("...") != rest.npos || (mask == kMask && ends_word);
+    if (size == common && is_cut && is_distinctive(start)) return {size, kMask};
   }
-  return 0;
+  return {};
 }
 
-std::string Secrets::masked(std::string_view text) const {
+std::string Secrets::masked(std::string_view text, std::string_view mask) const {
   if (spellings_.empty()) return std::string(text);
   std::string result;
   for (std::size_t at = 0; at < text.size();) {
     const bool follows_escape =
         (at >= 2 && text[at - 2] == '\\') || (at >= 3 && text[at - 3] == '%');
     const bool begins_word = at == 0 || !is_letter_or_digit(text[at - 1]) || follows_escape;
-    const std::size_t size = secret_bytes_at(text.substr(at), begins_word);
-    result += size > 0 ? kMask : text.substr(at, 1);
+    const auto [size, own_mask] = secret_at(text.substr(at), begins_word);
+    result += size == 0 ? text.substr(at, 1) : mask.empty() ? own_mask : mask;
     at += std::max<std::size_t>(size, 1);
   }
   return result;

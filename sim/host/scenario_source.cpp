@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "sim/base/known_secrets.h"
 #include "sim/base/text.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_faults.h"
@@ -178,7 +179,7 @@ std::shared_ptr<Scenario> ScenarioSource::scenario_in(ReadResult read) const {
     for (const ScenarioError& error : read.errors) {
       text += (text.empty() ? "" : "\n") + error.text();
     }
-    throw BadInput(text + partial_build_note(read.errors));
+    throw BadInput(detail::without_secrets(text) + partial_build_note(read.errors));
   }
   auto scenario = std::make_shared<Scenario>(std::move(*read.scenario));
   if (options_.seed) scenario->world.seed = *options_.seed;

@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "sim/base/known_secrets.h"
 #include "sim/base/text.h"
 
 namespace seedbed::ip {
@@ -11,9 +12,10 @@ namespace seedbed::ip {
 namespace {
 
 std::string payload_text(std::string_view bytes) {
-  constexpr std::size_t kFirstBytes = 40;
+  constexpr std::size_t kFirstBytes = 40, kSearchedBytes = 400;
   std::string text = fmt::format("{} {} \"", bytes.size(), bytes.size() == 1 ? "byte" : "bytes");
-  for (const char c : bytes.substr(0, kFirstBytes)) {
+  const std::string shown = detail::without_secrets(bytes.substr(0, kSearchedBytes));
+  for (const char c : shown.substr(0, kFirstBytes)) {
     if (c == '\r' || c == '\n') {
       text += c == '\r' ? "\\r" : "\\n";
     } else if (c == '"') {
@@ -22,7 +24,7 @@ std::string payload_text(std::string_view bytes) {
       text += c >= ' ' && c <= '~' && c != '\\' ? c : '.';
     }
   }
-  return text + (bytes.size() > kFirstBytes ? "\"..." : "\"");
+  return text + (shown.size() > kFirstBytes || bytes.size() > kSearchedBytes ? "\"..." : "\"");
 }
 
 }  // namespace

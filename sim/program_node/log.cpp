@@ -48,7 +48,8 @@ void LogExcerpt::add(const std::vector<std::string>& lines) {
   turn.first = count_;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const auto line = [&] {
-      return printable(without_colours(lines[i].substr(0, kMostBytes)), kColumns);
+      return printable(detail::without_secrets(without_colours(lines[i].substr(0, kMostBytes))),
+                       kColumns);
     };
     if (i < kFirstLines) turn.head.push_back(line());
     if (i + kLastLines >= lines.size()) tail_.push_back(line());

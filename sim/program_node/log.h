@@ -7,15 +7,17 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/known_secrets.h"
+
 namespace seedbed::programs {
 
 /// A line that the program wrote to its log. It is a timer, so that traces and digests contain it.
 struct Said {
   static constexpr auto kName = "Said";
-  std::string text;
+  std::string text;  // As written, for properties. Messages quote `brief_text`.
   constexpr void describe(auto& d) const { d("text", text); }
 };
-inline std::string brief_text(const Said& said) { return said.text; }
+inline std::string brief_text(const Said& said) { return detail::without_secrets(said.text); }
 
 /// A thread of the program is about to make the system call that is this point.
 struct Reached {

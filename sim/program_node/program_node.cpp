@@ -1,4 +1,5 @@
 #include "sim/program_node/program_node.h"
+#include "sim/base/known_secrets.h"
 
 #include <cerrno>
 #include <memory>
@@ -125,7 +126,8 @@ void ProgramNode::take_turn(const std::function<void()>& turn) {
 
 void ProgramNode::report_syscalls() {
   for (const std::string& line : node().take_syscalls()) {
-    ctx_.world_.observers().notify(&Observer::on_syscall, ctx_.self(), ctx_.true_now(), line);
+    ctx_.world_.observers().notify(&Observer::on_syscall, ctx_.self(), ctx_.true_now(),
+                                   detail::without_secrets(line));
   }
 }
 

@@ -16,6 +16,7 @@
 #include "sim/report/page.h"
 #include "sim/report/recording.h"
 #include "sim/report/why_json.h"
+#include "sim/servers/checks/run_secrets.h"
 
 namespace seedbed::host {
 
@@ -306,12 +307,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   data.update(PageJson::parse(operations_json(about.run, worth_a_look, scenario)));
   data["scenario"] = text_of(about.file);
   const bool may_have_credentials = scenario.protocol->real_programs;
-  Masker masker;
-  if (may_have_credentials) {
-    masker.learn(about.run);
-    masker.learn(about.command);
-    data["result"]["notes"].push_back(kMaskingNotice);
-  }
+  if (may_have_credentials) data["result"]["notes"].push_back(kMaskingNotice);
   data["why"] = story;
   data["lead"] = lead_json(about);
   data["servers"] =
@@ -330,7 +326,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
     data.update(Stretches(moments.nodes, recording).json());
     std::string json = compact(data);
     if (json.size() > most_bytes && most > 1) continue;
-    return may_have_credentials ? masker.json(json) : json;
+    return may_have_credentials ? Masker(detail::secrets_of(about.run)).json(json) : json;
   }
 }
 

@@ -6,8 +6,10 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "sim/report/masking.h"
 #include "sim/run/result.h"
 #include "sim/run/runtime.h"
+#include "sim/servers/checks/run_secrets.h"
 
 namespace seedbed::host {
 
@@ -74,7 +76,6 @@ SpanFile::SpanFile(const Run& run, Probability sampled, Sink sink, MessageLog::W
       sink_(std::move(sink)),
       window_(std::move(window)),
       trace_(run.world(), sampled, [this](const Trace& trace) { write(trace); }) {
-  if (run.scenario().protocol->real_programs) masker_.learn(run.scenario());
   sink_("{\"resourceSpans\":[");
 }
 
@@ -100,9 +101,12 @@ void SpanFile::write(const Trace& trace) {
 }
 
 void SpanFile::flush() {
+  if (held_.empty()) return;
+  const bool has_client = run_.scenario().protocol->network_servers != nullptr;
+  const Masker masker(has_client ? detail::secrets_of(run_) : detail::Secrets{});
   for (const std::string& text : held_) {
     sink_(std::exchange(empty_, false) ? "\n" : ",\n");
-    sink_(run_.scenario().protocol->real_programs ? masker_.json(text) : text);
+    sink_(run_.scenario().protocol->real_programs ? masker.json(text) : text);
   }
   held_.clear();
 }
@@ -116,7 +120,6 @@ bool SpanFile::is_complete() const {
 void SpanFile::close() {
   trace_.close();
   detail::runtime_of(run_.scenario()).trace_requests(run_, [this](const Trace& t) { write(t); });
-  if (!held_.empty()) masker_.learn(run_);
   flush();
   sink_("\n]}\n");
 }

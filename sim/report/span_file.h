@@ -11,7 +11,6 @@
 #include <functional>
 #include <string_view>
 
-#include "sim/report/masking.h"
 #include "sim/run/run.h"
 #include "sim/trace/message_log.h"
 #include "sim/trace/span_trace.h"
@@ -37,7 +36,6 @@ class SpanFile {
   Sink sink_;
   MessageLog::Window window_;
   SpanTrace trace_;
-  Masker masker_;
   std::vector<std::string> held_;  // The lines that are not yet masked and written.
   bool empty_ = true;
 };

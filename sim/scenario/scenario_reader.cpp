@@ -8,6 +8,7 @@
 
 #include "sim/run/plugin.h"
 #include "sim/scenario/keys/draft.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
@@ -57,6 +58,8 @@ ReadResult read_tree(const std::string& file_name, YamlNode root, std::span<cons
   if (const YamlNode* project = with != nullptr ? with->find("project") : nullptr) {
     context.project = (std::filesystem::path(context.directory) / project->text).string();
   }
+  if (const Protocol* protocol = find_protocol(context.protocol))
+    detail::runtime_keys(*protocol).resolve(root, context);
   const Cursor cursor(root, context);
   read_keys(cursor, draft);
   settle_draft(cursor, draft);

@@ -1,4 +1,5 @@
 #include "sim/trace/packet_capture.h"
+#include "sim/base/known_secrets.h"
 
 #include <algorithm>
 #include <utility>
@@ -32,6 +33,7 @@ void put_checksum(std::string_view prefix, std::string& bytes, std::size_t offse
 
 /// Completes the checksum of `body`, and puts an IPv4 header before it.
 std::string ip_packet(ip::Endpoint from, ip::Endpoint to, std::uint8_t protocol, std::string body) {
+  detail::overwrite_secrets(body);
   std::string addresses;
   put_number(addresses, from.address, 4);
   put_number(addresses, to.address, 4);

@@ -4,6 +4,7 @@
 #include <map>
 #include <mutex>
 
+#include "sim/base/known_secrets.h"
 #include "sim/os/shared_record.h"
 #include "sim/tracer/installation_bytes.h"
 #include "sim/tracer/installation_cache.h"
@@ -64,7 +65,7 @@ Installation shared_installation(std::uint64_t key, const MachineOptions& machin
   record.write(bytes);
   // An overlay reads the host's files by itself, so `examined` lacks them.
   if (result.disk != nullptr && !machine.root.is_set() && result.nondeterminism.empty() &&
-      result.incidents.outside_paths.empty())
+      result.incidents.outside_paths.empty() && !detail::holds_secret(bytes))
     cache_installation(key, examined, bytes);
   return result;
 }

@@ -22,6 +22,13 @@ TEST(Secrets, ALongOneIsMaskedWithinAWordAndWithoutItsEnd) {
             "x***y ***... 012345678z");
 }
 
+TEST(Secrets, TheValueOfAVariableDoesNotHideOthersThatBeginLikeIt) {
+  Secrets secrets;
+  secrets.add("postgres://ann@db/shop", "${URL}");
+  EXPECT_EQ(secrets.masked("postgres://ann@db/shop, postgres://bob@db, postgres://ann... postgres"),
+            "${URL}, postgres://bob@db, ***... postgres");
+}
+
 TEST(Secrets, OneMayBeginLikeAnother) {
   EXPECT_EQ(hiding({"open", "open-a", "open-sesame"}, "open-b open-sesame"), "***-b ***");
 }

@@ -265,12 +265,15 @@ void sizes(const Source& source, Findings& out) {
   if (simulated(source)) FunctionSizes(source, out).walk(source);
 }
 
-/// These folders know of this process and its folders, which outlive runs.
+/// These know of this process, its variables and its folders, which outlive runs.
 void mutable_globals(const Source& source, Findings& out) {
   for (const char* exempt : {"sim/os/", "sim/tracer/", "sim/host/", "sim/crashes/"}) {
     if (source.in(exempt)) return;
   }
-  if (source.in("sim/servers/image/")) return;
+  for (const char* exempt :
+       {"sim/servers/image/", "sim/base/known_secrets.", "sim/servers/compose/outside_values."}) {
+    if (source.in(exempt)) return;
+  }
   if (simulated(source)) MutableGlobals(source, out).walk(source);
 }
 

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/hash.h"
-#include "sim/report/masking.h"
+#include "sim/base/known_secrets.h"
 #include "sim/servers/decoders/sql.h"
 
 namespace seedbed::testing {
@@ -70,9 +70,8 @@ TEST(Credentials, DamagedTextsAreHarmless) {
 }
 
 TEST(Credentials, AKnownOneIsAlsoMaskedInItsEscapedForm) {
-  host::Masker masker;
-  masker.learn("DB_PASSWORD=S3CRT/a+b@c");
-  EXPECT_EQ(masker.text("GET /a?q=S3CRT%2Fa%2Bb%40c S3CRT/a+b@c"), "GET /a?q=*** ***");
+  detail::keep_credentials_in("DB_PASSWORD=S3CRT/a+b@c");
+  EXPECT_EQ(detail::without_secrets("GET /a?q=S3CRT%2Fa%2Bb%40c S3CRT/a+b@c"), "GET /a?q=*** ***");
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "sim/report/gap_report.h"
-#include "sim/report/sweep/sweep_masking.h"
 #include "sim/report/sweep/sweep_report.h"
 
 namespace seedbed::host {
@@ -61,11 +60,10 @@ void add_failures(const SweepReport& report, std::uint32_t scenario, Suite& suit
     ++(judged ? suite.failures : suite.errors);
     const std::string more =
         fmt::format("\nfailing seeds: {} (first: {})\n{}\n", part->second.count, row.job.seed,
-                    masked_for(report, command_of(report, row)));
-    add_case(
-        suite, summary.scenarios()[scenario].name,
-        fmt::format("{} {:016x}", row.check, row.fingerprint.value_or(0)),
-        outcome(judged ? "failure" : "error", row.check, masked_for(report, row.message), more));
+                    shareable_command(report, command_of(report, row)));
+    add_case(suite, summary.scenarios()[scenario].name,
+             fmt::format("{} {:016x}", row.check, row.fingerprint.value_or(0)),
+             outcome(judged ? "failure" : "error", row.check, row.message, more));
   }
 }
 
@@ -77,7 +75,7 @@ void add_unfinished(const SweepReport& report, std::uint32_t scenario, Suite& su
     ++suite.skipped;
     add_case(suite, name, fmt::format("seed {} finishes", straggler.job.seed),
              outcome("skipped", "", straggler_text(report, straggler),
-                     "\n" + masked_for(report, command_of(report, straggler.job)) + "\n"));
+                     "\n" + shareable_command(report, command_of(report, straggler.job)) + "\n"));
   }
   const std::string extent = extent_text(report, scenario);
   if (extent.empty() || !report.bounded) return;
@@ -120,11 +118,11 @@ Suite suite_of(const SweepReport& report, std::uint32_t scenario) {
   if (verdict_of(report, scenario) == Verdict::kUnknown) {
     ++suite.skipped;
     const RunRow* const row = summary.first_undecided(scenario);
-    inside = outcome(
-        "skipped", "", "undecided",
-        row == nullptr ? ""
-                       : fmt::format("\n{}: {}\n{}\n", row->check, masked_for(report, row->message),
-                                     masked_for(report, command_of(report, *row))));
+    inside =
+        outcome("skipped", "", "undecided",
+                row == nullptr ? ""
+                               : fmt::format("\n{}: {}\n{}\n", row->check, row->message,
+                                             shareable_command(report, command_of(report, *row))));
   } else if (summary.verdict(scenario) == Verdict::kFail && suite.tests == 0) {
     ++suite.failures;
     inside = outcome("failure", "expect", "no seed violated it", "");

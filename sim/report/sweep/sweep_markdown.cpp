@@ -9,7 +9,6 @@
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
 #include "sim/report/sweep/experiment_report.h"
-#include "sim/report/sweep/sweep_masking.h"
 #include "sim/report/sweep/sweep_report.h"
 
 namespace seedbed::host {
@@ -76,8 +75,7 @@ std::string search_markdown(const SweepReport& report, std::size_t most) {
   const SweepSummary& summary = *report.summary;
   std::vector<std::string> rows;
   for (const SweepWarning& warning : warnings_of(report))
-    rows.push_back(
-        fmt::format("| note: {} |\n", markdown_cell(masked_for(report, warning.message))));
+    rows.push_back(fmt::format("| note: {} |\n", markdown_cell(warning.message)));
   for (std::uint32_t i = 0; i < summary.scenarios().size(); ++i) {
     for (const std::string& line : experiment_lines(summary, i))
       rows.push_back(fmt::format("| {} |\n", markdown_cell(line)));
@@ -154,15 +152,15 @@ std::string page(const SweepReport& report, std::size_t most) {
   std::vector<std::string> commands;
   for (const FailureGroup* group : summary.groups()) {
     const RunRow& first = group->first();
-    groups.push_back(fmt::format(
-        "| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
-        status_of(*group).empty() ? "" : fmt::format(" ({})", status_of(*group)),
-        first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
-        group->cheapest.job.seed, markdown_cell(masked_for(report, group->cheapest.message))));
-    commands.push_back(masked_for(report, command_of(report, group->cheapest)) + "\n");
+    groups.push_back(
+        fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
+                    status_of(*group).empty() ? "" : fmt::format(" ({})", status_of(*group)),
+                    first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
+                    group->cheapest.job.seed, markdown_cell(group->cheapest.message)));
+    commands.push_back(shareable_command(report, command_of(report, group->cheapest)) + "\n");
   }
   if (!groups.empty()) {
-    const std::string like = masked_for(report, like_command(report, *summary.groups()[0]));
+    const std::string like = shareable_command(report, like_command(report, *summary.groups()[0]));
     if (!like.empty()) commands.push_back("# More seeds with the same settings:\n" + like + "\n");
   }
   const std::string checks = checks_markdown(summary, part) + servers_markdown(summary, part) +

@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "sim/host/interrupts.h"
+#include "sim/report/masking.h"
 #include "sim/report/page.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
 #include "sim/report/sweep/features.h"
-#include "sim/report/sweep/sweep_masking.h"
 #include "sim/run/run.h"
 #include "sim/tracer/turn_cache.h"
 
@@ -118,9 +118,8 @@ std::string sweep_page(const SweepReport& report, ResultStore& store, Listener& 
          {"run", is_shown ? run_of(report, row, listener) : SweepJson()}});
   }
   const std::string json = data.dump(-1, ' ', false, SweepJson::error_handler_t::replace);
-  const std::optional<Masker> masker = masker_of(report);
   return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",
-              masker ? masker->json(json) : json, "pictures.css");
+              has_real_servers(report) ? Masker().json(json) : json, "pictures.css");
 }
 
 }  // namespace seedbed::host

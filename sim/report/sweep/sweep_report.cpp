@@ -9,6 +9,7 @@
 #include "sim/host/drivers/workers.h"
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
+#include "sim/report/masking.h"
 #include "sim/report/sweep/experiment_report.h"
 
 namespace seedbed::host {
@@ -130,6 +131,17 @@ std::string command_of(const SweepReport& report, const RunRow& row) {
   const ScenarioOptions options = options_of(report, row);
   return row.check == kOutlivesCheck ? verify_command(options, row.job.seed)
                                      : repeat_command(options, row.job.seed);
+}
+
+bool has_real_servers(const SweepReport& report) {
+  for (std::uint32_t i = 0; i < report.summary->scenarios().size(); ++i) {
+    if (!report.summary->servers(i).empty()) return true;
+  }
+  return false;
+}
+
+std::string shareable_command(const SweepReport& report, const std::string& command) {
+  return has_real_servers(report) ? Masker().text(command) : command;
 }
 
 std::string like_command(const SweepReport& report, const FailureGroup& group) {

@@ -42,6 +42,11 @@ std::string command_of(const SweepReport& report, const RunRow& row);
 /// each seed of the sweep drew its own.
 std::string like_command(const SweepReport& report, const FailureGroup& group);
 
+/// Masks the credentials that `--set` spells out in such a command, for a published report.
+std::string shareable_command(const SweepReport& report, const std::string& command);
+/// Whether it has runs of real servers. The tokens and signatures of models are no credentials.
+bool has_real_servers(const SweepReport& report);
+
 /// `text` with U+FFFD for each byte that is no UTF-8, such as a Latin-1 file name's: for files that
 /// must be text.
 std::string utf8(std::string_view text);

@@ -12,7 +12,9 @@ namespace seedbed {
 class Cursor;
 struct Draft;
 struct PropertyWords;
+struct ReadContext;
 struct Shape;
+struct YamlNode;
 
 namespace detail {
 
@@ -21,6 +23,8 @@ class RuntimeKeys {
   using Words = std::vector<std::string>;
   virtual ~RuntimeKeys() = default;
 
+  /// Replaces the values that refer to variables, before any key is read.
+  virtual void resolve(YamlNode& /*root*/, ReadContext&) const {}
   /// Reads `compose` and `groups`, or returns false to leave them to the engine.
   virtual bool read_groups(const Cursor& /*root*/, Draft&) const { return false; }
   virtual void describe_group(Shape&) const {}

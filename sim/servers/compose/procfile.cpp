@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "sim/scenario/keys/shell_command.h"
+#include "sim/servers/compose/outside_values.h"
 #include "sim/servers/compose/translation.h"
 
 namespace seedbed::compose {
@@ -11,7 +12,7 @@ void translate_procfile(std::string_view text, Translation& t) {
   constexpr std::string_view kLetters =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
   constexpr int kPort = 5000;  // Every service has its own machine, so they need not differ.
-  auto& [errors, context, commands, shell_variables] = *t.project.document;
+  auto& [errors, context, commands] = *t.project.document;
   commands.kind = YamlNode::Kind::kMap;
   std::istringstream lines{with_line_feeds(text)};
   int number = 0;
@@ -33,6 +34,7 @@ void translate_procfile(std::string_view text, Translation& t) {
     }
   }
   Variables environment = t.dot_env;
+  for (auto& [path, file] : outside_values().files) file.is_passed_on = true;
   if (!environment.value_of("PORT")) environment.define("PORT", std::to_string(kPort));
   for (const Cursor& entry : entries_of(Cursor(commands, context))) {
     const std::string& name = entry.node().key;

@@ -30,7 +30,6 @@ struct Project {
     Errors errors;
     ReadContext context = {errors, ""};
     YamlNode root = {};
-    std::set<std::string> shell_variables = {};  // Those that had a value when it asked for them.
   };
 
   /// With errors, the rest is incomplete.

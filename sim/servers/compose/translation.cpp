@@ -8,13 +8,14 @@
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/keys/groups_form.h"
 #include "sim/scenario/yaml/text_file.h"
+#include "sim/servers/compose/outside_values.h"
 
 namespace seedbed::compose {
 
 std::optional<std::string> Translation::variable(const std::string& wanted) const {
   std::optional<std::string> value = shell_variable(wanted);
-  if (value && project.document) project.document->shell_variables.insert(wanted);
   if (!value) value = dot_env.value_of(wanted);
+  if (value) outside_values().add_variable(wanted, *value);
   return !value && wanted == "COMPOSE_PROJECT_NAME" && !project_name.empty() ? project_name : value;
 }
 
@@ -70,7 +71,13 @@ bool Translation::add_env_file(const std::string& path, bool is_raw, Variables& 
     const Lookup lookup = [&](const std::string& name) {
       return variable(name) ? variable(name) : others.value_of(name);
     };
+    const Variables before = variables;
     read_env_file(decoded.text, is_raw, lookup, variables, unset);
+    const std::string file = std::filesystem::canonical(path);
+    outside_values().files[file].is_passed_on |= &variables != &dot_env;
+    for (const auto& [name, value] : variables.entries()) {
+      if (before.value_of(name) != value) outside_values().add_definition(file, name, value);
+    }
     warn_of_unset({0, 0}, path);
   } catch (const SyntaxError& error) {
     errors.add_elsewhere(path, error.line, std::min(error.line, 1), "", error.what());

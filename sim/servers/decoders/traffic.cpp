@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/credentials.h"
+#include "sim/base/known_secrets.h"
 #include "sim/program_node/log.h"
 #include "sim/servers/decoders/forgery.h"
 #include "sim/servers/decoders/paths.h"
@@ -73,10 +74,22 @@ void note_end(Connect& connect, const ip::Segment& segment, Time now) {
     connect.is_accepted = false;
 }
 
+/// Results and pilots store routes, so a word or a segment with a secret counts as an identifier.
+std::string route_without_secrets(std::string_view route) {
+  std::string result;
+  for (std::size_t at = 0, end = 0; at < route.size(); at = end + 1) {
+    end = std::min(route.find_first_of(" /", at), route.size());
+    const std::string_view part = route.substr(at, end - at);
+    result.append(detail::holds_secret(part) ? "*" : part).append(route.substr(end, 1));
+  }
+  return result;
+}
+
 }  // namespace
 
 bool matches_route(std::string_view pattern, std::string_view route) {
-  std::string wanted = in_upper_case(pattern), given = in_upper_case(route);
+  std::string wanted = in_upper_case(route_without_secrets(pattern)),
+              given = in_upper_case(route_without_secrets(route));
   if ((given + " ").starts_with(wanted + " ")) return true;
   const std::size_t space = wanted.find(' ');
   if (space == wanted.npos || wanted.find('/') == wanted.npos) return false;
@@ -97,7 +110,7 @@ bool matches_route(std::string_view pattern, std::string_view route) {
 
 std::string masked_text(std::string_view text) {
   std::string line;
-  for (const char c : detail::without_credentials(text)) {
+  for (const char c : detail::without_credentials(detail::without_secrets(text))) {
     const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
     if (!is_space || (!line.empty() && line.back() != ' ')) line += is_space ? ' ' : c;
   }
@@ -226,7 +239,7 @@ void Traffic::add(Connection& connection, Part part, const Exchange& blank,
   const auto extend = [&](std::string& text) {
     text += part.text.substr(0, kLongestText - text.size());
   };
-  std::string name = programs::printable(part.name, kLongestName);
+  std::string name = programs::printable(route_without_secrets(part.name), kLongestName);
   std::erase_if(name,
                 [](char c) { return c == '"' || c == '\'' || c == '\\'; });  // A point quotes it.
   const auto is_on_stream = [&](std::size_t i) { return exchanges_[i].stream == part.stream; };

@@ -4,6 +4,7 @@
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/servers/keys/application_rules.h"
+#include "sim/servers/keys/references.h"
 #include "sim/servers/keys/service_keys.h"
 #include "sim/servers/programs/program_runtime.h"
 #include "sim/servers/spec/application.h"
@@ -14,6 +15,9 @@ namespace seedbed::detail {
 namespace {
 
 class KeysOfServers final : public ProgramKeys {
+  void resolve(YamlNode& root, ReadContext& context) const override {
+    resolve_references(root, context);
+  }
   bool read_groups(const Cursor& root, Draft& draft) const override {
     read_services(root, draft);
     return true;

@@ -1,9 +1,12 @@
 #include "sim/servers/keys/service_keys.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <filesystem>
 
+#include "sim/base/known_secrets.h"
 #include "sim/scenario/keys/groups_form.h"
 #include "sim/servers/compose/project.h"
 #include "sim/servers/compose/variables.h"
@@ -164,11 +167,22 @@ void read_service_list(const Cursor& list, std::vector<ServiceDraft>& drafts) {
   }
 }
 
+/// A Compose file may spell out credentials, and a variable may hold the name of a service.
+void note_secrets(const Application& application) {
+  for (const ServiceSpec& service : application.services) {
+    for (const auto& [name, value] : service.env.entries())
+      keep_credentials_in(fmt::format("{}={}", name, value));
+    if (service.container && service.container->command)
+      keep_credentials_in(to_text(*service.container->command));
+  }
+  for (const ServiceSpec& service : application.services) forget_secret(service.name);
+}
+
 void define_application(const Cursor& root, compose::Project& project, Scenario& scenario) {
   const bool has_command = root.nearest("with").node().find("command") != nullptr;
   Application application =
       application_from(std::move(project.services), has_command, scenario.protocol->max_nodes);
-  if (project.document) application.shell_variables = project.document->shell_variables;
+  note_secrets(application);
   std::vector<std::string> hosts;
   for (const ServiceSpec& service : application.services) {
     for (NodeId n = service.first; service.contains(n); ++n.value)

@@ -38,7 +38,7 @@ void LogRecorder::on_event(std::uint64_t number, Time now, const Event& event,
   if (payload == nullptr || lines_.size() + points_.size() >= kMostLines) return;
   if (payload->type == &kPayloadType<programs::Said>) {
     const auto* said = static_cast<const programs::Said*>(payload->object());
-    lines_.push_back({number, now, event.node, said->text});
+    lines_.push_back({number, now, event.node, brief_text(*said)});
   } else if (payload->type == &kPayloadType<programs::Reached>) {
     const auto* reached = static_cast<const programs::Reached*>(payload->object());
     points_.push_back({number, now, event.node, reached->point.call});

@@ -146,7 +146,6 @@ struct Application {
   bool has_host_names = true;
   /// Faults and tests wait until all servers are available, even after the warm-up.
   bool is_awaited = true;
-  std::set<std::string> shell_variables = {};  // Those that its Compose files took from the shell.
 
   /// Both return null if there is no such service.
   const ServiceSpec* of(NodeId node) const {

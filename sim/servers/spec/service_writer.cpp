@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/servers/spec/reference_text.h"
 #include "sim/servers/spec/service_draft.h"
 #include "sim/servers/spec/service_forms.h"
 
@@ -65,7 +66,7 @@ YamlNode group_from(const ServiceDraft& draft) {
   for (const auto& [name, address] : s.extra_hosts.entries()) {
     if (hosts.find(name) == nullptr) put(hosts, name, node_of(address));
   }
-  for (const auto& [name, value] : s.env.entries()) put(env, name, node_of(value));
+  for (const auto& [name, value] : s.env.entries()) put(env, name, node_of(literal_value(value)));
   for (const auto& [name, when] : s.depends_on) put(dependencies, name, name_in(kConditions, when));
   put(group, "name", node_of(s.name));
   if (s.count > 1) put(group, "count", node_of(std::to_string(s.count), false));

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "sim/base/known_secrets.h"
 #include "sim/os/point_template.h"
 #include "sim/tracer/machine/machine.h"
 #include "sim/tracer/net/socket.h"
@@ -70,7 +71,8 @@ std::string log_point(const Task& task) {
   }
   const std::vector<char> bytes =
       task.read(UserPtr<char>::of(part.iov_base), std::min(part.iov_len, 4 * kLongestPoint));
-  const std::string text = point_template({bytes.data(), bytes.size()});
+  const std::string text =
+      point_template(detail::with_secrets_as_wildcards({bytes.data(), bytes.size()}));
   return std::ranges::any_of(text, is_ascii_letter) ? "log " + text : "";
 }
 

@@ -6,13 +6,15 @@
 #include <fstream>
 #include <sstream>
 
+#include "sim/base/known_secrets.h"
 #include "sim/host/process.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
+#include "sim/servers/checks/run_secrets.h"
 #include "sim/servers/checks/single_test.h"
-#include "sim/servers/spec/application.h"
 #include "sim/tracer/machine/host_paths.h"
 #include "tools/cli/commands/bundle_contents.h"
+#include "tools/cli/commands/bundle_variables.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
@@ -60,7 +62,7 @@ class Bundler {
 
   void write(const Run& run, const UsedFiles& used, const Violation& violation,
              const std::string& images) {
-    masker_.learn(run);
+    received_ = detail::secrets_of(run);
     top_ = common_folder(source_, used.scripts);
     for (const fs::path& folder : used.folders) {
       const fs::path inside = folder.lexically_relative(top_);
@@ -69,6 +71,7 @@ class Bundler {
     }
     for (const fs::path& file : used.scripts) {
       const fs::path copy = "test" / file.lexically_relative(top_);
+      if (variables_.lend_if_env_file(file, target_, copy)) continue;
       add_input(copy, contents_of(file));
       fs::permissions(target_ / copy, fs::status(file).permissions() | fs::perms::owner_write);
     }
@@ -76,6 +79,7 @@ class Bundler {
     // The results come from the folder itself, which proves that it is complete.
     fs::current_path(target_);
     setenv("SEEDBED_CALLED", "seedbed", 1);
+    export_needed_variables();
     const std::string result =
         output_of({"run", scenario, "--logs", "logs", "--report", "report.html"});
     const std::string why = output_of({"why", scenario});
@@ -83,14 +87,14 @@ class Bundler {
       throw std::runtime_error(fmt::format("{}: the copy does not fail `{}`; its run says:\n{}",
                                            options_.out, violation.check, result));
     }
-    add("result.txt", without_host(masker_.text(result)));
-    add("why.txt", without_host(masker_.text(why)));
+    add("result.txt", without_host(shareable(result)));
+    add("why.txt", without_host(shareable(why)));
     for (const fs::directory_entry& log : fs::directory_iterator("logs")) {
-      // A core file holds the whole memory of a process, in which nothing can be masked.
+      // A core file holds the whole memory of a process, which may have secrets in any form.
       if (log.path().extension() == ".core") fs::remove(log.path());
-      else clean(log.path(), FileKind::kNodeLog);
+      else rewrite(log.path(), FileKind::kNodeLog, shareable(contents_of(log.path())));
     }
-    clean("report.html", FileKind::kReport);
+    rewrite("report.html", FileKind::kReport, contents_of("report.html"));
     add("README.md", without_host(readme(scenario, violation,
                                          note_on_credentials() + "\n" + images +
                                              table_of_programs(used.programs) +
@@ -111,32 +115,25 @@ class Bundler {
   void add_input(const fs::path& name, const std::string& text) {
     add(name, text);
     if (text.find('\0') != text.npos) return;
-    if (!masker_.finds_any(text)) return;
-    with_credentials_.insert(name.lexically_normal());
-    // In source code, such a name is usually followed by an expression.
-    if (name.filename().string().find(".env") != text.npos ||
-        list_contains(".yaml, .yml, .json, .toml, .ini, .conf", name.extension().string()))
-      masker_.learn(text);
+    if (!detail::credentials_in(text).empty() ||
+        detail::without_secrets(received_.masked(text)) != text)
+      with_credentials_.insert(name.lexically_normal());
   }
   std::string note_on_credentials() const {
     const std::string files =
         with_credentials_.empty()
             ? "Seedbed recognises no credential in them"
             : fmt::format("these seem to hold credentials: {}", fmt::join(with_credentials_, ", "));
-    std::string note = fmt::format(
-        "The replay needs the files in test/ unmasked, and {}. In the other files, {}.\n", files,
-        host::kMaskingNotice);
-    if (!origin_.application || origin_.application->shell_variables.empty()) return note;
-    return note + fmt::format(
-                      "The replay also needs these variables of the shell, whose values are "
-                      "not in the bundle: {}.\n",
-                      fmt::join(origin_.application->shell_variables, ", "));
+    return fmt::format(
+        "The replay needs the files in test/ unmasked, and {}. In the other files, {}.\n{}", files,
+        host::kMaskingNotice, variables_.instructions());
   }
-  void clean(const fs::path& file, FileKind kind) const {
-    const std::string text = contents_of(file);
-    const std::string cleaned =
-        without_host(kind == FileKind::kReport ? masker_.without_known(text) : masker_.text(text));
-    if (cleaned != text) Outputs().open("--out", file, kind).write(cleaned);
+  std::string shareable(const std::string& text) const {
+    return host::Masker(received_).text(text);
+  }
+  void rewrite(const fs::path& file, FileKind kind, const std::string& text) const {
+    const std::string cleaned = without_host(text);
+    if (cleaned != contents_of(file)) Outputs().open("--out", file, kind).write(cleaned);
   }
 
   std::string without_host(std::string text) const {
@@ -179,7 +176,7 @@ class Bundler {
 
   std::string readme(const std::string& scenario, const Violation& violation,
                      const std::string& programs) const {
-    std::string message = "    " + masker_.text(shown(violation.message));
+    std::string message = "    " + shown(violation.message);
     replace_each(message, "\n", "\n    ");
     return fmt::format(R"(# {} fails `{}`
 
@@ -211,7 +208,8 @@ further seeds with the same faults.
   const Scenario& origin_;
   fs::path source_, target_;  // The folder of the scenario, and the new one.
   fs::path top_;              // It holds the scenario and all of its files.
-  host::Masker masker_;
+  detail::Secrets received_;
+  BundleVariables variables_;
   std::set<std::string> with_credentials_;
 };
 

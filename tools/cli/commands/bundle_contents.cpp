@@ -12,11 +12,12 @@
 
 #include "sim/host/format.h"
 #include "sim/host/named_files.h"
-#include "sim/protocol/word_list.h"
 #include "sim/scenario/yaml/text_file.h"
+#include "sim/servers/compose/outside_values.h"
 #include "sim/servers/spec/application.h"
 #include "sim/servers/spec/commands.h"
 #include "sim/tracer/machine/host_paths.h"
+#include "tools/cli/commands/reproductions.h"
 
 namespace seedbed::cli {
 
@@ -50,14 +51,6 @@ bool is_binary(const fs::path& file) {
 bool is_regular(const fs::path& file) {
   std::error_code missing;
   return fs::is_regular_file(file, missing);
-}
-
-fs::path project_of(const Scenario& scenario) {
-  for (std::size_t i = 0; i < scenario.parameters.size(); ++i) {
-    if (!holds(scenario.protocol->parameters[i], WordList::kHostFolder)) continue;
-    return CommandLine{scenario.parameters[i].lo}.words().at(0);
-  }
-  return fs::absolute(scenario.file).parent_path();
 }
 
 /// Returns the files that a node's path may stand for. Each node has its own /scenario.
@@ -207,7 +200,7 @@ UsedFiles files_used_by(Run& run) {
   run.observe(nullptr);
 
   UsedFiles used;
-  const fs::path project = project_of(scenario);
+  const fs::path project = project_folder(scenario);
   const auto is_installed = [&](const fs::path& file) {
     if (file.string().starts_with(project.string() + '/')) return false;
     return is_binary(file) || found_in_path(file.filename()) == file;
@@ -216,6 +209,11 @@ UsedFiles files_used_by(Run& run) {
   std::vector<std::string> named = host::inputs_of(scenario);
   std::erase(named, scenario.file);
   for (const std::string& file : scenario.data_files) named.push_back(fs::absolute(file));
+  // The shell can replace a `.env` that only supplies variables by name.
+  std::erase_if(named, [](const std::string& file) {
+    const auto* const env_file = compose::outside_values().find_file(file);
+    return env_file != nullptr && !env_file->is_passed_on;
+  });
   if (scenario.workload && scenario.workload->suite) {
     for (const auto& commands : scenario.workload->suite->templates) {
       for (const detail::TestCommand& command : commands) {

@@ -1,11 +1,17 @@
 #include "tools/cli/commands/new_compose.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <sstream>
+
+#include "sim/base/known_secrets.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "sim/servers/compose/outside_values.h"
 #include "sim/servers/compose/project.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {
 
@@ -38,10 +44,18 @@ std::string groups_text(YamlNode groups, const fs::path& project) {
   return text;
 }
 
+std::string wrapped_comment(const std::string& text) {
+  std::string comment;
+  std::istringstream lines(wrapped(text, kUsualWidth));
+  for (std::string line; std::getline(lines, line);)
+    comment += "# " + line.erase(0, line.find_first_not_of(' ')) + '\n';
+  return comment;
+}
+
 [[noreturn]] void refuse_with(const std::vector<ScenarioError>& errors) {
   std::string text;
   for (const ScenarioError& error : errors) text += (text.empty() ? "" : "\n") + error.text();
-  throw BadInput(text);
+  throw BadInput(detail::without_secrets(text));
 }
 
 /// Returns the key `compose` with these repairs, and applies them to `key`.
@@ -114,16 +128,24 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
   std::string ports, notes;
   for (const auto& [name, port] : project.ports)
     ports += fmt::format("    (\"{}\", {}),\n", name, port);
+  // A list of the services would hold the values of these, and the original only refers to them.
+  const std::set<std::string> variables = compose::outside_values().needed_names();
+  const std::string references =
+      variables.empty()
+          ? ""
+          : wrapped_comment(fmt::format(
+                "These stay in the shell or in env files, so a CI job must supply them: ${{{}}}",
+                fmt::join(variables, "}, ${")));
   const std::pair<std::string_view, std::string> values[] = {
       {"@project@", text_to_line(fs::proximate(home, fs::absolute(folder)).string())},
       {"@tests@", text_to_line(fs::proximate(fs::absolute(folder) / "tests", home).string())},
       {"    # @ports@\n", ports},
       {"groups: @groups@",
-       repairs.empty()
+       repairs.empty() && variables.empty()
            ? fmt::format("# To follow the changes of the original, replace `groups` with "
                          "`{}`.\ngroups:{}",
                          named, groups_text(detail::groups_from(project.services), canonical(home)))
-           : named}};
+           : references + named}};
   for (NewFile& each : templates) {
     for (const auto& [placeholder, value] : values) fill_in(each.text, placeholder, value);
   }

@@ -13,6 +13,7 @@
 #include "sim/os/scratch.h"
 #include "sim/report/gap_report.h"
 #include "sim/scenario/yaml/yaml_line.h"
+#include "sim/servers/spec/reference_text.h"
 #include "tools/cli/commands/sweep_replays.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/strict_values.h"
@@ -72,11 +73,11 @@ std::string text_of_test(const std::vector<std::string>& command,
   std::map<std::string, std::string> values = {{"TMPDIR", "/var/tmp"}};  // It is on the disk.
   for (const std::string& variable : variables) {
     const std::size_t equals = variable.find('=');
-    const char* const value =
-        equals == variable.npos ? std::getenv(variable.c_str()) : &variable[equals + 1];
-    if (value == nullptr)
+    if (equals == variable.npos && std::getenv(variable.c_str()) == nullptr)
       throw BadInput(fmt::format("--env {}: this variable is not set", variable));
-    values[variable.substr(0, equals)] = value;
+    values[variable.substr(0, equals)] = equals == variable.npos
+                                             ? "${" + variable + "}"
+                                             : detail::literal_value(variable.substr(equals + 1));
   }
   std::string environment;
   for (const auto& [name, value] : values)

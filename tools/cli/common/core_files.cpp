@@ -1,5 +1,6 @@
 #include "tools/cli/common/core_files.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -7,9 +8,21 @@
 #include <stdexcept>
 #include <utility>
 
+#include "sim/base/known_secrets.h"
+#include "sim/os/descriptor.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
+
+/// A core file holds the environment of its process. It is sparse, and stays so.
+static void overwrite_secrets_in(const std::string& core) {
+  const external::Descriptor file = external::open_own(core, O_RDWR);
+  for (const external::Extent extent : external::extents_of(*file)) {
+    std::string bytes = external::read_at(*file, extent.from, extent.size());
+    detail::overwrite_secrets(bytes);
+    external::write_at(*file, extent.from, bytes);
+  }
+}
 
 std::string gdb_command(const external::CoreFile& core) {
   std::string text = "gdb -q";
@@ -34,6 +47,7 @@ void CrashCores::write(const external::CrashWatch::Crash& crash) {
     const std::string path = fmt::format("{}/{}.core", folder_, crash.node);
     const Output file = Outputs().open("--logs", path, FileKind::kCore);
     lines_ += fmt::format("core:   {}\n", gdb_command(crash.write_core(file.path())));
+    overwrite_secrets_in(file.path());
   } catch (const std::runtime_error& error) {
     lines_ += fmt::format("core:   none, because of {}\n", error.what());
   }

@@ -66,7 +66,7 @@ class Recorder final : public Observer {
       out_.lines.push_back({moment, event.node, text_of(event, payload, run_.world().names())});
     } else if (payload->type->name == programs::Said::kName) {
       const auto& said = *static_cast<const programs::Said*>(payload->object());
-      out_.lines.push_back({moment, event.node, said.text});
+      out_.lines.push_back({moment, event.node, brief_text(said)});
     }
     if (out_.lines.size() > Recording::kMostLines) out_.lines.pop_front();
   }

@@ -1,0 +1,83 @@
+#include "sim/base/known_secrets.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/credentials.h"
+#include "sim/base/secrets.h"
+
+namespace seedbed::detail {
+
+namespace {
+
+struct KnownSecrets {
+  Secrets of_variables, spelled_out;
+};
+
+KnownSecrets& known_secrets() {
+  static KnownSecrets known;
+  return known;
+}
+
+/// Returns those that would be recognised without their names.
+std::vector<std::string_view> distinctive_credentials_in(std::string_view text) {
+  std::vector<std::string_view> found = credentials_in(text);
+  // This drops a scheme, such as Bearer.
+  for (std::string_view& value : found) value.remove_prefix(value.rfind(' ') + 1);
+  std::erase_if(found, [](std::string_view value) { return !is_distinctive(value); });
+  return found;
+}
+
+}  // namespace
+
+void keep_secret(std::string_view name, std::string_view value) {
+  const bool is_flag = value == "true" || value == "false";
+  if (!is_distinctive(value) && (is_flag || !is_secret_name(name))) return;
+  Secrets& secrets = known_secrets().of_variables;
+  secrets.add(value, fmt::format("${{{}}}", name));
+  // A program may log only the password of a URL, and a log splits a key into lines.
+  for (const std::string_view part : distinctive_credentials_in(value)) secrets.add(part);
+  for (std::string_view rest = value; !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
+    if (is_distinctive(line)) secrets.add(line);
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+  }
+}
+
+void keep_credentials_in(std::string_view text) {
+  for (const std::string_view value : distinctive_credentials_in(text))
+    known_secrets().spelled_out.add(value);
+}
+
+void forget_secret(std::string_view value) {
+  known_secrets().of_variables.remove(value);
+  known_secrets().spelled_out.remove(value);
+}
+
+std::string without_secrets(std::string_view text) {
+  return known_secrets().spelled_out.masked(known_secrets().of_variables.masked(text));
+}
+
+std::string with_secrets_as_wildcards(std::string_view text) {
+  return known_secrets().of_variables.masked(text, "0");
+}
+
+bool holds_secret(std::string_view bytes) {
+  return std::ranges::any_of(known_secrets().of_variables.spellings(), [&](const auto& entry) {
+    return bytes.find(entry.first) != bytes.npos;
+  });
+}
+
+void overwrite_secrets(std::span<char> bytes) {
+  const std::string_view text(bytes.data(), bytes.size());
+  // A value may hold another one, so none is overwritten until all are found.
+  std::vector<std::span<char>> found;
+  for (const auto& [spelling, mask] : known_secrets().of_variables.spellings()) {
+    for (std::size_t at = 0; (at = text.find(spelling, at)) != text.npos; at += spelling.size())
+      found.push_back(bytes.subspan(at, spelling.size()));
+  }
+  for (const std::span<char> secret : found) std::ranges::fill(secret, '*');
+}
+
+}  // namespace seedbed::detail

@@ -1,0 +1,46 @@
+#include "tools/cli/commands/bundle_variables.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdlib>
+#include <set>
+
+#include "sim/servers/compose/outside_values.h"
+#include "tools/cli/common/outputs.h"
+
+namespace seedbed::cli {
+
+void export_needed_variables() {
+  for (const auto& [name, value] : compose::outside_values().variables)
+    setenv(name.c_str(), value.c_str(), 1);
+  unsetenv("COMPOSE_ENV_FILES");  // The variables take the place of those files.
+}
+
+BundleVariables::~BundleVariables() {
+  std::error_code missing;
+  for (const std::filesystem::path& file : lent_) std::filesystem::remove(file, missing);
+}
+
+bool BundleVariables::lend_if_env_file(const std::filesystem::path& file,
+                                       const std::filesystem::path& bundle,
+                                       const std::filesystem::path& name) {
+  const auto* const env_file = compose::outside_values().find_file(file);
+  if (env_file == nullptr || env_file->names.empty()) return false;
+  Outputs().open("--out", (bundle / name).parent_path(), FileKind::kFolder).create_folder();
+  std::filesystem::copy_file(file, lent_.emplace_back(bundle / name));
+  list_of_files_ += fmt::format("- in a new file {}: {}\n", name.lexically_normal().string(),
+                                fmt::join(env_file->names, ", "));
+  return true;
+}
+
+std::string BundleVariables::instructions() const {
+  std::set<std::string> names;
+  for (const auto& [name, value] : compose::outside_values().variables) names.insert(name);
+  if (names.empty() && lent_.empty()) return "";
+  return "\nThe bundle omits the values of these variables. Before a replay, set them\n\n" +
+         (names.empty() ? "" : fmt::format("- in the shell: {}\n", fmt::join(names, ", "))) +
+         list_of_files_;
+}
+
+}  // namespace seedbed::cli
