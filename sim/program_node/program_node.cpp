@@ -9,6 +9,11 @@ namespace seedbed {
 
 namespace {
 
+/// Unsynced data does not age while the programs' clocks stand still.
+Duration standstill(const SkippedTime& skipped, Time now) {
+  return skipped.until(now) + skipped.gained;
+}
+
 /// Makes the machine a part of the service's storage, which times its syncs and applies faults.
 /// Each pending write is the number of a sync.
 class MachineStore : public ProgramStore {
@@ -28,7 +33,7 @@ class MachineStore : public ProgramStore {
   /// Unsynced data stays in the page cache for as long as the machine has power.
   void forget() override {}
   void lose_power(Time now, std::uint64_t bits, bool torn) override {
-    node->lose_power(now.count(), bits, torn);
+    node->lose_power(now.count(), bits, torn, standstill(skipped, now).count());
   }
   std::uint64_t places() const override { return node->sectors(); }
   void rot(std::uint64_t place, std::uint64_t bits) override { node->flip_bit(place, bits); }
@@ -37,6 +42,7 @@ class MachineStore : public ProgramStore {
   }
 
   std::optional<external::RealNode> node;
+  SkippedTime skipped;  // As of the last turn.
 };
 
 }  // namespace
@@ -46,7 +52,6 @@ external::MachineOptions ProgramNode::completed(external::MachineOptions machine
   machine.life = ctx_.world_.incarnation(ctx_.self());
   machine.sector = disk.sector;
   machine.writeback = disk.writeback.count();
-  machine.strict_names = disk.strict_names;
   machine.file_system = disk.file_system;
   machine.epoch = ctx_.world_.config().clocks.start;
   // Like Linux's segmentation offload, this sends at most a millisecond of the uplink's time at
@@ -108,11 +113,12 @@ external::RealNode& ProgramNode::node() {
 external::RealNode::Moment ProgramNode::moment() const {
   const std::int64_t skipped = skipped_.until(ctx_.true_now()).count();
   return {{ctx_.now().count() - skipped, ctx_.wall().count() - skipped},
-          ctx_.true_now().count(),
+          (ctx_.true_now() - standstill(skipped_, ctx_.true_now())).count(),
           ctx_.is_disk_full()};
 }
 
 void ProgramNode::take_turn(const std::function<void()>& turn) {
+  ctx_.storage().store_of<MachineStore>(MachineStore::kKey).first.skipped = skipped_;
   try {
     turn();
   } catch (...) {

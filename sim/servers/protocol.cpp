@@ -139,8 +139,6 @@ void note_containers(const World& world, const ServerJournal& journal,
     notes.push_back(fmt::format("a deployment of {} lost the files outside its volumes: {}",
                                 world.names()(n), journal.of(n).lost_in_deployment));
   }
-  if (journal.has_spared_shared_volume)
-    notes.emplace_back("a shared volume keeps even its unsynced data in a power failure");
 }
 
 std::vector<std::string> notes(const World& world) {

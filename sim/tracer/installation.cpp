@@ -80,9 +80,8 @@ std::shared_ptr<const Installation> install(MachineOptions machine, ProgramOptio
   program.pauses_at_points = false;
   const MachineOptions usual;
   machine.life = usual.life, machine.sector = usual.sector;
-  machine.writeback = usual.writeback, machine.strict_names = usual.strict_names;
+  machine.writeback = usual.writeback;
   machine.file_system = usual.file_system;
-  program.durable_at = kNever;
   const std::uint64_t key = hash_numbers(input_hash(machine), input_hash(program));
   static std::mutex mutex;
   static std::map<std::uint64_t, std::shared_ptr<const Installation>> known;

@@ -29,7 +29,6 @@ struct RealNode::Body {
     terminate();
     if (std::exchange(has_started, true) && machine.overlay() != nullptr) machine.boot();
     enter(now);
-    durable_at = options.durable_at > now.time ? options.durable_at : kNever;
     share_files(machine, options);
     options.directory =
         options.directory.empty() ? machine.data() : machine.real(options.directory);
@@ -40,30 +39,21 @@ struct RealNode::Body {
     options.log = log.path();
     options.machine = &machine;
     options.on_sync = [this](const SyncScope& scope, int sync) {
-      const UndoLog::Mark mark = machine.disk().begin_sync(scope);
-      marks[++last_sync] = mark;
-      waiting[last_sync] = sync;
-      begun.push_back({last_sync, machine.disk().bytes_of(mark)});
+      waiting[++last_sync] = sync;
+      begun.push_back({last_sync, disk.begin_sync(last_sync, scope)});
     };
     program = traced_program(options);
     program->start(now.clocks);
   }
 
-  void age_disk(std::int64_t time) {
-    machine.advance(time);
-    disk.limit_memory();
-    if (time < durable_at) return;
-    machine.make_durable();
-    durable_at = kNever;
-  }
-
   void enter(const Moment& now) {
-    age_disk(now.time);
+    disk.advance(now.time);
     machine.full = now.disk_full;
   }
 
   void terminate() {
     program.reset();
+    disk.note_program(false);
     waiting.clear();
     while (!job_logs.empty()) forget_job(job_logs.begin()->first);
     machine.network().collect();
@@ -82,6 +72,7 @@ struct RealNode::Body {
     job.directory = job.directory.empty() ? machine.data() : machine.real(job.directory);
     job.log = fmt::format("{}/own/job-{}", machine.root(), job.number);
     job_logs.emplace(job.number, job.log);
+    disk.record();
     program->start_job(job);
   }
 
@@ -112,6 +103,7 @@ struct RealNode::Body {
     result.jobs = take_job_reports(has_output);
     result.has_program = true;
     result.alive = program->alive();
+    disk.note_program(result.alive || !job_logs.empty());
     result.ended = program->ended();
     result.program_wakes = program->wakes();
     result.output = program->take_output();
@@ -128,10 +120,8 @@ struct RealNode::Body {
   OutputFile log, sdk_output;
   std::map<int, OutputFile> job_logs;  // Those of the jobs that are running.
   std::unique_ptr<RunningProgram> program;
-  std::int64_t durable_at = kNever;
   bool counts_usage = false;
-  std::map<int, UndoLog::Mark> marks;  // The syncs that are not durable yet.
-  std::map<int, int> waiting;          // The program's numbers of the syncs that it waits for.
+  std::map<int, int> waiting;  // The program's numbers of the syncs that it waits for.
   int last_sync = 0;
   std::vector<Sync> begun;
   bool has_started = false;

@@ -36,10 +36,10 @@ inline std::uint64_t input_hash(const SwitchOptions& options) {
 inline std::uint64_t input_hash(const ProgramOptions& options) {
   const auto& [command, environment, directory, log, seed, first_id, processors, shuffle, memory,
                threads, cpu_limit, go_sleep, go_io, output_to_log, logs_syscalls, pauses_after_line,
-               pauses_at_points, durable_at, machine, on_sync, holds] = options;
+               pauses_at_points, machine, on_sync, holds] = options;
   return hash_fields(command, environment, directory, seed, first_id, processors, shuffle, memory,
                      threads, cpu_limit, go_sleep, go_io, output_to_log, logs_syscalls,
-                     pauses_after_line, pauses_at_points, durable_at, input_hash(holds));
+                     pauses_after_line, pauses_at_points, input_hash(holds));
 }
 inline std::uint64_t input_hash(const JobOptions& options) {
   const auto& [number, command, environment, directory, log, seed, parent] = options;

@@ -264,20 +264,13 @@ void RealNode::deliver(const ip::Packet& packet) {
 
 void RealNode::persist(int sync) {
   add_input("persist", hash_numbers(sync));
-  perform([sync](Body& body) {
-    if (const auto mark = body.marks.extract(sync)) body.machine.disk().end_sync(mark.mapped());
-  });
+  perform([sync](Body& body) { body.disk.end_sync(sync, false); });
 }
 
 std::string RealNode::misdirect(int sync, std::uint64_t bits) {
   add_input("misdirect", hash_numbers(sync, bits));
   body();  // It has the result.
-  perform([=](Body& body) {
-    const auto mark = body.marks.find(sync);  // A failed sync has none.
-    body.misdirected =
-        mark == body.marks.end() ? "" : body.machine.disk().take_back(mark->second, bits);
-    body.disk.restart();
-  });
+  perform([=](Body& body) { body.misdirected = body.disk.take_back(sync, bits); });
   persist(sync);
   return body_->misdirected;
 }
@@ -293,7 +286,7 @@ void RealNode::fail_syncs(int error) {
   add_input("fail", hash_numbers(error));
   perform([error](Body& body) {
     for (const auto& [sync, waiter] : std::exchange(body.waiting, {})) {
-      if (const auto mark = body.marks.extract(sync)) body.machine.disk().fail_sync(mark.mapped());
+      body.disk.end_sync(sync, true);
       body.program->synced(waiter, error);
     }
     body.machine.has_met_disk_fault = true;
@@ -302,29 +295,27 @@ void RealNode::fail_syncs(int error) {
 
 void RealNode::make_durable() {
   add_input("durable", 0);
-  perform([](Body& body) { body.machine.make_durable(); });
+  perform([](Body& body) { body.machine.disk().end_sync(body.machine.disk().begin_sync({})); });
 }
 
 std::vector<std::string> RealNode::recreate_container() {
   add_input("recreate", 0);
   body();  // It has the result.
   perform([](Body& body) {
-    body.machine.make_durable();  // Unmounting an overlay syncs the disk below it.
+    body.disk.unmount();  // Unmounting an overlay syncs the disk below it.
     body.discarded = body.machine.overlay()->recreate([&](std::uint64_t inode) {
       return body.machine.inode(inode).modified.tv_sec != Inode::kLongAgo.tv_sec;
     });
-    body.disk.restart();
   });
   return body_->discarded;
 }
 
-void RealNode::lose_power(std::int64_t time, std::uint64_t bits, bool torn) {
-  add_input("power", hash_numbers(time, bits, torn));
+void RealNode::lose_power(std::int64_t time, std::uint64_t bits, bool torn, std::int64_t skipped) {
+  add_input("power", hash_numbers(time, bits, torn, skipped));
   take_turn([=](Body& body) {
     body.terminate();
-    body.marks.clear();
-    body.age_disk(time);
-    record_losses(body.machine, time, [&] { body.disk.lose_power(bits, torn); });
+    body.disk.advance(time - skipped);
+    body.disk.lose_power(time, bits, torn);
   });
   state_.packets.clear();
   state_.syncs.clear();
@@ -341,7 +332,6 @@ void RealNode::flip_bit(std::uint64_t sector, std::uint64_t bits) {
       char& byte = bytes[bits / 8 % bytes.size()];
       byte = static_cast<char>(byte ^ 1 << bits % 8);
     });
-    body.disk.restart();
   });
 }
 
@@ -349,7 +339,6 @@ void RealNode::overwrite(std::uint64_t sector, std::string_view bytes) {
   add_input("overwrite", hash_numbers(sector, hash_text(bytes)));
   perform([sector, text = std::string(bytes)](Body& body) {
     body.machine.damage(sector, [&](std::string& old) { text.copy(old.data(), old.size()); });
-    body.disk.restart();
   });
 }
 
@@ -359,10 +348,7 @@ std::vector<std::string> RealNode::find_files(const std::string& pattern) const 
 
 void RealNode::damage_file(const std::string& path, const FileDamage& damage) {
   add_input(path, hash_numbers(damage.cut_bytes, damage.flipped_bits, damage.seed));
-  perform([=](Body& body) {
-    external::damage_file(body.machine, path, damage);
-    body.disk.restart();
-  });
+  perform([=](Body& body) { external::damage_file(body.machine, path, damage); });
 }
 
 const std::string& RealNode::data() const { return body().machine.data(); }

@@ -38,7 +38,7 @@ class RealNode {
   /// The node's circumstances during one turn.
   struct Moment {
     Clocks clocks;
-    std::int64_t time = 0;  // The true time in nanoseconds, by which unsynced data ages.
+    std::int64_t time = 0;  // By which unsynced data ages: the true time, less a skipped warm-up.
     bool disk_full = false;
   };
   using Sync = BegunSync;
@@ -140,8 +140,9 @@ class RealNode {
   /// Undoes the changes to an image outside its mounts, and returns the files that are lost. No
   /// program may be running.
   std::vector<std::string> recreate_container();
-  /// Kills all processes without telling their peers, and discards unsynced data.
-  void lose_power(std::int64_t time, std::uint64_t bits, bool torn);
+  /// Kills all processes without telling their peers, and discards unsynced data: all of it, or a
+  /// part if `torn`. `skipped` is the part of the true `time` that Moment::time does not count.
+  void lose_power(std::int64_t time, std::uint64_t bits, bool torn, std::int64_t skipped = 0);
   const std::vector<CrashLoss>& crash_losses() const;
   /// The number of sectors that hold data, and two ways to damage one of them.
   std::uint64_t sectors() const;

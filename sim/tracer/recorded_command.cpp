@@ -12,6 +12,7 @@
 #include "sim/os/scratch.h"
 #include "sim/tracer/crash_states/recorder.h"
 #include "sim/tracer/environment.h"
+#include "sim/tracer/machine/machine.h"
 #include "sim/tracer/running_program.h"
 
 namespace seedbed::external::crash {
@@ -116,8 +117,7 @@ class CommandRun {
       now_ = std::max(now_ + 1, next);
       for (; !syncs_.empty() && syncs_.front().ends <= now_; syncs_.pop_front()) {
         const bool fails = result_.syncs++ == command_.failed_sync;
-        fails ? machine_.disk().fail_sync(syncs_.front().mark)
-              : machine_.disk().end_sync(syncs_.front().mark);
+        machine_.disk().end_sync(syncs_.front().mark, fails);
         program->synced(syncs_.front().number, fails ? EIO : 0);
       }
     }

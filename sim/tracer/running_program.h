@@ -59,8 +59,6 @@ struct ProgramOptions {
   bool pauses_after_log_line = false;
   /// The same before each call that syscalls/points.h names.
   bool pauses_at_points = false;
-  /// The true time at which everything on the machine's disk becomes durable, if it is still ahead.
-  std::int64_t durable_at = kNever;
   Machine* machine = nullptr;  // Its sockets, files and name. If null, it gets one of its own.
   /// Called when a thread begins a sync. It blocks until `synced` is called.
   std::function<void(const SyncScope& scope, int sync)> on_sync = {};

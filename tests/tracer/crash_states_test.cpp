@@ -11,6 +11,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/tracer/crash_states/plans.h"
+#include "sim/tracer/crash_states/random_crash.h"
 #include "sim/tracer/recorded_command.h"
 #include "tests/support/paths.h"
 
@@ -142,12 +143,33 @@ TEST(CrashStates, AFailedSyncDropsItsPagesUntilTheyAreWrittenAgain) {
   for (Files files : states) EXPECT_EQ(files["old"].substr(0, kPage), std::string(kPage, 'n'));
 }
 
-TEST(CrashStates, ARandomCrashNeverLosesOnlyTheTimeOfAnUnsyncedWrite) {
-  const Model model(std::make_shared<const Recording>(record_script("put old 1").recording),
-                    rules_of(detail::FileSystem::kXfs));
-  ASSERT_EQ(model.effects().at(0).kind, Effect::Kind::kTime);
-  for (std::uint64_t bits = 0; bits < 100; ++bits)
-    EXPECT_NE(random_crash(model, bits).lost, std::set<EffectId>{0});
+std::set<Files> random_states(const Recording& recording, bool torn) {
+  const Model model(std::make_shared<const Recording>(recording), kGenericRules);
+  std::set<Files> states;
+  for (std::uint64_t bits = 0; bits < 3'000; ++bits)
+    states.insert(files_of_disk(model.state(random_crash(model, bits, torn))));
+  return states;
+}
+
+TEST(CrashStates, TheCrashOfANodeCanLeaveEachStateOfExt4) {
+  for (const char* script : {"put new 5000; mv new old", "put old 1500", ": >old; put old 10",
+                             "put a 10; sync a; put b 10; rm old", "put old 9000"}) {
+    const Recording recording = record_script(script).recording;
+    std::set<Files> drawn = random_states(recording, true);
+    drawn.merge(random_states(recording, false));
+    for (const Files& state : final_states(recording, rules_of(detail::FileSystem::kExt4)))
+      EXPECT_TRUE(drawn.contains(state)) << script;
+  }
+}
+
+TEST(CrashStates, ByDefaultASyncedAppendDoesNotPersistTheRenameOfAnotherFile) {
+  const Recording recording =
+      record_script("put log 1; sync log; mv old new; echo x >>log; sync log").recording;
+  const std::string old(2 * kPage, 'o');
+  const Files kept = {{"log", "nx\n"}, {"new", old}}, lost = {{"log", "nx\n"}, {"old", old}};
+  EXPECT_EQ(final_states(recording, rules_of(detail::FileSystem::kExt4)), std::set{kept});
+  for (const bool torn : {false, true})
+    EXPECT_EQ(random_states(recording, torn), (std::set{kept, lost}));
 }
 
 TEST(CrashStates, OnlyOneWriteFindsTheDiskFull) {

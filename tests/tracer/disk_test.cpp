@@ -4,9 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <fstream>
-#include <map>
 #include <set>
 
 #include "tests/tracer/node_driver.h"
@@ -14,10 +14,7 @@
 namespace seedbed::external {
 namespace {
 
-using ::testing::AnyOf;
-using ::testing::Each;
 using ::testing::ElementsAre;
-using ::testing::Key;
 using testing::NodeDriver;
 
 class RealDisk : public ::testing::Test {
@@ -40,36 +37,27 @@ class RealDisk : public ::testing::Test {
     return driver.node.take_lines();
   }
 
-  static auto is_as_synced() { return AnyOf(Key("as synced"), Key("as synced, with later names")); }
-  static auto is_possible() { return AnyOf(is_as_synced(), Key("torn"), Key("as written")); }
-
-  /// Counts what the model in disk.py says about the folder after each of several failures.
-  static std::map<std::string, int> outcomes(int seeds,
-                                             const std::function<void(NodeDriver&)>& fail) {
-    std::map<std::string, int> counts;
-    for (int seed = 1; seed <= seeds; ++seed) {
-      const bool strict = seed % 3 == 0;
-      NodeDriver driver({.strict_names = strict});
-      driver.options.seed = static_cast<std::uint64_t>(seed);
-      const std::vector<std::string> command = {"python3", "-S", "/scenario/disk.py",
-                                                strict ? "strict" : "usual"};
-      EXPECT_THAT(run_failing(driver, command, [](int sync) { return sync % 5 == 0; }),
-                  ElementsAre("done"));
-      fail(driver);
-      const auto lines = driver.run(command);
-      ++counts[lines.empty() ? driver.node.log_tail().back() : lines[0]];
-    }
-    return counts;
+  /// Changes files at random, and returns whether the model in disk.py has the same after `end`.
+  static NodeDriver::Lines compare_after(std::uint64_t seed,
+                                         const std::function<void(NodeDriver&)>& end) {
+    NodeDriver driver;
+    driver.options.seed = seed;
+    EXPECT_THAT(driver.probe("disk", {}), ElementsAre("done"));
+    end(driver);
+    return driver.probe("disk", {});
   }
 
-  /// Expects exactly these results from crashes with different bits. After a few crashes, it stops
-  /// as soon as it has seen them all.
-  static void expect_results(const States& expected,
-                             const std::function<std::string(std::uint64_t)>& crash) {
+  /// Expects these results from crashes with different bits, and no others unless they are `torn`.
+  /// After a few crashes, it stops as soon as it has seen them all.
+  static void expect_results(const States& expected, bool torn,
+                             const std::function<std::string(std::uint64_t, bool)>& crash) {
     States found;
-    for (std::uint64_t bits = 0; bits < 8 || (found != expected && bits < 100); ++bits) {
-      found.insert(crash(bits));
+    for (std::uint64_t bits = 0;
+         bits < 8 || (!std::ranges::includes(found, expected) && bits < 200); ++bits) {
+      found.insert(crash(bits, torn && bits % 3 != 0));
     }
+    EXPECT_THAT(found, ::testing::IsSupersetOf(expected));
+    if (torn) return;
     EXPECT_EQ(found, expected);
   }
 
@@ -78,10 +66,10 @@ class RealDisk : public ::testing::Test {
                             const States& expected, bool torn = false,
                             const MachineOptions& machine = {}) {
     SCOPED_TRACE(script);
-    expect_results(expected, [&](std::uint64_t bits) {
+    expect_results(expected, torn, [&](std::uint64_t bits, bool tears) {
       NodeDriver driver(machine);
       EXPECT_THAT(driver.shell("set -e; " + script + "; echo done"), ElementsAre("done"));
-      driver.lose_power(bits, torn);
+      driver.lose_power(bits, tears);
       return fmt::format("{}", fmt::join(driver.shell(look), " "));
     });
   }
@@ -110,28 +98,19 @@ class RealDisk : public ::testing::Test {
 // --- a random model
 
 TEST_F(RealDisk, APowerFailureLeavesWhatWasSynced) {
-  EXPECT_THAT(outcomes(20, [](NodeDriver& d) { d.lose_power(d.options.seed); }),
-              ElementsAre(Key("as synced"), Key("as synced, with later names")));
+  const auto sync_and_crash = [](NodeDriver& driver) {
+    driver.shell("sync");
+    driver.lose_power(driver.options.seed, kTorn);
+  };
+  for (std::uint64_t seed = 1; seed <= 20; ++seed)
+    EXPECT_THAT(compare_after(seed, sync_and_crash), ElementsAre("as written")) << seed;
 }
 
 TEST_F(RealDisk, AKillLeavesWhatWasWritten) {
-  EXPECT_THAT(outcomes(3, [](NodeDriver& d) { d.node.terminate(); }),
-              ElementsAre(std::pair("as written", 3)));
-}
-
-TEST_F(RealDisk, ATornFailureLeavesEachSectorInOneOfItsVersions) {
-  auto counts = outcomes(20, [](NodeDriver& d) { d.lose_power(d.options.seed, true); });
-  EXPECT_THAT(counts, Each(is_possible()));
-  EXPECT_GE(counts["torn"], 12);
-}
-
-using RealDiskLong = RealDisk;
-
-TEST_F(RealDiskLong, ManyCrashesAgreeWithTheModel) {
-  EXPECT_THAT(outcomes(150, [](NodeDriver& d) { d.lose_power(d.options.seed); }),
-              Each(is_as_synced()));
-  EXPECT_THAT(outcomes(300, [](NodeDriver& d) { d.lose_power(d.options.seed, true); }),
-              Each(is_possible()));
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    EXPECT_THAT(compare_after(seed, [](NodeDriver& d) { d.node.terminate(); }),
+                ElementsAre("as written"));
+  }
 }
 
 // --- the range of a sync
@@ -160,7 +139,7 @@ TEST_F(RealDisk, ARangeSyncPersistsOnlyTheSizeThatItNeeds) {
 
 // --- truncations and holes
 
-TEST_F(RealDisk, ATornTruncationIsAllOrNothing) {
+TEST_F(RealDisk, ATruncationMaySurviveOrNot) {
   const std::string fill = "printf %08000d 0 > f; sync; ";
   const std::string count = "wc -c < f; tr -cd 0 < f | wc -c";
   expect_states(fill + "truncate -s 700 f", count, {"700 700", "8000 8000"}, kTorn);
@@ -169,7 +148,7 @@ TEST_F(RealDisk, ATornTruncationIsAllOrNothing) {
   expect_states(fill + "printf %8000s x > f", count, {"0 0", "8000 0", "8000 8000"}, kTorn);
 }
 
-TEST_F(RealDisk, ATornCutOfAMappedFileIsAllOrNothing) {
+TEST_F(RealDisk, ACutOfAMappedFileMaySurviveOrNot) {
   const std::pair<std::string, States> cases[] = {
       {"os.ftruncate(f, PAGE); os.ftruncate(f, 4 * PAGE)", {"o", "o...", "oooo"}},
       {"fallocate(3, PAGE, 2 * PAGE)", {"o..o", "oooo"}},
@@ -177,10 +156,10 @@ TEST_F(RealDisk, ATornCutOfAMappedFileIsAllOrNothing) {
   for (const auto& [cut, expected] : cases) {
     const std::string code = "os.write(f, b'o' * 4 * PAGE); mmap.mmap(f, 0).flush()\n" + cut;
     SCOPED_TRACE(cut);
-    expect_results(expected, [&](std::uint64_t bits) {
+    expect_results(expected, kTorn, [&](std::uint64_t bits, bool tears) {
       NodeDriver driver;
       driver.run(with_file(code));
-      driver.lose_power(bits, kTorn);
+      driver.lose_power(bits, tears);
       return pages(driver);
     });
   }
@@ -231,16 +210,16 @@ TEST_F(RealDisk, NamesSurviveInTheirOrder) {
 TEST_F(RealDisk, ADirectorySyncCoversItsEntriesAndItsAncestors) {
   const std::string script = "mkdir -p a/b; touch other a/b/f; sync a/b";
   expect_states(script, "find * | sort", {"a a/b a/b/f other"});
-  expect_states(script, "find * | sort", {"a a/b a/b/f", "a a/b a/b/f other"}, !kTorn,
-                {.strict_names = true});
+  expect_states(script, "find * | sort", {"", "a", "a a/b a/b/f", "a a/b a/b/f other"}, !kTorn,
+                {.file_system = detail::FileSystem::kPosix});
   expect_states("mkdir new; touch new/f; mv new a; sync .", "find * | sort", {"a", "a a/f"}, !kTorn,
-                {.strict_names = true});
+                {.file_system = detail::FileSystem::kPosix});
 }
 
-TEST_F(RealDisk, AFileSyncCoversItsOwnNamesUnlessNamesAreStrict) {
+TEST_F(RealDisk, AFileSyncCoversItsOwnNamesExceptUnderPosix) {
   const std::string create = "mkdir d; echo x > d/f; sync -d d/f";
   expect_states(create, "cat d/f", {"x"});
-  expect_states(create, "cat d/f", {"", "x"}, !kTorn, {.strict_names = true});
+  expect_states(create, "cat d/f", {"", "x"}, !kTorn, {.file_system = detail::FileSystem::kPosix});
   const std::string rename = "touch a; sync; mv a b; ln b c; ";
   expect_states(rename + "sync b", "ls", {"b c"});
   expect_states(rename + "sync -d b", "ls", {"a", "b", "b c"});
@@ -251,7 +230,7 @@ TEST_F(RealDisk, ARemovedDirectoryReturnsWithItsFiles) {
 }
 
 TEST_F(RealDisk, AnExchangeIsAtomic) {
-  expect_results({"fg", "gf"}, [](std::uint64_t bits) {
+  expect_results({"fg", "gf"}, !kTorn, [](std::uint64_t bits, bool) {
     NodeDriver driver;
     driver.shell("printf f > f; printf g > g; sync");
     driver.run(with_file("ctypes.CDLL(None).renameat2(-100, b'f', -100, b'g', 2)"));

@@ -38,11 +38,11 @@ class CrashAfter : public ::testing::Test {
 
   /// Any sync may commit the journal, so this returns the results of several crashes.
   static std::set<std::string> attributes_after(const std::string& code,
-                                                bool strict_names = false) {
+                                                detail::FileSystem file_system = {}) {
     const std::string list = "import os; print([os.getxattr('f', a) for a in os.listxattr('f')])";
     std::set<std::string> results;
     for (std::uint64_t bits = 0; bits < 4; ++bits) {
-      testing::NodeDriver driver({.strict_names = strict_names});
+      testing::NodeDriver driver({.file_system = file_system});
       EXPECT_THAT(driver.run(with_context(code + "\nprint('done')")), ElementsAre("done"));
       driver.lose_power(bits);
       results.insert(driver.python(list).at(0));
@@ -107,8 +107,8 @@ TEST_F(CrashAfter, DestroyingAContextWaitsForItsSyncs) {
 TEST_F(CrashAfter, ExtendedAttributesNeedAFullSync) {
   const std::string change = "os.setxattr(f, 'user.a', b'new'); os.setxattr(f, 'user.b', b'b'); ";
   EXPECT_THAT(attributes_after(change + "os.fdatasync(f)"), ::testing::Contains("[b'old']"));
-  for (const bool strict_names : {false, true}) {
-    EXPECT_THAT(attributes_after(change + "os.fsync(f); os.removexattr(f, 'user.a')", strict_names),
+  for (const auto file_system : {detail::FileSystem::kGeneric, detail::FileSystem::kPosix}) {
+    EXPECT_THAT(attributes_after(change + "os.fsync(f); os.removexattr(f, 'user.a')", file_system),
                 ElementsAre("[b'new', b'b']"));
   }
 }

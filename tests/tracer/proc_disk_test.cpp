@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "sim/os/scratch.h"
+#include "sim/tracer/crash_states/node_disk.h"
 #include "sim/tracer/machine/disk_folder.h"
 #include "sim/tracer/machine/machine.h"
 #include "tests/tracer/node_driver.h"
@@ -80,15 +81,6 @@ std::string run_on(Machine& machine, const std::string& script) {
   return program->take_output();
 }
 
-TEST_F(DiskFolders, MakeDurableKeepsDataAndNames) {
-  Machine machine({.disk = folders_}, new_name("n1"));
-  run_on(machine, "echo a > a; echo b > /usr/include/b");
-  machine.make_durable();
-  run_on(machine, "echo lost >> a");
-  machine.lose_power(0, false);
-  EXPECT_EQ(run_on(machine, "cat a /usr/include/b"), "a\nb\n");
-}
-
 TEST_F(DiskFolders, AnImageRestoresTheDiskDurablyOnAnotherMachine) {
   Machine source({.disk = folders_}, new_name("n1"));
   run_on(source, R"(mkdir d; echo text > d/f; chmod 400 d/f; ln d/f /usr/include/hard; mkfifo pipe
@@ -105,7 +97,9 @@ echo temporary > /tmp/t)");
   Machine copy({.disk = folders_}, new_name("n2")), twin({.disk = folders_}, new_name("n3"));
   run_on(copy, "echo replaced > old");
   copy.load_disk(image);
-  copy.lose_power(0, false);
+  crash::NodeDisk disk(copy);
+  disk.record();
+  disk.lose_power(0, 0, false);
   EXPECT_TRUE(copy.save_disk() == image);
   EXPECT_EQ(run_on(copy,
                    "stat -c '%n %A %h %s' d/f pipe sparse; stat -c %A d; cat soft; "

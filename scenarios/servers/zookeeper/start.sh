@@ -1,7 +1,7 @@
 #!/bin/sh
 # Starts one member of a ZooKeeper ensemble.
 mkdir -p zookeeper
-[ -f zookeeper/myid ] || echo "${NODE#n}" >zookeeper/myid
+echo "${NODE#n}" >zookeeper/myid
 cat >"$TMPDIR/zoo.cfg" <<END
 dataDir=/data/zookeeper
 clientPortAddress=$ADDRESS

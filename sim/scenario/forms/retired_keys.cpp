@@ -14,6 +14,10 @@ void drop_keys_below(YamlNode& node, const std::string& scope,
                      const std::vector<std::string_view>& retired) {
   for (YamlNode& child : node.children) {
     const std::string path = scope + child.key;
+    if (path == "disk.strict_names" && child.text == "true") {
+      const std::string successor = scope.empty() ? "disk.file_system" : "file_system";
+      if (node.find(successor) == nullptr) child.key = successor, child.text = "posix";
+    }
     if (node.is_list()) drop_keys_below(child, scope, retired);
     else if (path == "swarm.set" || path == "groups") drop_keys_below(child, "", retired);
     else if (list_contains("disk, swarm, with, workload", path))
@@ -28,7 +32,7 @@ void drop_keys_below(YamlNode& node, const std::string& scope,
 
 /// A plugin may have a key of the same name.
 void drop_retired_keys(YamlNode& root, const Protocol* protocol) {
-  std::vector<std::string_view> retired;
+  std::vector<std::string_view> retired = {"disk.strict_names"};
   const YamlNode* const workload = root.find("workload");
   const YamlNode* const kind = workload == nullptr ? nullptr : workload->find("kind");
   if (kind == nullptr || kind->text == "kv") retired.emplace_back("workload.rereads");

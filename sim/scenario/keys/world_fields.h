@@ -13,7 +13,8 @@ inline constexpr Choice<TieBreak> kTieBreaks[] = {
 };
 
 inline constexpr Choice<detail::FileSystem> kFileSystems[] = {
-    {"generic", detail::FileSystem::kGeneric, "`torn`, `sector` and `strict_names` decide"},
+    {"generic", detail::FileSystem::kGeneric,
+     "the states of ext4, and those in which the sync of one file has persisted no other's name"},
     {"ext4", detail::FileSystem::kExt4, "ext4 with its default options"},
     {"xfs", detail::FileSystem::kXfs, "XFS"},
     {"btrfs", detail::FileSystem::kBtrfs, "Btrfs"},
@@ -77,7 +78,8 @@ template <class F>
 void fields(F& f, DiskConfig& disk) {
   f("sync", disk.sync, "latency of an fsync");
   f("torn", disk.torn,
-    "probability that a crash persists only part of the unsynced data (a torn write)");
+    "probability that a crash persists only part of the unsynced data (a torn write) "
+    "(default: 0%; for real programs: 33%)");
   f("bandwidth", disk.bandwidth, "write bandwidth; the transfer time is added to each fsync",
     BandwidthForm{});
   f("sector", disk.sector, "sector size: the unit that a torn write to a file leaves intact",
@@ -86,11 +88,8 @@ void fields(F& f, DiskConfig& disk) {
     "delay before a node restarts after crashing on a failed fsync or read");
   f("writeback", disk.writeback,
     "age at which a real program's unsynced writes become durable (default: 30s; 0s: never)");
-  f("strict_names", disk.strict_names,
-    "for real programs: only the sync of a directory makes its entries durable; by default the "
-    "sync of a file also makes that file's own name durable, as on ext4, XFS and Btrfs");
   f("file_system", disk.file_system,
-    "for real programs: a crash leaves any state that this file system permits",
+    "for real programs: the file system whose rules decide what a crash can leave",
     ChoiceForm<detail::FileSystem>{kFileSystems});
 }
 

@@ -205,13 +205,7 @@ class Phases {
     return longest;
   }
 
-  void end_boot() {
-    journal_.available_at = world_.now();
-    if (!scenario_.application || world_.now() <= clients_start(scenario_)) return;
-    for (NodeId n{1}; n.value <= world_.servers(); ++n.value) {
-      if (world_.is_up(n)) world_.tell(n, LateEndOfWarmup{});
-    }
-  }
+  void end_boot() { journal_.available_at = world_.now(); }
 
   /// The drivers go on through `calm`, so they end the phase `faults` by themselves.
   void tell_commands() {

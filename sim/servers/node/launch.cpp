@@ -224,7 +224,6 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   program.cpu_limit = programs::whole_seconds(parameters.cpu_limit);
   program.go_monitor_sleep = parameters.go_monitor_sleep.count();
   program.go_direct_io = parameters.go_direct_io;
-  if (is_server && parameters.durable_warmup) program.durable_at = parameters.warmup.count();
   launch.machine.uses_name_server = cluster.application->has_host_names;
   provide_tls(cluster, launch);
   if (!root.is_foreign()) check_needs(parameters, program.environment);

@@ -13,6 +13,9 @@ namespace seedbed::detail {
 /// programs gossip only every 5 s.
 void ProgramKeys::choose_defaults(const Cursor& root, Scenario& s) {
   if (root.node().find("settle") == nullptr) s.settle = 20_s;
+  // Losing all unsynced data shows a missing sync best, so most crashes do that.
+  if (const YamlNode* disk = root.node().find("disk"); !disk || !disk->find("torn"))
+    s.world.disk.torn = Probability::percent(33);
   if (!s.workload) return;
   const Cursor workload = root.nearest("workload");
   if (workload.node().find("timeout") == nullptr) s.workload->timeout = 5_s;
@@ -37,6 +40,7 @@ void ProgramKeys::add_words(PropertyWords& words) const { words.has_logs = true;
 /// A model writes a few bytes where a real program writes whole pages.
 std::string_view ProgramSearch::swarm_values(const Scenario&, std::string_view path,
                                              std::string_view usual) const {
+  if (path == "disk.torn") return " | | 100%";
   return path == "disk.bandwidth" ? " | 100Mbps | 1Gbps" : usual;
 }
 

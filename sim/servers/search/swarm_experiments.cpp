@@ -21,12 +21,6 @@ namespace seedbed::detail {
 
 namespace {
 
-bool may_choose_file_system(const Scenario& scenario, std::span<const std::string> without) {
-  const DiskConfig& disk = scenario.world.disk;
-  return disk.file_system == FileSystem::kGeneric && !disk.strict_names &&
-         std::ranges::count(without, "torn_write") == 0;
-}
-
 bool has_other_faults(const Scenario& s) {
   return !action_names(s.protocol->parameters, s.parameters).empty() ||
          std::ranges::any_of(s.swarm, [](const SwarmItem& item) { return !item.chaos.empty(); });
@@ -126,8 +120,6 @@ std::optional<SwarmExperiments> draw_experiments(const Scenario& scenario, const
                          draw_action_entry(scenario, drawn.duration, name, draws));
   }
   if (runs_commands(scenario.workload)) drawn.settings.emplace_back("with.forks_python", "true");
-  if (may_choose_file_system(scenario, without) && draws.happens("file system", 33))
-    drawn.settings.emplace_back("disk.file_system", draws.happens("xfs", 50) ? "xfs" : "ext4");
   return drawn;
 }
 

@@ -179,11 +179,32 @@ class EffectBuilder {
 
   void persist(EffectId first) {
     for (std::vector<EffectId> open = {first}; !open.empty();) {
-      Effect& effect = effects_[open.back()];
+      const EffectId id = open.back();
+      Effect& effect = effects_[id];
       open.pop_back();
       if (effect.durable_at != SIZE_MAX) continue;
       effect.durable_at = now_ + 1;
-      open.insert(open.end(), effect.needs.begin(), effect.needs.end());
+      if (rules_.syncs_apart && is_name(effect)) {
+        commit_names_before(id);
+        continue;
+      }
+      std::ranges::copy_if(effect.needs, std::back_inserter(open), [&](EffectId need) {
+        const Effect& other = effects_[need];
+        return !rules_.syncs_apart ||
+               (!is_name(other) && calls_[other.call].file == calls_[effect.call].file);
+      });
+    }
+  }
+
+  static bool is_name(const Effect& effect) {
+    return effect.kind == Kind::kName || effect.kind == Kind::kDeparture;
+  }
+
+  /// This includes the changes of status and of times.
+  void commit_names_before(EffectId end) {
+    for (; committed_ < end; ++committed_) {
+      Effect& effect = effects_[committed_];
+      if (effect.kind >= Kind::kName) effect.durable_at = std::min(effect.durable_at, now_ + 1);
     }
   }
 
@@ -208,6 +229,7 @@ class EffectBuilder {
   std::vector<File> files_;
   std::vector<Effect> effects_;
   Last journal_;
+  EffectId committed_ = 0;       // The end of the last `commit_names_before`.
   std::vector<EffectId> times_;  // Those since the last entry of the journal.
   std::map<DiskCall::Name, Last> entries_;
 };

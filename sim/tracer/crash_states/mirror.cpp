@@ -7,22 +7,24 @@
 #include <filesystem>
 #include <set>
 
+#include "sim/tracer/machine/host_files.h"
+
 namespace seedbed::external::crash {
 
 namespace {
 
-void add_tree(Machine& machine, Mirror& mirror, FileId folder, const std::filesystem::path& real,
+void add_tree(DiskFiles& files, Mirror& mirror, FileId folder, const std::filesystem::path& real,
               std::map<std::uint64_t, FileId>& known) {
   const struct stat status = status_of_real(real);
   if (status.st_mode == 0) return;
   FileId& id = known[status.st_ino];
-  if (id == kWholeDisk) id = mirror.add(machine, real);
+  if (id == kWholeDisk) id = mirror.add(files, real);
   mirror.disk[folder].edit().entries[real.filename()] = id;
   if (!S_ISDIR(status.st_mode)) return;
   std::error_code unreadable;
   const std::set<std::filesystem::path> inside(
       std::filesystem::directory_iterator(real, unreadable), {});
-  for (const std::filesystem::path& path : inside) add_tree(machine, mirror, id, path, known);
+  for (const std::filesystem::path& path : inside) add_tree(files, mirror, id, path, known);
 }
 
 bool hinders_owner(const DiskFile& file) {
@@ -30,10 +32,10 @@ bool hinders_owner(const DiskFile& file) {
   return (file.mode & needed) != needed;
 }
 
-void create_empty(const Machine& machine, const std::string& real, const DiskFile& file) {
+void create_empty(const DiskFiles& files, const std::string& real, const DiskFile& file) {
   const int result = S_ISDIR(file.mode) ? mkdir(real.c_str(), S_IRWXU)
                      : S_ISLNK(file.mode)
-                         ? symlink(machine.link_target(file.inode.link, real).c_str(), real.c_str())
+                         ? symlink(files.link_target(file.inode.link, real).c_str(), real.c_str())
                          : mknod(real.c_str(), (file.mode & S_IFMT) | S_IRUSR | S_IWUSR, 0);
   if (result != 0) fail("cannot create " + real);
 }
@@ -63,7 +65,7 @@ bool precedes(const std::string& a, const std::string& b) {
 }
 
 /// Returns which of the wanted names exist afterwards, and lead to the right file.
-std::vector<bool> remove_unwanted(const Machine& machine, const DiskState& old,
+std::vector<bool> remove_unwanted(const DiskFiles& files, const DiskState& old,
                                   const DiskState& wanted, const std::vector<DiskName>& names) {
   std::vector<bool> is_there(names.size());
   std::string removed = "nothing";
@@ -76,9 +78,9 @@ std::vector<bool> remove_unwanted(const Machine& machine, const DiskState& old,
         ((old[id]->mode ^ wanted[id]->mode) & S_IFMT) == 0 &&
         old[id]->inode.link == wanted[id]->inode.link) {
       is_there[i++] = true;
-      if (hinders_owner(*old[id])) chmod((machine.root() + path).c_str(), S_IRWXU);
+      if (hinders_owner(*old[id])) chmod((files.root() + path).c_str(), S_IRWXU);
     } else {
-      remove_tree(machine.root() + (removed = path));
+      remove_tree(files.root() + (removed = path));
     }
   }
   return is_there;
@@ -92,22 +94,21 @@ struct stat status_of_real(const std::string& real) {
   return status;
 }
 
-Mirror::Mirror(Machine& machine) : disk(1), inodes(1) {
+Mirror::Mirror(DiskFiles& files) : disk(1), inodes(1) {
   std::map<std::uint64_t, FileId> known;
-  for (const std::string& top : {machine.data(), machine.further_data()})
-    add_tree(machine, *this, kWholeDisk, top, known);
+  for (const std::string& top : files.tops()) add_tree(files, *this, kWholeDisk, top, known);
   names = names_in(disk);
 }
 
-FileId Mirror::add(Machine& machine, const std::string& real) {
+FileId Mirror::add(DiskFiles& files, const std::string& real) {
   const struct stat status = status_of_real(real);
   inodes.push_back(status.st_ino);
   DiskFile& file = disk.emplace_back().edit();
-  file.inode = machine.inode(status.st_ino);
+  file.inode = files.inode(status.st_ino);
   file.mode = status.st_mode & ~std::exchange(file.inode.granted, 0);
   if (S_ISLNK(file.mode) && file.inode.link.empty()) {
     const std::string target = std::filesystem::read_symlink(real);
-    file.inode.link = machine.keeps_link_text(real) ? target : machine.seen(target);
+    file.inode.link = files.keeps_link_text(real) ? target : files.seen(target);
   }
   if (S_ISREG(file.mode) && status.st_size > 0) {
     file.size = static_cast<std::uint64_t>(status.st_size);
@@ -120,10 +121,10 @@ FileId Mirror::add(Machine& machine, const std::string& real) {
   return disk.size() - 1;
 }
 
-void Mirror::update(Machine& machine, const DiskState& wanted) {
-  const auto real = [&](const DiskName& name) { return machine.root() + name.path; };
+void Mirror::update(DiskFiles& files, const DiskState& wanted) {
+  const auto real = [&](const DiskName& name) { return files.root() + name.path; };
   names = names_in(wanted);
-  const std::vector<bool> is_there = remove_unwanted(machine, disk, wanted, names);
+  const std::vector<bool> is_there = remove_unwanted(files, disk, wanted, names);
   std::vector<const DiskName*> sources(wanted.size());  // A name that each file really has.
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (is_there[i]) sources[names[i].file] = &names[i];
@@ -135,8 +136,9 @@ void Mirror::update(Machine& machine, const DiskState& wanted) {
     const DiskName& name = names[i];
     const FileId id = name.file;
     if (sources[id] == nullptr) {
-      create_empty(machine, real(name), *wanted[id]);
+      create_empty(files, real(name), *wanted[id]);
       sources[id] = &name, disk[id] = {}, inodes[id] = status_of_real(real(name)).st_ino;
+      files.disk().renew(inodes[id]);
     } else if (!is_there[i] && link(real(*sources[id]).c_str(), real(name).c_str()) != 0) {
       fail("cannot link " + real(name));
     }
@@ -144,7 +146,7 @@ void Mirror::update(Machine& machine, const DiskState& wanted) {
       needs_mode.push_back(&name);
     if (S_ISREG(wanted[id]->mode) && !disk[id].is(wanted[id]))
       change_contents(real(name), *std::exchange(disk[id], wanted[id]), *wanted[id]);
-    machine.restore(inodes[id], wanted[id]->inode);
+    files.restore(inodes[id], wanted[id]->inode);
   }
   disk = wanted;
   for (; !needs_mode.empty(); needs_mode.pop_back()) {

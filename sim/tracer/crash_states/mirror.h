@@ -1,4 +1,4 @@
-// Keeps the real files of a machine's disk equal to a DiskState, and changes only what differs.
+// Keeps the real files of a disk equal to a DiskState, and changes only what differs.
 #pragma once
 
 #include <cstdint>
@@ -6,18 +6,18 @@
 #include <vector>
 
 #include "sim/tracer/crash_states/disk_state.h"
-#include "sim/tracer/machine/machine.h"
+#include "sim/tracer/machine/disk_files.h"
 
 namespace seedbed::external::crash {
 
 /// Invariant: each file of `disk` that has a name really exists, with these contents.
 struct Mirror {
-  explicit Mirror(Machine& machine);
+  explicit Mirror(DiskFiles& files);
 
   /// Reads a real file, without the entries of a folder. It gets no name.
-  FileId add(Machine& machine, const std::string& real);
-  /// Also tells the machine the status of each file. No program may be running.
-  void update(Machine& machine, const DiskState& wanted);
+  FileId add(DiskFiles& files, const std::string& real);
+  /// Also restores the status of each file. No program may be running.
+  void update(DiskFiles& files, const DiskState& wanted);
 
   DiskState disk;
   std::vector<std::uint64_t> inodes;  // The real number of each file.

@@ -15,10 +15,17 @@ EffectId Model::effects_before(std::size_t point) const {
 
 Crash Model::losing(std::size_t point, const Choice& is_lost) const {
   Crash crash = {point};
-  const auto is_missing = [&](EffectId need) { return is_gone(crash, need); };
+  std::set<EffectId> overtaking;  // They are durable without something that they need.
+  const auto is_missing = [&](EffectId need) {
+    return is_gone(crash, need) || overtaking.contains(need);
+  };
   for (EffectId id = 0, end = effects_before(point); id < end; ++id) {
     const Effect& effect = effects_[id];
-    if (effect.durable_at <= point) continue;
+    if (effect.durable_at <= point) {
+      if (rules_.syncs_apart && std::ranges::any_of(effect.needs, is_missing))
+        overtaking.insert(overtaking.end(), id);
+      continue;
+    }
     if ((!effect.is_bound && is_lost(id)) || std::ranges::any_of(effect.needs, is_missing)) {
       crash.lost.insert(crash.lost.end(), id);
     } else {
@@ -109,6 +116,11 @@ DiskState Model::state(const Crash& crash) const {
     } else if (crash.tear && crash.tear->effect == id) {
       apply_effect(id, crash.tear->kept, disk);
       if (effect.appends && rules_.is_arbitrary) apply_effect(id + 1, crash.tear->kept, disk);
+    } else if (const auto torn = crash.kept_sectors.find(id); torn != crash.kept_sectors.end()) {
+      for (std::uint64_t at = effect.bytes.from, to = 0; at < effect.bytes.to; at = to) {
+        to = std::min(effect.bytes.to, at / kSector * kSector + kSector);
+        if ((torn->second >> at % kPage / kSector & 1) != 0) apply_effect(id, {at, to}, disk);
+      }
     } else if (crash.has_garbage && effect.appends && !crash.lost.contains(id + 1)) {
       const std::uint64_t from = std::max(effect.bytes.from, effects_[id + 1].bytes.from);
       std::string garbage;

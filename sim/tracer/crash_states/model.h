@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -26,6 +27,8 @@ struct Crash {
   std::set<EffectId> lost = {};
   std::optional<Tear> tear = {};
   bool has_garbage = false;  // It replaces the zeros of lost appends.
+  /// Further torn pages, with a bit for each sector that has reached the disk.
+  std::map<EffectId, std::uint8_t> kept_sectors = {};
 };
 
 class Model {

@@ -1,11 +1,15 @@
-// Gives a node's power failures the states of MachineOptions::file_system, if that names one.
+// The syncs and power failures of a node's disks: its own, and its shared volumes. A volume loses
+// power with the last machine that runs a program on it.
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
 
-#include "sim/tracer/crash_states/plans.h"
-#include "sim/tracer/crash_states/recorder.h"
+#include "sim/tracer/machine/machine.h"
 
 namespace seedbed::external::crash {
 
@@ -13,38 +17,34 @@ class NodeDisk {
  public:
   explicit NodeDisk(Machine& machine) : machine_(machine) {}
 
-  /// Call this before a program starts.
-  void record() {
-    if (recorder_ || machine_.options().file_system == detail::FileSystem::kGeneric) return;
-    recorder_.emplace(machine_, mirror_.emplace(machine_), Recorder::Detail::kCalls);
-  }
-  /// Call this after a change that no program has made. It makes everything durable, as the kernel
-  /// may at any time.
-  void restart() {
-    if (recorder_) recorder_->restart();
-  }
-  void limit_memory() {
-    if (recorder_ && recorder_->bytes() > std::uint64_t{128} << 20) restart();
-  }
+  /// Call this before a program or a job starts.
+  void record();
+  /// Call this after each turn, and when the program is killed.
+  void note_program(bool is_running);
+  /// Makes old writes durable. Call it before programs run, with the time in nanoseconds.
+  void advance(std::int64_t time);
 
-  void load(const DiskImage& image) {
-    recorder_.reset();
-    machine_.load_disk(image);
-  }
-  void lose_power(std::uint64_t bits, bool torn) {
-    if (!recorder_ || !mirror_) return machine_.lose_power(bits, torn);
-    const Model model(std::make_shared<const Recording>(recorder_->finish()),
-                      rules_of(machine_.options().file_system));
-    recorder_.reset();
-    machine_.disk().forget();
-    machine_.lose_power(bits, false);
-    mirror_->update(machine_, model.state(random_crash(model, bits)));
-  }
+  /// Returns the number of bytes that the sync has to write.
+  std::uint64_t begin_sync(int sync, const SyncScope& scope);
+  /// Both ignore a sync that has ended. See UndoLog::end_sync and `take_back`.
+  void end_sync(int sync, bool has_failed);
+  std::string take_back(int sync, std::uint64_t bits);
+
+  /// No program may be running during the next three. This one syncs the machine's own disk, whose
+  /// files may then be changed until the next `record`.
+  void unmount();
+  void load(const DiskImage& image);
+  /// See random_crash.h. `time` goes into the machine's `crash_losses`.
+  void lose_power(std::int64_t time, std::uint64_t bits, bool torn);
 
  private:
+  /// Calls `visit(files, recording)` for each disk.
+  void for_each_disk(const auto& visit);
+
   Machine& machine_;
-  std::optional<Mirror> mirror_;
-  std::optional<Recorder> recorder_;
+  bool is_running_ = false;
+  std::shared_ptr<RecordedDisk> recording_;
+  std::map<int, std::vector<std::pair<UndoLog*, UndoLog::Mark>>> syncs_;  // Those in progress.
 };
 
 }  // namespace seedbed::external::crash

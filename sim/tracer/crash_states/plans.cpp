@@ -4,8 +4,6 @@
 #include <bit>
 #include <span>
 
-#include "sim/base/hash.h"
-
 namespace seedbed::external::crash {
 
 namespace {
@@ -70,14 +68,14 @@ class Planner {
  public:
   Planner(const Model& model, Effort effort) : model_(model), effort_(effort) {}
 
-  Plans plan(std::size_t first_point) {
+  Plans plan() {
     std::vector<std::size_t> unsynced, critical;
     for (; point_ <= model_.end(); ++point_) {
       if (point_ > 0 && model_.recording().calls[point_ - 1].is_sync())
         std::erase_if(unsynced,
                       [&](std::size_t call) { return !is_unsynced(model_, call, point_); });
       if (point_ > 0 && is_unsynced(model_, point_ - 1, point_)) unsynced.push_back(point_ - 1);
-      if (point_ >= first_point) add_losses(unsynced);
+      add_losses(unsynced);
       if (!unsynced.empty() && (precedes_sync() || has_printed())) critical.push_back(point_);
     }
     for (std::size_t i = 0; i < critical.size(); ++i) {
@@ -183,9 +181,9 @@ Crash torn(const Model& model, const Plan& plan) {
 
 Plans plans_of(const Model& model) {
   constexpr std::size_t kShortRun = 400;
-  Plans plans = Planner(model, {}).plan(0);
+  Plans plans = Planner(model, {}).plan();
   if (plans.all.size() > kShortRun) return plans;
-  return Planner(model, {.pages = 64, .tears = 7, .subsets = 512}).plan(0);
+  return Planner(model, {.pages = 64, .tears = 7, .subsets = 512}).plan();
 }
 
 Crash crash_of(const Model& model, const Plan& plan) {
@@ -227,19 +225,6 @@ Crash crash_of(const Model& model, const Plan& plan) {
     case Loss::kShortEnd: break;
   }
   return torn(model, plan);
-}
-
-/// Each kind of loss is as likely as the others, except that a third lose everything.
-Crash random_crash(const Model& model, std::uint64_t bits) {
-  if (hash_of(bits, 0) % 3 == 0) return crash_of(model, {model.end(), Loss::kEverything});
-  std::map<Loss, std::vector<Plan>> kinds;
-  for (const Plan& plan : Planner(model, {}).plan(model.end()).all)
-    kinds[plan.loss].push_back(plan);
-  kinds.erase(Loss::kTimes);  // A restart is too expensive for a crash that loses no data.
-  const std::vector<Plan>& kind =
-      std::next(kinds.begin(), static_cast<std::ptrdiff_t>(hash_of(bits, 1) % kinds.size()))
-          ->second;
-  return crash_of(model, kind[hash_of(bits, 2) % kind.size()]);
 }
 
 }  // namespace seedbed::external::crash

@@ -44,7 +44,5 @@ struct Plans {
 /// most is at stake.
 Plans plans_of(const Model& model);
 Crash crash_of(const Model& model, const Plan& plan);
-/// Returns one of the crashes after the last call.
-Crash random_crash(const Model& model, std::uint64_t bits);
 
 }  // namespace seedbed::external::crash

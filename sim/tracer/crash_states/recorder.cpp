@@ -5,15 +5,15 @@
 
 #include <algorithm>
 
+#include "sim/tracer/machine/host_files.h"
+#include "sim/tracer/machine/layered_tree.h"
+
 namespace seedbed::external::crash {
 
-Recorder::Recorder(Machine& machine, Mirror& mirror, Detail detail)
-    : machine_(machine), mirror_(mirror), detail_(detail) {
-  begin();
-  machine.disk().observer = this;
-}
-
-void Recorder::begin() {
+Recorder::Recorder(DiskFiles& files, Mirror& mirror, Detail detail)
+    : files_(files), mirror_(mirror), detail_(detail) {
+  files.disk().observer = this;
+  rations_space = detail != Detail::kCalls;
   recording_ = {mirror_.disk, {}, {}};
   paths_.assign(mirror_.disk.size(), "");
   for (const DiskName& name : mirror_.names) {
@@ -22,26 +22,48 @@ void Recorder::begin() {
   }
 }
 
-void Recorder::restart() {
-  ids_.clear(), syncs_.clear(), in_flight_.clear();
-  written_ = {}, bytes_ = 0;
-  mirror_ = Mirror(machine_);
-  begin();
-  std::erase_if(mapped_, [this](const auto& mapped) { return !ids_.contains(mapped.first); });
+void Recorder::shorten_to(std::uint64_t bytes) {
+  complete_last_call();
+  std::size_t count = 0;
+  std::set<FileId> unnamed;
+  for (; count < calls() && bytes_ > bytes; ++count) {
+    const DiskCall& call = recording_.calls[count];
+    bytes_ -= sizeof call + call.data.size();
+    apply_call(call, recording_.files);
+    if (call.kind == Kind::kRemove) unnamed.insert(call.file);
+    if (call.kind == Kind::kRename) unnamed.insert(call.other);
+  }
+  recording_.calls.erase(recording_.calls.begin(),
+                         recording_.calls.begin() + static_cast<std::ptrdiff_t>(count));
+  const auto renumber = [count](DiskCall& call) {
+    call.covers -= std::min(call.covers, count);
+    for (const std::size_t write : std::exchange(call.overtakes, {})) {
+      if (write >= count) call.overtakes.insert(write - count);
+    }
+  };
+  std::ranges::for_each(recording_.calls, renumber);
+  for (auto& [number, sync] : syncs_) renumber(sync);
+  std::erase_if(in_flight_, [count](const auto& request) { return request.second < count; });
+  for (auto& [request, write] : in_flight_) write -= count;
+  // No crash brings back a file whose last name is durably gone.
+  for (const DiskName& name : names_in(recording_.files)) unnamed.erase(name.file);
+  for (const FileId file : unnamed) {
+    for (DiskState* disk : {&recording_.files, &mirror_.disk}) (*disk)[file].edit().pages.clear();
+  }
 }
 
 /// An unknown file is new, and may have no name yet.
 FileId Recorder::file_of(std::uint64_t inode, const std::string& real) {
   if (const auto known = ids_.find(inode); known != ids_.end()) return known->second;
-  const FileId id = ids_[inode] = mirror_.add(machine_, real);
+  const FileId id = ids_[inode] = mirror_.add(files_, real);
   recording_.files.push_back(mirror_.disk[id]);
-  paths_.push_back(real.starts_with("/proc/") ? "a file without a name" : machine_.seen(real));
+  paths_.push_back(real.starts_with("/proc/") ? "a file without a name" : files_.seen(real));
   return id;
 }
 
 DiskCall::Name Recorder::name_of(const std::string& real) {
   const std::string folder = parent_path_of(real), name = real.substr(folder.size() + 1);
-  if (folder == machine_.root()) return {kWholeDisk, name};
+  if (folder == files_.root()) return {kWholeDisk, name};
   const std::uint64_t inode = status_of_real(folder).st_ino;
   if (!ids_.contains(inode)) after_copy(folder);  // Seedbed has made it, as a working directory.
   return {ids_.at(inode), name};
@@ -63,7 +85,7 @@ void Recorder::add(DiskCall call) {
   if (detail_ == Detail::kEverything && code && !call.is_sync()) call.stack = code();
   call.printed = printed();
   call.time = now;
-  bytes_ += call.data.size();
+  bytes_ += sizeof call + call.data.size();
   apply_call(call, mirror_.disk);
   recording_.calls.push_back(std::move(call));
 }
@@ -90,13 +112,14 @@ void Recorder::look_for_stores() {
   if (detail_ == Detail::kEverything && !neglects_stores()) find_all_stores();
 }
 
-void Recorder::find_stores(std::uint64_t inode) {
+void Recorder::find_stores(std::uint64_t inode, Extent bytes) {
   const auto mapped = mapped_.find(inode);
   if (mapped == mapped_.end()) return;
   complete_last_call();
   const FileId id = ids_.at(inode);
   std::vector<Extent> candidates = std::exchange(stored_[inode], {});
-  if (!traps_stores || has_untrapped_stores) candidates = extents_of(*mapped->second);
+  if (!traps_stores || has_untrapped_stores)
+    candidates = extents_of(*mapped->second, bytes.from, bytes.to);
   for (const Extent& data : candidates) {
     compared_bytes_ += data.size();
     for (std::uint64_t at = data.from / kPage * kPage; at < data.to; at += kPage) {
@@ -115,7 +138,8 @@ void Recorder::find_all_stores() {
 }
 
 void Recorder::before_write(const std::string& path, std::uint64_t inode, Extent bytes) {
-  if (detail_ == Detail::kCalls || neglects_stores()) find_stores(inode);
+  if (detail_ == Detail::kCalls) find_stores(inode, rounded_out(bytes, kPage));
+  else if (neglects_stores()) find_stores(inode);
   look_for_stores();
   add({.kind = Kind::kWrite, .file = file_of(inode, path), .bytes = bytes});
   written_ = open_own(path, O_RDONLY);
@@ -143,7 +167,7 @@ void Recorder::forget_mapping_without_name(FileId file) {
   const auto mapped =
       std::ranges::find(mapped_, file, [this](auto& m) { return ids_.at(m.first); });
   if (struct stat status = {}; mapped == mapped_.end() || fstat(*mapped->second, &status) != 0 ||
-                               status.st_nlink > machine_.disk().kept_links(mapped->first))
+                               status.st_nlink > files_.disk().kept_links(mapped->first))
     return;
   find_stores(mapped->first);
   mapped_.erase(mapped);
@@ -168,12 +192,12 @@ bool Recorder::refuses_space(const std::string& path, std::uint64_t inode, bool 
 
 // --- Names and syncs
 
-void Recorder::after_name(NameUndo::Kind kind, const std::string& path, const std::string& source) {
+void Recorder::after_name(NameChange change, const std::string& path, const std::string& source) {
   constexpr Kind kKinds[] = {Kind::kCreate, Kind::kLink, Kind::kRemove, Kind::kRename,
                              Kind::kExchange};
   look_for_stores();
-  DiskCall call = {.kind = kKinds[static_cast<std::size_t>(kind)],
-                   .path = machine_.seen(path),
+  DiskCall call = {.kind = kKinds[static_cast<std::size_t>(change)],
+                   .path = files_.seen(path),
                    .to = name_of(path)};
   const auto& entries = mirror_.disk[call.to.folder]->entries;
   if (const auto old = entries.find(call.to.name); old != entries.end()) call.other = old->second;
@@ -187,7 +211,7 @@ void Recorder::after_name(NameUndo::Kind kind, const std::string& path, const st
   call.file = file_of(status.st_ino, path);
   if (call.file == call.other) return;  // Renaming a file onto one of its own names does nothing.
   if (call.kind == Kind::kLink) call.source = paths_[call.file];
-  if (!source.empty()) call.from = name_of(source), call.source = machine_.seen(source);
+  if (!source.empty()) call.from = name_of(source), call.source = files_.seen(source);
   if (S_ISDIR(status.st_mode) && !source.empty()) {
     for (std::string& inside : paths_) {
       if (is_below(inside, call.source)) inside.replace(0, call.source.size(), call.path);
@@ -202,7 +226,7 @@ void Recorder::after_status(const std::string& path) {
   const struct stat real = status_of_real(path);
   const FileId id = file_of(real.st_ino, path);
   find_stores(real.st_ino);
-  const Inode& inode = machine_.inode(real.st_ino);
+  const Inode& inode = files_.inode(real.st_ino);
   const auto status =
       std::make_shared<const DiskFile>(DiskFile{real.st_mode & ~inode.granted, 0, inode});
   const DiskFile& old = *mirror_.disk[id];
@@ -216,9 +240,28 @@ void Recorder::after_status(const std::string& path) {
     add({.kind = kind, .file = id, .status = status});
 }
 
-void Recorder::begin_sync(ChangeNumber number) {
+/// The damage goes into every version of these bytes, so it makes no other change durable.
+void Recorder::after_damage(std::uint64_t inode, std::uint64_t offset, std::string_view bytes) {
+  const auto known = ids_.find(inode);
+  if (known == ids_.end() || bytes.empty()) return;
+  complete_last_call();
+  const FileId id = known->second;
+  for (DiskState* disk : {&recording_.files, &mirror_.disk}) {
+    DiskFile& file = (*disk)[id].edit();
+    if (offset < file.size) file.write(offset, bytes.substr(0, file.size - offset));
+  }
+  for (DiskCall& call : recording_.calls) {
+    const std::uint64_t from = std::max(offset, call.bytes.from);
+    const std::uint64_t to = std::min(offset + bytes.size(), call.bytes.to);
+    if (call.file == id && call.writes() && from < to)
+      call.data.replace(from - call.bytes.from, to - from, bytes.substr(from - offset, to - from));
+  }
+}
+
+void Recorder::begin_sync(ChangeNumber number, const SyncScope& scope) {
   if (detail_ == Detail::kFiles) return;
-  find_all_stores();
+  if (detail_ == Detail::kEverything || scope.inode == SyncScope::kEveryFile) find_all_stores();
+  else find_stores(scope.inode);
   DiskCall& sync = syncs_[number] = {.covers = calls()};
   for (const auto& [request, write] : in_flight_) sync.overtakes.insert(write);
   if (detail_ == Detail::kEverything && stack) sync.stack = stack();
@@ -238,7 +281,7 @@ void Recorder::end_sync(ChangeNumber number, const SyncScope& scope, bool has_fa
 Recording Recorder::finish() {
   find_all_stores();
   complete_last_call();
-  machine_.disk().observer = nullptr;
+  files_.disk().observer = nullptr;
   return std::move(recording_);
 }
 

@@ -1,4 +1,4 @@
-// Makes a Recording of a machine's disk, and keeps its Mirror up to date, for as long as it exists.
+// Makes a Recording of a disk, and keeps its Mirror up to date, for as long as it exists.
 #pragma once
 
 #include <cstdint>
@@ -21,13 +21,15 @@ class Recorder final : public DiskObserver {
   };
 
   /// The mirror must be new, or just updated.
-  Recorder(Machine& machine, Mirror& mirror, Detail detail);
+  Recorder(DiskFiles& files, Mirror& mirror, Detail detail);
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
-  ~Recorder() override { machine_.disk().observer = nullptr; }
+  ~Recorder() override { files_.disk().observer = nullptr; }
 
-  /// Begins again with the disk as it is now, all of which then counts as durable.
-  void restart();
+  /// Makes the oldest calls durable, until the others take no more than this much memory.
+  void shorten_to(std::uint64_t bytes);
+  /// Lets later syncs cover the asynchronous writes that a killed program has left in flight.
+  void end_requests() { in_flight_.clear(); }
   /// No program may be running, and nothing may follow.
   Recording finish();
   std::size_t calls() const { return recording_.calls.size(); }
@@ -47,10 +49,11 @@ class Recorder final : public DiskObserver {
   void before_map(const std::string& path, std::uint64_t inode) override;
   bool refuses_space(const std::string& path, std::uint64_t inode, bool fits_in_part) override;
   void renew(std::uint64_t inode) override { ids_.erase(inode); }
-  void after_name(NameUndo::Kind kind, const std::string& path, const std::string& source) override;
+  void after_name(NameChange change, const std::string& path, const std::string& source) override;
   void after_status(const std::string& path) override;
   void after_copy(const std::string& path) override;
-  void begin_sync(ChangeNumber number) override;
+  void after_damage(std::uint64_t inode, std::uint64_t offset, std::string_view bytes) override;
+  void begin_sync(ChangeNumber number, const SyncScope& scope) override;
   void end_sync(ChangeNumber number, const SyncScope& scope, bool has_failed) override;
   void set_in_flight(std::uint64_t request, bool is_in_flight) override;
   void look_for_stores() override;
@@ -61,16 +64,15 @@ class Recorder final : public DiskObserver {
  private:
   using Kind = DiskCall::Kind;
 
-  void begin();
   FileId file_of(std::uint64_t inode, const std::string& real);
   DiskCall::Name name_of(const std::string& real);
   void add(DiskCall call);
   void complete_last_call();
-  void find_stores(std::uint64_t inode);
+  void find_stores(std::uint64_t inode, Extent bytes = {0, UINT64_MAX});
   void find_all_stores();
   void forget_mapping_without_name(FileId file);
 
-  Machine& machine_;
+  DiskFiles& files_;
   Mirror& mirror_;
   Detail detail_;
   Recording recording_;

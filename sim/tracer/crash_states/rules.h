@@ -20,6 +20,8 @@ struct Rules {
   bool copies_on_write = false;
   /// An append may end anywhere or hold garbage, and a file may vanish while it changes its folder.
   bool is_arbitrary = false;
+  /// The sync of a size or status persists no change of names, and that of a name no truncation.
+  bool syncs_apart = false;
 };
 
 // clang-format off
@@ -32,8 +34,17 @@ inline constexpr Rules kRules[] = {
 };
 // clang-format on
 
-/// FileSystem::kGeneric has no rules.
+/// These permit all states of ext4. But a program must not rely on the sync of one file to commit
+/// the journal for another, which Btrfs does not do.
+inline constexpr Rules kGenericRules = {.file_system = FileSystem::kGeneric,
+                                        .name = "generic",
+                                        .has_journal = true,
+                                        .syncs_own_name = true,
+                                        .syncs_exchange = true,
+                                        .syncs_apart = true};
+
 constexpr const Rules& rules_of(FileSystem file_system) {
+  if (file_system == FileSystem::kGeneric) return kGenericRules;
   return kRules[static_cast<std::size_t>(file_system) - 1];
 }
 

@@ -25,7 +25,7 @@ constexpr int kMostFiles = 4096;
 struct File {
   enum Kind : std::uint8_t {
     kOther,
-    kData,  // A file or folder in /data.
+    kData,  // A file or folder on a simulated disk.
     kRandom,
     kPipe,
     kSocket,
@@ -41,6 +41,7 @@ struct File {
 
   Kind kind = kOther;
   std::uint64_t inode = 0;
+  std::size_t disk = 0;      // For kData, an index of Machine::disks.
   bool is_volatile = false;  // It is a regular file of the node that is not on the disk.
   bool is_log = false;       // It is the node's log.
   bool is_direct = false;    // The program has asked for O_DIRECT.

@@ -72,6 +72,7 @@ std::shared_ptr<File> Task::inspect(int descriptor) const {
   stat(path_of(descriptor).c_str(), &status);
   auto found = std::make_shared<File>();
   found->inode = status.st_ino;
+  found->disk = machine().disk_index(name);
   if (S_ISFIFO(status.st_mode)) found->kind = File::kPipe;
   else if (S_ISSOCK(status.st_mode)) found->kind = File::kSocket;
   else if (name[0] != '/') found->kind = File::kEvents;

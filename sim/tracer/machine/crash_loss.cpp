@@ -11,9 +11,9 @@ namespace seedbed::external {
 
 namespace {
 
-void for_each_disk_file(const Machine& machine, const auto& visit) {
+void for_each_disk_file(const DiskFiles& disk, const auto& visit) {
   namespace fs = std::filesystem;
-  for (const std::string& top : {machine.data(), machine.further_data()}) {
+  for (const std::string& top : disk.tops()) {
     std::error_code missing;
     for (const auto& entry : fs::recursive_directory_iterator(
              top, fs::directory_options::skip_permission_denied, missing)) {
@@ -26,15 +26,16 @@ void for_each_disk_file(const Machine& machine, const auto& visit) {
 
 }  // namespace
 
-void record_losses(Machine& machine, std::int64_t time, const std::function<void()>& lose_power) {
+void record_losses(Machine& machine, DiskFiles& disk, std::int64_t time,
+                   const std::function<void()>& lose_power) {
   constexpr std::size_t kMostLosses = 10'000;
   std::map<std::string, CrashLoss> files;
-  for_each_disk_file(machine, [&](const std::string& real, const struct stat& status) {
+  for_each_disk_file(disk, [&](const std::string& real, const struct stat& status) {
     files[real].size_before = static_cast<std::uint64_t>(status.st_size);
-    files[real].unsynced = machine.disk().bytes_of({{.inode = status.st_ino}, UINT64_MAX, 0});
+    files[real].unsynced = disk.disk().bytes_of({{.inode = status.st_ino}, UINT64_MAX});
   });
   lose_power();
-  for_each_disk_file(machine, [&](const std::string& real, const struct stat& status) {
+  for_each_disk_file(disk, [&](const std::string& real, const struct stat& status) {
     files[real].size_after = static_cast<std::uint64_t>(status.st_size);
   });
   for (auto& [real, loss] : files) {

@@ -8,6 +8,7 @@
 
 namespace seedbed::external {
 
+class DiskFiles;
 class Machine;
 
 struct CrashLoss {
@@ -17,7 +18,9 @@ struct CrashLoss {
   std::uint64_t unsynced = 0;                            // The bytes written since the last sync.
 };
 
-/// Calls Machine::lose_power, and adds each file that this may have changed to its `crash_losses`.
-void record_losses(Machine& machine, std::int64_t time, const std::function<void()>& lose_power);
+/// Calls `lose_power`, and adds each file of the disk that this may have changed to the machine's
+/// `crash_losses`.
+void record_losses(Machine& machine, DiskFiles& disk, std::int64_t time,
+                   const std::function<void()>& lose_power);
 
 }  // namespace seedbed::external

@@ -86,12 +86,11 @@ DiskImage Machine::save_disk() const {
 
 void Machine::load_disk(const DiskImage& image) {
   for (const DiskImage::Entry& entry : image.entries) {
-    if (!is_on_disk(real(entry.path))) {
+    if (const std::string path = real(entry.path); !is_on_disk(path) || is_shared(path)) {
       throw std::invalid_argument(entry.path + " is in the image, but not on the machine's disk");
     }
   }
-  disk_.lose_power(0, false);  // The log must forget the old files.
-  aging_.clear();
+  disk_.forget();
   remove_tree(data_);
   remove_tree(further_data_);
   create_disk_folders();

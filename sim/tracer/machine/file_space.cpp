@@ -20,28 +20,19 @@ void FileSpace::reserve(Extent bytes) {
   reserved_end_ = std::max(reserved_end_, bytes.to);
 }
 
-FileSpace FileSpace::remove(Extent bytes) {
+void FileSpace::remove(Extent bytes) {
   const std::uint64_t from = rounded_out({0, bytes.from}, kBlock).to;
   const std::uint64_t to = bytes.to / kBlock * kBlock;
-  FileSpace removed;
-  if (from >= to) return removed;
-  removed.reserved_end_ = reserved_end_;
+  if (from >= to) return;
   if (to >= reserved_end_) reserved_end_ = std::min(reserved_end_, from);
   auto run = runs_.upper_bound(from);
   if (run != runs_.begin() && std::prev(run)->second > from) --run;
   while (run != runs_.end() && run->first < to) {
     const auto [start, end] = *run;
     run = runs_.erase(run);
-    removed.runs_.emplace(std::max(start, from), std::min(end, to));
     if (start < from) runs_.emplace(start, from);
     if (end > to) runs_.emplace(to, end);
   }
-  return removed;
-}
-
-void FileSpace::restore(const FileSpace& removed) {
-  for (const auto& [from, to] : removed.runs_) add({from, to});
-  reserved_end_ = std::max(reserved_end_, removed.reserved_end_);
 }
 
 void FileSpace::trim(std::uint64_t size) { remove({std::max(size, reserved_end_), UINT64_MAX}); }

@@ -17,9 +17,8 @@ class FileSpace {
   void add(Extent bytes);
   /// Like `add`, but the blocks also survive `trim`.
   void reserve(Extent bytes);
-  /// Frees the blocks that lie wholly within these bytes, and returns them for `restore`.
-  FileSpace remove(Extent bytes);
-  void restore(const FileSpace& removed);
+  /// Frees the blocks that lie wholly within these bytes.
+  void remove(Extent bytes);
   /// Frees the blocks beyond this size that are not reserved.
   void trim(std::uint64_t size);
   /// Returns how many of these bytes precede the first block that is not allocated.

@@ -34,12 +34,19 @@ Machine::Machine(MachineOptions options, std::string root)
       further_data_(root_ + "/disk"),
       host_files_(root_,
                   [this](std::uint64_t real) { renew(real, Inode::kLongAgo.tv_sec * kSecond); }),
-      disk_(root_ + "/trash", options_.sector, options_.strict_names) {
+      disk_(root_ + "/trash", options_.sector, options_.writeback) {
   allow_many_descriptors();
   fs::create_directories(root_ + "/trash");
   if (options_.root.has_shared_volume()) {
     shared_ = SharedVolumes::at(options_.root.shared);
     host_files_.add_own_folder(shared_->folder());
+  }
+  for (const Mount& mount : options_.root.mounts) {
+    if (mount.kind != Mount::Kind::kShared) continue;
+    SharedVolume* const volume = &shared_->add(mount.source, options_);
+    if (std::ranges::count(volumes_, volume) > 0) continue;
+    volumes_.push_back(volume);
+    disks_.push_back(&volume->disk());
   }
   boot();
   mount_folders();
@@ -48,7 +55,10 @@ Machine::Machine(MachineOptions options, std::string root)
     std::ofstream(real(kAuthorityFile)) << "# The authority of this run\n";
 }
 
-Machine::~Machine() { remove_tree(root_); }
+Machine::~Machine() {
+  for (SharedVolume* volume : volumes_) volume->users.erase(root_);
+  remove_tree(root_);
+}
 
 void Machine::boot() {
   network_.reset();
@@ -90,17 +100,24 @@ void Machine::restore(std::uint64_t real, const Inode& status) {
 
 // --- the disk
 
-std::uint64_t Machine::room_for(const std::string& path, std::uint64_t inode, std::uint64_t offset,
-                                std::uint64_t size) {
-  if (!full && disk_.observer == nullptr) return size;
-  const std::uint64_t room =
-      disk_.allocated_prefix(path, inode, offset, size, options_.append_block);
-  if (room == size || lacks_space()) return room;
-  return disk_.observer->refuses_space(path, inode, room > 0) ? room : size;
+std::size_t Machine::disk_index(const std::string& real) const {
+  for (std::size_t i = 0; i < volumes_.size(); ++i) {
+    if (is_below(real, volumes_[i]->root())) return i + 1;
+  }
+  return 0;
 }
 
-int Machine::allocate(const std::string& path, std::uint64_t inode, int mode, std::int64_t offset,
-                      std::int64_t length) {
+std::uint64_t Machine::room_for(UndoLog& disk, const std::string& path, std::uint64_t inode,
+                                std::uint64_t offset, std::uint64_t size) {
+  if (!full && (disk.observer == nullptr || !disk.observer->rations_space)) return size;
+  const std::uint64_t room =
+      disk.allocated_prefix(path, inode, offset, size, options_.append_block);
+  if (room == size || lacks_space()) return room;
+  return disk.observer->refuses_space(path, inode, room > 0) ? room : size;
+}
+
+int Machine::allocate(UndoLog& disk, const std::string& path, std::uint64_t inode, int mode,
+                      std::int64_t offset, std::int64_t length) {
   constexpr std::int64_t kLargestFile = (std::int64_t{1} << 44) - 4096;  // As on ext4.
   if (offset < 0 || length <= 0) return EINVAL;
   const bool keeps_size = (mode & FALLOC_FL_KEEP_SIZE) != 0;
@@ -110,9 +127,9 @@ int Machine::allocate(const std::string& path, std::uint64_t inode, int mode, st
   if (length > kLargestFile - offset) return EFBIG;
   const auto from = static_cast<std::uint64_t>(offset);
   const auto size = static_cast<std::uint64_t>(length);
-  if (!punches && room_for(path, inode, from, size) < size) return ENOSPC;
-  if (kind != 0) disk_.punch(path, inode, {from, from + size});
-  if (!punches) disk_.reserve(path, inode, {from, from + size}, keeps_size);
+  if (!punches && room_for(disk, path, inode, from, size) < size) return ENOSPC;
+  if (kind != 0) disk.punch(path, inode, {from, from + size});
+  if (!punches) disk.reserve(path, inode, {from, from + size}, keeps_size);
   return 0;
 }
 
@@ -120,25 +137,6 @@ bool Machine::lacks_room_for_directory(const std::string& path) const {
   struct stat status = {};
   return full && is_on_disk(path) && lstat(path.c_str(), &status) != 0 &&
          lstat(path.substr(0, path.rfind('/') + 1).c_str(), &status) == 0 && lacks_space();
-}
-
-/// Like Linux, this looks for old data six times per writeback period.
-void Machine::advance(std::int64_t time) {
-  if (options_.writeback == 0) return;
-  if (time >= next_mark_) {
-    aging_.emplace_back(time_, disk_.begin_sync({}));
-    next_mark_ = time + options_.writeback / 6;
-  }
-  for (; !aging_.empty() && time - aging_.front().first >= options_.writeback; aging_.pop_front()) {
-    disk_.end_sync(aging_.front().second);
-  }
-  time_ = time;
-}
-
-void Machine::lose_power(std::uint64_t bits, bool torn) {
-  disk_.lose_power(bits, torn);
-  aging_.clear();
-  boot();
 }
 
 /// Returns the ranges of sectors that hold data, sorted by path.
@@ -176,9 +174,18 @@ void Machine::damage(std::uint64_t sector, const std::function<void(std::string&
     }
     const Descriptor file = open_own(path, O_RDWR);
     const std::uint64_t offset = (extent.from + sector) * options_.sector;
-    std::string bytes = read_at(*file, offset, options_.sector);
+    const std::string old = read_at(*file, offset, options_.sector);
+    std::string bytes = old;
     change(bytes);
-    return write_at(*file, offset, bytes);
+    write_at(*file, offset, bytes);
+    struct stat status = {};
+    if (disk_.observer == nullptr || fstat(*file, &status) != 0) return;
+    // The other bytes of the sector may still be unsynced.
+    std::size_t from = 0, to = bytes.size();
+    while (from < to && bytes[from] == old[from]) ++from;
+    while (from < to && bytes[to - 1] == old[to - 1]) --to;
+    return disk_.observer->after_damage(status.st_ino, offset + from,
+                                        bytes.substr(from, to - from));
   }
 }
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -13,6 +12,7 @@
 #include <vector>
 
 #include "sim/tracer/machine/crash_loss.h"
+#include "sim/tracer/machine/disk_files.h"
 #include "sim/tracer/machine/disk_image.h"
 #include "sim/tracer/machine/host_files.h"
 #include "sim/tracer/machine/inode.h"
@@ -27,7 +27,7 @@ namespace shortcuts {
 class Answers;
 }
 
-class Machine {
+class Machine final : public DiskFiles {
  public:
   /// The address of an AF_UNIX socket as its program has given it.
   struct SocketName {
@@ -39,7 +39,7 @@ class Machine {
   Machine(MachineOptions options, std::string root);
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
-  ~Machine();
+  ~Machine() override;
 
   const MachineOptions& options() const { return options_; }
   bool has_network() const { return options_.ip != kLocalhost; }
@@ -47,15 +47,16 @@ class Machine {
 
   // --- Paths.
 
-  const std::string& root() const { return root_; }
+  const std::string& root() const override { return root_; }
   /// The real path of /data.
   const std::string& data() const { return data_; }
   /// The real folder that holds those of MachineOptions::disk, such as var/lib/mysql, and
   /// var/tmp.
   const std::string& further_data() const { return further_data_; }
-  /// Whether the real path lies in one of these two.
+  std::vector<std::string> tops() const override { return {data_, further_data_}; }
+  /// Whether the real path lies in one of these two, or in a shared volume.
   bool is_on_disk(const std::string& real) const {
-    return is_below(real, data_) || is_below(real, further_data_);
+    return is_below(real, data_) || is_below(real, further_data_) || is_shared(real);
   }
   /// Whether the real path lies in the machine's folder, or in a volume that it shares.
   bool owns(const std::string& real) const { return is_below(real, root_) || is_shared(real); }
@@ -64,15 +65,14 @@ class Machine {
   }
   /// It is null unless the machine has a shared volume.
   SharedVolumes* shared() const { return shared_.get(); }
-  /// Whether a symbolic link at this real path holds the text that its program has given.
-  bool keeps_link_text(const std::string& real) const {
+  const std::vector<SharedVolume*>& volumes() const { return volumes_; }
+  bool keeps_link_text(const std::string& real) const override {
     return overlay_ != nullptr && overlay_->is_in_upper_layer(real);
   }
   /// Translate a path that a program uses to the real one, and back.
   std::string real(const std::string& path) const;
-  std::string seen(const std::string& path) const;
-  /// Returns what a symbolic link at the real path `link` must really hold to lead to `given`.
-  std::string link_target(const std::string& given, const std::string& link) const;
+  std::string seen(const std::string& path) const override;
+  std::string link_target(const std::string& given, const std::string& link) const override;
   /// A real path that does not exist and cannot be created.
   std::string nowhere() const { return root_ + "/nowhere/file"; }
   /// Whether ../proc creates the file at this real path when a program uses it.
@@ -86,13 +86,12 @@ class Machine {
   /// It is null unless the machine runs an image.
   Overlay* overlay() const { return overlay_.get(); }
   HostFiles& host_files() { return host_files_; }
-  Inode& inode(std::uint64_t real);
+  Inode& inode(std::uint64_t real) override;
   /// The same for a pipe or socket. The kernel numbers those independently of files.
   Inode& stream(std::uint64_t real) { return inode(real | std::uint64_t{1} << 63); }
   /// Gives a new file its own number, because file systems reuse those of removed files.
   void renew(std::uint64_t real, Nanoseconds now, bool is_in_shared_volume = false);
-  /// Gives a file the status that it had before a reboot.
-  void restore(std::uint64_t real, const Inode& status);
+  void restore(std::uint64_t real, const Inode& status) override;
   std::map<std::string, SocketName> socket_names;  // By the path that is really bound.
   std::set<std::string> python_sources;            // Those whose assertions have been declared.
   std::uint64_t uuids = 0;                         // The random UUIDs that programs have read.
@@ -102,28 +101,27 @@ class Machine {
 
   // --- The disk.
 
-  UndoLog& disk() { return disk_; }
+  UndoLog& disk() override { return disk_; }
+  /// Its own disk, followed by those of its shared volumes.
+  const std::vector<UndoLog*>& disks() const { return disks_; }
+  /// Return the disk that holds a real path. Outside the shared volumes, it is the machine's own.
+  std::size_t disk_index(const std::string& real) const;
+  UndoLog& disk_of(const std::string& real) const { return *disks_[disk_index(real)]; }
   /// Returns how many bytes of a write fit: all, unless the disk is full. The write is cut to that
   /// length, or fails with ENOSPC if none fits. The arguments are those of UndoLog::before_write.
-  std::uint64_t room_for(const std::string& path, std::uint64_t inode, std::uint64_t offset,
-                         std::uint64_t size);
+  std::uint64_t room_for(UndoLog& disk, const std::string& path, std::uint64_t inode,
+                         std::uint64_t offset, std::uint64_t size);
   /// Performs fallocate(2) on a regular file of the disk, and returns 0 or an errno. It supports
   /// FALLOC_FL_KEEP_SIZE, FALLOC_FL_PUNCH_HOLE and FALLOC_FL_ZERO_RANGE.
-  int allocate(const std::string& path, std::uint64_t inode, int mode, std::int64_t offset,
-               std::int64_t length);
+  int allocate(UndoLog& disk, const std::string& path, std::uint64_t inode, int mode,
+               std::int64_t offset, std::int64_t length);
   /// Whether mkdir must fail with ENOSPC for this real path. Other errors take precedence.
   bool lacks_room_for_directory(const std::string& path) const;
-  /// Makes old writes durable. Call it before programs run, with the time in nanoseconds.
-  void advance(std::int64_t time);
-  /// Makes all unsynced data and names durable at once.
-  void make_durable() { disk_.end_sync(disk_.begin_sync({})); }
   /// Returns the files of the disk as programs see them now, including what is not synced.
   DiskImage save_disk() const;
   /// Replaces the files of the disk with those of an image, which are durable and have the times
   /// Inode::kLongAgo. The image's folders must be on this disk, too. No program may be running.
   void load_disk(const DiskImage& image);
-  /// Discards unsynced data, temporary files and sockets. No program may be running.
-  void lose_power(std::uint64_t bits, bool torn);
   /// Discards temporary files and sockets, as each start of a container does.
   void boot();
   /// The number of sectors that hold data on the disk, and a way to damage one of them.
@@ -160,14 +158,13 @@ class Machine {
   std::vector<std::string> disk_folders_;
   HostFiles host_files_;
   std::shared_ptr<SharedVolumes> shared_;
+  std::vector<SharedVolume*> volumes_;
   std::unique_ptr<Overlay> overlay_;
   std::unique_ptr<Network> network_;
   UndoLog disk_;
+  std::vector<UndoLog*> disks_ = {&disk_};
   std::map<std::uint64_t, Inode> inodes_;
   std::uint64_t last_inode_ = 1;
-  std::deque<std::pair<std::int64_t, UndoLog::Mark>> aging_;  // With the time of the last write.
-  std::int64_t time_ = 0;                                     // Of the last call to `advance`.
-  std::int64_t next_mark_ = 0;
 };
 
 }  // namespace seedbed::external

@@ -23,11 +23,9 @@ struct MachineOptions {
   int processors = 1;         // The number of CPUs that /proc and /sys describe.
   /// The number of the first boot. It keeps connection numbers unique if a machine is replaced.
   std::uint32_t life = 1;
-  std::uint32_t sector = 512;  // The bytes that a torn write leaves intact.
+  std::uint32_t sector = 512;  // The bytes that a misdirected write affects.
   /// Nanoseconds after which unsynced data is durable; 0 means never.
   std::int64_t writeback = 0;
-  /// Whether only the sync of a directory makes its names durable, and not that of a new file.
-  bool strict_names = false;
   /// The date at which the node's wall clock reads 0, in seconds since 1970.
   std::int64_t epoch = 1'700'000'000;
   std::uint64_t seed = 0;  // For the network's choices, and the order of the entries in folders.

@@ -176,7 +176,7 @@ void Overlay::mount(const Mount& mount) {
   std::string source = is_bind ? mount.source : "";
   if (!is_bind && options_.is_foreign()) source = find_rooted(image_, *path).value_or("");
   if (mount.kind == kShared) {
-    const std::shared_ptr<LayeredTree> tree = shared_->open(mount.source, source);
+    const std::shared_ptr<LayeredTree> tree = shared_->named(mount.source).open(source);
     if (is_bind && S_ISREG(mode_at(source))) {  // The root of its tree is a copy of the file.
       if (tree->sources().empty())
         tree->mount("", source), tree->prepare("", PathUse::Effect::kMove);

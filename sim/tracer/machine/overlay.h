@@ -1,6 +1,6 @@
 // The file tree of a machine that runs an image. The image and the mounted files of the host are
 // lower layers of a tree on the simulated disk, so every change happens where a crash can undo it.
-// Each tmpfs and each shared volume is a tree of its own, which is not on the disk.
+// Each tmpfs and each shared volume is a tree of its own, which is not on that disk.
 //
 // Symbolic links keep their text, so the kernel must never follow one. `find` resolves them all.
 #pragma once

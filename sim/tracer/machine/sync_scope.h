@@ -1,6 +1,7 @@
 // What a program asks a sync to make durable.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
 namespace seedbed::external {
@@ -15,6 +16,7 @@ struct SyncScope {
   std::uint64_t from = 0, to = kEnd;
   /// True for `fdatasync`, `msync`, O_DSYNC and RWF_DSYNC, which skip the file's renames and links.
   bool data_only = false;
+  std::size_t disk = 0;  // The index of the file's disk in Machine::disks.
 };
 
 }  // namespace seedbed::external

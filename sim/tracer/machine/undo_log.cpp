@@ -4,9 +4,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
-
-#include "sim/base/hash.h"
 
 namespace seedbed::external {
 
@@ -36,8 +33,7 @@ FileUndo& UndoLog::open_file(const std::string& path, std::uint64_t inode) {
   constexpr std::size_t kMostOpenFiles = 64;
   HeldFile held(std::move(file),
                 files_.size() < kMostOpenFiles ? "" : trash_ + "/held-" + std::to_string(inode));
-  return files_.try_emplace(inode, std::move(held), space->second, sector_, ++changes_)
-      .first->second;
+  return files_.try_emplace(inode, std::move(held), space->second, sector_).first->second;
 }
 
 std::uint64_t UndoLog::before_write(const std::string& path, std::uint64_t inode,
@@ -54,7 +50,6 @@ std::uint64_t UndoLog::before_write(const std::string& path, std::uint64_t inode
 void UndoLog::before_resize(const std::string& path, std::uint64_t inode, std::uint64_t size) {
   FileUndo& file = open_file(path, inode);
   if (observer != nullptr) observer->before_resize(path, inode, size);
-  // Earlier stores get an earlier number, so that a crash can keep them without the cut.
   file.find_stores(++changes_, {std::min(size, file.size()), file.size()});
   file.before_resize(++changes_, size);
 }
@@ -83,7 +78,7 @@ void UndoLog::reserve(const std::string& path, std::uint64_t inode, Extent bytes
   spaces_.at(inode).reserve(bytes);
   if (keep_size) return;
   if (observer != nullptr && bytes.to > file.size()) observer->before_resize(path, inode, bytes.to);
-  file.extend(++changes_, bytes.to);
+  file.extend(bytes.to);
 }
 
 std::uint64_t UndoLog::allocated_prefix(const std::string& path, std::uint64_t inode,
@@ -118,29 +113,7 @@ void UndoLog::renew(std::uint64_t inode) {
 
 std::size_t UndoLog::kept_links(std::uint64_t inode) const {
   const auto file = files_.find(inode);
-  return names_.kept_links(inode) + (file != files_.end() && file->second.has_link() ? 1 : 0);
-}
-
-void UndoLog::log_name(NameUndo::Kind kind, const std::string& path, const std::string& source,
-                       KeptFile kept) {
-  if (observer != nullptr) observer->after_name(kind, path, source);
-  names_.log(++changes_, kind, path, source, std::move(kept));
-}
-
-void UndoLog::created(const std::string& path) { log_name(NameUndo::Kind::kCreate, path); }
-
-void UndoLog::linked(const std::string& path) { log_name(NameUndo::Kind::kLink, path); }
-
-void UndoLog::removed(const std::string& path, KeptFile kept) {
-  log_name(NameUndo::Kind::kRemove, path, "", std::move(kept));
-}
-
-void UndoLog::renamed(const std::string& from, const std::string& to, KeptFile kept) {
-  log_name(NameUndo::Kind::kRename, to, from, std::move(kept));
-}
-
-void UndoLog::exchanged(const std::string& a, const std::string& b) {
-  log_name(NameUndo::Kind::kExchange, a, b);
+  return file != files_.end() && file->second.has_link() ? 1 : 0;
 }
 
 // --- syncs and crashes
@@ -148,12 +121,10 @@ void UndoLog::exchanged(const std::string& a, const std::string& b) {
 /// The stores in all files get one number, so that nothing depends on the order of inodes.
 UndoLog::Mark UndoLog::begin_sync(const SyncScope& scope) {
   ++changes_;
-  if (observer != nullptr) observer->begin_sync(changes_);
-  Mark mark = {scope, changes_, changes_};
-  for (auto [at, end] = files_in(files_, scope); at != end; ++at) {
+  if (observer != nullptr) observer->begin_sync(changes_, scope);
+  const Mark mark = {scope, changes_};
+  for (auto [at, end] = files_in(files_, scope); at != end; ++at)
     at->second.find_stores(mark.changes, range_of(scope));
-    if (scope.to != SyncScope::kEnd) mark.resizes = at->second.resize_needed_by(range_of(scope));
-  }
   return mark;
 }
 
@@ -168,50 +139,35 @@ std::uint64_t UndoLog::bytes_of(const Mark& mark) const {
 std::string UndoLog::take_back(const Mark& mark, std::uint64_t bits) {
   const auto file = files_.find(mark.scope.inode);
   if (file == files_.end()) return "";
-  return file->second.take_back(mark.changes, range_of(mark.scope), bits);
+  const FileUndo::Miss miss = file->second.take_back(mark.changes, range_of(mark.scope), bits);
+  if (observer != nullptr) observer->after_damage(mark.scope.inode, miss.offset, miss.old);
+  return miss.written;
 }
 
-void UndoLog::end_sync(const Mark& mark) {
-  const SyncScope& scope = mark.scope;
-  if (observer != nullptr) observer->end_sync(mark.changes, scope, false);
-  last_synced_ = std::max(last_synced_, mark.changes);
-  if (scope.inode == SyncScope::kEveryFile) names_.persist_all(mark.changes);
-  names_.persist_entries(scope.inode, mark.changes);
-  if (!strict_names_) names_.persist_names_of(scope.inode, mark.changes, scope.data_only);
-  if (!scope.data_only) names_.persist_attributes_of(scope.inode, mark.changes);
-  for (auto [at, end] = files_in(files_, scope); at != end;) {
-    at->second.persist_pages(mark.changes, range_of(scope));
-    at->second.persist_resizes(mark.resizes);
+void UndoLog::end_sync(const Mark& mark, bool has_failed) {
+  if (observer != nullptr) observer->end_sync(mark.changes, mark.scope, has_failed);
+  for (auto [at, end] = files_in(files_, mark.scope); at != end;) {
+    at->second.mark_clean(mark.changes, range_of(mark.scope));
     at = at->second.is_needed() ? std::next(at) : files_.erase(at);
   }
 }
 
-void UndoLog::fail_sync(const Mark& mark) {
-  if (observer != nullptr) observer->end_sync(mark.changes, mark.scope, true);
-  for (auto [at, end] = files_in(files_, mark.scope); at != end; ++at) {
-    at->second.fail_pages(mark.changes, range_of(mark.scope));
+/// Like Linux, this looks for old data six times per writeback period.
+void UndoLog::advance(std::int64_t time) {
+  if (writeback_ == 0) return;
+  if (time >= next_mark_) {
+    aging_.emplace_back(time_, begin_sync({}));
+    next_mark_ = time + writeback_ / 6;
   }
+  for (; !aging_.empty() && time - aging_.front().first >= writeback_; aging_.pop_front())
+    end_sync(aging_.front().second);
+  time_ = time;
 }
 
-/// Names and cuts share one journal. SQLite relies on that: it removes its rollback journal, and
-/// then truncates pages of which the journal has no copy.
-ChangeNumber UndoLog::choose_last_commit(std::uint64_t bits, bool torn) const {
-  std::vector<ChangeNumber> journal = names_.pending(torn ? changes_ : last_synced_);
-  if (!torn) return journal.empty() || bits % 2 == 0 ? 0 : journal[bits / 2 % journal.size()];
-  for (const auto& [inode, file] : files_) {
-    for (const ChangeNumber cut : file.cuts()) journal.push_back(cut);
-  }
-  std::sort(journal.begin(), journal.end());
-  const std::size_t kept = bits % (journal.size() + 1);
-  return kept == journal.size() ? changes_ : journal[kept] - 1;
-}
-
-void UndoLog::lose_power(std::uint64_t bits, bool torn) {
-  begin_sync({});
-  const ChangeNumber last = choose_last_commit(hash_of(bits), torn);
-  for (auto& [inode, file] : files_) file.lose_power(last, bits, torn);
+void UndoLog::forget() {
+  for (auto& [inode, file] : files_) file.settle_space();
   files_.clear();
-  names_.lose_power(last);
+  aging_.clear();
 }
 
 }  // namespace seedbed::external

@@ -1,25 +1,23 @@
-// The disk of a simulated machine. The real folder is the page cache, and this log holds what is
-// needed to turn it into the durable state. A write saves the bytes that it overwrites, a sync only
-// drops entries, and a power failure applies the remaining ones backwards.
+// The page cache of a simulated disk. The real files hold what programs see, and this log knows
+// which of their bytes no sync has covered, and what they replaced. It passes each change on to its
+// observer, from whose recording ../crash_states derives what a power failure leaves.
 //
 //   log.before_write(path, inode, offset, size);
 //   const Mark mark = log.begin_sync({.inode = inode});   // The disk takes its time, and then:
 //   log.end_sync(mark);
-//   log.lose_power(bits, torn);
 //
-// file_undo.h has the rules for contents, name_undo.h those for names, and file_space.h those for a
-// full disk. All paths and inode numbers are real ones.
+// file_space.h has the rules for a full disk. All paths and inode numbers are real ones.
 #pragma once
 
 #include <cstdint>
-#include <functional>
+#include <deque>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "sim/tracer/machine/disk_observer.h"
 #include "sim/tracer/machine/file_space.h"
 #include "sim/tracer/machine/file_undo.h"
-#include "sim/tracer/machine/name_undo.h"
 #include "sim/tracer/machine/sync_scope.h"
 
 namespace seedbed::external {
@@ -31,16 +29,12 @@ class UndoLog {
   struct Mark {
     SyncScope scope;
     ChangeNumber changes = 0;  // Those in the scope up to this number.
-    ChangeNumber resizes = 0;  // The same for the sizes of files.
   };
 
-  /// `trash` is a folder next to the disk's, for removed files that may come back. See
+  /// `trash` is a folder next to the disk's, for links to the files that the log holds. See
   /// MachineOptions for the other two.
-  UndoLog(std::string trash, std::uint32_t sector, bool strict_names)
-      : sector_(sector),
-        strict_names_(strict_names),
-        trash_(std::move(trash)),
-        names_(trash_, !strict_names) {}
+  UndoLog(std::string trash, std::uint32_t sector, std::int64_t writeback)
+      : sector_(sector), writeback_(writeback), trash_(std::move(trash)) {}
 
   // --- The contents of regular files. `path` is any way to open one, such as /proc/PID/fd/N.
 
@@ -68,22 +62,13 @@ class UndoLog {
   /// Forgets the blocks of an earlier file that had this inode number.
   void renew(std::uint64_t inode);
 
-  // --- Names. Paths are absolute. Except for `keep`, call these after a change has succeeded.
+  // --- Names. Paths are absolute.
 
-  /// Call this before a name is removed or replaced, and pass the result to `removed` or `renamed`.
-  /// If the change fails, just drop the result.
-  KeptFile keep(const std::string& path) { return names_.keep(path); }
   /// The number of links that the trash adds to a file.
   std::size_t kept_links(std::uint64_t inode) const;
-  /// `created` is for a new inode of any type, and `linked` for a new name of an existing one.
-  void created(const std::string& path);
-  void linked(const std::string& path);
-  void removed(const std::string& path, KeptFile kept);
-  void renamed(const std::string& from, const std::string& to, KeptFile kept);
-  void exchanged(const std::string& a, const std::string& b);
-  /// Extended attributes share the journal with names. `restore` undoes their change.
-  void changed_attributes(std::uint64_t inode, std::function<void()> restore) {
-    names_.log_attributes(++changes_, inode, std::move(restore));
+  /// Call this after the change has succeeded. Only renames and exchanges have a `source`.
+  void after_name(NameChange change, const std::string& path, const std::string& source = "") {
+    if (observer != nullptr) observer->after_name(change, path, source);
   }
 
   // --- Syncs and crashes.
@@ -93,33 +78,28 @@ class UndoLog {
   std::uint64_t bytes_of(const Mark& mark) const;
   /// Restores one sector of the last write that the sync covers, and returns the bytes it held.
   std::string take_back(const Mark& mark, std::uint64_t bits);
-  void end_sync(const Mark& mark);
-  /// Marks the sync's pages clean without persisting them, as Linux does. They stay readable, and
-  /// reach the disk only if they are written again.
-  void fail_sync(const Mark& mark);
-  /// Undoes the data that was not synced. If `torn`, each sector and each file's size instead keep
-  /// a random prefix of their changes. Names and truncations may survive in both cases, but only in
-  /// their common order. No program may be running.
-  void lose_power(std::uint64_t bits, bool torn);
-  /// Leaves the files as they are, and forgets how to undo their changes.
-  void forget() { names_.persist_all(changes_), files_.clear(), spaces_.clear(); }
+  /// Like Linux, a sync that has failed marks its pages clean without persisting them. They stay
+  /// readable, and reach the disk only if they are written again.
+  void end_sync(const Mark& mark, bool has_failed = false);
+  /// Makes old writes durable. Call it before programs run, with the time in nanoseconds.
+  void advance(std::int64_t time);
+  /// Forgets all unsynced changes. Call it when the files have become what the disk holds.
+  void forget();
 
   DiskObserver* observer = nullptr;
 
  private:
-  void log_name(NameUndo::Kind kind, const std::string& path, const std::string& source = "",
-                KeptFile kept = {});
   FileUndo& open_file(const std::string& path, std::uint64_t inode);
-  ChangeNumber choose_last_commit(std::uint64_t bits, bool torn) const;
 
   std::uint64_t sector_;
-  bool strict_names_;
+  std::int64_t writeback_;
   std::string trash_;
   ChangeNumber changes_ = 0;
-  ChangeNumber last_synced_ = 0;  // Any completed sync may have committed the names up to here.
   std::map<std::uint64_t, FileSpace> spaces_;  // By inode, for every file that was ever changed.
   std::map<std::uint64_t, FileUndo> files_;    // By inode; only those that a crash may change.
-  NameUndo names_;
+  std::deque<std::pair<std::int64_t, Mark>> aging_;  // With the time of the last write.
+  std::int64_t time_ = 0;                            // Of the last call to `advance`.
+  std::int64_t next_mark_ = 0;
 };
 
 }  // namespace seedbed::external

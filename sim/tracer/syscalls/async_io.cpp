@@ -128,9 +128,10 @@ AioOutcome perform_aio_request(Task& task, const iocb& request) {
   }
 }
 
-void set_in_flight(const Task& task, std::uint64_t request, bool is_in_flight) {
-  if (DiskObserver* const observer = task.machine().disk().observer)
-    observer->set_in_flight(request, is_in_flight);
+void note_awaited(const Task& task, std::uint64_t request) {
+  for (const UndoLog* disk : task.machine().disks()) {
+    if (disk->observer != nullptr) disk->observer->set_in_flight(request, false);
+  }
 }
 
 bool is_direct_write(Task& task, const iocb& request) {
@@ -159,7 +160,10 @@ void submit_aio_request(Task& task, const std::shared_ptr<AioContext>& context, 
   if (outcome.sync && task.kernel.options().on_sync)
     task.kernel.begin_sync(*outcome.sync, complete);
   else complete(0);
-  if (outcome.result > 0 && is_direct_write(task, request)) set_in_flight(task, at.address, true);
+  if (outcome.result <= 0 || !is_direct_write(task, request)) return;
+  const std::size_t disk = task.file(static_cast<int>(request.aio_fildes))->disk;
+  if (DiskObserver* const observer = task.machine().disks()[disk]->observer)
+    observer->set_in_flight(at.address, true);
 }
 
 SyscallResult wait_for_aio(Task& task, UserPtr<std::byte> handle, long least, long most,
@@ -173,7 +177,7 @@ SyscallResult wait_for_aio(Task& task, UserPtr<std::byte> handle, long least, lo
   std::size_t& done = task.progress.transferred;
   for (; done < static_cast<std::size_t>(most) && !context->events.empty(); ++done) {
     task.write(out + done, context->events.front());
-    set_in_flight(task, context->events.front().obj, false);
+    note_awaited(task, context->events.front().obj);
     context->events.pop_front();
     task.idle_polls = 0;
   }
@@ -216,7 +220,7 @@ SyscallResult sys_io_destroy(Task& task, UserPtr<std::byte> handle) {
   const std::shared_ptr<AioContext> context = found->second;
   task.kernel.state<AioContexts>().by_id.erase(found);
   context->is_destroyed = true;
-  for (const io_event& event : context->events) set_in_flight(task, event.obj, false);
+  for (const io_event& event : context->events) note_awaited(task, event.obj);
   task.execute(SYS_munmap, handle, sizeof(AioRing));
   if (context->in_flight == 0) return 0;
   return Blocked{.is_ready = [context] { return context->in_flight == 0; },

@@ -20,16 +20,14 @@ struct NamedFile {
   std::string real;
   mode_t mode = 0;
   Inode* inode = nullptr;  // Null if it is outside the node.
-  std::uint64_t real_inode = 0;
-  std::string way;  // It leads to the file even if that has no name.
+  std::string way;         // It leads to the file even if that has no name.
 };
 
 NamedFile file_at(const Task& task, const std::string& real, const std::string& way, bool follows) {
   struct stat status = {};
   if ((follows ? stat(way.c_str(), &status) : lstat(way.c_str(), &status)) != 0) throw Errno{errno};
   return {real, status.st_mode,
-          is_in_node(task, real) ? &task.machine().inode(status.st_ino) : nullptr, status.st_ino,
-          way};
+          is_in_node(task, real) ? &task.machine().inode(status.st_ino) : nullptr, way};
 }
 
 NamedFile named_file(Task& task, int descriptor) {
@@ -51,7 +49,7 @@ NamedFile named_file(Task& task, int folder, UserString name, Flags flags) {
 std::int64_t after_change(const Task& task, const NamedFile& file, std::int64_t result) {
   if (result != 0) return result;
   if (file.inode != nullptr) file.inode->changed = to_timespec(task.clocks().wall());
-  DiskObserver* const observer = task.machine().disk().observer;
+  DiskObserver* const observer = task.machine().disk_of(file.real).observer;
   if (observer != nullptr && is_on_disk(task, file.real)) observer->after_status(file.way);
   // A file without a name, such as that of memfd_create, leaves nothing behind.
   if (file.real.starts_with('/') && !file.real.ends_with(" (deleted)"))
@@ -116,20 +114,6 @@ std::map<std::string, std::string>& writable_attributes(const NamedFile& file,
   return file.inode->attributes;
 }
 
-void before_attribute_change(const Task& task, const NamedFile& file, const std::string& name) {
-  if (!is_on_disk(task, file.real)) return;
-  Inode& inode = *file.inode;
-  std::optional<std::string> old;
-  if (inode.attributes.contains(name)) old = inode.attributes[name];
-  task.machine().disk().changed_attributes(file.real_inode,
-                                           [&inode, number = inode.number, name, old] {
-                                             if (inode.number != number)
-                                               return;  // It has become another file.
-                                             if (old) inode.attributes[name] = *old;
-                                             else inode.attributes.erase(name);
-                                           });
-}
-
 SyscallResult copy_attribute(const Task& task, const std::string& value, UserPtr<char> out,
                              std::size_t room) {
   if (room != 0 && room < value.size()) return Errno{ERANGE};
@@ -147,7 +131,6 @@ SyscallResult set_attribute(Task& task, const NamedFile& file, UserString key, U
   const bool exists = attributes.contains(name);
   if ((flags & (exists ? XATTR_CREATE : XATTR_REPLACE)) != 0)
     return Errno{exists ? EEXIST : ENODATA};
-  before_attribute_change(task, file, name);
   attributes[name].assign(bytes.begin(), bytes.end());
   return after_change(task, file, 0);
 }
@@ -172,7 +155,6 @@ SyscallResult remove_attribute(Task& task, const NamedFile& file, UserString key
   const std::string name = attribute_name(task, key);
   auto& attributes = writable_attributes(file, name);
   if (!attributes.contains(name)) return Errno{ENODATA};
-  before_attribute_change(task, file, name);
   attributes.erase(name);
   return after_change(task, file, 0);
 }

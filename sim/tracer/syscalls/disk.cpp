@@ -1,4 +1,4 @@
-// Calls that change the contents of files in /data. The machine's undo log learns of each change
+// Calls that change the contents of files on a simulated disk. Its undo log learns of each change
 // before it happens, and syncs wait for the simulated disk instead of the real one.
 #include "sim/tracer/syscalls/disk.h"
 
@@ -20,6 +20,10 @@ bool is_writable_data(Task& task, int descriptor) {
          (task.flags_of(descriptor) & O_ACCMODE) != O_RDONLY;
 }
 
+UndoLog& disk_of(Task& task, int descriptor) {
+  return *task.machine().disks()[task.file(descriptor)->disk];
+}
+
 std::uint64_t position_of(Task& task, int descriptor) {
   return static_cast<std::uint64_t>(lseek(task.duplicate_of(descriptor), 0, SEEK_CUR));
 }
@@ -30,7 +34,7 @@ SyscallResult wait_for_sync(Task& task, const SyncScope& scope, std::int64_t res
   const int sync = task.kernel.begin_sync(scope);
   guard_pages(task);
   // POSIX lets the time of a store into a mapping be that of the next sync.
-  if (task.machine().disk().take_new_stores(scope.inode)) {
+  if (task.machine().disks()[scope.disk]->take_new_stores(scope.inode)) {
     task.machine().inode(scope.inode).modify(task.clocks().wall());
   }
   return Blocked{.result = result,
@@ -49,7 +53,8 @@ SyscallResult sync_file(Task& task, int descriptor, bool data_only) {
 std::optional<SyncScope> scope_of_sync(Task& task, int descriptor, bool data_only) {
   const std::shared_ptr<File> file = task.file(descriptor);
   if ((task.flags_of(descriptor) & O_PATH) != 0) throw Errno{EBADF};
-  if (file->kind == File::kData) return SyncScope{.inode = file->inode, .data_only = data_only};
+  if (file->kind == File::kData)
+    return SyncScope{.inode = file->inode, .data_only = data_only, .disk = file->disk};
   struct stat status = {};
   stat(task.path_of(descriptor).c_str(), &status);
   if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) throw Errno{EINVAL};
@@ -72,16 +77,18 @@ SyscallResult write_to_disk(Task& task, int descriptor, const DiskWrite& write,
                                               : position_of(task, descriptor);
   Machine& machine = task.machine();
   const std::string path = task.path_of(descriptor);
-  const std::size_t size = machine.room_for(path, inode, offset, write.size);
+  UndoLog& disk = disk_of(task, descriptor);
+  const std::size_t size = machine.room_for(disk, path, inode, offset, write.size);
   if (size == 0) return Errno{ENOSPC};
-  const std::uint64_t from = machine.disk().before_write(path, inode, offset, size);
+  const std::uint64_t from = disk.before_write(path, inode, offset, size);
   machine.inode(inode).modify(task.clocks().wall());
   const bool syncs = (flags & O_DSYNC) != 0 || (write.flags & (RWF_DSYNC | RWF_SYNC)) != 0;
   SyscallResult result = execute(size, !syncs);
   const std::int64_t* const written = std::get_if<std::int64_t>(&result);
   if (!syncs || written == nullptr || *written <= 0) return result;
   const bool data_only = (flags & O_SYNC) != O_SYNC && (write.flags & RWF_SYNC) == 0;
-  const SyncScope scope = {inode, from, from + static_cast<std::uint64_t>(*written), data_only};
+  const SyncScope scope = {inode, from, from + static_cast<std::uint64_t>(*written), data_only,
+                           task.file(descriptor)->disk};
   if (write.deferred_sync == nullptr) return wait_for_sync(task, scope, *written);
   *write.deferred_sync = scope;
   return result;
@@ -91,7 +98,7 @@ SyscallResult write_to_disk(Task& task, int descriptor, const DiskWrite& write,
 SyscallResult sys_mmap(Task& task, UserPtr<std::byte>, std::size_t, Flags protection, Flags flags,
                        int descriptor) {
   if ((flags & MAP_ANONYMOUS) != 0 || !is_writable_data(task, descriptor)) return Native{};
-  UndoLog& disk = task.machine().disk();
+  UndoLog& disk = disk_of(task, descriptor);
   const std::uint64_t inode = task.file(descriptor)->inode;
   if ((protection & PROT_WRITE) != 0) disk.before_map(task.path_of(descriptor), inode);
   else if (disk.observer != nullptr) disk.observer->has_read_only_mapping = true;
@@ -104,8 +111,8 @@ SyscallResult sys_ftruncate(Task& task, int descriptor, off_t size) {
   touch_if_volatile(task, descriptor);
   if (!is_writable_data(task, descriptor)) return Native{};
   const std::uint64_t inode = task.file(descriptor)->inode;
-  task.machine().disk().before_resize(task.path_of(descriptor), inode,
-                                      static_cast<std::uint64_t>(size));
+  disk_of(task, descriptor)
+      .before_resize(task.path_of(descriptor), inode, static_cast<std::uint64_t>(size));
   task.machine().inode(inode).modify(task.clocks().wall());
   return Native{};
 }
@@ -113,11 +120,11 @@ SyscallResult sys_ftruncate(Task& task, int descriptor, off_t size) {
 SyscallResult sys_fallocate(Task& task, int descriptor, Flags mode, off_t offset, off_t length) {
   if (!is_writable_data(task, descriptor)) return Native{};
   const std::uint64_t inode = task.file(descriptor)->inode;
-  const int error = task.machine().allocate(task.path_of(descriptor), inode, static_cast<int>(mode),
-                                            offset, length);
+  UndoLog& disk = disk_of(task, descriptor);
+  const int error = task.machine().allocate(disk, task.path_of(descriptor), inode,
+                                            static_cast<int>(mode), offset, length);
   if (error == 0) task.machine().inode(inode).modify(task.clocks().wall());
-  if (DiskObserver* const observer = task.machine().disk().observer)
-    observer->after_status(task.path_of(descriptor));
+  if (disk.observer != nullptr) disk.observer->after_status(task.path_of(descriptor));
   return -error;
 }
 
@@ -146,7 +153,8 @@ SyscallResult sys_msync(Task& task, UserPtr<std::byte> address, std::size_t size
   }
   if (!mapping.is_writable && !may_write_file_at(task.id(), address.address))
     return 0;  // Linux then syncs nothing.
-  return wait_for_sync(task, {mapping.inode, mapping.offset, mapping.offset + size, true});
+  return wait_for_sync(task, {mapping.inode, mapping.offset, mapping.offset + size, true,
+                              task.machine().disk_index(mapping.path)});
 }
 
 }  // namespace seedbed::external

@@ -66,7 +66,8 @@ std::uint64_t watched_by_last_name(const Task& task, const std::string& real) {
   const std::set<std::uint64_t>& inodes = task.kernel.state<Watches>().inodes;
   struct stat status = {};
   if (inodes.empty() || !is_on_disk(task, real) || lstat(real.c_str(), &status) != 0) return 0;
-  const std::size_t names = status.st_nlink - task.machine().disk().kept_links(status.st_ino);
+  const std::size_t names =
+      status.st_nlink - task.machine().disk_of(real).kept_links(status.st_ino);
   const bool is_last = S_ISDIR(status.st_mode) || names == 1;
   return is_last && inodes.contains(status.st_ino) ? status.st_ino : 0;
 }

@@ -1,5 +1,5 @@
 // The kernel reports IN_DELETE_SELF only when a file's last reference is gone, but the undo log
-// keeps a removed file for a crash to bring back. So the tracer watches a proxy file with the
+// holds each file that has unsynced data. So the tracer watches a proxy file with the
 // program's own instance, removes that, and gives its event the number of the original watch.
 #pragma once
 

@@ -297,7 +297,6 @@ void touch_folder_of(const Task& task, const std::string& real) {
 
 void note_created(const Task& task, const std::string& real, bool is_new_inode,
                   const std::string& link) {
-  UndoLog& disk = task.machine().disk();
   shortcuts::Answers::of(task.machine()).forget(real);
   if (!is_in_node(task, real)) shortcuts::Answers::forget_host();
   struct stat status = {};
@@ -305,7 +304,8 @@ void note_created(const Task& task, const std::string& real, bool is_new_inode,
     task.machine().renew(status.st_ino, task.clocks().wall(), task.machine().is_shared(real));
     task.machine().inode(status.st_ino).link = link;
   }
-  if (is_on_disk(task, real)) is_new_inode ? disk.created(real) : disk.linked(real);
+  const NameChange change = is_new_inode ? NameChange::kCreate : NameChange::kLink;
+  if (is_on_disk(task, real)) task.machine().disk_of(real).after_name(change, real);
   touch_folder_of(task, real);
 }
 

@@ -71,12 +71,17 @@ void record_store(Task& task, Tracee::Frame frame, std::uint64_t inode, Extent b
 ObservedCall::ObservedCall(Task& task) : observer_(task.machine().disk().observer) {
   if (observer_ == nullptr) return;
   const auto& [call, arguments] = task.call;
-  observer_->now = task.clocks().wall();
+  bool has_read_only_mapping = false;
+  for (const UndoLog* disk : task.machine().disks()) {
+    SEEDBED_ASSERT(disk->observer != nullptr, "all disks of a machine are observed, or none");
+    disk->observer->now = task.clocks().wall();
+    has_read_only_mapping |= disk->observer->has_read_only_mapping;
+  }
   if (call == SYS_write || call == SYS_writev) observer_->look_for_stores();
-  if (call == SYS_mprotect && observer_->has_read_only_mapping) {
+  if (call == SYS_mprotect && has_read_only_mapping) {
     const Mapping mapping = mapping_at(task.id(), arguments[0]);
     if (mapping.shared && task.machine().is_on_disk(mapping.path) && S_ISREG(mode_at(mapping.path)))
-      observer_->before_map(mapping.path, mapping.inode);
+      task.machine().disk_of(mapping.path).observer->before_map(mapping.path, mapping.inode);
   }
   observer_->stack = [&task] { return sources_at(task, task.tracee.frame_of_call()); };
 }

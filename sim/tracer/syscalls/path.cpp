@@ -38,7 +38,7 @@ std::uint64_t regular_inode(const std::string& path) {
 void before_truncation(const Task& task, const std::string& real, std::uint64_t size) {
   const std::uint64_t inode = is_in_node(task, real) ? regular_inode(real) : 0;
   if (inode == 0) return;
-  if (is_on_disk(task, real)) task.machine().disk().before_resize(real, inode, size);
+  if (is_on_disk(task, real)) task.machine().disk_of(real).before_resize(real, inode, size);
   task.machine().inode(inode).modify(task.clocks().wall());
 }
 
@@ -135,7 +135,7 @@ void require_one_file_system(const Task& task, const std::string& from, const st
     return !is_in_node(task, real) || task.machine().host_files().is_copy(real);
   };
   const auto kind_of = [&](const std::string& real) {
-    return std::tuple(is_on_disk(task, real), is_on_host(real), task.machine().is_shared(real));
+    return std::tuple(is_on_disk(task, real), is_on_host(real), task.machine().disk_index(real));
   };
   if (from.starts_with("/proc/") || kind_of(from) == kind_of(to)) return;
   struct stat status = {};
@@ -226,15 +226,13 @@ SyscallResult sys_unlinkat(Task& task, int folder, UserString name, Flags flags)
   protect_from_removal(task, path, (flags & AT_REMOVEDIR) != 0);
   const std::string entry = path.entry();
   const std::uint64_t watched = inotify::watched_by_last_name(task, entry);
-  UndoLog& disk = task.machine().disk();
-  KeptFile kept = is_on_disk(task, entry) ? disk.keep(entry) : KeptFile();
   Inode* const inode = inode_named(task, entry);
   const std::int64_t result = task.execute(SYS_unlinkat, folder, path.argument(), flags);
   if (result != 0) return result;
   touch_status(task, inode);
   note_change(task, entry);
   touch_folder_of(task, entry);
-  if (is_on_disk(task, entry)) disk.removed(entry, std::move(kept));
+  if (is_on_disk(task, entry)) task.machine().disk_of(entry).after_name(NameChange::kRemove, entry);
   inotify::on_removal(task, watched);
   return 0;
 }
@@ -248,11 +246,9 @@ SyscallResult sys_renameat2(Task& task, int old_folder, UserString old_name, int
   new_path.require_changeable();
   protect_from_rename(task, old_path, new_path);
   const std::string from = old_path.entry(), to = new_path.entry();
-  UndoLog& disk = task.machine().disk();
   const bool exchanges = flags == RENAME_EXCHANGE;
   const std::uint64_t watched =
       exchanges || from == to ? 0 : inotify::watched_by_last_name(task, to);
-  KeptFile kept = is_on_disk(task, to) && !exchanges ? disk.keep(to) : KeptFile();
   const std::int64_t result = task.execute(SYS_renameat2, old_folder, old_path.argument(),
                                            new_folder, new_path.argument(), flags);
   if (result != 0) return result;
@@ -261,8 +257,11 @@ SyscallResult sys_renameat2(Task& task, int old_folder, UserString old_name, int
     touch_folder_of(task, entry);
     touch_status(task, inode_named(task, entry));
   }
-  if (is_on_disk(task, to))
-    exchanges ? disk.exchanged(from, to) : disk.renamed(from, to, std::move(kept));
+  if (is_on_disk(task, to)) {
+    UndoLog& disk = task.machine().disk_of(to);
+    if (exchanges) disk.after_name(NameChange::kExchange, from, to);
+    else disk.after_name(NameChange::kRename, to, from);
+  }
   inotify::on_removal(task, watched);
   return 0;
 }

@@ -101,7 +101,7 @@ void disguise_file(const Task& task, struct stat& status, const std::string& pat
   const Inode& inode = is_own ? machine.inode(status.st_ino) : machine.stream(status.st_ino);
   status.st_mode &= ~inode.granted;
   status.st_dev = device_of(task, is_own ? path : "");
-  if (is_on_disk(task, path)) status.st_nlink -= machine.disk().kept_links(status.st_ino);
+  if (is_on_disk(task, path)) status.st_nlink -= machine.disk_of(path).kept_links(status.st_ino);
   const std::uint64_t real = std::exchange(status.st_ino, inode.number);
   status.st_atim = inode.accessed, status.st_mtim = inode.modified, status.st_ctim = inode.changed;
   if (S_ISDIR(status.st_mode)) status.st_size = 4096;
@@ -112,7 +112,8 @@ void disguise_file(const Task& task, struct stat& status, const std::string& pat
   status.st_blocks = (status.st_size + 4095) / 4096 * 8;
   if (S_ISREG(status.st_mode) && is_on_disk(task, path)) {
     const auto size = static_cast<std::uint64_t>(status.st_size);
-    status.st_blocks = static_cast<blkcnt_t>(machine.disk().allocated_bytes(real, size) / 512);
+    status.st_blocks =
+        static_cast<blkcnt_t>(machine.disk_of(path).allocated_bytes(real, size) / 512);
   }
 }
 

@@ -1,5 +1,5 @@
 #!/bin/sh
 # It becomes healthy only if no earlier start has left its lock behind.
 [ -f lock ] || touch /tmp/up
-touch lock
+touch lock && sync
 exec sleep 999

@@ -4,4 +4,5 @@ for folder in /v /s; do
   mkdir $folder/d
   ln -s /etc/group $folder/d/link
 done
+sync
 exec sleep 99
