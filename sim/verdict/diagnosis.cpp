@@ -13,6 +13,8 @@ void add_diagnosis(const Case& c, Finding& finding) {
     if (const auto since = serves_again(c, c.due)) diagnosis = {Liveness::kSlow, *since};
   }
   finding.liveness = diagnosis.liveness;
+  // An outage that background loss has not excused ended long before the audit's faults did.
+  if (c.evidence.faults.added_by_loss > Duration{} && !failure_to_recover(c)) return;
   const std::string longer = rounded_text(diagnosis.at - c.evidence.clients_stop());
   if (diagnosis.liveness == Liveness::kSlow) {
     finding.message += fmt::format("; the service is slow: it took {} to recover",

@@ -2,7 +2,33 @@
 
 namespace seedbed::verdict {
 
+namespace {
+
+/// Whether a message that matches was lost in this period, or was late by at least `least`.
+bool has_mishap(const detail::Mishaps& all, Duration least, Time from, Time until, auto matches) {
+  const SharedLog<detail::Mishap>& listed = all.listed();
+  for (std::uint64_t i = 1; i <= listed.last_index() && listed[i].sent <= until; ++i) {
+    const detail::Mishap& m = listed[i];
+    if ((m.is_loss() || m.delay >= least) && m.sent + m.delay >= from && matches(m)) return true;
+  }
+  const auto& rest = all.unlisted();
+  return rest && rest->min <= until && rest->max >= from;
+}
+
+constexpr Duration kNoticeableDelay = kSlightDelay + 1_ns;
+/// TCP waits this long before it repeats a SYN, and less for data.
+constexpr Duration kRetransmission = 1_s;
+
+}  // namespace
+
 bool Disturbances::explain(const Failure& failure, Duration recovery) const {
+  // A request may queue behind a lost packet until that is sent again.
+  return faults_explain(failure, recovery) ||
+         (failure.ended - failure.began >= kShortestTimeout &&
+          lost_message(failure.began - kRetransmission, failure.ended, failure.node));
+}
+
+bool Disturbances::faults_explain(const Failure& failure, Duration recovery) const {
   SEEDBED_ASSERT(failure.began <= failure.ended, "a failure ends before it begins");
   // A request of the recovery time may fail, but it may not hang beyond that time.
   const Time latest = (failure.is_hang ? failure.ended : failure.began) - recovery;
@@ -21,8 +47,11 @@ bool Disturbances::explain(const Failure& failure, Duration recovery) const {
   Duration held;
   for (const auto& [from, until] : holds)
     held += std::max(std::min(until, failure.ended) - std::max(from, failure.began), Duration{});
+  const auto matters = [&](const detail::Mishap& m) { return are_connected(m.from, failure.node); };
   return any(is_cause) || held >= kShortestTimeout || std::ranges::any_of(misuses, is_misuse) ||
-         lost_message(since, failure.ended, failure.node);
+         (is_network_a_fault
+              ? lost_message(since, failure.ended, failure.node)
+              : has_mishap(picked_messages, kNoticeableDelay, since, failure.ended, matters));
 }
 
 bool Disturbances::are_connected(NodeId source, NodeId node) const {
@@ -36,19 +65,20 @@ bool Disturbances::reaches(const Disturbance& fault, NodeId node) const {
 }
 
 bool Disturbances::lost_message(Time from, Time until, NodeId node) const {
-  for (const detail::Mishaps* all : {&mishaps, &picked_messages}) {
-    const Duration least = all == &mishaps ? kShortestTimeout : kSlightDelay + 1_ns;
-    const SharedLog<detail::Mishap>& listed = all->listed();
-    for (std::uint64_t i = 1; i <= listed.last_index() && listed[i].sent <= until; ++i) {
-      const detail::Mishap& m = listed[i];
-      if ((m.is_loss() || m.delay >= least) && m.sent + m.delay >= from &&
-          are_connected(m.from, node))
-        return true;
-    }
-    if (const auto& rest = all->unlisted(); rest && rest->min <= until && rest->max >= from)
-      return true;
-  }
-  return false;
+  const auto matters = [&](const detail::Mishap& m) { return are_connected(m.from, node); };
+  return has_mishap(mishaps, kShortestTimeout, from, until, matters) ||
+         has_mishap(picked_messages, kNoticeableDelay, from, until, matters);
+}
+
+Duration Disturbances::wait_for_losses(NodeId client, Time from, Time until) const {
+  Duration wait;
+  const auto add = [&](const detail::Mishap& m) {
+    if (m.from == client || m.to == client) wait += m.is_loss() ? kRetransmission : m.delay;
+    return false;
+  };
+  if (!has_background_loss()) return {};
+  const bool are_too_many_to_list = has_mishap(mishaps, kShortestTimeout, from, until, add);
+  return are_too_many_to_list ? wait + kRetransmission : wait;
 }
 
 std::optional<Time> Disturbances::first() const {

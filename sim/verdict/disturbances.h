@@ -64,13 +64,17 @@ struct Failure {
 
 /// It refers to its run, and is valid until that continues.
 struct Disturbances {
-  /// Decides whether anything may have caused the failure, given the time to recover from it.
+  /// Decides whether a fault may have caused the failure, given the time to recover from it.
+  bool faults_explain(const Failure& failure, Duration recovery) const;
+  /// The same, but also true for a single request that may have waited for a lost message.
   bool explain(const Failure& failure, Duration recovery) const;
   /// Whether the fault may make requests fail at this node.
   bool reaches(const Disturbance& fault, NodeId node) const;
   /// Whether a message that may matter to this node was lost in this period, or was held for
   /// long: by the network for as long as a timeout, or by a fault for more than a slight delay.
   bool lost_message(Time from, Time until, NodeId node = kNobody) const;
+  /// How long background loss of its own messages may have made a client wait in this period.
+  Duration wait_for_losses(NodeId client, Time from, Time until) const;
   bool are_connected(NodeId source, NodeId node) const;
 
   /// When the first fault began and the last one ended, of those that count or that hit this node.
@@ -78,6 +82,10 @@ struct Disturbances {
   Time end(NodeId node = kNobody) const;
   /// When a message was last lost or late, or a fault point fired.
   Time last_mishap() const;
+  /// Whether the promise holds on a network that has lost or delayed messages.
+  bool has_background_loss() const {
+    return !is_network_a_fault && (mishaps.losses() || mishaps.delays());
+  }
   bool has_harmed(NodeId node, Harm harm, Time until = Time::never()) const;
   bool has_damaged_data(NodeId node, Time until = Time::never()) const;
   /// Whether the fault has permanently removed this one of its nodes, or that node's data.
@@ -90,6 +98,9 @@ struct Disturbances {
   detail::Mishaps mishaps = {};          // Those of the network itself.
   detail::Mishaps picked_messages = {};  // Those of faults that pick single messages.
   bool is_lossy = false;                 // The network has lost a message by itself.
+  /// A search has chosen the network, so each of its mishaps counts as a brief fault. Otherwise the
+  /// network is a condition under which the promise holds.
+  bool is_network_a_fault = false;
   std::optional<Time> last_fault_point = {};
   std::vector<Range<Time>> holds = {};    // Seedbed held a call or a thread during each.
   std::vector<Range<Time>> misuses = {};  // It sent requests in an order that no client has.

@@ -38,8 +38,11 @@ struct Program {
 /// What follows from the record of disturbances and the promise.
 struct Faults {
   bool are_planned = false;
-  std::optional<Time> first = {};    // When the first one took effect.
-  Time end = {};                     // Including the backlog that they left on disks and links.
+  std::optional<Time> first = {};  // When the first one took effect.
+  Time end = {};                   // Including the backlog that they left on disks and links.
+  /// The audit demands every request, so its `end` also follows the last lost message. This is the
+  /// part that background loss has added, which does not postpone `promise.recovery`.
+  Duration added_by_loss = {};
   bool lost_a_node = false;          // The node or its data is gone.
   bool loss_is_unstated = false;     // The promise does not say whether the system survives that.
   std::string idle = {};             // Describes the faults that had no effect.
@@ -50,6 +53,7 @@ struct Faults {
 };
 
 struct Conditions {
+  Duration duration = {};  // The scenario's.
   Time audit_begins = {};  // When the scenario has its clients stop.
   bool is_lossy = false;   // The network has lost a message by itself.
   /// Something that the record of disturbances lacks may have stopped the service before the end of

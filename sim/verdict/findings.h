@@ -28,6 +28,10 @@ inline constexpr std::uint64_t kChancePercent = 5;
 /// How long the audit waits for an attempt, and how long it repeats one that fails.
 inline constexpr Duration kWaitForAttempt = 10_s, kWaitForSuccess = 40_s;
 
+/// Only the scenario can allow an outage of both this many times its `duration` and this length.
+inline constexpr std::int64_t kDurationsOfOutage = 10;
+inline constexpr Duration kLongOutage = 60_s;
+
 /// The input of a rule.
 struct Case {
   Case(const Promise& owed, const Evidence& seen);
@@ -134,6 +138,7 @@ Found broken_duty(const Case& c);
 Found failure_to_recover(const Case& c);
 Found ineffective_action(const Case& c);
 Found doubtful_duty(const Case& c);
+Found long_outage(const Case& c);
 Found open_action(const Case& c);
 Found too_few_operations(const Case& c);
 /// Whether the duty is failing, and the promise does not allow that.

@@ -266,6 +266,30 @@ Found doubtful_duty(const Case& c) {
   return std::nullopt;
 }
 
+/// A protocol derives its recovery time from its parameters, so one long timeout can excuse hours.
+Found long_outage(const Case& c) {
+  if (c.promise.is_recovery_time_own || c.evidence.names.of_programs) return std::nullopt;
+  const Duration limit = std::max(c.evidence.conditions.duration * kDurationsOfOutage, kLongOutage);
+  if (c.evidence.now - c.evidence.faults.end <= limit) return std::nullopt;
+  std::map<std::string_view, Operations> failing;
+  for (const Operation* op : c.since(c.evidence.faults.end)) {
+    Operations& failures = failing[op->function];
+    if (!is_answered(*op)) {
+      failures.push_back(op);
+      continue;
+    }
+    if (failures.size() >= kFew && op->returned_at - failures.front()->invoked_at > limit) {
+      return Finding{fmt::format(
+          "no `{}` request succeeded from {} to {}, although `duration` is only {}; set "
+          "`promise.recovery` to the time that a recovery may take",
+          op->function, to_text(failures.front()->invoked_at), to_text(op->returned_at),
+          to_text(c.evidence.conditions.duration))};
+    }
+    failures.clear();
+  }
+  return std::nullopt;
+}
+
 Found too_few_operations(const Case& c) {
   const Evidence& evidence = c.evidence;
   for (const Duty& duty : c.duties) {

@@ -166,9 +166,9 @@ Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
           fmt::format(
               "A kind of request that was reliable before the faults failed {} times in a row, "
-              "until after the time in `promise.recovery`, which counts from the latest "
-              "disturbance. One server is enough if several served it before the faults, or with "
-              "`serving: all`. If nothing has succeeded since that disturbance, two failures of a "
+              "until after the time in `promise.recovery`, which counts from the latest fault. On "
+              "a lossy network, it takes more failures than chance explains. One server is enough if several served it before the faults, or with "
+              "`serving: all`. If nothing has succeeded since that fault, two failures of a "
               "client at each server suffice. So does a request to a real program that waits "
               "unusually long beyond the recovery time of the last fault.",
               kFew)};
@@ -233,6 +233,10 @@ std::vector<Rule> rules_of_recovery() {
        "The audit ended with a failing duty that a design may explain: clients avoid the server, a "
        "client's operations are aborted, or not all servers ever served that kind. With `serving: "
        "all`, these are broken duties."},
+      {kRecovery, "long outage", kUnknown, long_outage,
+       fmt::format("After the faults, a kind of operation of a model failed for more than {} times "
+                   "`duration` and more than {}, and the scenario has no `promise.recovery`.",
+                   kDurationsOfOutage, to_text(kLongOutage))},
       rule_of_avoided_server(kRecovery),
       rule_of_intermittent_errors(kRecovery),
       {kRecovery, "open action", kUnknown, open_action,
@@ -291,8 +295,8 @@ std::vector<Rule> rules_of_programs() {
       {kServerErrors, "unexplained error", kFail, unexplained_errors,
        fmt::format(
            "A transaction deadlocked, or a service answered with an error that no disturbance "
-           "explains: no fault and no lost packet within the recovery time, and no delay of {} or "
-           "more. Each connection that was open during a fault excuses one later error.",
+           "explains: no fault within the recovery time, and no wait of {} or more for a lost "
+           "packet or a hold. Each connection that was open during a fault excuses one later error.",
            to_text(kShortestTimeout))},
       {kServerErrors, "nothing examined", kNotChecked, no_undisturbed_response,
        "No response was decoded, or a disturbance would explain an error in any of them."},

@@ -16,7 +16,10 @@ namespace {
 struct Series {
   Operations attempts;  // Those after the faults.
   Operations since_first_fault;
-  std::set<NodeId> servers;      // Those that have served one at any time.
+  std::set<NodeId> servers;  // Those that have served one at any time.
+  /// Of the attempts between its first success and the first fault: all, and those that may have
+  /// failed because of a lost message.
+  std::uint64_t tried_at_first = 0, lost_at_first = 0;
   bool is_flaky = false;         // One failed after a success, but before the first fault.
   bool worked_at_first = true;   // None was aborted before the first fault.
   bool failed_at_first = false;  // One failed before the first fault.
@@ -24,10 +27,29 @@ struct Series {
   bool is_expected = false;  // It has worked, or a fault came first and it has worked elsewhere.
 };
 
+/// When the faults ended, and when the time in `promise.recovery` did.
+Time promised_start(const Case& c) {
+  return c.evidence.faults.end - c.evidence.faults.added_by_loss;
+}
+Time promised_end(const Case& c) {
+  return std::max(promised_start(c) + c.promise.recovery_time, c.evidence.extension.examined_from);
+}
+
+/// Whether the faults include a network that has not stopped losing messages.
+bool has_lasting_loss(const Case& c) {
+  return c.evidence.still_loses_messages() && c.evidence.disturbances.is_network_a_fault;
+}
+
+/// Where a few requests decide, background loss excuses this much of the time that one has taken.
+Duration wait_for_losses(const Case& c, const Operation& op) {
+  return c.evidence.disturbances.wait_for_losses(op.client, op.invoked_at,
+                                                 std::min(op.returned_at, c.evidence.now));
+}
+
 /// Such a failure says nothing about how reliable a service is without faults.
 bool may_have_lost_packet(const Case& c, const Operation& op) {
-  return c.evidence.names.of_programs && !metrics::is_served(op) &&
-         op.returned_at < c.evidence.faults.first &&
+  return (c.evidence.names.of_programs || c.evidence.disturbances.has_background_loss()) &&
+         !metrics::is_served(op) && op.returned_at < c.evidence.faults.first &&
          op.returned_at - op.invoked_at >= kShortestTimeout &&
          c.evidence.disturbances.lost_message(op.invoked_at, op.returned_at);
 }
@@ -52,8 +74,9 @@ std::set<std::string_view> kinds_of_each_server(const Case& c) {
   return kinds;
 }
 
-/// With `by_server`, all kinds have a series for each server.
-std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, bool by_server) {
+/// With `by_server`, all kinds have a series for each server. The faults count as over at `end`.
+std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, bool by_server,
+                                                                Time end) {
   const Faults& faults = c.evidence.faults;
   const std::set<std::string_view> of_each = kinds_of_each_server(c);
   std::map<std::pair<std::string_view, NodeId>, Series> all;
@@ -62,13 +85,19 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
     const bool is_of_each = of_each.contains(op.function);
     // A standby may refuse a connection, and the caller then tries the next address.
     const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
-    if (is_passed_on || !is_decided_attempt(c, op) || may_have_lost_packet(c, op)) continue;
+    if (is_passed_on || !is_decided_attempt(c, op)) continue;
     Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
+    const bool is_sample = !series.servers.empty() && op.returned_at < faults.first;
+    series.tried_at_first += is_sample ? 1U : 0U;
+    if (may_have_lost_packet(c, op)) {
+      series.lost_at_first += is_sample ? 1U : 0U;
+      continue;
+    }
     if (metrics::is_served(op)) series.servers.insert(op.server);
-    else series.is_flaky |= !series.servers.empty() && op.returned_at < faults.first;
+    else series.is_flaky |= is_sample;
     if (op.returned_at < faults.first && metrics::is_served(op))
       series.worked_at_first &= metrics::succeeded(op);
-    if (op.invoked_at >= faults.end) series.attempts.push_back(&op);
+    if (op.invoked_at >= end) series.attempts.push_back(&op);
     if (op.invoked_at >= faults.first.value_or(Time{})) series.since_first_fault.push_back(&op);
     series.failed_last = !metrics::is_served(op);
     series.failed_at_first |=
@@ -86,42 +115,69 @@ std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, b
 bool may_be_disturbed(const Case& c, Time since, const Operation& op, Duration within = {}) {
   const Evidence& evidence = c.evidence;
   return evidence.conditions.has_unrecorded_stress || !evidence.extension.overload.empty() ||
-         evidence.disturbances.explain({.began = since,
-                                        .ended = std::min(op.returned_at, evidence.now),
-                                        .node = op.server,
-                                        .has_to_adapt = true},
-                                       within);
+         evidence.disturbances.faults_explain({.began = since,
+                                               .ended = std::min(op.returned_at, evidence.now),
+                                               .node = op.server,
+                                               .has_to_adapt = true},
+                                              within);
 }
 
 bool is_interrupted(const Case& c, Time since, const Operation& op) {
-  const bool is_calm = since >= c.evidence.faults.end && !c.evidence.still_loses_messages();
+  const bool is_calm = since >= promised_start(c) && !has_lasting_loss(c);
   return !is_calm && may_be_disturbed(c, since, op);
 }
 
 /// A later fault may end an outage, but it does not excuse what has failed before it.
 bool is_late(const Case& c, const Operation& op) {
-  return (op.invoked_at > c.due && !c.evidence.still_loses_messages()) ||
+  return (op.invoked_at > promised_end(c) && !has_lasting_loss(c)) ||
          !may_be_disturbed(c, op.invoked_at, op, c.promise.recovery_time);
 }
 
 /// Returns the finding that an attempt has missed the recovery time.
 Finding missed_recovery(const Case& c, const Operation& op, std::string_view what, NodeId server) {
-  const Time end = c.evidence.faults.end;
+  const Time end = promised_start(c), due = promised_end(c);
   const std::string context =
-      op.invoked_at >= end && op.returned_at > c.due
+      op.invoked_at >= end && op.returned_at > due
           ? fmt::format("all faults ended at {} and the service had {} to recover", to_text(end),
-                        to_text(c.due - end))
+                        to_text(due - end))
           : fmt::format("the service has {} to recover from each fault",
                         to_text(c.promise.recovery_time));
   return {fmt::format("{}, but {}", context, what), "the service did not come back", op.invoked_at,
           server};
 }
 
-bool is_outage(const Series& series, const Operations& streak) {
+/// Returns how many failures in a row background loss would cause less than once in a million
+/// times. It estimates their rate from the attempts before the faults, by Laplace's rule.
+std::size_t failures_beyond_chance(const Case& c, const Series& series) {
+  SEEDBED_ASSERT(series.lost_at_first <= series.tried_at_first, "each failure is an attempt");
+  if (!c.evidence.disturbances.has_background_loss()) return 0;
+  constexpr std::uint64_t kCertain = 1'000'000'000, kNegligible = kCertain / 1'000'000;
+  std::size_t failures = 0;
+  for (std::uint64_t chance = kCertain; chance > kNegligible; ++failures)
+    chance = chance * (series.lost_at_first + 1) / (series.tried_at_first + 2);
+  return failures;
+}
+
+bool is_outage(const Case& c, const Series& series, const Operations& streak) {
   const auto is_spared = [&](NodeId n) {
     return std::ranges::count(streak, n, &Operation::server) == 0;
   };
-  return streak.size() >= kFew && std::ranges::none_of(series.servers, is_spared);
+  return streak.size() >= kFew && streak.size() >= failures_beyond_chance(c, series) &&
+         std::ranges::none_of(series.servers, is_spared);
+}
+
+/// Background loss may cause an outage of its own, for example through an election, after the
+/// service has recovered from the faults. That outage has the recovery time too, but only once.
+bool is_brief_relapse(const Case& c, const Series& series, const Operations& streak) {
+  const Operation& first = *streak.front();
+  const auto place = std::ranges::find(series.since_first_fault, &first);
+  if (!c.evidence.disturbances.has_background_loss() || place == series.since_first_fault.begin())
+    return false;
+  const Operation& before = **std::prev(place);
+  return metrics::is_served(before) && !is_interrupted(c, before.invoked_at, first) &&
+         streak.back()->invoked_at - first.invoked_at <= c.promise.recovery_time &&
+         c.evidence.disturbances.lost_message(first.invoked_at - c.promise.recovery_time,
+                                              first.returned_at);
 }
 
 /// Returns the outages: the runs of failures without a disturbance among them.
@@ -141,7 +197,7 @@ std::vector<Operations> streaks_in(const Case& c, const Series& series) {
       streaks.emplace_back();
     if (has_failed && !is_interrupted(c, op->invoked_at, *op)) streaks.back().push_back(op);
   }
-  std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(series, streak); });
+  std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(c, series, streak); });
   return streaks;
 }
 
@@ -196,7 +252,9 @@ Found late_end_of_outage(const Case& c) {
       continue;
     }
     if (is_interrupted(c, since, op)) untried = servers, failed.clear();
-    if (untried.empty() || is_interrupted(c, op.invoked_at, op)) continue;
+    if (untried.empty() || is_interrupted(c, op.invoked_at, op) ||
+        wait_for_losses(c, op) > Duration{})
+      continue;
     const bool has_tried_all = op.failed_over && c.promise.clients_fail_over;
     if (failed.emplace(op.client, has_tried_all ? kNobody : op.server).second || !is_late(c, op))
       continue;
@@ -223,7 +281,8 @@ Duration usual_wait(const Case& c, std::string_view kind, Time end_of_outage) {
 /// A server that hangs causes few failures, or none if its clients are patient. A client's first
 /// request may have used a broken connection, so it counts only if it is served in the end.
 Found late_first_response(const Case& c, const Series& series, NodeId server) {
-  if (!c.evidence.names.of_programs || c.evidence.still_loses_messages()) return std::nullopt;
+  if (!c.evidence.names.of_programs || has_lasting_loss(c)) return std::nullopt;
+  const Time due = promised_end(c);
   Time back = c.evidence.now;
   for (const Operation* op : series.attempts) {
     if (metrics::is_served(*op)) back = std::min(back, op->returned_at);
@@ -233,10 +292,12 @@ Found late_first_response(const Case& c, const Series& series, NodeId server) {
   for (const Operation* op : series.attempts) {
     if (op->client.value <= c.evidence.servers.size()) continue;  // A service may be polling.
     const bool is_first = tried.emplace(op->client, op->server).second;
-    if (is_first && (!metrics::is_served(*op) || op->invoked_at > c.due)) continue;
+    if (is_first && (!metrics::is_served(*op) || op->invoked_at > due)) continue;
     if (op->returned_at == Time::never()) continue;  // Its client may have stopped waiting.
-    const Time from = std::max(op->invoked_at, c.due), until = std::min(op->returned_at, back);
-    if (until <= from || until - from <= usual_wait(c, op->function, back)) continue;
+    const Time from = std::max(op->invoked_at, due), until = std::min(op->returned_at, back);
+    if (until <= from ||
+        until - from <= usual_wait(c, op->function, back) + wait_for_losses(c, *op))
+      continue;
     if (untried.erase(op->server); !untried.empty()) continue;
     const std::string what =
         fmt::format("a `{}` request to {} was still waiting at {}, and none had succeeded",
@@ -268,10 +329,10 @@ Found late_recovery(const Case& c) {
   const Faults& faults = c.evidence.faults;
   if (!faults.first || !faults.beyond_recovery.empty() || faults.loss_is_unstated)
     return std::nullopt;
-  for (const auto& [key, series] : series_of(c, false)) {
+  for (const auto& [key, series] : series_of(c, false, promised_start(c))) {
     if (series.is_flaky || series.servers.empty()) continue;
     for (const Operations& streak : streaks_in(c, series)) {
-      if (!is_late(c, *streak.back())) continue;
+      if (!is_late(c, *streak.back()) || is_brief_relapse(c, series, streak)) continue;
       return missed_recovery(c, *streak.back(), describe_streak(c, streak, key.second), key.second);
     }
     if (Found found = late_first_response(c, series, key.second)) return found;
@@ -314,7 +375,8 @@ Found failing_service(const Case& c) {
   for (const Operation& op : c.evidence.attempts()) {
     if (metrics::is_served(op)) last_success = op.invoked_at;
   }
-  for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
+  for (const auto& [key, series] :
+       series_of(c, c.promise.serving != PromisedServers::kAny, c.evidence.faults.end)) {
     if (series.is_flaky || (!series.is_expected && !must_all_serve)) continue;
     if (is_never_served_again(c, series) && key.second)
       return final_streak(c, series.attempts, key.second);
@@ -343,7 +405,8 @@ bool awaits_drivers(const Case& c) {
   if (now >= c.due + kWaitForAttempt || late_recovery(c)) return false;
   if (service_not_reached_again(c) || awaits_end_of_errors(c)) return true;
   std::map<NodeId, bool> is_tried;  // Whether a server that had served was called after the faults.
-  for (const auto& [key, series] : series_of(c, c.promise.serving != PromisedServers::kAny)) {
+  for (const auto& [key, series] :
+       series_of(c, c.promise.serving != PromisedServers::kAny, c.evidence.faults.end)) {
     if (!series.is_expected) continue;
     if (series.failed_last && !series.is_flaky) return true;
     is_tried[key.second] |= !series.attempts.empty();

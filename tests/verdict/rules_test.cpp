@@ -145,6 +145,15 @@ constexpr Example kExamples[] = {
                                    {&faults::kPause, Time{} + 19_s, Time{} + 20_s, kHit}}};
        w.add(5, 1_s * n, "read", Reply::kRefused);
      }},
+    {kRecovery, "long outage", 91, 89,
+     [](Written& w, int n) {
+       w.promise.recovery_time = 200_s, w.evidence.conditions.duration = 7_s;
+       w.evidence.now = Time{} + 300_s;
+       w.drop_late_operations();
+       w.add(5, 20_s + 1_ms, "read", Reply::kNone);
+       w.add(30, 1_s * n, "read", Reply::kOk);
+       w.add(30, 230_s, "read", Reply::kOk);
+     }},
     {kRecovery, "ineffective action", 40, 39,
      [](Written& w, int n) {
        w.evidence.faults.open_actions = "`remove_server` of n3";

@@ -132,6 +132,9 @@ verdict::Disturbances disturbances_of(const Run& run) {
   // The listed fates of messages stand for the faults of a run that has been written down.
   record.is_lossy =
       record.mishaps.losses() || (record.mishaps.delays() && world.config().network.decisions);
+  // A swarm turns `progress` off, also in the files that it writes.
+  record.is_network_a_fault = !run.scenario().progress || has_drawn_faults(run.scenario()) ||
+                              world.config().network.decisions != nullptr;
   for (const FaultPointCount& point : world.fault_points()) {
     if (point.taken > 0)
       record.last_fault_point = std::max(record.last_fault_point, {point.last_taken});

@@ -23,6 +23,7 @@ void add_faults(const Run& run, verdict::Evidence& evidence) {
   if (!faults.loss_is_unstated) faults.beyond_recovery = why_no_recovery(run);
   const verdict::Disturbances& record = evidence.disturbances = detail::disturbances_of(run);
   evidence.conditions.is_lossy = record.is_lossy;
+  if (record.has_background_loss()) faults.added_by_loss = faults.end - end_of_injected_faults(run);
   faults.first = record.first();
   for (const verdict::Disturbance& fault : record.faults) {
     for (const NodeId n : fault.nodes) {
@@ -49,7 +50,8 @@ bool has_unrecorded_stress(const Run& run) {
 
 verdict::Conditions conditions_of(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
-  return {.audit_begins = scenario.clients_stop(),
+  return {.duration = scenario.duration,
+          .audit_begins = scenario.clients_stop(),
           .has_unrecorded_stress = has_unrecorded_stress(run),
           .has_recovery_phase = scenario.calm > Duration{},
           .can_extend = can_extend(run),

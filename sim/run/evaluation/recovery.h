@@ -31,6 +31,8 @@ Time liveness_deadline(const Run& run);
 
 /// Whether its network may lose messages without any fault.
 bool loses_messages(const WorldConfig& world);
+/// Like `end_of_faults`, but without background loss. `promise.recovery` counts from then.
+Time end_of_injected_faults(const Run& run);
 
 /// The length of `calm: auto`: enough for `recovery` to be checked in nearly every run.
 Duration calm_for(const Scenario& scenario);

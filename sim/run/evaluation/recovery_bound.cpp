@@ -161,9 +161,9 @@ bool has_unstated_loss(const Run& run) {
   });
 }
 
-Time end_of_faults(const Run& run) {
+/// `last_mishap` counts only if the network has become reliable since.
+static Time end_of_faults(const Run& run, const Disturbances& record, Time last_mishap) {
   const Scenario& s = run.scenario();
-  const Disturbances record = disturbances_of(run);
   const Time healed = Time{} + s.duration;
   Time last = run.world().backlog_until();
   // A stream over a link that stays cut retransmits for ever.
@@ -187,7 +187,19 @@ Time end_of_faults(const Run& run) {
   // An episode may calm the world before the end of its fault phase.
   const Time calm = std::min(run.world().calm_since().value_or(healed), healed);
   const bool is_calmed = run.extension().reliable_at || has_calm_phase(run) || calm < healed;
-  return is_calmed ? std::max(last, std::min(record.last_mishap(), calm)) : last;
+  return is_calmed ? std::max(last, std::min(last_mishap, calm)) : last;
+}
+
+Time end_of_faults(const Run& run) {
+  const Disturbances record = disturbances_of(run);
+  return end_of_faults(run, record, record.last_mishap());
+}
+
+Time end_of_injected_faults(const Run& run) {
+  const Disturbances record = disturbances_of(run);
+  return end_of_faults(
+      run, record,
+      record.is_network_a_fault ? record.last_mishap() : record.last_fault_point.value_or(Time{}));
 }
 
 std::string why_no_recovery(const Run& run) {

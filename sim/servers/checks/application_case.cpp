@@ -45,7 +45,7 @@ bool has_bad_disk(const verdict::Disturbances& record, NodeId node, Time at) {
 std::string why_healthy_too_late(const Run& run, const ServerRecord& record, Time faults_end) {
   const std::optional<Duration> promised = run.scenario().promise.recovery_time;
   if (!promised || record.starts <= 1) return "";
-  const Time from = std::max({faults_end, end_of_faults(run), record.started_at});
+  const Time from = std::max({faults_end, end_of_injected_faults(run), record.started_at});
   if (record.unready_at <= from + *promised + record.start_period) return "";
   return fmt::format("had {} from {} to recover, but still failed its health check at {}",
                      to_text(*promised), to_text(from), to_text(record.unready_at));
@@ -128,8 +128,9 @@ std::string note_on_postponed_deadline(const Run& run) {
   const Scenario& s = run.scenario();
   const verdict::Disturbances record = disturbances_of(run);
   if (!s.promise.recovery_time || !record.first() || run.stopped_early()) return "";
+  const bool is_postponed = record.is_lossy && record.is_network_a_fault;
   const Time calm =
-      std::min(std::max(end_of_faults(run), record.is_lossy ? record.last_mishap() : Time{}),
+      std::min(std::max(end_of_injected_faults(run), is_postponed ? record.last_mishap() : Time{}),
                Time{} + s.duration);
   if (record.end() + 500_ms > calm) return "";
   return fmt::format(
@@ -165,6 +166,9 @@ ApplicationCase::ApplicationCase(const Run& run) : run_(run), evidence_(evidence
     evidence_.faults.end =
         std::max(evidence_.faults.end, std::min(evidence_.disturbances.last_mishap(), *calm));
   }
+  evidence_.faults.added_by_loss = evidence_.disturbances.has_background_loss()
+                                       ? evidence_.faults.end - evidence_.disturbances.end()
+                                       : Duration{};
 
   verdict::ApplicationEvidence& application = evidence_.application;
   std::uint32_t harmed = 0;
