@@ -271,8 +271,6 @@ void Injector::end(World& world, const UnderWay& under_way) {
   FaultRecord& record = records_[under_way.record];
   record.until = world.now();
   add_touched(world, under_way, record);
-  record.matched_nothing = !under_way.fault->only.empty() && record.touched == std::uint64_t{0} &&
-                           !world.network().has_met_message(under_way.id);
   if (const auto undo = under_way.fault->info->end) undo(world, under_way);
 }
 
@@ -309,12 +307,12 @@ void Injector::resume(World& world) {
 void Injector::heal(World& world) {
   end_all(world);
   healed_ = true;
-  // Only now is it certain that a fault with `only` has matched no message.
+  // Only now is it certain that a fault has touched no message or disk operation.
   effective_.assign(effective_.size(), false);
   for (std::size_t i = 0; i < records_.size(); ++i) {
     const FaultRecord& record = records_[i];
     if (record.entry == kUnplanned) continue;
-    const bool missed = record.on.empty() || record.matched_nothing;
+    const bool missed = record.on.empty() || !has_had_effect(world, i);
     const bool is_omitted = i == left_out_ || !(*plan_)[record.entry].skip.empty();
     if (!missed || is_omitted) effective_[record.entry] = true;
   }

@@ -48,6 +48,8 @@ class ExperimentJournal {
   virtual std::string omissions() const = 0;
   /// See StoredJournal.
   virtual std::string pilot_failure() const = 0;
+  /// As in StoredJournal. It completes "no run has".
+  virtual std::string doubt() const = 0;
 };
 
 /// Observes a run from its beginning. The run must outlive it.

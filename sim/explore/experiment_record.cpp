@@ -119,6 +119,7 @@ void StoredJournal::add(const StoredJournal& other) {
   if (pilot.empty()) pilot = other.pilot;
   if (omissions.empty()) omissions = other.omissions;
   if (pilot_failure.empty()) pilot_failure = other.pilot_failure;
+  if (doubt.empty()) doubt = other.doubt;
   known.insert(other.known.begin(), other.known.end());
   accepted.insert(other.accepted.begin(), other.accepted.end());
   earlier_failures.insert(other.earlier_failures.begin(), other.earlier_failures.end());

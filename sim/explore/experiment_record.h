@@ -60,7 +60,8 @@ struct StoredJournal {
   std::vector<ExperimentRecord> table = {};      // All rows, with the results of unfinished runs.
   std::string omissions = {};                    // The kinds of rows that it lacks, a line each.
   std::string pilot_failure =
-      {};  // A check that the pilot run has failed, so the sweep cannot pass.
+      {};                  // A check that the pilot run has failed, so the sweep cannot pass.
+  std::string doubt = {};  // Why a stage was turned off without the scenario's consent, or "".
   /// The fingerprints of the failures of earlier sweeps, and of those that --accept has named.
   std::set<std::uint64_t> known = {}, accepted = {};
   FailedRuns earlier_failures = {};  // The latest one of each row in the earlier sweeps.

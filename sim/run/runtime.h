@@ -18,6 +18,7 @@ struct Trace;
 namespace verdict {
 struct Disturbances;
 struct Evidence;
+struct Note;
 struct Promise;
 }  // namespace verdict
 
@@ -76,6 +77,8 @@ class Runtime {
   /// Adds to the outcomes of the engine's checks, and may revise them.
   virtual void add_checks(const Run&, const std::vector<Operation>&,
                           std::vector<CheckOutcome>&) const {}
+  /// Adds the notes that report bad news. `add_results` may add only remarks.
+  virtual void add_notes(const Run&, std::vector<verdict::Note>&) const {}
   virtual void add_results(const Run&, Result&) const {}
   /// Returns the requests of a route, for an `slo`.
   virtual std::vector<Operation> requests_of(const Run&, std::string_view /*route*/) const {

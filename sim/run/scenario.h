@@ -153,6 +153,7 @@ struct Scenario {
   std::vector<detail::TimedOperation> extra_operations;  // They are sorted by time.
   /// The fraction of a swarm's events that goes to tiny worlds. No run depends on it.
   std::optional<Probability> tiny_worlds;
+  std::vector<std::string> allowed;  // The types of notes that do not keep a run from passing.
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }

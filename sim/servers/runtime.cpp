@@ -22,6 +22,7 @@
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/server_disturbances.h"
 #include "sim/servers/checks/single_test.h"
+#include "sim/servers/checks/unreached.h"
 #include "sim/servers/checks/unstruck.h"
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/faults/server_faults.h"
@@ -127,20 +128,28 @@ class ServerRuntime final : public ProgramRuntime {
     add_own_test_outcomes(run, application, outcomes);
     if (is_single_test(run.scenario())) add_single_test_outcome(run, outcomes);
     else add_server_outcomes(run, application, operations, outcomes);
+    if (application.rule_of(verdict::kRequests) != nullptr)
+      outcomes.push_back(application.outcome_of(verdict::kRequests));
     add_everyday_outcomes(run, outcomes);
     races::add_outcomes(run, outcomes);
     add_cluster_outcomes(run, application, outcomes);
     yield_names_to_assertions(run, outcomes);
     mask_messages(run, outcomes);
   }
+  void add_notes(const Run& run, std::vector<verdict::Note>& notes) const override {
+    add_everyday_notes(run, notes);
+    races::add_notes(run, notes);
+    note_new_refusals(run, notes);
+    note_unreachable(run, notes);
+    note_unused_commands(run.scenario(), notes);
+    mask_notes(run, notes);
+  }
   void add_results(const Run& run, Result& result) const override {
     ProgramRuntime::add_results(run, result);
     result.servers = server_statuses(run);
     result.goals = goals_of(run);
     add_request_tallies(run, result);
-    add_everyday_warnings(run, result);
-    races::add_warnings(run, result);
-    mask_notes(run, result);
+    add_everyday_remarks(run, result);
     std::ranges::move(notes_on_unstruck(run), std::back_inserter(result.notes));
     if (std::string note = note_on_postponed_deadline(run); !note.empty())
       result.notes.push_back(std::move(note));

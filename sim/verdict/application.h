@@ -55,7 +55,7 @@ struct Service {
     bool has_bad_disk = false;  // Its disk was failing at that time, or its data was damaged.
   };
   std::vector<Death> fatal_signals = {};
-  std::optional<Death> forbidden_exit = {};  // Its first exit, with `exits: forbid`.
+  std::optional<Death> forbidden_exit = {};  // Its first exit that `with.exits` rules out.
 
   bool has_health_check = false;
   std::string unhealthy = {};  // It completes "the server on n1 ...", if that check fails.

@@ -187,6 +187,7 @@ Found idle_without_workload(const Case& c);
 Found no_workload(const Case& c);
 Found halted_server(const Case& c);
 Found stopped_server(const Case& c);
+Found unexpected_halt(const Case& c);
 Found silent_server(const Case& c);
 Found unresponsive_server(const Case& c);
 Found idle_server(const Case& c);

@@ -1,4 +1,5 @@
 // The rules of the checks whose observer reports a violation, a doubt, or that it saw nothing.
+#include "sim/verdict/notes.h"
 #include "sim/verdict/rounds.h"
 #include "sim/verdict/rules.h"
 
@@ -37,6 +38,15 @@ ObservedCheck check_of_deliveries(std::string_view name, bool must_be_single) {
   return check;
 }
 
+std::string describe_notes(Verdict verdict) {
+  std::string text = "One of these holds.";
+  for (const NoteType* type : kNoteTypes) {
+    if (type->verdict == verdict)
+      text.append(" `").append(type->name).append("`: ").append(type->about).append(".");
+  }
+  return text;
+}
+
 std::vector<ObservedCheck> observed_checks() {
   return {
       {kAssert, "An assertion in the protocol's code failed."},
@@ -47,8 +57,9 @@ std::vector<ObservedCheck> observed_checks() {
       {kTestCommand,
        "It exited with a code other than 0, or exceeded `workload.timeout`. A driver may exceed "
        "that if a disturbance explains it.",
-       "The command of `with.test` did not end within `duration`, more than half of which its "
-       "threads were held.",
+       "It has never exited, although it exceeded `workload.timeout` or ran for half as long as "
+       "the drivers. Or the command of `with.test` did not end within `duration`, more than half "
+       "of which its threads were held.",
        kUnfinished},
       {"first-request",
        "Before any fault, no round was accepted and read back within `workload.within`.",
@@ -90,6 +101,7 @@ std::vector<ObservedCheck> observed_checks() {
        "release a semaphore or a lock of Python, so that time is 30s unless the same code has been "
        "seen to release its own lock.",
        "", "No thread was switched at a lock."},
+      {kNote, describe_notes(Verdict::kFail), describe_notes(Verdict::kUnknown)},
       {kUntested, "",
        "A check was not evaluated, although `check:` lists it, a key of the scenario promises it, "
        "or no other check of a real server's history was."},

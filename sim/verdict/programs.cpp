@@ -20,7 +20,8 @@ Found crashed_server(const Case& c) {
          c.evidence.events,
          {service.node},
          fmt::format("the server on {} {}{}{}", c.evidence.names(service.node), death.how,
-                     has_signal ? "" : ", which `exits: forbid` rules out", death.details),
+                     has_signal ? "" : ", which only `with: { exits: allow }` permits",
+                     death.details),
          "a server " + death.how});
   }
   if (finding.violations.empty()) return std::nullopt;

@@ -153,7 +153,8 @@ std::vector<Rule> rules_of_progress() {
        "An operation that must always succeed, such as an echo, did not, although no fault was "
        "active and the network loses nothing."},
       {kProgress, "idle faults", kUnknown, idle_faults,
-       "A fault affected no node or came during the warm-up, or a Byzantine node never lied."},
+       "A fault that is not `optional` affected no node, message or disk operation, or came during "
+       "the warm-up. Or a Byzantine node never lied."},
       rule_of_requests(kProgress),
       {kProgress, "unlucky kind", kNotChecked, unlucky_kind,
        "A kind of operation never succeeded, but that may be due to chance."},
@@ -167,7 +168,8 @@ Rule rule_of_late_recovery(std::string_view check) {
           fmt::format(
               "A kind of request that was reliable before the faults failed {} times in a row, "
               "until after the time in `promise.recovery`, which counts from the latest fault. On "
-              "a lossy network, it takes more failures than chance explains. One server is enough if several served it before the faults, or with "
+              "a lossy network, it takes more failures than chance explains. One server is enough "
+              "if several served it before the faults, or with "
               "`serving: all`. If nothing has succeeded since that fault, two failures of a "
               "client at each server suffice. So does a request to a real program that waits "
               "unusually long beyond the recovery time of the last fault.",
@@ -225,6 +227,8 @@ std::vector<Rule> rules_of_recovery() {
                    to_text(kWaitForSuccess))},
       {kRecovery, "stopped server", kFail, stopped_server,
        "With `serving: all`, a server has stopped, although no fault removed or damaged it."},
+      {kRecovery, "halted server", kUnknown, unexpected_halt,
+       "The same without `serving: all`. `serving: any` allows it."},
       {kRecovery, "silent server", kUnknown, silent_server,
        fmt::format("A server has sent nothing after {} messages, or after the first request since "
                    "its boot, and the messages of its peers change neither its disk nor its state.",
@@ -286,8 +290,9 @@ std::vector<Rule> rules_of_durability_and_serving() {
 std::vector<Rule> rules_of_programs() {
   std::vector<Rule> rules = {
       {kNoCrash, "crash", kFail, crashed_server,
-       "A process died of a signal that indicates a bug, or a server exited despite `exits: "
-       "forbid`. A server may abort while its disk fails or is damaged."},
+       "A process died of a signal that indicates a bug, or a server exited after the boot, and no "
+       "disturbance explains that. `exits: allow` permits any exit, and `exits: forbid` none. A "
+       "server may abort while its disk fails or is damaged."},
       {kContainment, "state outside the node", kUnknown, state_outside_node,
        "A server or a test command changed a file outside its node that `writable` does not list."},
       {kAssertions, "unreadable output", kUnknown, unreadable_assertions,
@@ -296,12 +301,13 @@ std::vector<Rule> rules_of_programs() {
        fmt::format(
            "A transaction deadlocked, or a service answered with an error that no disturbance "
            "explains: no fault within the recovery time, and no wait of {} or more for a lost "
-           "packet or a hold. Each connection that was open during a fault excuses one later error.",
+           "packet or a hold. Each connection that was open during a fault excuses one later "
+           "error.",
            to_text(kShortestTimeout))},
       {kServerErrors, "nothing examined", kNotChecked, no_undisturbed_response,
        "No response was decoded, or a disturbance would explain an error in any of them."},
       {kRequests, "unserved request", kUnknown, unserved_request,
-       "A route was never served, or a fault on a request met none."},
+       "A route was never served, a fault on a request met none, or a listed hold never occurred."},
       rule_of_possible_exemption<kLastRequest>(),
   };
   for (const std::string_view check : {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands,

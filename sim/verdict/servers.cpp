@@ -78,6 +78,12 @@ Found stopped_server(const Case& c) {
   return c.promise.serving == PromisedServers::kAll ? halted_server(c) : std::nullopt;
 }
 
+Found unexpected_halt(const Case& c) {
+  Found found = c.promise.serving == PromisedServers::kAny ? std::nullopt : halted_server(c);
+  if (found) found->message += " (if that is correct, set `promise: { serving: any }`)";
+  return found;
+}
+
 Found silent_server(const Case& c) {
   if (!c.promise.is_audited || c.promise.serving == PromisedServers::kAny) return std::nullopt;
   if (c.evidence.traffic.empty()) return std::nullopt;

@@ -61,10 +61,10 @@ TEST_F(UntouchedFaults, AnOnlyThatMatchesNothingPreventsAPass) {
   EXPECT_TRUE(has_note("applied to no message"));
 }
 
-TEST_F(UntouchedFaults, AFaultThatSparesAllByChanceHasMatchedButChangedNothing) {
+TEST_F(UntouchedFaults, AFaultThatSparesAllByChanceHasHadNoEffect) {
   run("at: 2s, loss: 0.0000001%, only: AppendEntries");
   EXPECT_EQ(result_.faults.at(0).touched, 0U);
-  EXPECT_TRUE(took_effect_);
+  EXPECT_FALSE(took_effect_);
   run("at: 0s, disk_error: all, chance: 0.0000001%");
   EXPECT_EQ(result_.faults.at(0).touched, 0U);
 }
@@ -76,9 +76,9 @@ TEST_F(UntouchedFaults, OneFiringWithAMatchIsEnough) {
   EXPECT_FALSE(has_note("applied to no"));
 }
 
-TEST_F(UntouchedFaults, AnIdleDiskGetsANote) {
+TEST_F(UntouchedFaults, AnIdleDiskPreventsAPass) {
   run("at: 2s, disk_full: all, for: 1s");
-  EXPECT_TRUE(took_effect_);
+  EXPECT_EQ(result_.verdict, Verdict::kUnknown);
   EXPECT_TRUE(has_note("applied to no disk operation"));
   run("at: 0s, disk_slow: all, by: 1ms, for: 1s");
   EXPECT_GT(result_.faults.at(0).touched, 0U);

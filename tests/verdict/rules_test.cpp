@@ -166,6 +166,12 @@ constexpr Example kExamples[] = {
      [](Written& w, int n) {
        w.evidence.servers[1].is_up = false;
        if (n > 0) w.promise.serving = PromisedServers::kAll;
+     },
+     "halted server"},
+    {kRecovery, "halted server", 0, 1,
+     [](Written& w, int n) {
+       w.evidence.servers[1].is_up = false;
+       if (n > 0) w.promise.serving = PromisedServers::kAny;
      }},
     {kRecovery, "silent server", 10, 9,
      [](Written& w, int n) { w.traffic[2].from_clients = static_cast<std::uint64_t>(n); }},
@@ -419,6 +425,7 @@ TEST(Rules, AViolationNamesItsClientAndOperation) {
 
 TEST(Rules, APassNamesAServerThatHasHalted) {
   Written w;
+  w.promise.serving = PromisedServers::kAny;
   w.evidence.servers[1].is_up = false;
   EXPECT_EQ(w.decision(kRecovery).note, "n2 has stopped, although no fault removed it");
 }

@@ -230,6 +230,7 @@ void ResultStore::write_journal(const SweptScenario& s) {
   set_value("experiments " + s.name, encode_experiments(s.journal.table));
   set_value("omissions " + s.name, s.journal.omissions);
   if (!s.journal.pilot_failure.empty()) set_value("failure " + s.name, s.journal.pilot_failure);
+  if (!s.journal.doubt.empty()) set_value("doubt " + s.name, s.journal.doubt);
   if (!s.journal.earlier_failures.empty())
     set_value("replays " + s.name, encode_failed_runs(s.journal.earlier_failures));
   set_value("known " + s.name, fmt::format("{:016x}", fmt::join(s.journal.known, " ")));
@@ -240,7 +241,7 @@ void ResultStore::read_journal(SweptScenario& s) {
   s.pilot = value_of("pilot " + s.name);
   s.journal = {value_of("recording " + s.name), decode_experiments(value_of("inherited " + s.name)),
                decode_experiments(value_of("experiments " + s.name)),
-               value_of("omissions " + s.name), value_of("failure " + s.name)};
+               value_of("omissions " + s.name), value_of("failure " + s.name), value_of("doubt " + s.name)};
   s.journal.earlier_failures = decode_failed_runs(value_of("replays " + s.name));
   std::istringstream known(value_of("known " + s.name)), accepted(value_of("accepted " + s.name));
   for (std::string word; known >> word;) s.journal.known.insert(number(word, 16));

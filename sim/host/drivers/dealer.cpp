@@ -162,6 +162,7 @@ void Dealer::finish() {
     count(i, stored.table);
     stored.omissions = search.journal->omissions();
     stored.pilot_failure = search.journal->pilot_failure();
+    stored.doubt = search.journal->doubt();
     store_.set_journal(i, std::move(stored));
   }
   store_.commit();

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/run/evaluation/bad_news.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/durability.h"
 #include "sim/run/evaluation/promises.h"
@@ -131,7 +132,9 @@ void add_checks(const Run& run, const std::vector<Operation>& operations, Result
   std::vector<verdict::DeclaredPromise> promises;
   if (run.scenario().progress && !detail::has_drawn_faults(run.scenario()))
     promises = detail::declared_promises(run);
-  for (CheckOutcome& outcome : outcomes_of(run, operations)) {
+  std::vector<CheckOutcome> outcomes = outcomes_of(run, operations);
+  detail::add_bad_news(run, outcomes, result);
+  for (CheckOutcome& outcome : outcomes) {
     detail::yield_name(run.scenario(), outcome);
     NotChecked* const skipped = std::get_if<NotChecked>(&outcome);
     if (skipped == nullptr) {

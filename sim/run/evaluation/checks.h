@@ -10,6 +10,9 @@
 
 namespace seedbed {
 
+/// The reason of a check that the run would have without `check:`.
+inline constexpr const char* kNotListedReason = "not listed under `check:`";
+
 /// Fills in `checks`, `not_checked`, `verdict`, `first_violation` and `as_expected`.
 void add_checks(const Run& run, const std::vector<Operation>& operations, Result& result);
 

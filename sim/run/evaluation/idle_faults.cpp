@@ -67,7 +67,8 @@ std::string unfinished_roll(const Run& run, std::size_t entry) {
 
 std::string why_faults_were_idle(const Run& run) {
   if (const std::string idle = entries_without_effect(run); !idle.empty()) {
-    return "fault not injected, because nothing matched: " + idle;
+    return "fault not injected, because nothing matched: " + idle +
+           " (if it need not have an effect, add `optional: true`)";
   }
   for (const Traitor& traitor : run.world().traitors()) {
     if (traitor.how.way != Betrayal::Way::kLies || traitor.has_lied) continue;

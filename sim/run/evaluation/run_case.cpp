@@ -8,6 +8,7 @@
 
 #include "sim/base/list_text.h"
 #include "sim/base/text.h"
+#include "sim/run/evaluation/checks.h"
 #include "sim/run/evaluation/durability.h"
 #include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/idle_faults.h"
@@ -23,7 +24,11 @@ namespace seedbed::detail {
 
 namespace {
 
-constexpr const char* kNotListed = "not listed under `check:`";
+bool is_checked_by_default(const Scenario& scenario, const WorkloadCheck& check) {
+  const auto promises = scenario.protocol->promises;
+  if (promises == nullptr || scenario.workload->kind != &kKvWorkload) return !check.only_if_listed;
+  return list_contains(promises(scenario.parameters), check.name);
+}
 
 std::string why_progress_is_off(const Scenario& scenario) {
   if (scenario.progress) return "";
@@ -38,7 +43,7 @@ std::string why_recovery_is_off(const Run& run) {
   if (!scenario.workload) return "there is no workload";
   if (!scenario.promise.recovers) return "`promise: { recovery: none }` is set";
   if (checks_recovery(scenario) && !expects_other_than_recovery(scenario)) return "";
-  if (!is_selected(scenario, verdict::kRecovery)) return kNotListed;
+  if (!is_selected(scenario, verdict::kRecovery)) return kNotListedReason;
   if (scenario.calm > Duration{}) return "";
   if (scenario.protocol->recovery == nullptr)
     return scenario.always_checks_recovery ? kExpectsOther
@@ -196,8 +201,8 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
           .is_coverage_assumed = coverage.assumed,
           .vacuous_if = coverage.vacuous_if,
           .why_skipped = coverage.skipped};
-  if (!is_selected(scenario_, invariant.name)) seen.why_off = kNotListed;
-  else if (has_property(scenario_, invariant.name)) seen.why_off = seen.why_omitted;
+  if (!is_selected(scenario_, invariant.name) || has_property(scenario_, invariant.name))
+    seen.why_off = seen.why_omitted.empty() ? kNotListedReason : seen.why_omitted;
   if (seen.is_liveness && ending().is_complete() && evidence_.conditions.has_recovery_phase) {
     if (!why_not_settled_) why_not_settled_ = why_not_settled(run_);
     seen.why_not_settled = *why_not_settled_;
@@ -223,8 +228,9 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
 CheckOutcome RunCase::outcome_of(const WorkloadCheck& check) {
   verdict::HistoryEvidence& seen = evidence_.history = {};
   if (!judges_clients_by(scenario_, check.name)) {
-    seen.why_off =
-        scenario_.checks ? kNotListed : "the protocol does not guarantee it with these settings";
+    seen.why_off = is_checked_by_default(scenario_, check)
+                       ? kNotListedReason
+                       : "the protocol does not guarantee it with these settings";
   } else if (!run_.stopped_early()) {
     if (!history_) history_.emplace(run_);
     CheckOutcome found = history_->evaluate(check);

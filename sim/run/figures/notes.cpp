@@ -121,16 +121,6 @@ void add_honest_liars(const Run& run, std::vector<std::string>& notes) {
   }
 }
 
-void add_lagging_replicas(const Run& run, std::vector<std::string>& notes) {
-  const auto rounded = [](Duration d) { return to_text(100_ms * (d.count() / (100_ms).count())); };
-  for (const detail::ReplicaLag& lag : run.lagging_replicas()) {
-    notes.push_back(fmt::format(
-        "{} may be unable to catch up under load: after {} without a fault, it was still {} "
-        "entries ({}) behind",
-        run.world().names()(lag.server), rounded(lag.undisturbed), lag.entries, rounded(lag.age)));
-  }
-}
-
 }  // namespace
 
 std::string detail::note_on_clients(const Scenario& scenario) {
@@ -158,14 +148,8 @@ std::vector<std::string> notes_on(const Run& run) {
   }
   add_untouched(run, notes);
   add_honest_liars(run, notes);
-  add_lagging_replicas(run, notes);
   if (const auto& graph = run.scenario().world.network.topology.graph) {
     if (!graph->note.empty()) notes.push_back(graph->note);
-  }
-  for (const auto& [function, malformed] : run.world().history().malformed()) {
-    notes.push_back(
-        fmt::format("malformed responses to `{}` count as no response ({} in total): {}", function,
-                    malformed.count, malformed.first));
   }
   if (const auto own = run.scenario().protocol->notes) {
     for (std::string& note : own(run.world())) notes.push_back(std::move(note));

@@ -6,6 +6,7 @@
 #include "sim/scenario/forms/aliases.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/adversary_form.h"
+#include "sim/scenario/keys/allow_form.h"
 #include "sim/scenario/keys/chaos_form.h"
 #include "sim/scenario/keys/compare_form.h"
 #include "sim/scenario/keys/decisions_form.h"
@@ -116,6 +117,9 @@ void verdict_fields(F& f, Draft& d) {
     "what the system owes at the end of the run, which the check `recovery` verifies",
     PromiseForm{});
   f("lost_writes", s, LostWritesForm::kAbout, LostWritesForm{});
+  f("allow", s.allowed,
+    "types of notes whose bad news is by design; any other keeps a run from passing",
+    ListForm<detail::NoteTypeForm>{"a list of types of notes, such as [refusals]"});
   f("targets", d.has_targets,
     "whether to check `availability`, `slo` except `amplification`, `progress.within` and the "
     "temporal properties with a deadline; a swarm turns them off, because they hold only for the "

@@ -69,7 +69,7 @@ void fields(F& f, ScenarioPromise& promise) {
     "protocol's)",
     ListForm<FaultKindForm>{"a list of faults, such as [isolate, one_way]"});
   f("serving", promise.serving,
-    "which servers must serve at the end (default: a server may halt or be passive, unless that "
+    "which servers must serve at the end (default: a server may be passive, unless that "
     "leaves a client without service)",
     ChoiceForm<PromisedServers>{kPromisedServers});
   f("faults", promise.faults,

@@ -51,6 +51,31 @@ std::string why_healthy_too_late(const Run& run, const ServerRecord& record, Tim
                      to_text(*promised), to_text(from), to_text(record.unready_at));
 }
 
+/// Services may restart until their dependencies are up, and a fault may make one give up.
+const ServerExit* forbidden_exit_of(const Run& run, const ServerJournal& journal,
+                                    const verdict::Service& service, verdict::Disturbances record) {
+  using enum servers::Exits;
+  const Scenario& s = run.scenario();
+  const std::vector<ServerExit>& exits = journal.of(service.node).exits;
+  const servers::Exits policy = bind_parameters<servers::Parameters>(s.parameters).exits;
+  if (exits.empty() || policy == kAllow) return nullptr;
+  if (policy == kForbid) return &exits.front();
+  // `running` reports a server that stays down, and an expected violation may include an exit.
+  const bool expects_other =
+      !s.expect_violates.empty() && !s.expects_violation_of(verdict::kNoCrash);
+  if (service.exit || expects_other || journal.phases.phase < Phase::kFaults) return nullptr;
+  for (verdict::Disturbance& fault : record.faults) {
+    if (fault.reach == verdict::Disturbance::Reach::kOwnNodes && fault.hits(service.node))
+      fault.reach = verdict::Disturbance::Reach::kService;
+  }
+  const Duration recovery = recovery_time(run).value_or(Duration{});
+  const auto found = std::ranges::find_if(exits, [&](const ServerExit& exit) {
+    return exit.at > journal.phases.faults_began_at &&
+           !record.explain({exit.at, exit.at, false, service.node}, recovery);
+  });
+  return found == exits.end() ? nullptr : &*found;
+}
+
 verdict::Service service_of(const Run& run, const ServerJournal& journal,
                             const ServerStatus& server, const verdict::Evidence& evidence) {
   const ServerRecord& record = journal.of(server.node);
@@ -71,8 +96,6 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
             has_bad_disk(evidence.disturbances, server.node, end.at)};
   };
   for (const ServerExit& end : record.fatal_signals) service.fatal_signals.push_back(death_of(end));
-  if (journal.forbids_exits && !record.exits.empty())
-    service.forbidden_exit = death_of(record.exits.front());
   if (record.has_exited() || keeps_exiting(record, evidence)) {
     const ServerExit& last = record.exits.back();
     service.exit = {
@@ -81,6 +104,8 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
                     record.has_exited() ? "is not running at the end" : "keeps exiting", last.how,
                     record.exits.size(), record.starts, gaps, quoted_log(last.log))};
   }
+  if (const ServerExit* exit = forbidden_exit_of(run, journal, service, evidence.disturbances))
+    service.forbidden_exit = death_of(*exit);
   if (service.has_health_check && !record.pending_health_check.empty()) {
     const std::string state =
         record.is_ready

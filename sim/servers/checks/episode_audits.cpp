@@ -9,6 +9,7 @@
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/verdict/notes.h"
 #include "sim/verdict/rules.h"
 
 namespace seedbed::detail {
@@ -22,7 +23,11 @@ bool is_about_whole_run(const CheckResult& check) {
   constexpr std::string_view kOfWholeRun[] = {verdict::kProgress, verdict::kAvailability,
                                               verdict::kSlo,      verdict::kActions,
                                               verdict::kUpgrades, verdict::kRequests};
-  if (check.kind == "temporal" || check.is_untested || check.name == verdict::kLeaks)
+  // The next episode may hide refusals, but the evidence of the other notes only grows.
+  const bool is_lasting_note = std::ranges::any_of(verdict::kNoteTypes, [&](const auto* type) {
+    return type->name == check.name && type != &verdict::kRefusalNote;
+  });
+  if (check.kind == "temporal" || check.is_untested || is_lasting_note)
     return check.verdict != Verdict::kFail;
   return check.kind == "run" && std::ranges::count(kOfWholeRun, check.name) > 0;
 }

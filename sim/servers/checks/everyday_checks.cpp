@@ -64,36 +64,42 @@ void add_everyday_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) 
   name_storm(run, outcomes);
 }
 
-void add_everyday_warnings(const Run& run, Result& result) {
+void add_everyday_notes(const Run& run, std::vector<verdict::Note>& notes) {
+  using enum servers::Exits;
   const Scenario& s = run.scenario();
-  const auto warn = [&](const Violation& finding, std::string_view key) {
-    const std::string remedy = key.empty() ? "" : fmt::format("; `{}` makes this a failure", key);
-    result.notes.push_back(finding.message + remedy);
-    result.warnings.emplace_back(finding.shape, result.notes.back());
-  };
-  const ServerJournal journal = server_journal(run.world());
-  for (const Leak& leak : journal.leaks.leaks) {
-    if (leak.grows_at_rest) warn(describe_leak(run, leak), "");
-    else if (!asks_for(s, verdict::kLeaks))
-      warn(describe_leak(run, leak), "with: { leaks: forbid }");
+  const auto with = bind_parameters<servers::Parameters>(s.parameters);
+  for (const ServerJournal journal = server_journal(run.world());
+       const Leak& leak : journal.leaks.leaks) {
+    if (!leak.grows_at_rest && asks_for(s, verdict::kLeaks)) continue;
+    notes.push_back({leak.grows_at_rest ? &verdict::kGrowthNote : &verdict::kLeakNote,
+                     describe_leak(run, leak), with.leaks == kAllow});
   }
-  for (const Leak& leak : journal.leaks.suspicions) warn(describe_suspicion(leak), "");
+  // The workloads of adapters provoke conflicts on purpose.
+  if (!runs_commands(s.workload)) return;
+  if (!asks_for(s, verdict::kServerErrors)) {
+    for (const Violation& error : decide_server_errors(run).violations)
+      notes.push_back({&verdict::kServerErrorNote, error, with.server_errors == kAllow});
+  }
+  const auto outage = amplification_limit(s) == nullptr ? worst_outage(run) : std::nullopt;
+  if (!outage || outage->amplification() <= kAmplificationOfStorm * Probability::kOne) return;
+  notes.push_back({&verdict::kRetryStormNote, describe_storm(run, *outage)});
+  notes.back().finding.message +=
+      fmt::format("; `slo: {{ amplification: {} }}` makes this a failure", kAmplificationOfStorm);
+}
+
+void add_everyday_remarks(const Run& run, Result& result) {
+  const ServerJournal journal = server_journal(run.world());
+  for (const Leak& leak : journal.leaks.suspicions) {
+    const Violation suspicion = describe_suspicion(leak);
+    result.notes.push_back(suspicion.message);
+    result.warnings.emplace_back(suspicion.shape, suspicion.message);
+  }
   if (journal.calendar.skipped > Duration{}) {
     result.notes.push_back(fmt::format(
         "the clocks skipped ahead to {}; if a certificate, a login or the data of the tests is "
         "meant to expire before that, set `with.latest_date`",
         date_text(journal.calendar.skipped_to)));
   }
-  // The workloads of adapters provoke conflicts on purpose.
-  if (!runs_commands(s.workload)) return;
-  if (!asks_for(s, verdict::kServerErrors)) {
-    for (const Violation& error : decide_server_errors(run).violations)
-      warn(error, "with: { server_errors: forbid }");
-  }
-  const auto outage = amplification_limit(s) == nullptr ? worst_outage(run) : std::nullopt;
-  if (outage && outage->amplification() > kAmplificationOfStorm * Probability::kOne)
-    warn(describe_storm(run, *outage),
-         fmt::format("slo: {{ amplification: {} }}", kAmplificationOfStorm));
 }
 
 }  // namespace seedbed::detail

@@ -57,6 +57,9 @@ CheckOutcome command_outcome(const Run& run, const std::string& name, const Comm
                             record.why_unfinished()};
   if (record.finished == 0 && is_waived(run.scenario(), "completed " + name))
     seen.why_vacuous = "it did not finish, which `with.waive` accepts";
+  else if (record.finished == 0 && record.has_hung && run.scenario().progress &&
+           !run.stopped_early())
+    seen.why_undecided = record.why_unfinished();  // In a swarm, another run may meet that duty.
   if (record.finished == 0 && run.stopped_early()) seen.why_vacuous = verdict::kStoppedEarly;
   const TestCommand* const command = run.scenario().workload->suite->find(name);
   const bool is_built_in = command != nullptr && command->is_built_in;

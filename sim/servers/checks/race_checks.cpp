@@ -64,14 +64,14 @@ void add_outcomes(const Run& run, std::vector<CheckOutcome>& outcomes) {
     outcomes.push_back(detail::outcome_of_observer(verdict::kNoDeadlock, seen));
 }
 
-void add_warnings(const Run& run, Result& result) {
+void add_notes(const Run& run, std::vector<verdict::Note>& notes) {
   const ServerJournal journal = server_journal(run.world());
   std::set<std::string> shapes;
   for (const Anomaly& anomaly : journal.races.anomalies) {
     const Violation finding = violation_of(run, journal, anomaly);
     if (anomaly.is_forbidden || !shapes.insert(finding.shape).second) continue;
-    result.notes.push_back(finding.message + "; `workload.serializable` makes this a failure");
-    result.warnings.emplace_back(finding.shape, result.notes.back());
+    notes.push_back({&verdict::kRaceNote, finding});
+    notes.back().finding.message += "; `workload.serializable` makes this a failure";
   }
 }
 

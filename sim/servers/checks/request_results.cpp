@@ -18,6 +18,7 @@
 #include "sim/servers/checks/waivers.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/servers/spec/http_workload.h"
 
 namespace seedbed::detail {
 
@@ -67,31 +68,6 @@ void count_requests(const Run& run, std::vector<ServerStatus>& servers) {
   }
 }
 
-/// A test may provoke such refusals, as by selling all of its stock, so they are only noted.
-void note_new_refusals(const Run& run, std::vector<std::string>& notes) {
-  const std::optional<Time> first_fault = disturbances_of(run).first();
-  struct Course {
-    std::size_t accepted_at_first = 0, refused_at_first = 0, refused_at_last = 0;
-  };
-  std::map<std::pair<NodeId, std::string_view>, Course> courses;
-  for (const traffic::Exchange* e : exchanges_of(run)) {
-    if (!e->is_http() || !e->is_served()) continue;
-    Course& course = courses[{e->callee, e->route}];
-    const bool is_refused = e->status.starts_with('4');
-    if (e->sent_at < first_fault)
-      ++(is_refused ? course.refused_at_first : course.accepted_at_first);
-    course.refused_at_last = is_refused ? course.refused_at_last + 1 : 0;
-  }
-  for (const auto& [key, course] : courses) {
-    if (course.accepted_at_first == 0 || course.refused_at_first > 0 ||
-        course.refused_at_last < verdict::kFew)
-      continue;
-    return notes.push_back(
-        fmt::format("{} to {} succeeded before the faults, but its last {} requests got 4xx",
-                    key.second, run.world().names()(key.first), course.refused_at_last));
-  }
-}
-
 void add_route_duties(const Run& run, std::map<std::string, std::string>& duties) {
   std::vector<const traffic::Exchange*> exchanges = exchanges_of(run);
   const verdict::Disturbances record = disturbances_of(run);
@@ -123,6 +99,35 @@ void add_route_duties(const Run& run, std::map<std::string, std::string>& duties
 
 }  // namespace
 
+void note_new_refusals(const Run& run, std::vector<verdict::Note>& notes) {
+  const std::optional<Time> first_fault = disturbances_of(run).first();
+  struct Course {
+    std::size_t accepted_at_first = 0, refused_at_first = 0, refused_at_last = 0;
+  };
+  std::map<std::pair<NodeId, std::string_view>, Course> courses;
+  // The checks of the workload `http` decide what a refusal of its own requests means.
+  const bool has_only_rounds =
+      sends_rounds(run.scenario()) && !run.scenario().workload->suite_folder;
+  for (const traffic::Exchange* e : exchanges_of(run)) {
+    if (!e->is_http() || !e->is_served() || e->fault) continue;
+    if (has_only_rounds && e->caller.value > run.world().servers()) continue;
+    Course& course = courses[{e->callee, e->route}];
+    const bool is_refused = e->status.starts_with('4');
+    if (e->sent_at < first_fault)
+      ++(is_refused ? course.refused_at_first : course.accepted_at_first);
+    course.refused_at_last = is_refused ? course.refused_at_last + 1 : 0;
+  }
+  for (const auto& [key, course] : courses) {
+    if (course.accepted_at_first == 0 || course.refused_at_first > 0 ||
+        course.refused_at_last < verdict::kFew)
+      continue;
+    return notes.push_back(note_of(
+        verdict::kRefusalNote,
+        fmt::format("{} to {} succeeded before the faults, but its last {} requests got 4xx",
+                    key.second, run.world().names()(key.first), course.refused_at_last)));
+  }
+}
+
 void add_request_tallies(const Run& run, Result& result) {
   if (runs_commands(run.scenario().workload)) count_requests(run, result.servers);
   result.requests = route_tallies(run, exchanges_of(run), kSiblingsInTable);
@@ -134,7 +139,6 @@ void add_request_tallies(const Run& run, Result& result) {
   for (const auto& [key, bytes] : undecoded)
     result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
   std::ranges::move(notes_about_unreached(run), std::back_inserter(result.notes));
-  note_new_refusals(run, result.notes);
   std::ranges::copy(server_journal(run.world()).tests.guesses, std::back_inserter(result.notes));
   std::ranges::move(notes_about_standbys(run), std::back_inserter(result.notes));
   // A test may ask for what must be refused, so this is no duty.

@@ -6,6 +6,7 @@
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/verdict/notes.h"
 
 namespace seedbed::detail {
 
@@ -38,12 +39,9 @@ inline void mask_messages(const Run& run, std::vector<CheckOutcome>& outcomes) {
   }
 }
 
-inline void mask_notes(const Run& run, Result& result) {
-  for (auto& [shape, text] : result.warnings) {
-    const std::string masked = secrets_of(run).masked(text);
-    std::ranges::replace(result.notes, text, masked);
-    text = masked;
-  }
+inline void mask_notes(const Run& run, std::vector<verdict::Note>& notes) {
+  for (verdict::Note& note : notes)
+    note.finding.message = secrets_of(run).masked(note.finding.message);
 }
 
 }  // namespace seedbed::detail

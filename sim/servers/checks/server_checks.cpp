@@ -151,8 +151,6 @@ void add_server_outcomes(const Run& run, const detail::ApplicationCase& applicat
   name_blind_audit(run, operations, outcomes);
   outcomes.emplace_back(check_containment(run).value_or(
       CheckResult{std::string(verdict::kContainment), "run", Verdict::kPass, "", {}}));
-  if (application.rule_of(verdict::kRequests) != nullptr)
-    outcomes.push_back(application.outcome_of(verdict::kRequests));
 }
 
 }  // namespace seedbed

@@ -14,7 +14,7 @@ namespace seedbed {
 inline constexpr ServerCheck kNoCrashCheck = {
     "no_crash",
     "No process of a real server dies of SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE or SIGTRAP, or "
-    "with a report of AddressSanitizer."};
+    "with a report of AddressSanitizer, and no server exits without a fault."};
 inline constexpr ServerCheck kRunningCheck = {
     "running", "At the end of the run, every real server is running and does not keep exiting."};
 inline constexpr ServerCheck kServingCheck = {
@@ -47,13 +47,13 @@ inline constexpr ServerCheck kServerChecks[] = {
      "least once, and some request one below 400. Each fault on a request meets one."},
     {"server_errors",
      "No service answers with a server error of HTTP or gRPC, other than `with.expected_errors`. "
-     "Without `with: { server_errors: forbid }`, its findings are only notes."},
+     "Without `with: { server_errors: forbid }`, a result lists it only if it fails."},
     {"leaks",
      "No service keeps a descriptor, a thread or a transaction for each failed call. Without "
-     "`with: { leaks: forbid }`, its findings are only notes."},
+     "`with: { leaks: forbid }`, a result lists it only if it fails."},
     {"interleavings",
      "Interleaved routes of `workload.serializable` have the statuses, and leave the answers to "
-     "GET requests, of a serial order. For other routes, its findings are only notes."},
+     "GET requests, of a serial order. For other routes, such a finding makes `races` unknown."},
     {"no_deadlock",
      "No threads of a real server deadlock. The mutexes of glibc are always watched, and other "
      "locks during `switch_threads` or `hold_threads`."}};

@@ -22,9 +22,11 @@ std::string stub_entry_for(const std::string& host) {
                      name == host ? "" : ", aliases: [" + host + "]");
 }
 
+}  // namespace
+
 /// A port that was open at any time has only refused connections during a boot or a fault.
-void note_closed_ports(const Run& run, const ServerJournal& journal,
-                       std::vector<std::string>& notes) {
+static void note_closed_ports(const Run& run, const ServerJournal& journal,
+                              std::vector<verdict::Note>& notes) {
   constexpr std::size_t kMostPorts = 10;
   std::map<std::pair<NodeId, std::uint16_t>, NodeId> refused;
   std::set<std::pair<const ServiceSpec*, std::uint16_t>> open;
@@ -39,16 +41,35 @@ void note_closed_ports(const Run& run, const ServerJournal& journal,
     const auto [callee, port] = target;
     const ServiceSpec* const service = application.of(callee);
     if (service == nullptr || !open.emplace(service, port).second) continue;
-    notes.push_back(fmt::format(
-        "{} has refused every connection of {} to port {}{}", service->name,
-        service_at(run, caller), port,
-        service->is_stub() ? fmt::format("; to open it, give {} the line `command: --port {}`",
-                                         service->name, port)
-                           : ""));
+    notes.push_back(
+        note_of(verdict::kUnreachableNote,
+                fmt::format("{} has refused every connection of {} to port {}{}", service->name,
+                            service_at(run, caller), port,
+                            service->is_stub()
+                                ? fmt::format("; to open it, give {} the line `command: --port {}`",
+                                              service->name, port)
+                                : "")));
   }
 }
 
-}  // namespace
+void note_unreachable(const Run& run, std::vector<verdict::Note>& notes) {
+  if (!run.scenario().application) return;
+  const ServerJournal journal = server_journal(run.world());
+  note_closed_ports(run, journal, notes);
+  for (const std::pair<NodeId, NodeId>& link : journal.failed_handshakes) {
+    const auto is_on_link = [&](const traffic::Exchange& e) {
+      return std::pair(e.caller, e.callee) == link;
+    };
+    notes.push_back(note_of(
+        verdict::kUnreachableNote,
+        fmt::format("a TLS handshake of {} with {} has failed; if that client has its own trust "
+                    "store, add {} to it",
+                    service_at(run, link.first), service_at(run, link.second),
+                    external::kAuthorityFile)));
+    // A fault may break off the handshake of a client that trusts the stub.
+    notes.back().is_allowed = std::ranges::any_of(journal.shared_traffic->exchanges(), is_on_link);
+  }
+}
 
 std::vector<std::string> notes_about_unreached(const Run& run) {
   std::vector<std::string> notes;
@@ -57,13 +78,6 @@ std::vector<std::string> notes_about_unreached(const Run& run) {
   for (const auto& [host, caller] : journal.unresolved_names) {
     notes.push_back(fmt::format("{} could not resolve {}; to answer it, add `{}` to `groups`",
                                 service_at(run, caller), host, stub_entry_for(host)));
-  }
-  note_closed_ports(run, journal, notes);
-  for (const auto& [caller, stub] : journal.failed_handshakes) {
-    notes.push_back(
-        fmt::format("a TLS handshake of {} with {} has failed; if that client has its own trust "
-                    "store, add {} to it",
-                    service_at(run, caller), service_at(run, stub), external::kAuthorityFile));
   }
   return notes;
 }

@@ -5,9 +5,13 @@
 #include <vector>
 
 #include "sim/run/run.h"
+#include "sim/verdict/notes.h"
 
 namespace seedbed::detail {
 
 std::vector<std::string> notes_about_unreached(const Run& run);
+
+/// Adds the services of the scenario that a caller could never use.
+void note_unreachable(const Run& run, std::vector<verdict::Note>& notes);
 
 }  // namespace seedbed::detail

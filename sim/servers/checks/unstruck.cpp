@@ -11,8 +11,10 @@
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/scenario/forms/aliases.h"
 #include "sim/servers/faults/server_faults.h"
+#include "sim/servers/node/hold_list.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/node/server_journal.h"
+#include "sim/servers/spec/application.h"
 #include "sim/verdict/rules.h"
 
 namespace seedbed::detail {
@@ -73,9 +75,25 @@ std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJo
   return duties;
 }
 
+/// Returns the first hold that this fault lists and has not made, or "".
+static std::string missing_hold(const Run& run, std::size_t fault) {
+  external::SwitchOptions listed;
+  read_hold_list(run.chaos().records().at(fault).exact->own.get<SwitchOptions>().switches, listed);
+  const ServerJournal journal = server_journal(run.world());
+  for (const std::string& name : listed.names.value_or(std::vector<std::string>{})) {
+    const auto is_it = [&](const races::Switch& made) {
+      return made.fault == fault && (made.name == name || made.name.starts_with(name + " #"));
+    };
+    if (std::ranges::none_of(journal.races.switches, is_it)) return name;
+  }
+  return "";
+}
+
 std::map<std::string, std::string> request_fault_duties(const Run& run) {
   std::map<std::string, std::string> duties;
-  for (const verdict::Disturbance& fault : disturbances_of(run).faults) {
+  const verdict::Disturbances record = disturbances_of(run);
+  for (std::size_t i = 0; i < record.faults.size(); ++i) {
+    const verdict::Disturbance& fault = record.faults[i];
     if (fault.subject.empty() || !fault.is_written ||
         run.scenario().chaos[fault.entry].id.starts_with("swarm-"))
       continue;
@@ -90,7 +108,14 @@ std::map<std::string, std::string> request_fault_duties(const Run& run) {
     const auto duty =
         duties.try_emplace(fmt::format(fmt::runtime(what), fault.name, fault.subject),
                            fmt::format(fmt::runtime(miss), fault.name, fault.subject));
-    if (fault.has_struck) duty.first->second.clear();
+    std::string& why_unmet = duty.first->second;
+    if (!fault.has_struck || why_unmet.empty()) continue;
+    const std::string hold = fault.kind == &kHoldThreads ? missing_hold(run, i) : "";
+    why_unmet =
+        hold.empty()
+            ? ""
+            : fmt::format("the hold `{}` never occurred; the code may have changed, so remove it",
+                          hold);
   }
   return duties;
 }
@@ -114,6 +139,23 @@ std::string why_episode_is_incomplete(const Run& run, std::size_t entry) {
     return "";
   const std::string why = why_entry_missed(run, entry);
   return why.empty() ? "" : fmt::format("episode {} was not injected: {}", step.episode, why);
+}
+
+void note_unused_commands(const Scenario& scenario, std::vector<verdict::Note>& notes) {
+  const auto has_own_command = [](const ServiceSpec& s) { return s.command || s.container; };
+  if (!scenario.application ||
+      !std::ranges::all_of(scenario.application->services, has_own_command))
+    return;
+  const auto note = [&](std::string_view key, std::string_view instead) {
+    notes.push_back(note_of(
+        verdict::kUnusedNote,
+        fmt::format(
+            "`with.{}` has no effect, because no service runs `with.command`; use `{}` in `groups`",
+            key, instead)));
+  };
+  const auto with = bind_parameters<servers::Parameters>(scenario.parameters);
+  if (with.install) note("install", "install");
+  if (with.ready) note("ready", "healthcheck");
 }
 
 std::vector<std::string> notes_on_unstruck(const Run& run) {

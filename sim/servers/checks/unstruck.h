@@ -8,6 +8,7 @@
 #include "sim/run/run.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/verdict/application.h"
+#include "sim/verdict/notes.h"
 
 namespace seedbed::detail {
 
@@ -21,5 +22,7 @@ std::string why_entry_missed(const Run& run, std::size_t entry);
 std::string why_episode_is_incomplete(const Run& run, std::size_t entry);
 /// Names the episodes and faults that never struck, unless a check does so.
 std::vector<std::string> notes_on_unstruck(const Run& run);
+
+void note_unused_commands(const Scenario& scenario, std::vector<verdict::Note>& notes);
 
 }  // namespace seedbed::detail

@@ -257,17 +257,6 @@ void settle_application(const Cursor& root, Draft& draft) {
     root.nearest("with")
         .nearest("setup_timeout")
         .key_error("requires services, in `groups` or `compose`");
-  const auto has_own_command = [](const ServiceSpec& each) {
-    return each.command || each.container;
-  };
-  if (s.application && std::ranges::all_of(s.application->services, has_own_command)) {
-    for (const auto& [key, own] : {std::pair{"install", "install"}, {"ready", "healthcheck"}}) {
-      if (root.nearest("with").node().find(key) == nullptr) continue;
-      s.warnings.push_back(fmt::format(
-          "with.{}: has no effect, because no service runs `with.command`; use `{}` in `groups`",
-          key, own));
-    }
-  }
   for (const ChaosEntry& entry : s.chaos) {
     s.watches_points |= std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
   }

@@ -300,11 +300,10 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
                          history_value(command));
   const bool may_hang =
       invocation.is_killed && command.runs_under_faults() && !invocation.output.is_endless();
-  // An `anytime_` command may be a monitor, which has done its work by not failing for long.
   const Duration lifetime = now - (invocation.deadline - config_->suite->timeout);
   const Duration load = now - server_journal(ctx).phases.faults_began_at;
-  if (may_hang && command.kind == Kind::kAnytime && lifetime * 2 >= load)
-    ++tests.commands[command.name].finished;
+  tests.commands[command.name].has_hung |=
+      may_hang && (now >= invocation.deadline || lifetime * 2 >= load);
   if (may_hang && now < invocation.deadline) return;  // An `eventually_` command has killed it.
   if (may_hang && may_never_end(command)) return;
   if (!may_hang) {

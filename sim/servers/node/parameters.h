@@ -13,8 +13,9 @@
 
 namespace seedbed::servers {
 
-enum class Exits : std::uint8_t { kAllow, kForbid };
+enum class Exits : std::uint8_t { kAllow, kForbid, kAuto };
 constexpr std::string_view name_of(Exits exits) {
+  if (exits == Exits::kAuto) return "auto";
   return exits == Exits::kAllow ? "allow" : "forbid";
 }
 
@@ -50,7 +51,7 @@ struct Parameters {
   bool shuffle = false;
   std::uint32_t memory = 2'048;
   Duration cpu_limit = 60_s;  // Some servers compute for a long time when they start.
-  Exits exits = Exits::kAllow, server_errors = Exits::kAllow, leaks = Exits::kAllow;
+  Exits exits = Exits::kAuto, server_errors = Exits::kAuto, leaks = Exits::kAuto;
   Serving serving = Serving::kAll;
   CommandLine install;
   CommandLine ready;
@@ -118,8 +119,9 @@ struct Parameters {
       " | true");
     p("memory", memory, "memory limit per process, in MiB", 16U, 1'048'576U, kNotDrawn);
     p("exits", exits,
-      "whether a server may exit by itself; with `forbid`, every exit fails the check `no_crash`",
-      Exits::kAllow, Exits::kForbid, kNotDrawn);
+      "whether a server may exit by itself; `no_crash` fails at every exit with `forbid`, and with "
+      "`auto` at one that neither the boot nor a fault explains",
+      Exits::kAllow, Exits::kAuto, kNotDrawn);
     p("serving", serving,
       "which servers must serve clients after the faults: `all`, or `any` if some correctly "
       "refuse requests, as followers may",
@@ -252,12 +254,14 @@ struct Parameters {
       "whether syncs take no time once a recovery has lasted for a second; a swarm sets it if "
       "it has chosen `disk.sync`",
       kNotDrawn);
-    p("leaks", leaks, "whether resources that grow with repeated faults cause a note or a failure",
-      Exits::kAllow, Exits::kForbid, kNotDrawn);
+    p("leaks", leaks,
+      "resources that grow with repeated faults fail a run, unless this is `allow`; with `forbid`, "
+      "a swarm must also look for them",
+      Exits::kAllow, Exits::kAuto, kNotDrawn);
     p("server_errors", server_errors,
-      "whether a server error or a database deadlock that no fault explains causes a note or a "
-      "failure",
-      Exits::kAllow, Exits::kForbid, kNotDrawn);
+      "a server error or a database deadlock that no fault explains fails a run, unless this is "
+      "`allow`; `forbid` also applies to adapters, and demands a response that could show one",
+      Exits::kAllow, Exits::kAuto, kNotDrawn);
     declare_words(p, "expected_errors", expected_errors, WordList::kTexts,
                   "statuses that `server_errors` accepts without a fault, each with an optional "
                   "route, such as `40P01` or `GET /ready 503`");

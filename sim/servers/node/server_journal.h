@@ -136,7 +136,6 @@ struct PhaseState {
 struct ServerJournal {
   std::vector<ServerRecord> servers;  // The initial servers and the spares, in order.
   bool is_single_test = false;        // See `with.test`.
-  bool forbids_exits = false;
   bool needs_all_to_serve = true;
   bool has_brief_audits = false;
   bool ends_early = false, audits_episodes = false, is_audit_repeatable = true;

@@ -91,7 +91,6 @@ void Server::on(Context& ctx, const Relaunch&) {
   actions_.clear();
   commands_.clear();
   ServerJournal& journal = server_journal(ctx);
-  journal.forbids_exits = parameters_.exits == Exits::kForbid;
   journal.ends_early = parameters_.ends_early;
   journal.is_single_test = parameters_.test;
   journal.has_brief_audits = parameters_.ends_early && parameters_.brief_audits;

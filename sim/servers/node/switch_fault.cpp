@@ -8,6 +8,7 @@
 #include "sim/interfaces/adapter.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/servers/faults/server_faults.h"
+#include "sim/servers/node/hold_list.h"
 #include "sim/servers/node/host.h"
 #include "sim/servers/node/server_journal.h"
 #include "sim/world/world.h"
@@ -37,21 +38,6 @@ constexpr FaultField kHoldThreadsFields[] = {
     {"holds", kOwnOption<&SwitchOptions::switches>, false,
      "the only holds to make, with commas between them, or `none` (default: random ones)"}};
 
-/// Reads items such as "lock in sell+0x4a #3" and "before write #2 for 5ms".
-void read_list(const std::string& list, external::SwitchOptions& options) {
-  if (list.empty()) return;
-  options.names.emplace();
-  std::istringstream items(list);
-  for (std::string item; std::getline(items >> std::ws, item, ',');) {
-    item.erase(item.find_last_not_of(' ') + 1);
-    const std::size_t at = item.rfind(" for ");
-    const auto length = at == item.npos ? std::nullopt : parse_duration(item.substr(at + 5)).value;
-    options.names->push_back(length ? item.substr(0, at) : item);
-    options.lengths.push_back(length.value_or(Duration{}).count());
-  }
-}
-
-/// The first process of a node runs its program, unless it is a client with an adapter.
 void notify_program(World& world, NodeId n) {
   if (!world.is_up(n)) return;
   const bool is_first = dynamic_cast<const servers::Host*>(world.process(n)) != nullptr;
@@ -66,7 +52,7 @@ void start_holds(World& world, Firing& firing, external::SwitchOptions options,
   if (firing.record.on.empty()) return;
   firing.exact.by = {Duration(options.hold), Duration(options.hold)};
   const std::string& list = firing.exact.own.get<SwitchOptions>().switches;
-  read_list(list, options);
+  read_hold_list(list, options);
   constexpr std::size_t kLongestDetail = 200;
   firing.record.detail = list.empty()                   ? anywhere
                          : list.size() > kLongestDetail ? list.substr(0, kLongestDetail) + "..."

@@ -34,6 +34,7 @@ struct AssertionRecord {
 
 struct CommandRecord {
   std::uint64_t started = 0, finished = 0;
+  bool has_hung = false;  // It was killed at its timeout, or after half of the drivers' time.
   std::string why_not_run = "the seed did not choose it";
   std::string why_undecided = {};  // Only a built-in check can end so.
 

@@ -170,14 +170,8 @@ class Journal final : public ExperimentJournal {
       lines += fmt::format("{} (excluded by `without` in `swarm`)\n", fmt::join(dropped_, ", "));
     if (rows_.size() >= kMostRows)
       lines += fmt::format("further points (a sweep is limited to {} experiments)\n", kMostRows);
-    if (!pilot_.audit_failure.empty()) {
-      lines += fmt::format(
-          "load after an audit (in the pilot run, {}; that is a bug unless the final commands "
-          "change what they check, so set `with.repeat_audit` to `always` or `never`)\n",
-          pilot_.audit_failure);
-    } else if (!pilot_.is_audit_repeatable && can_repeat_workload(scenario_)) {
+    if (!pilot_.is_audit_repeatable && can_repeat_workload(scenario_))
       lines += "load after an audit (it needs `with.repeat_audit: always`)\n";
-    }
     if (external::libdw() == nullptr)
       lines += "points that differ only in their stacks (they need the library libdw)\n";
     return lines;
@@ -187,6 +181,14 @@ class Journal final : public ExperimentJournal {
   std::string pilot_failure() const override {
     const bool is_promised = has_random_schedule(scenario_, 0) && !dropped_.contains("crash");
     return is_promised && !rows_.empty() ? pilot_.failed_check : "";
+  }
+
+  std::string doubt() const override {
+    if (pilot_.audit_failure.empty()) return "";
+    return fmt::format(
+        "continued after an audit (in the pilot run, {}; that is a bug unless the final commands "
+        "change what they check, so set `with.repeat_audit` to `always` or `never`)",
+        pilot_.audit_failure);
   }
 
  private:

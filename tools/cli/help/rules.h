@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/verdict/notes.h"
 #include "sim/verdict/rules.h"
 #include "tools/cli/help/catalogue.h"
 
@@ -31,6 +32,9 @@ inline std::string reference_of_checks() {
       {verdict::kHistory,
        "These rules decide each check of the clients' history, such as `linearizable`."},
       {verdict::kInvariant, "These rules decide each invariant of a protocol model."},
+      {verdict::kNote,
+       "A note that reports bad news becomes a check with the name of its type, unless `allow` "
+       "lists that type or another check has failed."},
       {verdict::kRecoveryOfCommands, "These rules decide `recovery` for the workload `commands`."},
       {verdict::kSchedule, "Each step of a written `schedule` can be taken."},
       {verdict::kSimulation, "Real programs do only what Seedbed simulates."},

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/text.h"
+#include "sim/run/evaluation/checks.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
 
@@ -63,6 +64,10 @@ std::string render_checks(const Run& run, const Result& result) {
   return text + render_not_checked(result.not_checked);
 }
 
+std::string remark_on_turned_off(const std::vector<std::string>& checks) {
+  return shown(fmt::format("`check:` has turned off {}", fmt::join(checks, ", ")));
+}
+
 std::string render_summary(const Run& run, const Result& r) {
   std::string text = styled(r.verdict, r.verdict == Verdict::kPass   ? "PASS"
                                        : r.verdict == Verdict::kFail ? "FAIL"
@@ -70,6 +75,12 @@ std::string render_summary(const Run& run, const Result& r) {
   if (r.first_violation) {
     text += fmt::format("  {} at {}", r.first_violation->check, to_text(r.first_violation->at));
   }
+  std::vector<std::string> turned_off;
+  for (const NotChecked& check : r.not_checked) {
+    if (check.reason == kNotListedReason) turned_off.push_back(check.name);
+  }
+  if (r.verdict == Verdict::kPass && r.as_expected && !turned_off.empty())
+    text += "  " + remark_on_turned_off(turned_off);
   const std::vector<std::string> wanted = run.scenario().expected_violations();
   if (wanted.empty()) return text;
   if (r.as_expected) return text + ", as expected";

@@ -17,5 +17,7 @@ std::string render_not_checked(std::vector<NotChecked> checks, std::size_t most_
 std::string render_checks(const Run& run, const Result& result);
 /// One line with the verdict and the first violation.
 std::string render_summary(const Run& run, const Result& result);
+/// Qualifies a pass.
+std::string remark_on_turned_off(const std::vector<std::string>& checks);
 
 }  // namespace seedbed::cli

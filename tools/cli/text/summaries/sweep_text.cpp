@@ -11,6 +11,8 @@
 #include "tools/cli/text/changed_parameters.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
+#include "sim/run/evaluation/checks.h"
+#include "tools/cli/text/verdict_text.h"
 
 namespace seedbed::cli {
 
@@ -114,6 +116,12 @@ std::vector<std::string> remarks_of(const SweepReport& report) {
                                   scenario.name, wanted, others ? " and nothing else" : ""));
     break;
   }
+  std::vector<std::string> turned_off;
+  for (const CheckCoverage& check : summary.checks()) {
+    if (check.evaluated == 0 && check.reason == kNotListedReason) turned_off.push_back(check.name);
+  }
+  if (!turned_off.empty() && summary.total().pass > 0 && verdict_of(report) == Verdict::kPass)
+    remarks.push_back(remark_on_turned_off(turned_off));
   if (report.interrupted) remarks.emplace_back("interrupted");
   if (std::string extent = extent_text(report); !extent.empty()) remarks.push_back(extent);
   if (const auto& cut_off = summary.stragglers(); !cut_off.empty()) {

@@ -1,0 +1,1 @@
+../refusing/api.py
