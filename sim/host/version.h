@@ -3,6 +3,6 @@
 
 namespace seedbed::host {
 
-inline constexpr const char* kVersion = "0.8.0";
+inline constexpr const char* kVersion = "0.9.0";
 
 }  // namespace seedbed::host

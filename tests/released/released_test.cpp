@@ -142,7 +142,7 @@ INSTANTIATE_TEST_SUITE_P(Releases, ReleasedLong, ::testing::ValuesIn(releases_wi
 TEST(Releases, EachHasItsOwnNumberAndItsNotes) {
   const std::string list = slurp(source_dir() + "/cmake/releases.txt");
   EXPECT_EQ(list.find(fmt::format("\n{} ", host::kVersion)), list.npos) << "raise kVersion";
-  const std::string notes = slurp(source_dir() + "/tools/guides/upgrading.md");
+  const std::string notes = slurp(source_dir() + "/tools/guides/changelog.md");
   EXPECT_NE(notes.find(fmt::format("\n## {}\n", host::kVersion)), notes.npos);
   EXPECT_TRUE(seedbed("--version").out.starts_with(fmt::format("seedbed {}", host::kVersion)));
 }
