@@ -29,5 +29,7 @@ enum class PairIdentifiers : char {
 
 /// A check of the workload exits with this if it cannot decide. Its last line says why.
 inline constexpr int kUndecidedExitCode = 75;
+/// This machine lacks the library that the last line names, so the run cannot go on.
+inline constexpr int kMissingLibraryExitCode = 76;
 
 }  // namespace seedbed::detail

@@ -322,8 +322,10 @@ void CommandRunner::on_end(Context& ctx, const Invocation& invocation, int statu
   }
   std::vector<std::string> output = invocation.output.excerpt();
   std::erase_if(output, is_sdk_banner);
-  const bool is_undecided = WIFEXITED(status) && WEXITSTATUS(status) == detail::kUndecidedExitCode;
-  if (command.is_built_in && is_undecided && !output.empty()) {
+  const int own_code =
+      command.is_built_in && WIFEXITED(status) && !output.empty() ? WEXITSTATUS(status) : 0;
+  if (own_code == detail::kMissingLibraryExitCode) throw external::NotSimulated(output.back());
+  if (own_code == detail::kUndecidedExitCode) {
     tests.commands[command.name].why_undecided = output.back();
     return;
   }

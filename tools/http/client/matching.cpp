@@ -8,9 +8,11 @@
 
 #include "sim/servers/conversation/patterns.h"
 #include "sim/servers/conversation/text.h"
+#include "tools/http/client/required_library.h"
 
-#define SEEDBED_PCRE(function) SEEDBED_FROM(conversation::kPcre, pcre2_##function##_8)
-#define SEEDBED_XML(function) SEEDBED_FROM(conversation::kXml, function)
+#define SEEDBED_PCRE(function) \
+  SEEDBED_FROM(RequiredLibrary{conversation::kPcre}, pcre2_##function##_8)
+#define SEEDBED_XML(function) SEEDBED_FROM(RequiredLibrary{conversation::kXml}, function)
 
 namespace seedbed::http {
 

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <system_error>
 
-#include "sim/os/shared_library.h"
+#include "tools/http/client/required_library.h"
 #include "tools/http/fields.h"
 
 #define SEEDBED_CURL(function) SEEDBED_FROM(kCurl, curl_##function)
@@ -16,9 +16,9 @@ namespace seedbed::http {
 
 namespace {
 
-constexpr external::SharedLibrary kCurl = {
-    {"libcurl.so.4", "libcurl-gnutls.so.4"},
-    "the workload `http` needs libcurl; install it with: apt-get install libcurl4"};
+constexpr RequiredLibrary kCurl = {
+    {{"libcurl.so.4", "libcurl-gnutls.so.4"},
+     "the workload `http` needs libcurl; install it with: apt-get install libcurl4"}};
 
 CURLM* all_transfers() {
   static CURLM* const multi = SEEDBED_CURL(multi_init)();
