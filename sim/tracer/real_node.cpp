@@ -293,11 +293,6 @@ void RealNode::fail_syncs(int error) {
   });
 }
 
-void RealNode::make_durable() {
-  add_input("durable", 0);
-  perform([](Body& body) { body.machine.disk().end_sync(body.machine.disk().begin_sync({})); });
-}
-
 std::vector<std::string> RealNode::recreate_container() {
   add_input("recreate", 0);
   body();  // It has the result.

@@ -135,8 +135,6 @@ class RealNode {
   void synced(int sync);
   /// Ends all syncs in progress with this errno. Their pages become clean but not durable.
   void fail_syncs(int error);
-  /// Makes all that was written durable at once.
-  void make_durable();
   /// Undoes the changes to an image outside its mounts, and returns the files that are lost. No
   /// program may be running.
   std::vector<std::string> recreate_container();

@@ -55,7 +55,6 @@ struct Parameters {
   Serving serving = Serving::kAll;
   CommandLine install;
   CommandLine ready;
-  bool durable_warmup = true;
   CommandLine disk;
   CommandLine project;
   Addresses addresses = Addresses::kLoopback;
@@ -208,9 +207,6 @@ struct Parameters {
     p("ready", ready,
       "a health check that runs on each server; when it has passed on all, the programs skip the "
       "rest of the warm-up");
-    p("durable_warmup", durable_warmup,
-      "whether everything that was written during the warm-up becomes durable at its end",
-      kNotDrawn);
     declare_words(p, "disk", disk, WordList::kNodeFolders,
                   "folders that are on each server's disk besides /data, such as /var/lib/mysql");
     declare_words(p, "project", project, WordList::kHostFolder,

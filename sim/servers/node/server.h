@@ -46,10 +46,9 @@ struct SlowPointEnded {
 class Server final
     : public HostProcess<Server, Terminate, Terminated, Relaunch, WarmupEnded, HealthCheckDue,
                          GracePeriodEnded, detail::StopGracefully, detail::Upgrade,
-                         detail::LateEndOfWarmup, detail::CheckHealthAgain, detail::StallThread,
-                         detail::EndOfStall, detail::RunAction, detail::DamageFile,
-                         detail::CountUsage, SlowPointEnded, races::SwitchThreads,
-                         detail::RunClusterCommand, ClusterCommandDue>,
+                         detail::CheckHealthAgain, detail::StallThread, detail::EndOfStall,
+                         detail::RunAction, detail::DamageFile, detail::CountUsage, SlowPointEnded,
+                         races::SwitchThreads, detail::RunClusterCommand, ClusterCommandDue>,
       public Host,
       public ObservedProgram {
  public:
@@ -67,7 +66,6 @@ class Server final
   void on(Context& ctx, const detail::StopGracefully& m);
   void on(Context& ctx, const GracePeriodEnded&);
   void on(Context& ctx, const detail::Upgrade& m);
-  void on(Context& ctx, const detail::LateEndOfWarmup&);
   void on(Context& ctx, const detail::CheckHealthAgain&);
   void on(Context& ctx, const detail::StallThread&);
   void on(Context& ctx, const detail::EndOfStall&);

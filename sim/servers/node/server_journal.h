@@ -157,7 +157,6 @@ struct ServerJournal {
   Time request_struck_at;                          // When a fault last met its request.
   std::set<std::pair<NodeId, NodeId>> links;       // The first has sent a packet to the second.
   std::string shared_volumes;                      // Their real folder.
-  bool has_spared_shared_volume = false;           // A node with one has lost its power.
   std::optional<std::uint64_t> authority;          // The seed of the run's certificate authority.
   std::map<std::string, NodeId> unresolved_names;  // The first few, each with a node that asked.
   std::set<std::pair<NodeId, NodeId>> failed_handshakes;  // The caller and the stub.
@@ -175,8 +174,6 @@ struct ServerJournal {
 };
 
 namespace detail {
-/// Tells a server that the last one has become available after the end of the warm-up.
-struct LateEndOfWarmup {};
 /// Tells a server to run its health check until it passes once more.
 struct CheckHealthAgain {};
 }  // namespace detail

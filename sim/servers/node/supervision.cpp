@@ -44,9 +44,6 @@ void Server::start(Context& ctx, const Recovered&) {
     if (record.image.starts_with('/'))
       record.image.erase(0, record.image.rfind('/', record.image.rfind('#')) + 1);
   }
-  // A node boots again only after a power failure.
-  if (service_.container && service_.container->root.has_shared_volume())
-    server_journal(ctx).has_spared_shared_volume |= ctx.true_now() > Time{};
   has_completed_ = server_journal(ctx).of(ctx.self()).has_completed;
   // The machine must exist for the packets that arrive while the server waits for others.
   if (awaits_dependencies(ctx) || has_completed_) {
@@ -168,10 +165,6 @@ void Server::fail_boot(Context& ctx, BootState::Failure failure) const {
   if (!cluster_.application->is_awaited) throw CannotRun(failure.message);
   failure.node = ctx.self();
   server_journal(ctx).boot.failure = std::move(failure);
-}
-
-void Server::on(Context& ctx, const detail::LateEndOfWarmup&) {
-  if (parameters_.durable_warmup) ProgramNode(ctx)->make_durable();
 }
 
 // --- Stalls
