@@ -1,5 +1,5 @@
-# Generates a forwarding header for each line of moved_headers.txt, so that every header of an earlier
-# release can still be included. They are installed, and other projects get them with seedbed::headers.
+# Generates a forwarding header for each line of moved_headers.txt, so that those headers of earlier
+# releases can still be included. They are installed, and other projects get them with seedbed::headers.
 set(seedbed_moved_headers ${PROJECT_BINARY_DIR}/include)
 seedbed_watch(${CMAKE_CURRENT_LIST_DIR}/moved_headers.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/moved_headers.txt moves REGEX "^[^#]")
