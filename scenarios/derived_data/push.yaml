@@ -9,4 +9,4 @@ with: { push: true, poll_interval: 1s }
 nodes: 5
 duration: 30s
 workload: { kind: kv, clients: 4, rate: 50/s, keys: 20 }
-chaos: [{ at: 10s, cut: [n3, n5], for: 3s }]
+chaos: [{ at: 10s, cut: [n4, n5], for: 3s }]
