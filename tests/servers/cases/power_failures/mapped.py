@@ -1,5 +1,8 @@
 """Stores notes in a mapped file, which `mprotect` has made writable. It syncs them only with $SYNC."""
-import ctypes, http.server, mmap, os
+import ctypes
+import http.server
+import mmap
+import os
 
 SIZE = 4096
 file = os.open("notes", os.O_RDWR | os.O_CREAT)

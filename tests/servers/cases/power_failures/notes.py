@@ -1,5 +1,7 @@
 """A store of notes: POST /notes/ID adds one, and GET /notes/ID finds it. $BUG selects one defect."""
-import http.server, json, os
+import http.server
+import json
+import os
 
 BUG = os.environ.get("BUG", "")
 os.chdir(os.environ.get("FOLDER", "."))
