@@ -14,6 +14,9 @@ def pass_on(order):
 listener = socket.create_server(("", 8080))
 while True:
     with listener.accept()[0] as client:
-        if request := client.recv(4096).decode():
+        request = ""
+        while "\r\n\r\n" not in request and (part := client.recv(4096)):
+            request += part.decode()
+        if "\r\n\r\n" in request:
             pass_on(request.split()[1].split("/")[-1])
             client.sendall(b"HTTP/1.1 204 No Content\r\n\r\n")
