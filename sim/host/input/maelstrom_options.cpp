@@ -146,8 +146,10 @@ std::string chaos_lines(const MaelstromOptions& o, const Cluster& cluster) {
   }
   // Maelstrom's first partition begins as soon as the nodes are set up.
   const Duration from = std::min(10_ms + latency_of(o) * 4, 500_ms * std::int64_t{o.time_limit});
+  // It is optional, because the nodes of a workload such as unique-ids need no messages.
   std::string text =
-      fmt::format("chaos:\n  - from: {}\n    gap: {}\n    one_of:\n", to_text(from), length);
+      fmt::format("chaos:\n  - from: {}\n    gap: {}\n    optional: true\n    one_of:\n",
+                  to_text(from), length);
   for (const std::string_view shape : shapes) {
     text += fmt::format("      - {{ {}, for: {} }}\n", shape, length);
   }
