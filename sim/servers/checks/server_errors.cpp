@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "sim/base/text.h"
@@ -59,6 +60,28 @@ std::vector<const traffic::Exchange*> errors_of_services(const Run& run,
   return errors;
 }
 
+/// One of several instances may be a standby, which declines with 503, or need not serve at all.
+/// `recovery` decides that. An error between two of its successes is no such case.
+void omit_idle_instances(const Run& run, const ServerJournal& journal,
+                         std::vector<const traffic::Exchange*>& errors) {
+  const Scenario& s = run.scenario();
+  std::map<std::pair<NodeId, std::string_view>, Range<Time>> serving;
+  for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
+    if (!e.is_served()) continue;
+    serving.try_emplace({e.callee, e.route}, Range<Time>{e.sent_at, e.sent_at}).first->second.max =
+        e.sent_at;
+  }
+  const bool is_one_enough =
+      s.promise.serving ? s.promise.serving == PromisedServers::kAny : !journal.needs_all_to_serve;
+  std::erase_if(errors, [&](const traffic::Exchange* e) {
+    const std::uint32_t instances = s.application ? s.application->of(e->callee)->count : s.nodes;
+    if (instances == 1 || e->is_deadlock() || (e->status != "503" && !is_one_enough)) return false;
+    const auto period = serving.find({e->callee, e->route});
+    return period == serving.end() || e->sent_at < period->second.min ||
+           e->sent_at > period->second.max;
+  });
+}
+
 Violation violation_of_error(const Run& run, const traffic::Exchange& e) {
   constexpr std::size_t kLongestGist = 160;
   const std::string callee = service_at(run, e.callee);
@@ -87,6 +110,9 @@ verdict::Decision decide_server_errors(const Run& run) {
   for (const std::string& text : expected_errors(run.scenario()))
     std::erase_if(errors,
                   [expected = ExpectedError(text)](auto* e) { return expected.matches(*e); });
+  if (bind_parameters<servers::Parameters>(run.scenario().parameters).server_errors !=
+      servers::Exits::kForbid)
+    omit_idle_instances(run, journal, errors);
   verdict::Evidence evidence = {.disturbances = disturbances_of(run)};
   verdict::Responses& seen = evidence.responses;
   for (const traffic::Exchange* e : errors)
