@@ -139,8 +139,10 @@ TEST(Walk, ItsFaultsCanBeWrittenDownExactly) {
     listed->workload->listed = done.operations;
     Simulation original(walking(seed, {exact}));
     Simulation again(listed);
-    original.to(Time{} + done.duration - 1_ns);
-    again.to(Time{} + done.duration - 1_ns);
+    for (Simulation* run : {&original, &again}) {
+      run->wake_at(Time{} + done.duration - 1_ns);  // Otherwise it ends with its next event.
+      run->to(Time{} + done.duration - 1_ns);
+    }
     for (NodeId n{1}; n.value <= 3; ++n.value) {
       EXPECT_EQ(again.world().digest(n), original.world().digest(n)) << "seed " << seed;
     }

@@ -210,14 +210,14 @@ TEST(Decoders, AStatementWithWithHasItsRouteInEveryLengthAndRelease) {
            "WITH orders AS (SELECT * FROM orders) SELECT * FROM orders",
            "WITH a AS (SELECT '" + std::string(5'000, 'x') + "') SELECT * FROM a, orders",
            "WITH a AS (SELECT 1_000 WHERE '1' IS JSON) SELECT * FROM (SELECT * FROM Orders), a",
-           "WITH a AS (TABLE b) MERGE INTO orders USING a ON true WHEN MATCHED THEN UPDATE SET n = "
-           "1 "
-           "RETURNING merge_action()",
+           std::string("WITH a AS (TABLE b) MERGE INTO orders USING a ON true WHEN MATCHED THEN ") +
+               "UPDATE SET n = 1 RETURNING merge_action()",
            "WITH RECURSIVE a(n) AS (SELECT 1 UNION SELECT n FROM b), b AS (TABLE a) TABLE orders",
            "WITH a AS (SELECT id FROM jobs FOR UPDATE SKIP LOCKED) DELETE FROM ONLY \"orders\"",
            "WITH a AS MATERIALIZED (INSERT INTO s.orders VALUES (1)) UPDATE b SET n = 1",
-           "WITH a AS (SELECT extract(day FROM d), x IS DISTINCT FROM y FROM unnest($1) WITH "
-           "ORDINALITY AS u(d, n) ORDER BY d, n) SELECT * FROM (a JOIN orders USING (id))"})
+           std::string("WITH a AS (SELECT extract(day FROM d), x IS DISTINCT FROM y FROM ") +
+               "unnest($1) WITH ORDINALITY AS u(d, n) ORDER BY d, n) SELECT * FROM (a JOIN orders "
+               "USING (id))"})
     EXPECT_EQ(route_of_sql(sql), "WITH orders") << sql;
   EXPECT_EQ(route_of_sql("WITH a AS (SELECT 1) TABLE a; DELETE FROM orders"), "WITH");
   EXPECT_EQ(route_of_sql("WITH a AS (SELECT 1))) , (FROM"), "WITH");

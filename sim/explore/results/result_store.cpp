@@ -241,7 +241,8 @@ void ResultStore::read_journal(SweptScenario& s) {
   s.pilot = value_of("pilot " + s.name);
   s.journal = {value_of("recording " + s.name), decode_experiments(value_of("inherited " + s.name)),
                decode_experiments(value_of("experiments " + s.name)),
-               value_of("omissions " + s.name), value_of("failure " + s.name), value_of("doubt " + s.name)};
+               value_of("omissions " + s.name), value_of("failure " + s.name),
+               value_of("doubt " + s.name)};
   s.journal.earlier_failures = decode_failed_runs(value_of("replays " + s.name));
   std::istringstream known(value_of("known " + s.name)), accepted(value_of("accepted " + s.name));
   for (std::string word; known >> word;) s.journal.known.insert(number(word, 16));

@@ -206,7 +206,8 @@ std::vector<std::string> unmet_duty_lines(const SweepReport& report,
           of_scenario(report, RunRow{.job = {0, i}}), check));
     }
     if (const std::string& doubt = summary.scenarios()[i].journal.doubt; !doubt.empty())
-      lines.push_back(fmt::format("no run{} has {}", of_scenario(report, RunRow{.job = {0, i}}), doubt));
+      lines.push_back(
+          fmt::format("no run{} has {}", of_scenario(report, RunRow{.job = {0, i}}), doubt));
     if (report.until_tried && untried_experiments(summary, i) > 0) {
       lines.push_back(fmt::format("no run{} has tried {} of the experiments (allow more time)",
                                   of_scenario(report, RunRow{.job = {0, i}}),
