@@ -51,15 +51,12 @@ std::string why_healthy_too_late(const Run& run, const ServerRecord& record, Tim
                      to_text(*promised), to_text(from), to_text(record.unready_at));
 }
 
-/// A server may begin to listen only after the warm-up.
-Time end_of_boot(const Run& run, const ServerJournal& journal) {
-  Time end = journal.phases.faults_began_at;
-  for (NodeId n{1}; n.value <= run.world().initial_servers(); ++n.value) {
-    Time first = Time::never();
-    for (const auto& [port, at] : journal.of(n).first_listen) first = std::min(first, at);
-    if (first != Time::never()) end = std::max(end, first);
-  }
-  return end;
+/// A server's boot may outlast the warm-up, until it first listens or serves.
+Time end_of_boot(const ServerJournal& journal, NodeId node) {
+  const ServerRecord& record = journal.of(node);
+  Time first = record.first_served.value_or(Time::never());
+  for (const auto& [port, at] : record.first_listen) first = std::min(first, at);
+  return std::max(journal.phases.faults_began_at, first == Time::never() ? Time{} : first);
 }
 
 /// Services may restart until their dependencies are up, and a fault may make one give up.
@@ -80,7 +77,7 @@ const ServerExit* forbidden_exit_of(const Run& run, const ServerJournal& journal
       fault.reach = verdict::Disturbance::Reach::kService;
   }
   const Duration recovery = recovery_time(run).value_or(Duration{});
-  const Time booted_at = end_of_boot(run, journal);
+  const Time booted_at = end_of_boot(journal, service.node);
   const auto found = std::ranges::find_if(exits, [&](const ServerExit& exit) {
     return exit.at > booted_at &&
            !record.explain({exit.at, exit.at, false, service.node}, recovery);
