@@ -115,10 +115,10 @@ TEST_F(MaelstromBehaviour, TheFinalPollsBeginAtOffsetZero) {
   EXPECT_THAT(failure_of(result), HasSubstr("lost-write"));
 }
 
-TEST_F(MaelstromBehaviour, AnOccasionalMalformedResponseIsOnlyNoted) {
+TEST_F(MaelstromBehaviour, AnOccasionalMalformedResponseIsUnknown) {
   const Result result = run("kafka", "clients: 2, rate: 20/s", "NullForAnEmptyPoll");
-  EXPECT_EQ(failure_of(result), "");
-  EXPECT_THAT(result.notes, Contains(HasSubstr("malformed responses to `poll`")));
+  EXPECT_EQ(result.verdict, Verdict::kUnknown);
+  EXPECT_THAT(result.checks.back().note, HasSubstr("malformed responses to `poll`"));
 }
 
 TEST_F(MaelstromBehaviour, AResultOfAnotherTypeFails) {
