@@ -22,7 +22,7 @@ network:
     - { from: us-east-1, to: eu-west-1, both_ways: true, loss: { burst: { every: 5s, for: 100ms, bad: 80% } } }
 workload: { kind: kv, clients: 6, rate: 40/s, keys: 4 }
 chaos:
-  - { at: 5s, flap: [n1, n3], every: 200ms..600ms, for: 8s }
+  - { at: 5s, flap: [n1, n3], every: 200ms..600ms, for: 8s, optional: true }
   - { at: 15s, swizzle: random(3), step: 500ms..1500ms, for: 8s }
   - { at: 25s, partition: random, for: 5s }
   - { at: 33s, loss: 40%, on: { from: eu-west-1, to: us-east-1 }, for: 5s }

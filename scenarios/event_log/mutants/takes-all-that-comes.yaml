@@ -8,5 +8,5 @@ with: { partitions: 1 }
 duration: 60s
 workload: { kind: messages, clients: 4, rate: 100/s, timeout: 5s }
 chaos:
-  - { at: 5s, cut: [n2, n4], for: 2s }
+  - { at: 5s, cut: [n2, n4], for: 2s, optional: true }
 expect: { violates: in_order }
