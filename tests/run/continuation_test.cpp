@@ -100,10 +100,11 @@ TEST(Continuation, ItsEventsCountAsProgressOfTheRun) {
 TEST(Continuation, ASlowServiceFailsOnlyAgainstABound) {
   expect_diagnosis(run_drowsy(kDrowsyProtocol<20>, kClients + kBound), Liveness::kSlow,
                    "it took 20.");
-  const Result result = run_drowsy(kDrowsyProtocol<70>, kClients);
+  EXPECT_EQ(run_drowsy(kDrowsyProtocol<70>, kClients).verdict, Verdict::kUnknown);
+  const Result result = run_drowsy(kDrowsyProtocol<58>, kClients);
   EXPECT_EQ(result.verdict, Verdict::kPass) << testing::failures(result);
   EXPECT_THAT(std::ranges::find(result.checks, "recovery", &CheckResult::name)->note,
-              HasSubstr("it took 70."));
+              HasSubstr("it took 58."));
 }
 
 TEST(Continuation, AFailureThatTheLoadSustainsIsMetastable) {
@@ -232,7 +233,8 @@ TEST(Continuation, WithoutABoundAnOutageMayEndAtAnyMomentOfTheAudit) {
   const std::string load = "workload: { kind: kv, clients: 2, rate: 20/s, mix: { read: 100% } }\n";
   for (Ailing::outage = 30_s; Ailing::outage < 90_s; Ailing::outage += 2_s) {
     const Result result = run_drowsy(kAiling, load + "calm: 12s");
-    EXPECT_EQ(result.verdict, Verdict::kPass) << testing::failures(result);
+    EXPECT_EQ(result.verdict, Ailing::outage <= 60_s ? Verdict::kPass : Verdict::kUnknown)
+        << testing::failures(result);
   }
 }
 

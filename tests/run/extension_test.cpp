@@ -258,7 +258,9 @@ TEST(ServerTraffic, AStandbyTakesPartIfItsDiskOrItsStateChanges) {
 
 TEST(Promise, SaysWhetherAServerMayHaltOrBePassive) {
   const std::string all = "promise: { serving: all }";
-  EXPECT_EQ(run_plugin(kPlugin<Shipping<Backup::kHalts>>, "", 3).verdict, Verdict::kPass);
+  const std::string any = "promise: { serving: any }";
+  EXPECT_EQ(run_plugin(kPlugin<Shipping<Backup::kHalts>>, any, 3).verdict, Verdict::kPass);
+  EXPECT_EQ(run_plugin(kPlugin<Shipping<Backup::kHalts>>, "", 3).verdict, Verdict::kUnknown);
   EXPECT_EQ(run_plugin(kPlugin<Shipping<Backup::kHalts>>, all, 3).verdict, Verdict::kFail);
   EXPECT_EQ(run_plugin(kPlugin<Shipping<Backup::kStores>>, all, 3).verdict, Verdict::kFail);
 }
@@ -296,7 +298,7 @@ TEST(Incarnations, ShareNothingThroughAPointer) {
   EXPECT_EQ(run_plugin(kPlugin<Pointer>, "").verdict, Verdict::kPass);
   EXPECT_EQ(check_named(run_plugin(kPlugin<Pointer>, "", 3), "linearizable").verdict,
             Verdict::kFail);
-  EXPECT_EQ(check_named(run_plugin(kPlugin<Pointer>, kLateCrash), "linearizable").verdict,
+  EXPECT_EQ(check_named(run_plugin(kPlugin<Pointer>, kEarlyCrash), "linearizable").verdict,
             Verdict::kFail);
 }
 

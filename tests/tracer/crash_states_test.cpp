@@ -155,10 +155,12 @@ TEST(CrashStates, TheCrashOfANodeCanLeaveEachStateOfExt4) {
   for (const char* script : {"put new 5000; mv new old", "put old 1500", ": >old; put old 10",
                              "put a 10; sync a; put b 10; rm old", "put old 9000"}) {
     const Recording recording = record_script(script).recording;
-    std::set<Files> drawn = random_states(recording, true);
-    drawn.merge(random_states(recording, false));
-    for (const Files& state : final_states(recording, rules_of(detail::FileSystem::kExt4)))
-      EXPECT_TRUE(drawn.contains(state)) << script;
+    std::set<Files> missing = final_states(recording, rules_of(detail::FileSystem::kExt4));
+    const Model model(std::make_shared<const Recording>(recording), kGenericRules);
+    // A page can tear in 256 ways, so each of them is rare.
+    for (std::uint64_t bits = 0; bits < 1'000'000 && !missing.empty(); ++bits)
+      missing.erase(files_of_disk(model.state(random_crash(model, bits, bits % 8 != 0))));
+    EXPECT_EQ(missing.size(), 0U) << script;
   }
 }
 

@@ -53,14 +53,24 @@ TEST(Disturbances, LastingHarmNeverEnds) {
   EXPECT_TRUE(is_explained({{{&faults::kKill, Time{}, Time{}, kHitNodes}}}, 99_s, 99_s));
 }
 
-TEST(Disturbances, ALostOrVeryLatePacketIsABriefFault) {
+TEST(Disturbances, ALostOrVeryLatePacketOfASwarmIsABriefFault) {
   for (const Duration delay : {0_ms, 89_ms, 90_ms}) {
-    Disturbances record;
+    Disturbances record = {.is_network_a_fault = true};
     record.mishaps.add({Time{} + 10_s, {1}, {2}, delay});
     EXPECT_EQ(is_explained(record, 14_s, 15_s), delay != 89_ms);
     EXPECT_FALSE(is_explained(record, 8_s, 9_s));
     EXPECT_FALSE(is_explained(record, 16_s, 17_s));
   }
+}
+
+TEST(Disturbances, BackgroundLossExcusesOnlyARequestThatMayHaveWaitedForIt) {
+  Disturbances record;
+  record.mishaps.add({Time{} + 10_s, {1}, {2}});
+  EXPECT_TRUE(is_explained(record, 10_s, 10'090_ms));
+  EXPECT_FALSE(is_explained(record, 10_s, 10'089_ms));
+  EXPECT_FALSE(is_explained(record, 14_s, 15_s));
+  EXPECT_EQ(record.wait_for_losses({2}, Time{}, Time{} + 20_s), 1_s);
+  EXPECT_EQ(record.wait_for_losses({3}, Time{}, Time{} + 20_s), 0_s);
 }
 
 TEST(Disturbances, AFaultThatPicksMessagesExcusesOnlyThroughThem) {
@@ -75,8 +85,8 @@ TEST(Disturbances, AFaultThatPicksMessagesExcusesOnlyThroughThem) {
 TEST(Disturbances, ALostPacketExcusesNothingAtUnconnectedNodes) {
   Disturbances record = {.components = {{{1}, 1}, {{2}, 1}, {{3}, 3}}};
   record.mishaps.add({Time{}, {1}, {2}});
-  EXPECT_TRUE(record.explain({Time{}, Time{}, false, {2}}, 5_s));
-  EXPECT_FALSE(record.explain({Time{}, Time{}, false, {3}}, 5_s));
+  EXPECT_TRUE(record.explain({Time{}, Time{} + 1_s, false, {2}}, 5_s));
+  EXPECT_FALSE(record.explain({Time{}, Time{} + 1_s, false, {3}}, 5_s));
 }
 
 TEST(Disturbances, HoldsExcuseOnlyTheRequestsThatTheyDelay) {
