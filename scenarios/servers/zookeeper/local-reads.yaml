@@ -14,7 +14,9 @@ nodes: 3
 duration: 15s
 settle: 5s
 network: { latency: 1ms..5ms }
-disk: { sync: 1ms..3ms }
+# ZooKeeper does not start if a power failure loses the snapshot of its first start, which it has not
+# synced ("No snapshot found, but there are log entries"). The writeback precedes the crash.
+disk: { sync: 1ms..3ms, writeback: 5s }
 workload: { kind: kv, clients: 3, keys: 2, think: 100ms }
 chaos:
   - { at: 3500ms, delay: 300ms, on: { from: leader, to: n1 }, for: 2s }
