@@ -14,7 +14,9 @@ nodes: 3
 duration: 72s
 settle: 15s
 network: { latency: 1ms..5ms }
-disk: { sync: 1ms..3ms }
+# RabbitMQ does not boot if a power failure loses unsynced data of its first start (BOOT FAILED, with
+# {case_clause,{ok,[]}}). The writeback precedes the crash.
+disk: { sync: 1ms..3ms, writeback: 5s }
 workload: { kind: set, clients: 3, think: 500ms, reads: 1% }
 chaos:
   - { at: 63s, isolate: n1, for: 3s }
