@@ -80,7 +80,6 @@ struct FaultRecord {
   std::shared_ptr<const Fault> exact;
   /// For a fault that acts on messages or on disk operations: how many it has changed.
   std::optional<std::uint64_t> touched = {};
-  bool matched_nothing = false;  // It has ended, and its `only` has matched no message.
   /// With this value of `ChaosEntry::draws`, `exact` draws the random numbers that this fault did.
   std::uint64_t draws = 0;
 };

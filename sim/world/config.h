@@ -182,8 +182,6 @@ struct DiskConfig {
   Duration restart{
       1'000'000'000};  // until a node that a failed sync or read brought down starts again
   Duration writeback{30'000'000'000};  // until a real program's unsynced data is durable; 0: never
-  /// A real program's sync of a file does not make that file's name durable.
-  bool strict_names = false;
   /// It decides what a real program's crash leaves.
   detail::FileSystem file_system = detail::FileSystem::kGeneric;
 };

@@ -180,7 +180,6 @@ void Network::apply_overlay(const Overlay& overlay, const MessageKey& key, std::
   const bool happens = seedbed::decide(answer(bits, 0), overlay.chance);
   const std::uint64_t how_much = answer(bits, 1);
   touched_[overlay.id] += happens || overlay.kind == Overlay::Kind::kDelay;
-  has_met_[overlay.id] = true;
   switch (overlay.kind) {
     case Overlay::Kind::kLoss:
     case Overlay::Kind::kCorrupt:
@@ -293,7 +292,6 @@ std::uint32_t Network::add_cut(Cut cut) {
 
 std::uint32_t Network::add_overlay(Overlay overlay) {
   overlay.id = ++last_id_;
-  has_met_.resize(std::size_t{last_id_} + 1);
   touched_.resize(std::size_t{last_id_} + 1);
   if (squeezes(overlay)) unlimited_ = false;
   overlays_.push_back(std::move(overlay));

@@ -125,10 +125,6 @@ class Network {
   std::uint64_t touched_by(std::uint32_t id) const {
     return id < touched_.size() ? touched_[id] : 0;
   }
-  /// Whether it has met a message, even one that it then spared by chance.
-  bool has_met_message(std::uint32_t id) const {
-    return touched_by(id) > 0 || (id < has_met_.size() && has_met_[id]);
-  }
   /// Some nodes deceive others: no message is merely one that arrives.
   void expect_traitors() { handle_each_message(); }
   /// From now on the network is not calm, so every message passes through the link layer.
@@ -195,8 +191,7 @@ class Network {
   bool routed_;  // not complete: messages travel hop by hop
   std::vector<Cut> cuts_;
   std::vector<Overlay> overlays_;
-  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of an overlay, like the next.
-  mutable std::vector<bool> has_met_;
+  mutable std::vector<std::uint64_t> touched_;  // Indexed by the id of an overlay.
   std::vector<std::uint16_t> place_of_;  // by server, from 0: in which region it is
   mutable detail::Mishaps mishaps_, picked_;
   std::uint64_t tail_from_ = 0;  // No draw up to this one is in the tail of any latency.
