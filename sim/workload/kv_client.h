@@ -27,6 +27,7 @@ struct ProbeKey {
 
 struct KvAttempt {
   kv::Command command;
+  std::optional<kv::Command> postponed;  // The write that this read of a witness has replaced.
   ServerSearch search;
   Time asked_at;
   std::optional<kv::SessionId> session;  // under which it was first asked, and always is

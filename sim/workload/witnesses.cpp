@@ -8,9 +8,6 @@
 
 namespace seedbed::detail {
 
-/// Half of the keys remain writable, so that the workload still tests writes during a failover.
-Witnesses::Witnesses(std::uint32_t keys) : limit_(std::clamp(keys / 2, 1U, 16U)) {}
-
 bool Witnesses::Register::is_stale(kv::Value value) const {
   const auto written = written_until.find(value);
   return (written == written_until.end() ? Time{} : written->second) < last_write;
@@ -51,8 +48,10 @@ void Witnesses::note_crash(const History& history, Time now) {
   }
   std::ranges::sort(candidates, std::greater{});
   for (auto& [key, since] : witnesses_) since = now;
+  // Half of the keys remain writable, so that the workload still tests writes during a failover.
+  const std::size_t limit = std::clamp(keys_ / 2, 1U, 16U);
   for (const auto& [is_idle, written, key] : candidates) {
-    if (witnesses_.size() < limit_) witnesses_.emplace(key, now);
+    if (witnesses_.size() < limit) witnesses_.emplace(key, now);
   }
 }
 
@@ -67,6 +66,12 @@ kv::Command Witnesses::admit(const History& history, const kv::Command& command)
 bool Witnesses::is_stale(const History& history, kv::Key key, kv::Value value) {
   catch_up(history);
   return registers_[key].is_stale(value);
+}
+
+bool Witnesses::resumes_write(const History& history, kv::Key key, kv::Value value) {
+  if (keys_ > 1 || is_stale(history, key, value)) return false;
+  witnesses_.erase(key);
+  return true;
 }
 
 }  // namespace seedbed::detail

@@ -17,7 +17,7 @@ namespace seedbed::detail {
 class Witnesses {
  public:
   /// `keys` is the number of keys that the workload uses.
-  explicit Witnesses(std::uint32_t keys);
+  explicit Witnesses(std::uint32_t keys) : keys_(keys) {}
 
   /// Returns null if the run needs no witnesses.
   static Witnesses* of(History& history) { return std::any_cast<Witnesses>(&history.witnesses()); }
@@ -31,6 +31,9 @@ class Witnesses {
   kv::Command admit(const History& history, const kv::Command& command);
   /// Whether a register that holds `value` lacks its last acknowledged write.
   bool is_stale(const History& history, kv::Key key, kv::Value value);
+  /// Takes the result of a read that has replaced a write, and returns whether that write should
+  /// follow at once. Otherwise, frequent crashes would leave a workload of one key without writes.
+  bool resumes_write(const History& history, kv::Key key, kv::Value value);
 
  private:
   struct Register {
@@ -44,7 +47,7 @@ class Witnesses {
 
   void catch_up(const History& history);
 
-  std::size_t limit_;
+  std::uint32_t keys_;
   std::map<kv::Key, Register> registers_;
   std::map<kv::Key, Time> witnesses_;  // Each is released by a read that starts after this time.
   std::size_t completions_ = 0;        // The number of the history's completions seen so far.
