@@ -113,7 +113,21 @@ void Server::on_launch(Context& ctx) {
   ctx.after({}, Initialise{});
 }
 
+void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+  if (incidents.has_met_disk_fault) disk_error_at_ = ctx.true_now();
+}
+
+/// To exit is the safe response to a failed sync, so a supervisor then restarts the program.
 void Server::on_exit(Context& ctx, int) {
+  constexpr Duration kTimeToExit = 1_s, kTimeToRestart = 1_s;
+  if (const auto error = std::exchange(disk_error_at_, std::nullopt);
+      error && ctx.true_now() - *error <= kTimeToExit) {
+    kill(ctx);
+    ctx.cancel(init_overdue_);
+    awaits_ = Awaits::kInitOk;
+    held_.clear(), arrived_.clear();
+    return void(ctx.after(kTimeToRestart, Supervise{}));
+  }
   const std::string end = ProgramNode(ctx)->end();
   misbehaves(end, "the program " + end + own_gaps(ctx) + last_words(log_excerpt()));
 }
@@ -124,7 +138,8 @@ bool Server::is_test_over(Context& ctx) const {
 }
 
 void Server::on(Context& ctx, const Initialise&) {
-  ctx.after(kInitWithin, InitOverdue{});
+  if (!is_running()) return;
+  init_overdue_ = ctx.after(kInitWithin, InitOverdue{});
   std::string names;
   for (std::uint32_t n = 1; n <= deployment_.nodes; ++n) {
     names += fmt::format(R"({}"{}")", names.empty() ? "" : ",", ctx.names()({n}));
@@ -168,7 +183,7 @@ void Server::on_setup_response(Context& ctx, const Value& body) {
 // --- input
 
 void Server::on(Context& ctx, const Envelope& from, const Line& line) {
-  if (is_test_over(ctx)) return;
+  if (is_test_over(ctx) || !is_running()) return;
   // A message from another server was counted when it was sent.
   if (from.from.node.value > deployment_.servers + deployment_.clients) ctx.count(kServerMessages);
   const std::uint32_t sender = from.from.node.value;
@@ -189,6 +204,7 @@ void Server::deliver(Context& ctx, std::string_view line) {
 }
 
 void Server::on(Context& ctx, const Processed&) {
+  if (!is_running()) return;
   for (const std::string& line : std::exchange(arrived_, {}))
     ProgramNode(ctx)->write_stdin(line + '\n');
   run(ctx);

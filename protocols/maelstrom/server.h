@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -69,10 +70,12 @@ inline constexpr std::string_view kClientMessages = "client_messages";
 
 /// The timer that fires when the program has started, and sends it `init`.
 struct Initialise {};
+/// The timer that starts a program again after an error of its disk has made it exit.
+struct Supervise {};
 
 class Server final
     : public Process<Server, Line, Initialise, InitOverdue, programs::Wake, Processed,
-                     ProgramSynced, SyncFailed, programs::Said, WallClockJumped>,
+                     ProgramSynced, SyncFailed, programs::Said, WallClockJumped, Supervise>,
       public programs::Host,
       public ObservedProgram {
  public:
@@ -88,6 +91,7 @@ class Server final
   void on(Context& ctx, const InitOverdue&);
   void on(Context& ctx, const programs::Wake&);
   void on(Context& ctx, const Processed&);
+  void on(Context& ctx, const Supervise&) { start(ctx, ctx.durable()); }
 
   Observations observations_in(const World& world) const override;
   void describe(auto& d) const { d("given", given_)("written", written_); }
@@ -103,6 +107,7 @@ class Server final
                    bool is_launch) const override;
   void on_launch(Context& ctx) override;
   void send_traffic(Context& ctx) override;
+  void on_incidents(Context& ctx, const external::Incidents& incidents) override;
   void on_exit(Context& ctx, int status) override;
 
   bool is_test_over(Context& ctx) const;
@@ -115,6 +120,8 @@ class Server final
   Parameters parameters_;
   Deployment deployment_;
   Awaits awaits_ = Awaits::kInitOk;
+  TimerId init_overdue_;
+  std::optional<Time> disk_error_at_;  // The latest one of the running program.
   std::vector<std::string> held_;  // Requests of clients that wait for the program to be set up.
   StormLimit storm_limit_;
   std::vector<std::string> arrived_;  // Lines not yet passed to the program.
