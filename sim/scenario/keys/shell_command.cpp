@@ -82,6 +82,21 @@ class ShellScanner {
     return name.empty() || !is_capital(name[0]) || std::ranges::any_of(name, is_lowercase);
   }
 
+  /// Returns where the parenthesis at `from` is closed. Quotes begin afresh within a substitution.
+  std::size_t end_of_substitution(std::size_t from) const {
+    std::string open = "(";
+    for (std::size_t i = from + 1; i < text_.size(); ++i) {
+      const char c = text_[i], inner = open.back();
+      if (c == (inner == '(' ? ')' : inner)) open.pop_back();
+      else if (inner == '\'') continue;
+      else if (c == '\\') ++i;
+      else if (inner == '(' ? c == '(' || c == '"' || c == '\'' : text_.substr(i - 1, 2) == "$(")
+        open += c;
+      if (open.empty()) return i;
+    }
+    return from;
+  }
+
   bool read_word(ShellToken& token) {
     char quote = 0;
     for (; at_ < text_.size() && (quote != 0 || !ends_word(text_[at_])); ++at_) {
@@ -100,6 +115,7 @@ class ShellScanner {
         (quote == 0 ? token.expands : token.expands_in_quotes) = true;
       token.expands |= c == '~' && at_ == token.from;
       token.has_wildcard |= c == '*' && quote == 0;
+      if (quote == '"' && c == '$' && next == '(') at_ = end_of_substitution(at_ + 1);
     }
     return quote == 0;
   }
