@@ -38,6 +38,13 @@ bool has_fixed_operations(const Scenario& scenario) {
   return !workload || !workload->listed.empty() || workload->operations;
 }
 
+/// Such a promise leaves the run unknown once its bug is fixed.
+std::ptrdiff_t untested_promises(const Result& result) {
+  return std::ranges::count_if(result.checks, [](const CheckResult& check) {
+    return check.is_untested && check.name.starts_with("promise.");
+  });
+}
+
 }  // namespace
 
 Result run_here(std::shared_ptr<const Scenario> scenario) {
@@ -72,6 +79,8 @@ bool Cause::passes_with_fix(const Reproduction& source, std::uint64_t seed,
 
 bool Cause::learn_fixes(const Runner& run) {
   const std::uint64_t last = original_->protocol->traits().costly_runs ? kOwnSeed : kOtherSeeds;
+  if (violation_ && violation_->check == verdict::kRecovery)
+    most_untested_ = untested_promises(run(original_));
   for (std::uint64_t seed = kOwnSeed; seed <= last; ++seed) {
     if (fix_ && passes_with_fix(start_, seed, run)) seeds_with_fix_.push_back(seed);
     if (fix_ && seeds_with_fix_.empty()) return false;
@@ -127,6 +136,7 @@ bool Cause::is_shown_by(const Candidate& candidate, const Runner& run) const {
   if (written == nullptr) return false;
   const Result result = run(written);
   if (!is_failure_of(result) || has_moved_into_audit(*written, result)) return false;
+  if (untested_promises(result) > most_untested_) return false;
   if (!written->mutant.empty()) {
     const auto correct = std::make_shared<Scenario>(*written);
     correct->mutant.clear();

@@ -60,6 +60,7 @@ class Cause {
   std::uint64_t fingerprint_;
   std::optional<Violation> violation_;
   Fix fix_;
+  std::ptrdiff_t most_untested_ = PTRDIFF_MAX;  // The promises that a candidate may leave untested.
   /// The fixed system must pass with these. A zero stands for the candidate's own seed.
   std::vector<std::uint64_t> seeds_with_fix_, seeds_without_mutant_;
 };
