@@ -14,8 +14,8 @@ nodes: 3
 duration: 72s
 settle: 15s
 network: { latency: 1ms..5ms }
-# RabbitMQ does not boot if a power failure loses unsynced data of its first start (BOOT FAILED, with
-# {case_clause,{ok,[]}}). The writeback precedes the crash.
+# RabbitMQ does not sync its list of enabled feature flags, and does not boot if a power failure
+# leaves that file empty (try_to_read_enabled_feature_flags_list). The writeback precedes the crash.
 disk: { sync: 1ms..3ms, writeback: 5s }
 workload: { kind: set, clients: 3, think: 500ms, reads: 1% }
 chaos:
