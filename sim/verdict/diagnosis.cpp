@@ -1,6 +1,8 @@
 // Says whether a service that has not recovered in time is stuck, slow or metastable.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 #include "sim/verdict/findings.h"
 #include "sim/verdict/next_step.h"
@@ -17,6 +19,12 @@ void add_diagnosis(const Case& c, Finding& finding) {
   if (c.evidence.faults.added_by_loss > Duration{} && !failure_to_recover(c)) return;
   const std::string longer = rounded_text(diagnosis.at - c.evidence.clients_stop());
   if (diagnosis.liveness == Liveness::kSlow) {
+    // An operation of several requests may be complete although one of them has failed.
+    for (const Operation& request : c.evidence.requests) {
+      if (!metrics::succeeded(request) && !request.failed_over &&
+          request.returned_at != Time::never())
+        diagnosis.at = std::max(diagnosis.at, request.returned_at);
+    }
     finding.message += fmt::format("; the service is slow: it took {} to recover",
                                    rounded_text(diagnosis.at - c.evidence.faults.end));
   } else if (diagnosis.liveness == Liveness::kStuck) {

@@ -16,7 +16,8 @@ struct NoteType {
 };
 
 inline constexpr NoteType kServerErrorNote = {
-    "server_errors", "a service answers with a server error that no fault explains",
+    "server_errors",
+    "a service answers with a server error or not at all, and no fault explains that",
     Verdict::kFail};
 inline constexpr NoteType kLeakNote = {"leaks", "a service keeps a resource for each failed call",
                                        Verdict::kFail};
@@ -28,6 +29,8 @@ inline constexpr NoteType kRaceNote = {
     "races", "two requests outside `workload.serializable` have the outcome of no serial order"};
 inline constexpr NoteType kRefusalNote = {
     "refusals", "a route that worked before the faults ends up answering only with 4xx"};
+inline constexpr NoteType kUnansweredNote = {
+    "unanswered", "operations of adapters time out or have an unknown outcome without a fault"};
 inline constexpr NoteType kUnreachableNote = {
     "unreachable",
     "a service never opens a port that is called, or a client rejects a stub's certificate"};
@@ -39,8 +42,9 @@ inline constexpr NoteType kLagNote = {"lagging_replicas",
                                       "a replica does not catch up while clients are running"};
 
 inline constexpr const NoteType* kNoteTypes[] = {
-    &kServerErrorNote, &kLeakNote,        &kGrowthNote, &kRetryStormNote, &kRaceNote,
-    &kRefusalNote,     &kUnreachableNote, &kUnusedNote, &kMalformedNote,  &kLagNote};
+    &kServerErrorNote, &kLeakNote,    &kGrowthNote,      &kRetryStormNote,
+    &kRaceNote,        &kRefusalNote, &kUnreachableNote, &kUnusedNote,
+    &kMalformedNote,   &kLagNote,     &kUnansweredNote};
 
 /// The rules of this name decide a check that notes have become.
 inline constexpr std::string_view kNote = "note";

@@ -168,7 +168,8 @@ Rule rule_of_late_recovery(std::string_view check) {
           fmt::format(
               "A kind of request that was reliable before the faults failed {} times in a row, "
               "until after the time in `promise.recovery`, which counts from the latest fault. On "
-              "a lossy network, it takes more failures than chance explains. One server is enough "
+              "a lossy network, it takes more failures than chance explains, and the "
+              "`with.recovery` of a server with adapters counts too. One server is enough "
               "if several served it before the faults, or with "
               "`serving: all`. If nothing has succeeded since that fault, two failures of a "
               "client at each server suffice. So does a request to a real program that waits "

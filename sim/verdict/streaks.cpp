@@ -127,10 +127,12 @@ bool is_interrupted(const Case& c, Time since, const Operation& op) {
   return !is_calm && may_be_disturbed(c, since, op);
 }
 
-/// A later fault may end an outage, but it does not excuse what has failed before it.
+/// A later fault may end an outage, but it does not excuse what has failed before it. Any other
+/// time than the scenario's promise begins only after the last fault.
 bool is_late(const Case& c, const Operation& op) {
   return (op.invoked_at > promised_end(c) && !has_lasting_loss(c)) ||
-         !may_be_disturbed(c, op.invoked_at, op, c.promise.recovery_time);
+         (c.promise.is_recovery_time_own &&
+          !may_be_disturbed(c, op.invoked_at, op, c.promise.recovery_time));
 }
 
 /// Returns the finding that an attempt has missed the recovery time.
@@ -325,8 +327,13 @@ bool is_decided_attempt(const Case& c, const Operation& op) {
 }
 
 Found late_recovery(const Case& c) {
-  if (!c.promise.is_recovery_time_own || c.promise.sheds_load) return std::nullopt;
   const Faults& faults = c.evidence.faults;
+  // A model derives its time for a reliable network, but that of a real server holds on any.
+  const bool holds_under_loss = c.evidence.names.of_programs && c.promise.declares_recovery_time &&
+                                c.promise.workload != nullptr && !c.promise.workload->runs_commands;
+  const bool is_due = c.promise.is_recovery_time_own ||
+                      (holds_under_loss && c.evidence.disturbances.has_background_loss());
+  if (!is_due || c.promise.sheds_load) return std::nullopt;
   if (!faults.first || !faults.beyond_recovery.empty() || faults.loss_is_unstated)
     return std::nullopt;
   for (const auto& [key, series] : series_of(c, false, promised_start(c))) {

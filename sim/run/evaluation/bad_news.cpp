@@ -39,7 +39,10 @@ std::vector<verdict::Note> typed_notes_on(const Run& run) {
 
 CheckOutcome outcome_of_notes(const verdict::NoteType& type, std::vector<Violation> findings) {
   SEEDBED_ASSERT(!findings.empty(), "only a note of `{}` becomes that check", type.name);
-  const std::string advice = fmt::format("if that is by design, add `allow: [{}]`", type.name);
+  const std::string advice = fmt::format(
+      "if that is by design, {}add `allow: [{}]`",
+      &type == &verdict::kServerErrorNote ? "list it in `with.expected_errors`, or " : "",
+      type.name);
   verdict::Observed seen;
   if (type.verdict == Verdict::kFail) {
     findings.front().message += "\n" + advice;

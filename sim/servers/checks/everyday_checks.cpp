@@ -6,6 +6,7 @@
 
 #include "sim/run/evaluation/evidence.h"
 #include "sim/servers/checks/leaks.h"
+#include "sim/servers/checks/missing_responses.h"
 #include "sim/servers/checks/retry_storms.h"
 #include "sim/servers/checks/server_errors.h"
 #include "sim/servers/node/parameters.h"
@@ -75,7 +76,7 @@ void add_everyday_notes(const Run& run, std::vector<verdict::Note>& notes) {
                      describe_leak(run, leak), with.leaks == kAllow});
   }
   // The workloads of adapters provoke conflicts on purpose.
-  if (!runs_commands(s.workload)) return;
+  if (!runs_commands(s.workload)) return note_unknown_outcomes(run, notes);
   if (!asks_for(s, verdict::kServerErrors)) {
     for (const Violation& error : decide_server_errors(run).violations)
       notes.push_back({&verdict::kServerErrorNote, error, with.server_errors == kAllow});

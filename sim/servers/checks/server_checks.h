@@ -46,7 +46,8 @@ inline constexpr ServerCheck kServerChecks[] = {
      "With test commands, each route of HTTP or gRPC that is answered gets a status below 500 at "
      "least once, and some request one below 400. Each fault on a request meets one."},
     {"server_errors",
-     "No service answers with a server error of HTTP or gRPC, other than `with.expected_errors`. "
+     "No service answers with a server error of HTTP or gRPC, or not at all, other than "
+     "`with.expected_errors`. "
      "Without `with: { server_errors: forbid }`, a result lists it only if it fails."},
     {"leaks",
      "No service keeps a descriptor, a thread or a transaction for each failed call. Without "

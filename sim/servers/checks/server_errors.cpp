@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/recovery.h"
+#include "sim/servers/checks/missing_responses.h"
 #include "sim/servers/checks/request_operations.h"
 #include "sim/servers/decoders/forgery.h"
 #include "sim/servers/node/parameters.h"
@@ -37,19 +38,23 @@ std::vector<std::string> expected_errors(const Scenario& scenario) {
 
 /// Omits the errors of the boot, of stubs and of faults, and those of a route that is still
 /// starting.
-std::vector<const traffic::Exchange*> errors_of_services(const Run& run,
-                                                         const ServerJournal& journal) {
+std::vector<const traffic::Exchange*> errors_of_services(
+    const Run& run, const ServerJournal& journal, const std::deque<traffic::Exchange>& unanswered) {
   const Scenario& s = run.scenario();
   const Time began = journal.phases.faults_began_at;
   const Time started = began + recovery_time(run).value_or(Duration{});
   std::set<std::pair<NodeId, std::string_view>> served;
   std::vector<const traffic::Exchange*> errors;
-  for (const traffic::Exchange& e : journal.shared_traffic->exchanges()) {
+  auto next_unanswered = unanswered.begin();
+  for (const traffic::Exchange& recorded : journal.shared_traffic->exchanges()) {
+    const bool is_unanswered =
+        next_unanswered != unanswered.end() && next_unanswered->index == recorded.index;
+    const traffic::Exchange& e = is_unanswered ? *next_unanswered++ : recorded;
     if (!e.answered_at || e.fault || e.status == traffic::kBrokenOff) continue;
     if (e.callee.value > s.servers() || (s.application && s.application->of(e.callee)->is_stub()))
       continue;
     if (e.is_deadlock()) errors.push_back(&e);
-    if (!e.is_server_error()) {
+    if (!e.is_server_error() && !is_unanswered) {
       served.emplace(e.callee, e.route);
     } else if (journal.phases.phase >= Phase::kFaults && e.sent_at >= began &&
                (e.sent_at > started || served.contains({e.callee, e.route}))) {
@@ -85,28 +90,33 @@ void omit_idle_instances(const Run& run, const ServerJournal& journal,
 Violation violation_of_error(const Run& run, const traffic::Exchange& e) {
   constexpr std::size_t kLongestGist = 160;
   const std::string callee = service_at(run, e.callee);
+  const bool is_missing = e.status == kNoStatus;
+  const std::string status = is_missing ? "no whole response" : e.status;
   const std::string shape = e.is_deadlock()
                                 ? fmt::format("transactions of {} deadlock in {} at {}",
                                               service_at(run, e.caller), callee, e.route)
                                 : fmt::format("{} answers {} with {}, and no fault explains that",
-                                              callee, e.route, e.status);
+                                              callee, e.route, status);
   const auto gist = [](const std::string& text) {
     return traffic::masked_text(text).substr(0, kLongestGist);
   };
-  return {.check = std::string(verdict::kServerErrors),
-          .at = *e.answered_at,
-          .event = run.world().events(),
-          .nodes = {e.callee},
-          .message = fmt::format("{}: at {}, `{}` got `{}`", shape, to_text(*e.answered_at),
-                                 gist(e.request), gist(e.status + " " + e.response)),
-          .shape = shape};
+  return {
+      .check = std::string(verdict::kServerErrors),
+      .at = *e.answered_at,
+      .event = run.world().events(),
+      .nodes = {e.callee},
+      .message = fmt::format("{}: at {}, `{}` {}", shape, to_text(*e.answered_at), gist(e.request),
+                             is_missing ? "lost its connection or timed out"
+                                        : "got `" + gist(e.status + " " + e.response) + "`"),
+      .shape = shape};
 }
 
 }  // namespace
 
 verdict::Decision decide_server_errors(const Run& run) {
   const ServerJournal journal = server_journal(run.world());
-  std::vector<const traffic::Exchange*> errors = errors_of_services(run, journal);
+  const std::deque<traffic::Exchange> unanswered = requests_without_response(run);
+  std::vector<const traffic::Exchange*> errors = errors_of_services(run, journal, unanswered);
   for (const std::string& text : expected_errors(run.scenario()))
     std::erase_if(errors,
                   [expected = ExpectedError(text)](auto* e) { return expected.matches(*e); });
@@ -136,6 +146,7 @@ std::string malformed_expectation(const Scenario& scenario) {
     const traffic::Exchange e = {.protocol = traffic::Http2Decoder::kGrpc,
                                  .status = ExpectedError(text).status,
                                  .sent_at = {}};
+    if (e.status == kNoStatus) continue;
     const bool is_number = traffic::protocol_of_error(e.status) == traffic::HttpDecoder::kName;
     if (!e.is_deadlock() && (!e.is_server_error() || is_number != e.status.starts_with('5')))
       return text;

@@ -67,8 +67,8 @@ std::string follow_transaction(const std::string& route, std::optional<std::stri
 
 void note_end(Connect& connect, const ip::Segment& segment, Time now) {
   const bool is_reset = segment.kind == ip::Segment::Kind::kReset;
-  if (is_reset || segment.kind == ip::Segment::Kind::kClose)
-    connect.closed_at = std::min(connect.closed_at, now);
+  if ((is_reset || segment.kind == ip::Segment::Kind::kClose) && now < connect.closed_at)
+    connect.closed_at = now, connect.is_closed_by_callee = !segment.from_opener;
   // A caller that has timed out has no socket left, so it resets the connection at its acceptance.
   if (is_reset && segment.from_opener && connect.ended_at == now && segment.received == 0)
     connect.is_accepted = false;

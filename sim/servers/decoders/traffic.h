@@ -69,6 +69,7 @@ struct Connect {
   Time sent_at, ended_at = Time::never();
   bool is_accepted = false;        // It stays false if the caller had stopped waiting.
   Time closed_at = Time::never();  // When either side first closed or reset it.
+  bool is_closed_by_callee = false;
 };
 
 /// One request of a round of the workload `http`, as its client saw it. See round_report.h.

@@ -23,6 +23,14 @@ class Notes(http.server.BaseHTTPRequestHandler):
         posts += 1
         if BUG == "errors" and posts % 4 == 0:
             return self.reply(500)
+        if BUG == "raises" and posts % 4 == 0:
+            raise KeyError(self.path)
+        if BUG == "stalls" and posts == 4:
+            return self.rfile.read()
+        if BUG == "babbles" and posts % 4 == 0:
+            return self.wfile.write(b"oops\r\n\r\n")
+        if BUG == "breaks-off" and posts % 4 == 0:
+            return self.wfile.write(b"HTTP/1.1 201 Created\r\nContent-Length: 9\r\n\r\nhalf")
         if BUG == "panics" and posts == 5 and not restarted:
             raise SystemExit("panic: index out of range")
         os.write(log, f"\n{self.path}\n".encode())
