@@ -80,4 +80,21 @@ void overwrite_secrets(std::span<char> bytes) {
   for (const std::span<char> secret : found) std::ranges::fill(secret, '*');
 }
 
+std::string without_cut_secrets(std::string_view piece) {
+  std::string result(piece);
+  for (const auto& entry : known_secrets().of_variables.spellings()) {
+    const std::string_view secret = entry.first;
+    if (piece.size() >= Secrets::kShortest && piece.size() < secret.size() &&
+        secret.find(piece) != secret.npos)
+      return std::string(piece.size(), '*');
+    const std::size_t longest = std::min(secret.size() - 1, piece.size());
+    for (std::size_t size = Secrets::kShortest; size <= longest; ++size) {
+      if (secret.ends_with(piece.substr(0, size))) result.replace(0, size, size, '*');
+      if (piece.ends_with(secret.substr(0, size)))
+        result.replace(piece.size() - size, size, size, '*');
+    }
+  }
+  return result;
+}
+
 }  // namespace seedbed::detail

@@ -28,5 +28,8 @@ std::string with_secrets_as_wildcards(std::string_view text);
 bool holds_secret(std::string_view bytes);
 /// Overwrites them with asterisks, for binary data whose length must not change.
 void overwrite_secrets(std::span<char> bytes);
+/// Returns a piece of a stream, with asterisks for the parts of secrets that its ends have cut off.
+/// Mask the whole ones first.
+std::string without_cut_secrets(std::string_view piece);
 
 }  // namespace seedbed::detail

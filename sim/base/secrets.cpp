@@ -64,7 +64,8 @@ void Secrets::add(std::string_view value, std::string_view mask) {
   all.insert({std::string(value), in_json, with_unicode_escapes(in_json),
               with_backslashes(value, "\"\\/"), with_backslashes(value, "#\\"),
               with_backslashes(value, "'\\")});
-  all.insert(respelled(value, [](char c) { return c == '\'' ? "''" : ""; }));
+  for (const char* apostrophe : {"''", R"('\'')", R"('"'"')"})
+    all.insert(respelled(value, [&](char c) { return c == '\'' ? apostrophe : ""; }));
   for (const std::string& json : {in_json, with_unicode_escapes(in_json)})
     all.insert(with_backslashes(json, "\"\\"));
   for (const char* special : {"\\", "'\\"}) {

@@ -14,7 +14,8 @@ namespace {
 std::string payload_text(std::string_view bytes) {
   constexpr std::size_t kFirstBytes = 40, kSearchedBytes = 400;
   std::string text = fmt::format("{} {} \"", bytes.size(), bytes.size() == 1 ? "byte" : "bytes");
-  const std::string shown = detail::without_secrets(bytes.substr(0, kSearchedBytes));
+  const std::string shown =
+      detail::without_cut_secrets(detail::without_secrets(bytes.substr(0, kSearchedBytes)));
   for (const char c : shown.substr(0, kFirstBytes)) {
     if (c == '\r' || c == '\n') {
       text += c == '\r' ? "\\r" : "\\n";

@@ -1,5 +1,4 @@
 #include "sim/program_node/program_node.h"
-#include "sim/base/known_secrets.h"
 
 #include <cerrno>
 #include <memory>
@@ -132,8 +131,7 @@ void ProgramNode::take_turn(const std::function<void()>& turn) {
 
 void ProgramNode::report_syscalls() {
   for (const std::string& line : node().take_syscalls()) {
-    ctx_.world_.observers().notify(&Observer::on_syscall, ctx_.self(), ctx_.true_now(),
-                                   detail::without_secrets(line));
+    ctx_.world_.observers().notify(&Observer::on_syscall, ctx_.self(), ctx_.true_now(), line);
   }
 }
 

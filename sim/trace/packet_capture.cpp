@@ -33,7 +33,6 @@ void put_checksum(std::string_view prefix, std::string& bytes, std::size_t offse
 
 /// Completes the checksum of `body`, and puts an IPv4 header before it.
 std::string ip_packet(ip::Endpoint from, ip::Endpoint to, std::uint8_t protocol, std::string body) {
-  detail::overwrite_secrets(body);
   std::string addresses;
   put_number(addresses, from.address, 4);
   put_number(addresses, to.address, 4);
@@ -62,7 +61,8 @@ std::string udp_packet(const ip::Datagram& datagram) {
     return ip_packet(datagram.from, datagram.to, kProtocolIcmp,
                      header + udp_packet({datagram.to, datagram.from, ""}));
   }
-  const std::string bytes = datagram.bytes.substr(0, kLargestPacket - kIpHeader - kUdpHeader);
+  std::string bytes = datagram.bytes.substr(0, kLargestPacket - kIpHeader - kUdpHeader);
+  detail::overwrite_secrets(bytes);
   std::string header;
   put_number(header, datagram.from.port, 2);
   put_number(header, datagram.to.port, 2);
@@ -142,7 +142,10 @@ std::string PacketCapture::tcp_packet(const ip::Segment& segment) {
   put_number(header, 0, 4);       // The checksum and the urgent pointer.
   // The options allow segments of 16 KiB, and scale the window by 128.
   if (has_options) put_number(header, 0x02044000'01030307, 8);
-  return ip_packet(segment.from, segment.to, kProtocolTcp, header + segment.bytes);
+  std::string data = segment.bytes;
+  detail::overwrite_secrets(data);
+  return ip_packet(segment.from, segment.to, kProtocolTcp,
+                   header + detail::without_cut_secrets(data));
 }
 
 void PacketCapture::write(const MessageKey& key, std::string_view packet) const {

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/base/known_secrets.h"
 #include "sim/base/rng.h"
 
 namespace seedbed::detail {
@@ -37,6 +38,18 @@ TEST(Secrets, AreMaskedInTheirOtherSpellings) {
   for (const char* text :
        {"a+%26%22%C3%BC%F0%9F%94%91", R"(a &\"\u00fc\ud83d\udd11)", "a &amp;&quot;ü🔑"})
     EXPECT_EQ(hiding({"a &\"ü🔑"}, text), "***");
+}
+
+TEST(Secrets, AreMaskedInTheQuotesOfAShell) {
+  EXPECT_EQ(hiding({"it's-mine"}, R"('it'\''s-mine' 'it'"'"'s-mine')"), "'***' '***'");
+}
+
+TEST(Secrets, NoPieceOfAStreamShowsAPartOfOne) {
+  const std::string secret = "Zq7-cut-in-pieces";
+  keep_secret("CUT", secret);
+  EXPECT_EQ(without_cut_secrets("got Zq7-cut"), "got *******");
+  EXPECT_EQ(without_cut_secrets("-in-"), "****");
+  EXPECT_EQ(without_cut_secrets("pieces, and more pieces"), "******, and more pieces");
 }
 
 TEST(Secrets, NoneOfManyRandomOnesRemains) {

@@ -79,7 +79,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       {"tools/cli/commands/bundle.cpp", {{"remove", 1}}},  // The core files of its own replay.
       // It lends env files to the new folder of a bundle.
       {"tools/cli/commands/bundle_variables.cpp", {{"copy_file", 1}, {"remove", 1}}},
-      {"tools/cli/common/core_files.cpp", {{"O_RDWR", 1}}},  // The file that it has just written.
+      {"tools/cli/text/secret_files.h", {{"O_RDWR", 1}}},  // A file that was just written.
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
       {"tools/cli/common/standard_streams.h", {{"O_RDWR", 1}}},  // It opens only /dev/null.

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <set>
 
+#include "sim/base/known_secrets.h"
 #include "sim/run/evaluation/run_summary.h"
 #include "sim/run/evaluation/workload_checks.h"
 #include "sim/workload/words.h"
@@ -71,7 +72,9 @@ RunHistory history_of(const Run& run) {
   return history;
 }
 
-std::string recorded_history(const Run& run) { return jepsen_history(history_of(run)); }
+std::string recorded_history(const Run& run) {
+  return detail::without_secrets(jepsen_history(history_of(run)));
+}
 
 /// A history numbers the servers from 1, so "server 3" would mislead where that one is named n2.
 static std::string with_server_names(std::string text, const NodeNames& names) {

@@ -24,6 +24,7 @@ struct OutsideValues {
 
   std::map<std::string, std::string> variables;  // Those that were asked for by name.
   std::map<std::string, EnvFile> files;          // By canonical path.
+  std::set<std::string> searched_folders;        // Their env files are among those.
 };
 
 OutsideValues& outside_values();

@@ -2,42 +2,15 @@
 
 #include <fmt/format.h>
 
-#include <filesystem>
-
 #include "sim/base/known_secrets.h"
-#include "sim/base/text_encoding.h"
-#include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "sim/servers/compose/outside_values.h"
-#include "sim/servers/compose/variables.h"
+#include "sim/servers/compose/project_env.h"
 #include "sim/servers/spec/reference_text.h"
 
 namespace seedbed::detail {
 
 namespace {
-
-/// The programs may read this file themselves, so all of its values are secrets. It may be in their
-/// own dialect, so a line that Compose would refuse is skipped.
-compose::Variables read_project_env(const std::filesystem::path& folder) {
-  std::error_code missing;
-  const std::string file = std::filesystem::canonical(folder / ".env", missing);
-  compose::Variables variables;
-  if (!std::filesystem::is_regular_file(file, missing)) return variables;
-  const std::string text =
-      compose::with_line_feeds(decode_text(read_text_file(file, kMostBytes).text).text) + '\n';
-  std::vector<std::string> unset;
-  for (std::string_view rest = text; !rest.empty();) {
-    try {
-      compose::read_env_file(rest, false, compose::shell_variable, variables, unset);
-      break;
-    } catch (const compose::SyntaxError& error) {
-      for (int line = 0; line < error.line; ++line) rest.remove_prefix(rest.find('\n') + 1);
-    }
-  }
-  for (const auto& [name, value] : variables.entries())
-    compose::outside_values().add_definition(file, name, value);
-  return variables;
-}
 
 void resolve_entries(YamlNode* map, const std::string& path, const compose::Variables& dot_env,
                      Errors& errors) {
@@ -79,7 +52,7 @@ void resolve_references(YamlNode& root, ReadContext& context) {
   YamlNode* const with = root.find("with");
   // The project of `seedbed test` is the whole host, and its working directory takes that role.
   const YamlNode* const workdir = with != nullptr ? with->find("workdir") : nullptr;
-  const compose::Variables dot_env = read_project_env(
+  const compose::Variables dot_env = compose::read_project_env(
       context.project == "/" && workdir != nullptr ? workdir->text : context.project);
   if (with != nullptr) resolve_entries(with->find("env"), "with.env", dot_env, context.errors);
   if (YamlNode* const workload = root.find("workload"))

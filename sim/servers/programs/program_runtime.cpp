@@ -5,6 +5,7 @@
 #include "sim/program_node/replay_warning.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
+#include "sim/servers/compose/project_env.h"
 #include "sim/servers/programs/containment.h"
 
 namespace seedbed::detail {
@@ -23,6 +24,10 @@ void ProgramKeys::choose_defaults(const Cursor& root, Scenario& s) {
     workload.nearest("retry").key_error(
         "has no effect, because requests to external programs are never retried");
   }
+}
+
+void ProgramKeys::resolve(YamlNode&, ReadContext& context) const {
+  compose::read_project_env(context.project);
 }
 
 void ProgramKeys::settle(const Cursor& root, Draft& draft) const {

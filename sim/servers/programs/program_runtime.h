@@ -9,6 +9,7 @@ namespace seedbed::detail {
 
 class ProgramKeys : public RuntimeKeys {
  public:
+  void resolve(YamlNode& root, ReadContext& context) const override;
   void settle(const Cursor& root, Draft& draft) const override;
   void add_words(PropertyWords& words) const override;
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/base/known_secrets.h"
 #include "sim/tracer/syscalls/syscall.h"
 
 namespace seedbed::external {
@@ -15,7 +16,7 @@ namespace {
 
 std::string quoted_bytes(std::string_view bytes) {
   std::string text = "\"";
-  for (const char c : bytes) {
+  for (const char c : detail::without_secrets(bytes)) {
     if (c == '\n') text += "\\n";
     else if (c == '\r') text += "\\r";
     else if (c == '"' || c == '\\') text += {'\\', c};
@@ -59,8 +60,9 @@ std::string argument_text(const Task& task, ArgumentKind kind, std::uint64_t wor
     }
     if (kind == ArgumentKind::kBytes && result > 0) {
       const auto size = static_cast<std::size_t>(std::min(result, kMostBytes));
-      return quoted_bytes({task.read(UserPtr<char>{word}, size).data(), size}) +
-             (result > kMostBytes ? "..." : "");
+      const std::vector<char> bytes = task.read(UserPtr<char>{word}, size);
+      const std::string shown = detail::without_secrets({bytes.data(), size});
+      return quoted_bytes(detail::without_cut_secrets(shown)) + (result > kMostBytes ? "..." : "");
     }
   } catch (const Errno&) {
     return fmt::format("{:#x} (not readable)", word);

@@ -25,7 +25,8 @@ bool is_ascii_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <
 
 std::string disk_point(const Task& task, std::string_view verb, const std::string& real) {
   if (!task.machine().is_on_disk(real)) return "";
-  return fmt::format("{} {}", verb, point_template(task.machine().seen(real)));
+  const std::string path = detail::with_secrets_as_wildcards(task.machine().seen(real));
+  return fmt::format("{} {}", verb, point_template(path));
 }
 
 std::string path_point(Task& task, std::string_view verb, std::uint64_t folder,

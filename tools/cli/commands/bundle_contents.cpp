@@ -107,6 +107,7 @@ void add_images_and_mounts(const Scenario& scenario, UsedFiles& used) {
     for (const external::Mount& mount : service.container->root.mounts) {
       if (mount.kind == external::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
       if (fs::is_directory(mount.source, none)) used.folders.insert(mount.source);
+      if (compose::outside_values().find_file(mount.source)) used.scripts.insert(mount.source);
     }
   }
 }

@@ -9,13 +9,16 @@
 
 #include "sim/crashes/crash_report.h"
 #include "sim/crashes/disk_folders.h"
+#include "sim/crashes/masked_failures.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/option_values.h"
 #include "sim/host/version.h"
+#include "sim/servers/compose/project_env.h"
 #include "sim/tracer/crash_states/rules.h"
 #include "sim/tracer/machine/disk_folder.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/secret_files.h"
 
 namespace seedbed::cli {
 
@@ -82,6 +85,10 @@ void write_crash_failure(const CrashOptions& search, const CrashFailure& failure
   };
   outputs.open("--out", folder, FileKind::kEmptyFolder).create_folder();
   write_disk(failure.disk, folder + "/disk", search.folder);
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder + "/disk")) {
+    if (std::filesystem::is_regular_file(entry.symlink_status()))
+      overwrite_secrets_in_data(entry.path());
+  }
   write("output.txt", failure.input);
   const bool is_run = failure.message.starts_with("the second run");
   const std::string& command = is_run ? search.run : search.check;
@@ -144,7 +151,9 @@ int crashes_command(const CrashesOptions& options) {
   const Output junit = outputs.open("--junit", options.results.junit, FileKind::kJunit);
   const Output report = outputs.open("--report", options.results.report, FileKind::kReport);
   Console console;
-  const CrashResult result = check_crashes(search, console);
+  compose::read_project_env(search.folder);
+  CrashResult result = check_crashes(search, console);
+  mask_secrets(result);
   if (out) out.create_folder();
   for (std::size_t i = 0; out && i < result.failures.size(); ++i) {
     if (!result.failures[i].steps.empty())

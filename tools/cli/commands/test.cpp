@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
+#include "sim/base/known_secrets.h"
 #include "sim/host/process.h"
 #include "sim/os/cache_folder.h"
 #include "sim/os/scratch.h"
@@ -75,6 +76,13 @@ std::string text_of_test(const std::vector<std::string>& command,
     const std::size_t equals = variable.find('=');
     if (equals == variable.npos && std::getenv(variable.c_str()) == nullptr)
       throw BadInput(fmt::format("--env {}: this variable is not set", variable));
+    if (equals == variable.npos) detail::keep_secret(variable, std::getenv(variable.c_str()));
+    if (equals == variable.npos && std::ranges::any_of(command, detail::holds_secret)) {
+      throw BadInput(
+          fmt::format("--env {0}: the command holds this secret, and would be stored; "
+                      "let the test read it, as in sh -c 'test \"${0}\"'",
+                      variable));
+    }
     values[variable.substr(0, equals)] = equals == variable.npos
                                              ? "${" + variable + "}"
                                              : detail::literal_value(variable.substr(equals + 1));

@@ -1,6 +1,5 @@
 #include "tools/cli/common/core_files.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -8,21 +7,10 @@
 #include <stdexcept>
 #include <utility>
 
-#include "sim/base/known_secrets.h"
-#include "sim/os/descriptor.h"
+#include "tools/cli/text/secret_files.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
-
-/// A core file holds the environment of its process. It is sparse, and stays so.
-static void overwrite_secrets_in(const std::string& core) {
-  const external::Descriptor file = external::open_own(core, O_RDWR);
-  for (const external::Extent extent : external::extents_of(*file)) {
-    std::string bytes = external::read_at(*file, extent.from, extent.size());
-    detail::overwrite_secrets(bytes);
-    external::write_at(*file, extent.from, bytes);
-  }
-}
 
 std::string gdb_command(const external::CoreFile& core) {
   std::string text = "gdb -q";

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "sim/base/known_secrets.h"
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
 #include "sim/program_node/host.h"
@@ -52,14 +53,20 @@ void warn_of_writable_paths(const Scenario& scenario) {
 void run_and_print(Session& session, const Run& run, Inspection& inspection,
                    const std::string& line) {
   const bool is_terminal = isatty(STDOUT_FILENO) == 1;
+  std::string pending;  // A secret may arrive in pieces, so only whole lines are printed.
+  const auto print = [&](std::size_t size) {
+    session.status.clear();
+    const std::string text = detail::without_secrets(pending.substr(0, size));
+    pending.erase(0, size);
+    fmt::print("{}", is_terminal ? shown(text) : text);
+    std::fflush(stdout);
+  };
   const Inspection::Outcome outcome = inspection.run(line, [&](std::string_view output) {
     throw_if_cancelled();
-    if (output.empty()) return;
-    session.status.clear();
-    fmt::print("{}", is_terminal ? shown(output) : std::string(output));
-    std::fflush(stdout);
+    pending += output;
+    if (output.find('\n') != output.npos) print(pending.rfind('\n') + 1);
   });
-  session.status.clear();
+  print(pending.size());
   warn_of_divergence(session, run);
   if (outcome.status == 0) return;
   session.has_failed_command = true;
@@ -115,7 +122,8 @@ Finding look(Session& session, Moment moment, NodeId node, const std::string& qu
 void print_finding(std::string_view label, const Finding& finding) {
   constexpr std::size_t kMostRows = 5;
   fmt::print("{}{}\n", label, finding.ending.empty() ? "" : " the command " + finding.ending);
-  std::string_view rest = finding.output;
+  const std::string output = detail::without_secrets(finding.output);
+  std::string_view rest = output;
   if (rest.empty() && finding.ending.empty()) rest = "(no output)";
   for (std::size_t row = 0; !rest.empty() && row <= kMostRows; ++row) {
     const std::string_view line = rest.substr(0, rest.find('\n'));

@@ -16,6 +16,7 @@
 #include "tools/cli/common/core_files.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/secret_files.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli::debugger {
@@ -81,12 +82,15 @@ external::CoreFile core_of(Session& session, std::string_view node_and_process,
         static_cast<int>(number_in(node_and_process, "a process", std::numeric_limits<int>::max()));
   }
   const std::string name = fmt::format("{}.{}.core", session.name(node), process);
-  if (std::ranges::count(running, process, &external::ProcessInfo::id) > 0)
-    return machine.write_core(process, path_of(name));
-  if (std::ranges::count(crashes, process, &Recording::Crash::process) > 0)
-    return core_of_crash(session, node, process, path_of(name));
-  throw BadInput(
-      fmt::format("{0} has no such process at this moment; see `ps {0}`", session.name(node)));
+  const bool is_running = std::ranges::count(running, process, &external::ProcessInfo::id) > 0;
+  if (!is_running && std::ranges::count(crashes, process, &Recording::Crash::process) == 0) {
+    throw BadInput(
+        fmt::format("{0} has no such process at this moment; see `ps {0}`", session.name(node)));
+  }
+  external::CoreFile core = is_running ? machine.write_core(process, path_of(name))
+                                       : core_of_crash(session, node, process, path_of(name));
+  overwrite_secrets_in(core.path);
+  return core;
 }
 
 /// Each file replaces the previous one, and the last disappears with the debugger.
@@ -116,8 +120,9 @@ void list_processes(Session& session, std::string_view node_name) {
   fmt::print("{:>7} {:>7}  {:<26} COMMAND\n", "PID", "PARENT", "THREADS");
   const std::size_t width = screen_width(stdout);
   for (const external::ProcessInfo& process : running) {
-    const std::string row = fmt::format("{:>7} {:>7}  {:<26} {}", process.id, process.parent,
-                                        threads_text(process), shown(process.command));
+    const std::string row =
+        fmt::format("{:>7} {:>7}  {:<26} {}", process.id, process.parent, threads_text(process),
+                    shown(detail::without_secrets(process.command)));
     fmt::print("{}\n", programs::printable(row, width == 0 ? row.size() : width - 4));
   }
   for (const Recording::Crash& crash : crashes_on(session, node)) {
