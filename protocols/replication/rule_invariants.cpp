@@ -102,6 +102,9 @@ void BeliefsAreTrue::after(const Servers<Monitor>& servers, NodeId, const Monito
                            Report& report) {
   const World& world = servers.world();
   const std::vector<Epoch>& excused = s.excused_.in;
+  // A crash may have lost an excuse that was not yet durable, and so was never sent.
+  const std::uint32_t incarnation = world.incarnation(kMonitorId);
+  if (std::exchange(monitor_incarnation_, incarnation) != incarnation) excused_ = excused;
   excused_.resize(excused.size());
   if (world.is_synced(kMonitorId)) {
     auto saved = saved_by<Excused>(world, kMonitorId);

@@ -44,6 +44,7 @@ class BeliefsAreTrue {
   SharedLog<Entry> committed_;
   Choice choice_;
   std::vector<Epoch> excused_;
+  std::uint32_t monitor_incarnation_ = 0;
   std::uint64_t events_ = 0;
 };
 
