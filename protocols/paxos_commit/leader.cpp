@@ -43,17 +43,26 @@ void Leader::next_ballot(Context& ctx, const TxnId& txn) {
   lead.prepared_by.clear();
   lead.aborted_by.clear();
   ctx.count("ballots");
+  run_phase(ctx, txn, lead);
+}
+
+void Leader::run_phase(Context& ctx, const TxnId& txn, Lead& lead) {
   const Duration patience = parameters().vote_timeout;
   lead.timer =
       ctx.after(ctx.rng().between({patience, patience * 2}), LeaderTimeout{txn, lead.ballot});
+  if (lead.proposes) return propose(ctx, txn, lead);
   for (std::uint32_t i = 1; i <= layout().coordinators; ++i) {
     ctx.send(NodeId{i}, Phase1a{txn, lead.ballot});
   }
 }
 
+/// Only a refusal ends a ballot. A new one would discard the responses that are merely late, so an
+/// overloaded leader would never finish a transaction.
 void Leader::on(Context& ctx, const LeaderTimeout& m) {
   const auto found = leads_.find(m.txn);
-  if (found != leads_.end() && found->second.ballot == m.ballot) next_ballot(ctx, m.txn);
+  if (found == leads_.end() || found->second.ballot != m.ballot) return;
+  if (found->second.refused_for >= m.ballot.round) return next_ballot(ctx, m.txn);
+  run_phase(ctx, m.txn, found->second);
 }
 
 /// The present ballot goes on until its timeout, and the next one is above the refusal.

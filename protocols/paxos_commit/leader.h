@@ -58,6 +58,8 @@ class Leader : public two_phase_commit::Coordinator {
  private:
   void lead(Context& ctx, const TxnId& txn, std::vector<NodeId> participants, Ballot ballot);
   void next_ballot(Context& ctx, const TxnId& txn);
+  /// Sends the requests of the present phase, and sets the timer.
+  void run_phase(Context& ctx, const TxnId& txn, Lead& lead);
   void propose(Context& ctx, const TxnId& txn, Lead& lead);
   void chosen(Context& ctx, const TxnId& txn, bool commit);
 
