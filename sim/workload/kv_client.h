@@ -25,6 +25,14 @@ struct ProbeKey {
   constexpr void describe(auto& d) const { d("key", key); }
 };
 
+/// The timer of a write that has waited for the read of a witness. It has an instant of its own, so
+/// that a list of operations can repeat it.
+struct ResumeWrite {
+  static constexpr std::string_view kName = "ResumeWrite";
+  kv::Command command;
+  constexpr void describe(auto& d) const { d("command", command); }
+};
+
 struct KvAttempt {
   kv::Command command;
   std::optional<kv::Command> postponed;  // The write that this read of a witness has replaced.
@@ -41,7 +49,7 @@ struct KvAttempt {
 
 class KvClient
     : public ClientDriver<KvClient, KvAttempt, kv::Reply, kv::SessionOpened, AskAgain,
-                          ReadBack, ProbeKey, versioned::Siblings> {
+                          ReadBack, ProbeKey, ResumeWrite, versioned::Siblings> {
  public:
   using ClientDriver::ClientDriver;
   using ClientDriver::on;
@@ -60,6 +68,7 @@ class KvClient
   void on(Context& ctx, const GiveUp& m);
   void on(Context& ctx, const ReadBack&);
   void on(Context& ctx, const ProbeKey& m);
+  void on(Context& ctx, const ResumeWrite& m);
   void on(Context& ctx, const ExtraOperation& m);
   void on(Context& ctx, const Envelope& from, const versioned::Siblings& m);
   void identity(auto& h) const {
