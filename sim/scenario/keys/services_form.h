@@ -2,8 +2,8 @@
 //
 //   services:
 //     - { service: shop, workers: 200, calls: [stock, { to: payment, timeout: 200ms }] }
-//     - { service: stock, instances: 3, takes: { exponential: 5ms } }
-//     - { service: payment, takes: 20ms, fails: 0.1% }
+//     - { service: stock, instances: 3, service_time: { exponential: 5ms } }
+//     - { service: payment, service_time: 20ms, error_rate: 0.1% }
 #pragma once
 
 #include <memory>

@@ -15,13 +15,13 @@ namespace seedbed::compose {
 namespace {
 
 /// The file may be in a program's own dialect, so a line that Compose would refuse is skipped.
-Variables read_any_env_file(const std::filesystem::path& path) {
+EnvFile read_any_env_file(const std::filesystem::path& path) {
   std::error_code missing;
   const std::string file = std::filesystem::canonical(path, missing);
   Variables variables;
-  if (!std::filesystem::is_regular_file(file, missing)) return variables;
-  const std::string text =
-      with_line_feeds(decode_text(read_text_file(file, kMostBytes).text).text) + '\n';
+  if (!std::filesystem::is_regular_file(file, missing)) return {};
+  const DecodedText decoded = decode_text(read_text_file(file, kMostBytes).text);
+  const std::string text = with_line_feeds(decoded.text) + '\n';
   std::vector<std::string> unset;
   for (std::string_view rest = text; !rest.empty();) {
     try {
@@ -33,7 +33,7 @@ Variables read_any_env_file(const std::filesystem::path& path) {
   }
   for (const auto& [name, value] : variables.entries())
     outside_values().add_definition(file, name, value);
-  return variables;
+  return {std::move(variables), decoded.error};
 }
 
 bool is_env_file_name(const std::filesystem::path& name) {
@@ -57,9 +57,9 @@ void read_env_files_below(const std::filesystem::path& folder, int levels) {
 
 }  // namespace
 
-Variables read_project_env(const std::filesystem::path& folder) {
+EnvFile read_project_env(const std::filesystem::path& folder) {
   constexpr int kLevels = 3;
-  Variables own = read_any_env_file(folder / ".env");
+  EnvFile own = read_any_env_file(folder / ".env");
   std::error_code missing;
   const std::string top = std::filesystem::canonical(folder / ".", missing);
   // A search reads its scenario once for each run.

@@ -3,12 +3,19 @@
 #pragma once
 
 #include <filesystem>
+#include <string>
 
 #include "sim/servers/compose/variables.h"
 
 namespace seedbed::compose {
 
-/// Notes the values of each env file in and below the folder, and returns those of its own `.env`.
-Variables read_project_env(const std::filesystem::path& folder);
+struct EnvFile {
+  Variables variables;
+  std::string
+      error;  // Why it could not be decoded. An encrypted file matters only if it is needed.
+};
+
+/// Notes the values of each env file in and below the folder, and returns its own `.env`.
+EnvFile read_project_env(const std::filesystem::path& folder);
 
 }  // namespace seedbed::compose

@@ -12,7 +12,7 @@ namespace seedbed::detail {
 
 namespace {
 
-void resolve_entries(YamlNode* map, const std::string& path, const compose::Variables& dot_env,
+void resolve_entries(YamlNode* map, const std::string& path, const compose::EnvFile& dot_env,
                      Errors& errors) {
   for (std::size_t i = 0; map != nullptr && i < map->children.size(); ++i) {
     YamlNode& entry = map->children[i];
@@ -24,12 +24,16 @@ void resolve_entries(YamlNode* map, const std::string& path, const compose::Vari
       continue;
     }
     std::optional<std::string> value = compose::shell_variable(name);
-    if (!value) value = dot_env.value_of(name);
+    if (!value) value = dot_env.variables.value_of(name);
     if (!value) {
+      const std::string problem =
+          dot_env.error.empty()
+              ? fmt::format(
+                    "set {0} in the shell or in .env, or write $${{{0}}} for the text itself", name)
+              : fmt::format("{} is not set in the shell, and .env cannot be read: {}", name,
+                            dot_env.error);
       errors.add(entry.place, map->is_list() ? path_of_item(path, i) : path_of_key(path, entry.key),
-                 fmt::format("set {0} in the shell or in .env, or write $${{{0}}} for the text "
-                             "itself",
-                             name));
+                 problem);
       continue;
     }
     compose::outside_values().add_variable(name, *value);
@@ -52,7 +56,7 @@ void resolve_references(YamlNode& root, ReadContext& context) {
   YamlNode* const with = root.find("with");
   // The project of `seedbed test` is the whole host, and its working directory takes that role.
   const YamlNode* const workdir = with != nullptr ? with->find("workdir") : nullptr;
-  const compose::Variables dot_env = compose::read_project_env(
+  const compose::EnvFile dot_env = compose::read_project_env(
       context.project == "/" && workdir != nullptr ? workdir->text : context.project);
   if (with != nullptr) resolve_entries(with->find("env"), "with.env", dot_env, context.errors);
   if (YamlNode* const workload = root.find("workload"))

@@ -43,8 +43,7 @@ inline std::string answer_to(std::string_view query, const std::string& hosts, s
   std::size_t at = kHeader;
   for (; at < query.size() && query[at] > 0; at += static_cast<std::size_t>(query[at]) + 1) {
     if (!name.empty()) name += '.';
-    for (const char c : query.substr(at + 1, static_cast<std::size_t>(query[at])))
-      name += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    name += in_lower_case(query.substr(at + 1, static_cast<std::size_t>(query[at])));
   }
   if (at + 5 > query.size() || query[at] != 0) return "";
   std::vector<std::string> addresses = addresses_named(name, hosts);

@@ -5,7 +5,9 @@
 #include <fstream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
+#include "sim/base/text_encoding.h"
 #include "sim/host/diff/run_trace.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/summaries/parting_text.h"
@@ -38,6 +40,17 @@ struct Side {
   TraceLines lines;
 };
 
+/// A trace may be larger than the memory, so only one that an editor has saved is read at once.
+TraceLines lines_of(std::shared_ptr<std::istream> in, const std::string& name) {
+  constexpr int kLeastMark = 0xEF;  // The first byte of a byte-order mark.
+  if (in->peek() >= kLeastMark) {
+    DecodedText decoded = decode_text({std::istreambuf_iterator<char>(*in), {}});
+    if (!decoded.error.empty()) throw BadInput(fmt::format("{}: {}", name, decoded.error));
+    in = std::make_shared<std::istringstream>(std::move(decoded.text));
+  }
+  return [in](std::string& line) { return static_cast<bool>(std::getline(*in, line)); };
+}
+
 Side open_side(const std::string& text, const ScenarioOptions& changes) {
   Side side{run_named(text, changes), {}};
   if (side.run) {
@@ -52,7 +65,7 @@ Side open_side(const std::string& text, const ScenarioOptions& changes) {
   if (!*file) {
     throw BadInput(fmt::format("{}: expected a readable trace file or SCENARIO@SEED", text));
   }
-  side.lines = [file](std::string& line) { return static_cast<bool>(std::getline(*file, line)); };
+  side.lines = lines_of(file, text);
   return side;
 }
 

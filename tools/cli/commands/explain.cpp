@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/text.h"
 #include "sim/chaos/fault.h"
@@ -299,6 +300,13 @@ static int explain(const ExplainOptions& options) {
   }
   std::vector<std::string> texts;
   explain_all(name, options, texts);
+  if (texts.empty()) {
+    std::set<std::string> renamed;
+    for (const Protocol* protocol : all_protocols())
+      renamed.insert(migration::current_path(name, protocol));
+    renamed.erase(name);
+    for (const std::string& path : renamed) explain_all(path, options, texts);
+  }
   if (texts.empty()) {  // or is written in another way: "Pre Vote"
     for (const std::string& known : known_names(options)) {
       if (is_same_name(known, name)) explain_all(known, options, texts);

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "sim/base/hash.h"
+#include "sim/base/text_encoding.h"
 #include "sim/host/format.h"
 #include "sim/host/input/maelstrom_options.h"
 #include "sim/scenario/yaml/text_file.h"
@@ -46,10 +47,10 @@ std::string scenario_text(const MaelstromTestOptions& options) {
   std::string listed = options.node_list;
   if (!options.nodes_file.empty()) {
     const FileText file = read_text_file(options.nodes_file, kMostBytes);
-    if (!file.error.empty()) {
-      throw BadInput(fmt::format("--nodes-file: {}: {}", shown(options.nodes_file), file.error));
-    }
-    listed = file.text + "," + listed;
+    const DecodedText decoded = decode_text(file.text);
+    if (const std::string error = file.error + decoded.error; !error.empty())
+      throw BadInput(fmt::format("--nodes-file: {}: {}", shown(options.nodes_file), error));
+    listed = decoded.text + "," + listed;
   }
   const std::vector<std::string> names = split_option_list(listed);
   test.nodes.insert(test.nodes.begin(), names.begin(), names.end());

@@ -30,7 +30,7 @@ void add_protocols_in(std::string_view text, Parts& parts) {
 /// A plugin takes its symbols from the complete program.
 void add_parts_of_tree(const YamlNode& node, bool is_protocol, Parts& parts) {
   if (node.key == "plugin") parts.insert(kEverything);
-  if (is_protocol) add_protocols_in(node.text, parts);
+  if (is_protocol) add_protocols_in(in_lower_case(node.text), parts);
   for (const YamlNode& child : node.children)
     add_parts_of_tree(child, is_protocol || child.key == "protocol", parts);
 }

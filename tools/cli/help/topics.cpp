@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 
+#include "sim/base/ascii.h"
 #include "sim/base/list_text.h"
 
 namespace seedbed::cli {
@@ -118,11 +119,8 @@ constexpr std::array kShared = {
 
 /// Normalizes a name for comparison: "Hash-Rings" becomes "hashring".
 std::string letters_of(std::string_view name) {
-  std::string letters;
-  for (const char c : name) {
-    if (c == '-' || c == '_' || c == ' ') continue;
-    letters += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
+  std::string letters = in_lower_case(name);
+  std::erase_if(letters, [](char c) { return c == '-' || c == '_' || c == ' '; });
   if (letters.size() > 1 && letters.back() == 's') letters.pop_back();
   return letters;
 }
