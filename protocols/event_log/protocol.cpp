@@ -195,10 +195,10 @@ constexpr Protocol kDescription = {
     .validate = validate,
     .recovery = recovery,
     .topics = kTopics,
-    .notes = notes,
     .unfinished = unfinished,
     .count_writes = count_writes,
     .promise = {.tolerance = tolerance},
+    .notes = notes,
     .hooks = {.not_explorable =
                   "its sessions and rebalances end by the clock, which stands still in the search"},
 };

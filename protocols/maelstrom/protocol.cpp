@@ -101,14 +101,14 @@ constexpr Protocol kDescription = {
     .weather_beyond_its_model = kWeatherBeyond,
     .deploy = deploy,
     .topics = kTopics,
-    .real_programs = true,
-    .notes = notes,
-    .helper = make_services,
     .client = make_client<Client>,
+    .notes = notes,
+    .hooks = {.runtime = detail::program_runtime},
+    .real_programs = true,
+    .helper = make_services,
     .message_aliases = kMessageAliases,
     .own_traits = traits(),
     .gaps = gaps,
-    .hooks = {.runtime = detail::program_runtime},
 };
 
 constexpr auto kDefinition =

@@ -177,11 +177,11 @@ constexpr Protocol kDescription = {
     .validate = validate,
     .recovery = recovery,
     .topics = kTopics,
-    .notes = notes,
     .unfinished = unfinished,
     .count_writes = count_writes,
     .node_classes = kClasses,
     .promise = {.tolerance = tolerance},
+    .notes = notes,
     .hooks = {.not_explorable =
                   "its deliveries time out by the clock, which stands still in the search"},
 };

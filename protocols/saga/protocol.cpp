@@ -182,10 +182,10 @@ constinit const Protocol kProtocol = {
     .make = kMake<Server>,
     .deploy = deploy,
     .topics = kTopics,
-    .notes = notes,
     .needs_every_server = true,
     .count_writes = count_writes,
     .draws_may_repeat = true,
+    .notes = notes,
 };
 
 }  // namespace seedbed::saga

@@ -254,9 +254,9 @@ constexpr Protocol kDescription = {
     .recovery = recovery,
     .deploy = deploy,
     .topics = kTopics,
+    .promise = {.sheds_load = true, .tolerance = tolerance},
     .meter = make_meter,
     .recovery_under = recovery_under,
-    .promise = {.sheds_load = true, .tolerance = tolerance},
     .hooks = {.not_explorable =
                   "its results depend on CPU time and deadlines, and no time passes in the search"},
 };

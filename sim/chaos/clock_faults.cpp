@@ -13,14 +13,15 @@ constexpr std::int64_t kFarthest = (3'600_s * (24 * 365 * 10)).count();
 
 constexpr FaultField kClockJumpFields[] = {
     {"clock_jump", &Fault::who, true, "nodes whose wall clock jumps", "random | 3+ minority | all"},
-    {"by", &Fault::by, true, "size of the jump, such as -500ms..500ms",
-     "-500ms..500ms | 1s..60s | -60s..-1s", -kFarthest, kFarthest},
+    {"by", detail::kOwnOption<&detail::TimeOptions::time>, true,
+     "size of the jump, such as -500ms..500ms", "-500ms..500ms | 1s..60s | -60s..-1s", -kFarthest,
+     kFarthest},
 };
 
 constexpr FaultField kClockDriftFields[] = {
     {"clock_drift", &Fault::who, true, "nodes whose clocks drift", "random | 3+ minority | all"},
-    {"by", &Fault::drift_ppb, true, "added drift rate, such as 500ppm or -200ppm..200ppm",
-     "-500ppm..500ppm | 200ppm"},
+    {"by", detail::kOwnOption<&detail::DriftOptions::ppb>, true,
+     "added drift rate, such as 500ppm or -200ppm..200ppm", "-500ppm..500ppm | 200ppm"},
     kFor};
 constexpr FaultField kClockFreezeFields[] = {
     {"clock_freeze", &Fault::who, true, "nodes whose clocks stop", "random | 3+ minority | all"},
@@ -35,7 +36,7 @@ void begin_clock_fault(World& world, Firing& firing, ClockFault fault) {
 }
 
 void begin_clock_drift(World& world, Firing& firing) {
-  const Range<std::int64_t> by = firing.fault.drift_ppb;
+  const Range<std::int64_t> by = firing.fault.own.get<detail::DriftOptions>().ppb;
   begin_clock_fault(world, firing, {.gain_ppb = by});
   const auto ppm = [](std::int64_t ppb) {
     return ppb % 1000 == 0 ? fmt::format("{}ppm", ppb / 1000) : fmt::format("{}ppb", ppb);
@@ -54,10 +55,11 @@ void end_clock_fault(World& world, const UnderWay& under_way) {
 
 void begin_clock_jump(World& world, Firing& firing) {
   for (const NodeId n : hit_living(world, firing)) {
-    const Duration by = pick(hash_of(firing.rng.next(), n.value), firing.fault.by);
+    const Duration by =
+        pick(hash_of(firing.rng.next(), n.value), firing.fault.own.get<detail::TimeOptions>().time);
     step_wall_clock(world, n, by);
     firing.record.detail += (firing.record.detail.empty() ? "" : " ") + to_text(by);
-    if (firing.record.on.size() == 1) firing.exact.by = {by, by};
+    if (firing.record.on.size() == 1) firing.exact.own.edit(&detail::TimeOptions::time) = {by, by};
   }
 }
 

@@ -23,6 +23,7 @@
 
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
+#include "sim/chaos/fault_options.h"
 #include "sim/chaos/plan.h"
 
 namespace seedbed {
@@ -38,18 +39,17 @@ auto& edit_option(Fault& fault) {
 }
 template <auto kMember>
 inline constexpr auto kOwnOption = &edit_option<kMember>;
+template <class... Values>
+using MemberOrOption = std::variant<Selector Fault::*, PartitionShape Fault::*, Link Fault::*,
+                                    Scope Fault::*, std::string Fault::*,
+                                    std::optional<Range<Duration>> Fault::*, OwnOption<Values>...>;
 }  // namespace detail
 
 /// The field of a `Fault` that a key fills; its type says how the value is written.
 using FaultMember =
-    std::variant<Selector Fault::*, PartitionShape Fault::*, Link Fault::*, Scope Fault::*,
-                 Rate Fault::*, Probability Fault::*, HeldBack Fault::*, Range<Duration> Fault::*,
-                 std::uint64_t Fault::*, Factor Fault::*, Range<std::int64_t> Fault::*,
-                 Duration Fault::*, std::string Fault::*, bool Fault::*,
-                 std::optional<Range<Duration>> Fault::*, CommandLine Fault::*, TextMap Fault::*,
-                 detail::OwnOption<std::string>, detail::OwnOption<std::uint64_t>,
-                 detail::OwnOption<Duration>, detail::OwnOption<std::optional<Duration>>,
-                 detail::OwnOption<Range<Duration>>, detail::OwnOption<detail::ChangedParameters>>;
+    detail::MemberOrOption<Probability, Rate, HeldBack, Factor, Duration, Range<Duration>,
+                           std::optional<Duration>, Range<std::int64_t>, std::uint64_t, bool,
+                           std::string, CommandLine, TextMap, detail::ChangedParameters>;
 
 /// A key of a fault in a scenario.
 struct FaultField {

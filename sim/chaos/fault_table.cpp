@@ -59,7 +59,8 @@ constexpr const FaultInfo* kFaults[] = {
     &faults::kHeal,
 };
 
-constexpr FaultField kHealFields[] = {{"heal", &Fault::everything, true, "all", "all"}};
+constexpr FaultField kHealFields[] = {
+    {"heal", detail::kOwnOption<&detail::HealOptions::everything>, true, "all", "all"}};
 
 /// The injector does it: it alone knows what is under way.
 void begin_heal(World&, Firing&) {}

@@ -19,7 +19,7 @@ constexpr std::string_view kAsynchrony =
 constexpr FaultField kRedeliverFields[] = {
     {"redeliver", &Fault::link, true, "link of the message, such as { from: n1, to: n2 }"},
     {"only", &Fault::only, false, "name of the message's type (default: any)"},
-    {"sent", &Fault::sent, false,
+    {"sent", detail::kOwnOption<&detail::RedeliverOptions::sent>, false,
      "the last such message that was sent up to this time is meant (default: the present)"}};
 constexpr FaultField kDelayTimersFields[] = {
     {"delay_timers", &Fault::who, true, "nodes whose pending timers are late"}, kFor};
@@ -34,7 +34,9 @@ void begin_redelivery(World& world, Firing& firing) {
   const std::vector<NodeId> from = resolve(fault.link.from, world, firing.rng);
   const std::vector<NodeId> to = resolve(fault.link.to, world, firing.rng);
   const std::vector<Message>& all = world.archive().messages();
-  const Time last = fault.sent == Duration{} ? world.now() : Time{} + fault.sent;
+  const Time last = fault.own.get<detail::RedeliverOptions>().sent == Duration{}
+                        ? world.now()
+                        : Time{} + fault.own.get<detail::RedeliverOptions>().sent;
   const auto newest =
       std::make_reverse_iterator(std::ranges::upper_bound(all, last, {}, &Message::sent));
   const auto found = std::find_if(newest, all.rend(), [&](const Message& m) {

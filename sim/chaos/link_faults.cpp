@@ -28,14 +28,14 @@ constexpr FaultField kCutFields[] = {
 constexpr FaultField kFlapFields[] = {
     {"flap", &Fault::who, true, "nodes whose links to each other go up and down, such as [n1, n4]",
      "2+ random(2)", 2, Cut::kMostClasses},
-    {"every", &Fault::by, true, "length of each down or up period, sampled each time",
-     "20ms..200ms | 100ms..2s", 1'000},
+    {"every", detail::kOwnOption<&detail::TimeOptions::time>, true,
+     "length of each down or up period, sampled each time", "20ms..200ms | 100ms..2s", 1'000},
     kFor};
 constexpr FaultField kSwizzleFields[] = {
     {"swizzle", &Fault::who, true, "nodes to isolate one after another",
      "2+ random(2) | 3+ random(3)"},
-    {"step", &Fault::by, true, "delay before the next node is isolated or reconnected",
-     "50ms..500ms | 200ms..2s", 1'000},
+    {"step", detail::kOwnOption<&detail::TimeOptions::time>, true,
+     "delay before the next node is isolated or reconnected", "50ms..500ms | 200ms..2s", 1'000},
     kFor};
 
 /// "n1 n2 | n3" for the classes of a partition.
@@ -121,7 +121,7 @@ void begin_flap(World& world, Firing& firing) {
   if (ends.size() < 2) return;
   for (const NodeId n : ends) firing.under_way.hits.push_back({n, 0});
   firing.record.on = ends;
-  firing.record.detail = text_of(firing.fault.by);
+  firing.record.detail = text_of(firing.fault.own.get<detail::TimeOptions>().time);
 }
 
 std::optional<Duration> flap(World& world, UnderWay& flapping) {
@@ -132,7 +132,7 @@ std::optional<Duration> flap(World& world, UnderWay& flapping) {
     for (const UnderWay::Hit& hit : flapping.hits) ends.push_back(hit.node);
     flapping.id = world.network().add_cut(cut_apart(ends));
   }
-  return flapping.rng.between(flapping.fault->by);
+  return flapping.rng.between(flapping.fault->own.get<detail::TimeOptions>().time);
 }
 
 /// How far a node is in a swizzle; stands in its hit instead of an incarnation.
@@ -140,7 +140,7 @@ enum Swizzled : std::uint32_t { kNotYet, kCutOff, kBack };
 
 void begin_swizzle(World& world, Firing& firing) {
   firing.record.on = resolve(firing.fault.who, world, firing.rng);
-  firing.record.detail = text_of(firing.fault.by);
+  firing.record.detail = text_of(firing.fault.own.get<detail::TimeOptions>().time);
   for (const NodeId n : firing.record.on) firing.under_way.hits.push_back({n, kNotYet});
 }
 
@@ -164,7 +164,7 @@ std::optional<Duration> swizzle(World& world, UnderWay& swizzling) {
   }
   if (alone.empty()) return std::nullopt;
   swizzling.id = world.network().add_cut(cut_off(alone, world));
-  return swizzling.rng.between(swizzling.fault->by);
+  return swizzling.rng.between(swizzling.fault->own.get<detail::TimeOptions>().time);
 }
 
 }  // namespace

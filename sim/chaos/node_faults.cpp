@@ -10,7 +10,7 @@ namespace {
 constexpr std::string_view kWhoever = "random | 2+ random(2) | 3+ minority | majority | all";
 
 constexpr FaultField kSkew = {
-    "skew", &Fault::skew, false,
+    "skew", detail::kOwnOption<&detail::RestartOptions::skew>, false,
     "maximum additional clock offset after the restart, in either direction", " | 100ms"};
 constexpr FaultField kCrashFields[] = {
     {"crash", &Fault::who, true, "nodes to crash", kWhoever},
@@ -34,8 +34,8 @@ constexpr FaultField kWipeFields[] = {
 };
 constexpr FaultField kSlowFields[] = {
     {"slow", &Fault::who, true, "nodes whose CPU is slow", kWhoever},
-    {"by", &Fault::factor, true, "slowdown factor, such as 10x", "10x | 100x", 1'000,
-     SlowProcessors::kMostFactor},
+    {"by", detail::kOwnOption<&detail::SlowOptions::factor>, true, "slowdown factor, such as 10x",
+     "10x | 100x", 1'000, SlowProcessors::kMostFactor},
     kFor};
 constexpr FaultField kJoinFields[] = {
     {"join", &Fault::who, true, "spares that join, such as n6, random or all", "random | all"}};
@@ -77,7 +77,7 @@ void begin_wipe(World& world, Firing& firing) {
 
 /// Boots again whoever is still down from this fault, with clocks that are off a bit more.
 void restart_skewed(World& world, const UnderWay& under_way) {
-  const Duration skew = under_way.fault->skew;
+  const Duration skew = under_way.fault->own.get<detail::RestartOptions>().skew;
   const std::uint64_t draw = Rng(under_way.rng).next();
   for (const UnderWay::Hit& hit : under_way.hits) {
     if (world.incarnation(hit.node) != hit.incarnation) continue;
@@ -87,7 +87,7 @@ void restart_skewed(World& world, const UnderWay& under_way) {
 }
 
 void begin_slow(World& world, Firing& firing) {
-  const Factor by = firing.fault.factor;
+  const Factor by = firing.fault.own.get<detail::SlowOptions>().factor;
   const std::vector<NodeId>& on = hit_living(world, firing);
   if (on.empty()) return;
   firing.under_way.id = world.slow_processors({.factor_permille = by.permille, .nodes = on});

@@ -1,5 +1,5 @@
-// The keys that only one fault has. Its file declares a struct for them, so that a new key changes
-// neither `Fault` nor the meaning of one of its members.
+// The keys of a fault other than its targets and its length. Each kind declares a struct for them,
+// so that a new key does not change `Fault`.
 //
 //   struct SkipOptions { std::string date; };
 //   {"skip_to", kOwnOption<&SkipOptions::date>, true, "date and time"}   // in its FaultField

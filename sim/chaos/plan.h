@@ -125,38 +125,26 @@ struct MovingLink {
 
 struct FaultInfo;
 
-/// One fault as a scenario wrote it: which, and the values of its fields (fault.h).
+/// One fault as a scenario wrote it: its kind, its targets, its length and its options (fault.h).
 struct Fault {
   const FaultInfo* info = nullptr;
-  const ProtocolAction* action = nullptr;  // of faults::kAction
-  Selector who;                            // whom it hits
+  const ProtocolAction* action = nullptr;  // Of faults::kAction.
+
+  // Each kind uses one of these four.
+  Selector who;
   PartitionShape partition;
   Link link;
-  Scope on;  // weather
-  Rate rate;
-  Probability chance;
-  HeldBack held;
-  Range<Duration> by;
-  Factor factor;
-  Range<std::int64_t> drift_ppb;
-  Duration skew;  // up to plus or minus this
-  std::string how;  // it betrays; "": as twins
-  Duration turn;    // of twins
-  std::string field;         // in which it lies
-  std::uint64_t off_by = 0;  // 0: drawn
-  std::uint64_t entries = 0;
-  std::string only;                      // weather: only messages of this name
-  bool everything = true;                // heal
-  std::optional<Range<Duration>> lasts;  // `for:`; without it until the end of the run
-  std::optional<Latency> lasts_law;      // that, by a law; `lasts` is its mean
+  Scope on;
+
+  std::string only;                                       // The only message type affected.
   detail::Direction direction = detail::Direction::kAny;  // It narrows `only`.
+
+  std::optional<Range<Duration>> lasts;  // `for:`. Without it, the fault lasts until `duration`.
+  std::optional<Latency> lasts_law;      // If `for:` is a distribution, `lasts` is its mean.
   /// The fault continues after `duration`. An action is repeated until it is done.
   bool persists = false;
-  Duration grace;       // The time between SIGTERM and SIGKILL. Zero leaves it to the service.
-  CommandLine command;  // An upgrade replaces the server's command with this one,
-  TextMap env;          // and adds these variables to its environment.
-  Duration sent;        // `redeliver` takes the last message up to this time. Zero means now.
-  detail::OwnOptions own = {};  // Every further key belongs here.
+
+  detail::OwnOptions own = {};
 };
 
 /// The role of a process that came back from a crash with nothing, and asks the others what it

@@ -7,6 +7,14 @@
 namespace seedbed::detail {
 
 struct RollOptions {
+  bool upgrades_program() const { return command || env.number != 0; }
+
+  // Of real servers.
+  Duration grace;       // The time between SIGTERM and SIGKILL. Zero leaves it to the service.
+  CommandLine command;  // It replaces the server's command.
+  TextMap env;          // These variables are added to its environment.
+
+  // Of models.
   std::string variant, mutant;
   ChangedParameters with;
   std::optional<Duration> downtime, interval;

@@ -11,16 +11,17 @@ constexpr Duration kUsualTurn = 1_s;
 
 constexpr FaultField kBetrayFields[] = {
     {"byzantine", &Fault::who, true, "nodes that become Byzantine"},
-    {"how", &Fault::how, false,
+    {"how", detail::kOwnOption<&detail::ByzantineOptions::how>, false,
      "Byzantine behaviour. `twins`: two processes share the node's identity and take turns being "
      "heard; `silent`: it sends nothing; `lies`: it falsifies a `field`; `forges`: half of its "
      "messages have wrong numbers or too few signatures; `replays`: it also resends messages that "
      "it sent or received earlier; or a behaviour that the protocol defines (default: twins)"},
-    {"switch", &Fault::turn, false, "with `how: twins`: length of each turn (default: 1s)"},
-    {"field", &Fault::field, false,
+    {"switch", detail::kOwnOption<&detail::ByzantineOptions::turn>, false,
+     "with `how: twins`: length of each turn (default: 1s)"},
+    {"field", detail::kOwnOption<&detail::ByzantineOptions::field>, false,
      "with `how: lies`: name of the numeric or boolean field to falsify in all of the node's "
      "messages, unless it is signed"},
-    {"off_by", &Fault::off_by, false,
+    {"off_by", detail::kOwnOption<&detail::ByzantineOptions::off_by>, false,
      "with `field`: amount added to the field for every receiver (default: 1 to 3, chosen at "
      "random per receiver and message)",
      "", 1},
@@ -29,8 +30,8 @@ constexpr FaultField kBetrayFields[] = {
 
 void begin_betray(World& world, Firing& firing) {
   hit_living(world, firing);
-  const Fault& fault = firing.fault;
-  const auto rules = fault.field.empty() ? world.deceiver(fault.how) : nullptr;
+  const auto& options = firing.fault.own.get<detail::ByzantineOptions>();
+  const auto rules = options.field.empty() ? world.deceiver(options.how) : nullptr;
   // A node that is already Byzantine keeps its behaviour, and a protocol's own behaviour applies
   // only to nodes of the class that it derives from.
   const auto is_exempt = [&](NodeId n) {
@@ -40,24 +41,24 @@ void begin_betray(World& world, Firing& firing) {
   };
   std::erase_if(firing.record.on, is_exempt);
   std::erase_if(firing.under_way.hits, [&](const auto& hit) { return is_exempt(hit.node); });
-  Betrayal how{.turn = fault.turn == Duration{} ? kUsualTurn : fault.turn,
+  Betrayal how{.turn = options.turn == Duration{} ? kUsualTurn : options.turn,
                .rules = rules,
-               .field = fault.field,
-               .off_by = fault.off_by};
-  if (!fault.field.empty()) {
+               .field = options.field,
+               .off_by = options.off_by};
+  if (!options.field.empty()) {
     how.way = Betrayal::Way::kLies;
   } else if (how.rules != nullptr) {
     how.way = Betrayal::Way::kRules;
-  } else if (fault.how == kAsMute) {
+  } else if (options.how == kAsMute) {
     how.way = Betrayal::Way::kSilent;
-  } else if (fault.how == kAsForger) {
+  } else if (options.how == kAsForger) {
     how.way = Betrayal::Way::kForges;
-  } else if (fault.how == kAsReplayer) {
+  } else if (options.how == kAsReplayer) {
     how.way = Betrayal::Way::kReplays;
   }
   for (const NodeId n : firing.record.on) world.betray(n, how);
-  firing.record.detail = fault.how.empty() ? kAsTwins : fault.how;
-  if (!fault.field.empty()) firing.record.detail += " in " + fault.field;
+  firing.record.detail = options.how.empty() ? kAsTwins : options.how;
+  if (!options.field.empty()) firing.record.detail += " in " + options.field;
 }
 
 void end_betray(World& world, const UnderWay& under_way) {

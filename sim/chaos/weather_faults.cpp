@@ -22,48 +22,54 @@ constexpr std::string_view kLateMessages =
     "Lamport 2001, Paxos Made Simple, section 2.1: the asynchronous model";
 
 constexpr std::string_view kChances = "1% | 5% | 20% | 50%";
-constexpr FaultField kLossFields[] = {
-    {"loss", &Fault::chance, true, "probability that a message is lost", kChances},
+constexpr FaultField kLossFields[] = {{"loss", detail::kOwnOption<&detail::ChanceOptions::chance>,
+                                       true, "probability that a message is lost", kChances},
+                                      kOn,
+                                      kOnly,
+                                      kFor};
+constexpr FaultField kDelayFields[] = {
+    {"delay", detail::kOwnOption<&detail::TimeOptions::time>, true, "extra delay of each message",
+     "1ms..20ms | 10ms..200ms | 100ms..1s"},
     kOn,
     kOnly,
     kFor};
-constexpr FaultField kDelayFields[] = {{"delay", &Fault::by, true, "extra delay of each message",
-                                        "1ms..20ms | 10ms..200ms | 100ms..1s"},
-                                       kOn,
-                                       kOnly,
-                                       kFor};
 constexpr FaultField kDuplicateFields[] = {
-    {"duplicate", &Fault::chance, true, "probability that a message is delivered twice", kChances},
+    {"duplicate", detail::kOwnOption<&detail::ChanceOptions::chance>, true,
+     "probability that a message is delivered twice", kChances},
     kOn,
     kOnly,
     kFor};
 constexpr FaultField kReorderFields[] = {
-    {"reorder", &Fault::held, true, "probability that a message is delayed, and the extra delay",
+    {"reorder", detail::kOwnOption<&detail::ReorderOptions::held>, true,
+     "probability that a message is delayed, and the extra delay",
      "{ chance: 5%, by: 50ms } | { chance: 20%, by: 1ms..500ms }"},
     kOn,
     kOnly,
     kFor};
 
 constexpr FaultField kCorruptFields[] = {
-    {"corrupt", &Fault::chance, true, "probability that a bit of a message is flipped", kChances},
+    {"corrupt", detail::kOwnOption<&detail::ChanceOptions::chance>, true,
+     "probability that a bit of a message is flipped", kChances},
     kOn,
     kOnly,
     kFor};
 constexpr FaultField kBandwidthFields[] = {
-    {"bandwidth", &Fault::rate, true, "maximum bandwidth of each uplink", "100kbps | 1Mbps"},
+    {"bandwidth", detail::kOwnOption<&detail::BandwidthOptions::rate>, true,
+     "maximum bandwidth of each uplink", "100kbps | 1Mbps"},
     {"on", &Fault::who, false, "nodes whose uplinks are limited (default: all nodes)",
      " | random | 3+ minority"},
     kFor};
 
 constexpr std::string_view kCounts = "1 | 3 | 20";
 constexpr FaultField kHoldFields[] = {
-    {"hold", &Fault::entries, true, "number of matching messages to hold", kCounts, 1, 1'000'000},
+    {"hold", detail::kOwnOption<&detail::CountOptions::count>, true,
+     "number of matching messages to hold", kCounts, 1, 1'000'000},
     kOn,
     kOnly,
     kFor};
 constexpr FaultField kReplayFields[] = {
-    {"replay", &Fault::entries, true, "number of matching messages to replay", kCounts, 1,
-     1'000'000},
+    {"replay", detail::kOwnOption<&detail::CountOptions::count>, true,
+     "number of matching messages to replay", kCounts, 1, 1'000'000},
     kOn,
     kOnly,
     kFor};
@@ -111,29 +117,29 @@ void begin_weather(World& world, Firing& firing, Overlay overlay, std::string de
 }
 
 void begin_loss(World& world, Firing& firing) {
-  const Probability chance = firing.fault.chance;
+  const Probability chance = firing.fault.own.get<detail::ChanceOptions>().chance;
   begin_weather(world, firing, {.kind = Overlay::Kind::kLoss, .chance = chance}, to_text(chance));
 }
 
 void begin_delay(World& world, Firing& firing) {
-  const Range<Duration> by = firing.fault.by;
+  const Range<Duration> by = firing.fault.own.get<detail::TimeOptions>().time;
   begin_weather(world, firing, {.kind = Overlay::Kind::kDelay, .by = by}, text_of(by));
 }
 
 void begin_duplicate(World& world, Firing& firing) {
-  const Probability chance = firing.fault.chance;
+  const Probability chance = firing.fault.own.get<detail::ChanceOptions>().chance;
   begin_weather(world, firing, {.kind = Overlay::Kind::kDuplicate, .chance = chance},
                 to_text(chance));
 }
 
 void begin_reorder(World& world, Firing& firing) {
-  const auto [chance, by] = firing.fault.held;
+  const auto [chance, by] = firing.fault.own.get<detail::ReorderOptions>().held;
   begin_weather(world, firing, {.kind = Overlay::Kind::kReorder, .chance = chance, .by = by},
                 to_text(chance));
 }
 
 void begin_corrupt(World& world, Firing& firing) {
-  const Probability chance = firing.fault.chance;
+  const Probability chance = firing.fault.own.get<detail::ChanceOptions>().chance;
   begin_weather(world, firing, {.kind = Overlay::Kind::kCorrupt, .chance = chance},
                 to_text(chance));
 }
@@ -143,17 +149,18 @@ template <Overlay::Kind kind>
 void begin_keeping(World& world, Firing& firing) {
   if (world.network().streams()) return;
   const Fault& fault = firing.fault;
-  const std::string_view what = fault.entries == 1 ? "message" : "messages";
+  const std::uint64_t count = fault.own.get<detail::CountOptions>().count;
+  const std::string_view what = count == 1 ? "message" : "messages";
   // After a longer hold, the sender has long taken the message for lost.
   const Duration longest = fault.lasts && fault.lasts->max < 1_s ? fault.lasts->max : Duration{};
-  begin_weather(world, firing, {.kind = kind, .by = {longest, longest}, .left = fault.entries},
-                fmt::format("{} {}", fault.entries, fault.only.empty() ? what : fault.only));
+  begin_weather(world, firing, {.kind = kind, .by = {longest, longest}, .left = count},
+                fmt::format("{} {}", count, fault.only.empty() ? what : fault.only));
 }
 
 void end_keeping(World& world, const UnderWay& under_way) { world.release_messages(under_way.id); }
 
 void begin_bandwidth(World& world, Firing& firing) {
-  const std::uint64_t rate = firing.fault.rate.bits;
+  const std::uint64_t rate = firing.fault.own.get<detail::BandwidthOptions>().rate.bits;
   firing.record.on = resolve(firing.fault.who, world, firing.rng);
   if (firing.record.on.empty()) return;
   Overlay overlay{.kind = Overlay::Kind::kBandwidth};

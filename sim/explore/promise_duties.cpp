@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/chaos/rolling_restart.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/promises.h"
 
@@ -13,7 +14,8 @@ namespace seedbed::detail {
 namespace {
 
 auto version_of(const Fault& fault) {
-  return std::tuple(fault.command.number, fault.env.number, ServerVersion::of(fault));
+  const auto& roll = fault.own.get<detail::RollOptions>();
+  return std::tuple(roll.command.number, roll.env.number, ServerVersion::of(fault));
 }
 
 /// A swarm replaces `chaos` with its own faults, but cannot invent another version of a server.

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "sim/os/scratch.h"
+#include "sim/run/storm.h"
 
 namespace seedbed::host {
 

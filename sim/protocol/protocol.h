@@ -183,7 +183,10 @@ struct ProtocolTraits {
 inline constexpr ProtocolTraits kProgramTraits = {
     .can_copy = false, .opaque_messages = true, .costly_runs = true, .has_request_ids = false};
 
+/// Plugins list the members in this order, so those that the manual shows keep their places.
 struct Protocol {
+  // --- What it is, and what a scenario can select
+
   std::string_view name;
   std::string_view title;
   std::string_view paper;
@@ -205,6 +208,9 @@ struct Protocol {
   std::span<const MetricInfo> metrics = {};
   std::span<const FaultPointInfo> fault_points = {};
   std::span<const MeasureInfo> measures = {};
+
+  // --- How it runs, and what it promises
+
   /// Says what is wrong with a set of parameters that are each within bounds, or "". `nodes`: the
   /// servers that the run begins with, or its groups, for who uses them.
   std::string_view (*validate)(std::span<const Value> parameters, std::uint32_t nodes) = nullptr;
@@ -226,14 +232,6 @@ struct Protocol {
   ServerSet (*members)(const World& world) = nullptr;
   /// The names that people look for it by, or for a part of it.
   std::span<const TopicInfo> topics = {};
-  /// Its nodes are programs outside of the simulator: they know no request ids, so clients ask for
-  /// each thing once, and how far a run can be replayed is a question.
-  bool real_programs = false;
-  /// What its runs say beside the result, such as what became of a node's program.
-  std::vector<std::string> (*notes)(const World& world) = nullptr;
-  /// A process beside the servers, which serves them, and which no fault hits; its node's id is the
-  /// one after the last client's.
-  std::unique_ptr<ProcessBase> (*helper)() = nullptr;
   /// Of `kv`: the order, or orders ("monotonic-reads, eventual"), that clients may count on with
   /// these parameters: judged where a scenario lists no checks. "": none. Null: linearizable.
   std::string_view (*promises)(std::span<const Value> parameters) = nullptr;
@@ -251,31 +249,45 @@ struct Protocol {
   std::string (*unfinished)(const World& world) = nullptr;
   /// It stays safe when a server or its data is lost for good, but not available.
   bool needs_every_server = false;
-  /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
-  std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
-  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
-  Duration (*recovery_under)(std::span<const Value> parameters,
-                             const WorkloadConfig& workload) = nullptr;
   /// Refines the counts that the clients' history gives, from the servers' state at the end.
   void (*count_writes)(const World& world, metrics::WriteCounts& counts) = nullptr;
   /// For one class per role. A server runs the first of these that accepts it, or else the process
   /// of `make`. A mutant or a Byzantine behaviour replaces only the class that it derives from.
   std::span<const NodeClass> node_classes = {};
-  const NetworkServers* network_servers = nullptr;
   /// Creates the client with this zero-based number, in place of the workload's own.
   std::shared_ptr<const ProcessBase> (*client)(std::shared_ptr<const ClientPlan> plan,
                                                std::uint32_t number) = nullptr;
   /// It stays correct if all handlers of one incarnation draw the same random numbers, as it does
   /// if they only choose delays. `exhaust` can then leave the generator out of a server's state.
   bool draws_may_repeat = false;
+  /// What it promises besides its recovery time and the losses that it survives.
+  ProtocolPromise promise = {};
+
+  // --- What only built-in protocols need
+
+  /// What its runs say beside the result, such as what became of a node's program.
+  std::vector<std::string> (*notes)(const World& world) = nullptr;
+  /// Creates the meter for the workload `calls`, whose clients stop at `clients_stop`.
+  std::unique_ptr<calls::Meter> (*meter)(Time clients_stop) = nullptr;
+  /// Replaces `recovery` if the bound also depends on the settings of the scenario's workload.
+  Duration (*recovery_under)(std::span<const Value> parameters,
+                             const WorkloadConfig& workload) = nullptr;
+  detail::BuiltInHooks hooks = {};
+
+  // --- Real programs
+
+  /// Its nodes are programs outside of the simulator: they know no request ids, so clients ask for
+  /// each thing once, and how far a run can be replayed is a question.
+  bool real_programs = false;
+  /// A process beside the servers, which serves them, and which no fault hits; its node's id is the
+  /// one after the last client's.
+  std::unique_ptr<ProcessBase> (*helper)() = nullptr;
+  const NetworkServers* network_servers = nullptr;
   std::span<const MessageAlias> message_aliases = {};
   /// Replaces the usual traits of a model or a program.
   std::optional<ProtocolTraits> own_traits = {};
   /// Returns what its programs have used in a run that Seedbed does not simulate.
   std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
-  /// What it promises besides its recovery time and the losses that it survives.
-  ProtocolPromise promise = {};
-  detail::BuiltInHooks hooks = {};
 
   constexpr ProtocolTraits traits() const {
     return own_traits.value_or(real_programs ? kProgramTraits : ProtocolTraits{});
@@ -345,7 +357,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 38;
+constexpr unsigned kPluginAbi = 39;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

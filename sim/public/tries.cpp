@@ -101,7 +101,7 @@ std::string text_of(const Run& run, const Result& result) {
       }
     }
     return fmt::format("the run passed, but was expected to violate {}\n",
-                       run.scenario().expect_violates);
+                       run.scenario().first_expected());
   }
   const Violation& v = *result.first_violation;
   std::string nodes;
@@ -269,7 +269,7 @@ RunRow row_if_unexpected(Job job, const Run& run, const Result& result) {
   row.message = text_of(run, result);
   if (result.first_violation && run.scenario().expects_violation_of(row.check)) {
     row.message += fmt::format("but the scenario expects all of {} to fail\n",
-                               fmt::join(run.scenario().expected_violations(), ", "));
+                               fmt::join(run.scenario().expected_violations, ", "));
   }
   return row;
 }

@@ -292,7 +292,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   const Moments moments = moments_of(about, worth_a_look, story["story"]);
   PageJson data{{"command", about.command},
                 {"about", scenario.about},
-                {"expects", scenario.expect_violates},
+                {"expects", scenario.first_expected()},
                 {"nodes", PageJson::array()},
                 {"groups", groups_json(scenario, moments.nodes)},
                 {"all_nodes", about.run.world().nodes()},

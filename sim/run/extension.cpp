@@ -7,7 +7,7 @@
 namespace seedbed {
 
 bool expects_other_than_recovery(const Scenario& scenario) {
-  return !scenario.expect_violates.empty() && !detail::expects_built_in(scenario, "recovery") &&
+  return !scenario.expects_pass() && !detail::expects_built_in(scenario, "recovery") &&
          !detail::expects_built_in(scenario, "serving");
 }
 

@@ -2,22 +2,27 @@
 
 #include <algorithm>
 
+#include "sim/run/run.h"
+
 namespace seedbed::detail {
 
-void PingPong::start(World& world) {
+void PingPong::on_milestone(Run& run, Milestone milestone) {
   constexpr std::uint32_t kMostServers = 16;
-  if (world.servers() > kMostServers) return;
+  World& world = run.world();
+  if (milestone != Milestone::kRecoveryBegins || world.servers() > kMostServers) return;
   servers_ = world.servers();
   directions_.resize(std::size_t{servers_} * servers_);
   world.record_exchanges();
 }
 
-void PingPong::note(const World& world, NodeId node) {
-  const Exchange& exchange = world.exchange();
-  const NodeId peer = exchange.sender;
-  if (node.value - 1 >= servers_ || peer.value - 1 >= servers_ || peer == node) return;
-  if (std::ranges::find(exchange.sent, peer, &Exchange::Sent::to) == exchange.sent.end()) return;
-  direction(node, peer) = {direction(peer, node).depth + 1, world.now()};
+bool PingPong::on_event(Run& run, const Step& step) {
+  const Exchange& exchange = run.world().exchange();
+  const NodeId node = step.node, peer = exchange.sender;
+  const bool is_between_servers =
+      node.value - 1 < servers_ && peer.value - 1 < servers_ && peer != node;
+  if (is_between_servers && std::ranges::contains(exchange.sent, peer, &Exchange::Sent::to))
+    direction(node, peer) = {direction(peer, node).depth + 1, run.world().now()};
+  return servers_ > 0;
 }
 
 std::optional<std::pair<NodeId, NodeId>> PingPong::long_exchange(Time since) const {

@@ -7,17 +7,17 @@
 #include <utility>
 #include <vector>
 
+#include "sim/run/monitor.h"
 #include "sim/world/world.h"
 
 namespace seedbed::detail {
 
-class PingPong {
+/// It counts during the recovery phase, unless the cluster is so large that a table of all pairs
+/// would be costly.
+class PingPong : public MonitorOf<PingPong> {
  public:
-  /// Begins to count, unless the cluster is so large that a table of all pairs would be costly.
-  void start(World& world);
-  bool is_on() const { return servers_ > 0; }
-  /// Call this after each event, with the node whose process ran.
-  void note(const World& world, NodeId node);
+  void on_milestone(Run& run, Milestone milestone) override;
+  bool on_event(Run& run, const Step& step) override;
   /// Returns two servers whose exchange is long, and went on after this time.
   std::optional<std::pair<NodeId, NodeId>> long_exchange(Time since) const;
 

@@ -3,16 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/run/monitor.h"
 
-namespace seedbed {
-
-class Run;
-
-namespace detail {
+namespace seedbed::detail {
 
 struct ReplicaLag {
   NodeId server;
@@ -21,10 +19,15 @@ struct ReplicaLag {
   Duration undisturbed;       // The time since the last fault.
 };
 
-/// Compares the servers' logs (sim/protocol/log_view.h) while the clients are still running.
-/// Returns nothing if the protocol's recovery time has not passed since the last fault.
-std::vector<ReplicaLag> find_lagging_replicas(const Run& run);
+/// Compares the servers' logs (sim/protocol/log_view.h) when the clients are due to stop. It finds
+/// nothing if the protocol's recovery time has not passed since the last fault.
+class LagMonitor : public MonitorOf<LagMonitor> {
+ public:
+  static std::span<const ReplicaLag> lags_of(const Run& run);
+  void on_milestone(Run& run, Milestone milestone) override;
 
-}  // namespace detail
+ private:
+  std::vector<ReplicaLag> lags_;
+};
 
-}  // namespace seedbed
+}  // namespace seedbed::detail

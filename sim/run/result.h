@@ -77,47 +77,64 @@ struct Result {
   Result& operator=(Result&&) noexcept;
   ~Result();
 
+  // --- Which run it was
+
   std::string scenario;
   std::string protocol;
   std::string variant;
   std::string mutant;
   std::uint64_t seed = 0;
+  std::uint64_t digest = 0;
+
+  // --- The verdict
+
   Verdict verdict = Verdict::kPass;
   bool as_expected = false;
-  std::uint64_t digest = 0;
-  Time simulated;
-  std::uint64_t events = 0;
-  MessageCounts messages;
-  std::uint64_t ok = 0, fail = 0, info = 0;
-  std::uint64_t throughput_millihertz = 0;  // acknowledged operations, while the workload ran
-  std::optional<LatencyFigures> latency;    // none where no operation completed
-  std::vector<FaultRecord> faults;
-  std::vector<FaultPointCount> fault_points;  // none where they are off
   std::vector<CheckResult> checks;
-  std::vector<std::pair<std::string, std::uint64_t>> metrics;
-  std::vector<Measured> measured;  // of a scenario with something published
+  std::vector<NotChecked> not_checked;  // No name is both here and in `checks`.
   /// The first violation that the scenario does not expect; if it expects all of them, the first
   /// one of the check that it lists first.
   std::optional<Violation> first_violation;
+  std::vector<std::string> notes;  // What else a reader of the verdict should know.
+  /// Those of the notes that describe a likely bug, each after the shape that equal ones share.
+  std::vector<std::pair<std::string, std::string>> warnings;
+
+  // --- What happened
+
+  Time simulated;
+  std::uint64_t events = 0;
+  MessageCounts messages;
+  std::vector<FaultRecord> faults;
+  std::vector<FaultPointCount> fault_points;  // It is empty if they are off.
+
+  // --- What the clients saw
+
+  std::uint64_t ok = 0, fail = 0, info = 0;
   /// Of `fail` and `info`: those that no answer came to in time, and of `fail` those that were
   /// answered, such as a compare-and-set that found another value. Unlike `outcomes.rejected`,
   /// this includes operations that the service refused.
   std::uint64_t timed_out = 0, rejected = 0;
-  std::optional<Gap> longest_gap;  // none where nobody asked for anything
-  std::vector<std::string> notes;  // what else whoever reads the verdict should know
-  Curve curve;
   metrics::OutcomeCounts outcomes;
-  std::vector<NotChecked> not_checked;  // no name is both here and in `checks`
-  std::vector<calls::ServiceLoad> services;  // empty unless the workload is `calls`
-  std::optional<MaelstromFigures> maelstrom;  // only of that protocol, if it had operations
-  std::vector<ServerStatus> servers;  // Empty unless the nodes are real servers.
-  std::vector<external::Gap> gaps;    // Sorted. Only real programs have any.
+  std::uint64_t throughput_millihertz = 0;  // Acknowledged operations, while the workload ran.
+  std::optional<LatencyFigures> latency;    // It is empty if no operation completed.
+  std::optional<Gap> longest_gap;           // It is empty if there was no request.
+  Curve curve;
+
+  // --- The protocol's own figures
+
+  std::vector<std::pair<std::string, std::uint64_t>> metrics;
+  std::vector<Measured> measured;            // Those that `published:` lists.
+  std::vector<calls::ServiceLoad> services;  // Of the workload `calls`.
+
+  // --- Real programs
+
+  std::optional<MaelstromFigures> maelstrom;  // Of that protocol, if it had operations.
+  std::vector<ServerStatus> servers;
+  std::vector<external::Gap> gaps;  // They are sorted.
   /// The assertions that some run of a sweep must satisfy, and whether this one did.
   std::vector<std::pair<std::string, bool>> goals;
-  std::vector<detail::RouteTally> requests;  // Of real servers, by service and route.
+  std::vector<detail::RouteTally> requests;  // By service and route.
   std::vector<detail::UndecodedTraffic> undecoded;
-  /// Those of the notes that describe a likely bug, each after the shape that equal ones share.
-  std::vector<std::pair<std::string, std::string>> warnings;
 };
 
 class Run;

@@ -23,12 +23,15 @@ void Run::begin_schedule() {
 void Run::act_on_schedule(std::uint32_t action) {
   if (action == kHoldClients) return Stepper::hold_client_timers(world_);
   if (action == kHoldRequests) return Stepper::hold_requests(world_);
-  if (action == kCalled) return check_all_servers();
+  if (action == kCalled) {  // An action may change a server without an event of that server.
+    invariants_.look_at_all_servers(world_, report_);
+    return flush_report();
+  }
   if (action == kInstantEnds) return void(instant_ended_ = true);
   const std::vector<ScheduleStep>& steps = *scenario_->schedule;
   const auto choice =
       steps_taken_ < steps.size() ? choice_for(world_, steps[steps_taken_]) : std::nullopt;
-  if (!choice) return end();
+  if (!choice) return phases_->end(*this);
   ++steps_taken_;
   prepare(*choice);
   if (choice->action == Stepper::Action::kCall) follow_call(*choice, world_.now() + 1_ns);
@@ -62,17 +65,6 @@ void Run::follow_call(const Stepper::Choice& call, Time at) {
   world_.schedule_action(at, kCalled);
 }
 
-/// An action may change a server without an event of that server.
-void Run::check_all_servers() {
-  for (NodeId n{1}; n.value <= world_.servers(); ++n.value) {
-    for (Cloned<WatchBase>& watch : watches_) {
-      const ProcessBase* const process = world_.process(n, {}, watch->type());
-      if (process != nullptr) watch->look({world_, n, {}, *process}, report_);
-    }
-  }
-  if (!report_.empty()) found_all(report_.take());
-}
-
 void Run::take(const Stepper::Choice& choice) {
   if (choice.action == Stepper::Action::kCrash) inject(crash_of(choice.node, world_.now()));
   if (choice.action == Stepper::Action::kCall) {
@@ -88,10 +80,6 @@ void Run::finish_instant() {
   Stepper::schedule_last(world_, kInstantEnds);
   while (!instant_ended_ && step()) {
   }
-}
-
-void Run::identify_invariants(StateHasher& h) const {
-  for (const Cloned<WatchBase>& watch : watches_) watch->identify(h);
 }
 
 }  // namespace seedbed

@@ -52,8 +52,7 @@ class Runtime {
   virtual Duration warmup(const Scenario&) const { return {}; }
   /// Adds the nodes of the clients, or returns false to leave that to the engine.
   virtual bool add_clients(World&, const Scenario&, const Deployment&) const { return false; }
-  /// It is called after each event until it returns false, and before each action of the run.
-  virtual bool advance_phases(Run&) const { return false; }
+  virtual void add_monitors(Run&) const {}
   /// Whether the run must go on beyond its planned end.
   virtual bool has_open_phase(const Run&) const { return false; }
 

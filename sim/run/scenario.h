@@ -101,66 +101,81 @@ struct Scenario {
   Scenario& operator=(Scenario&&) noexcept;
   ~Scenario();
 
+  // --- Where it comes from
+
   std::string name;
   std::string about;
-  std::string file;    // where it was read from; "" for none
-  std::string plugin;  // the shared library that the protocol comes from; "": none is named
-  std::vector<std::string> data_files;  // the samples, matrices and graphs that it was read with
-  const Protocol* protocol = nullptr;
-  std::string variant;            // "" for the protocol as it is
-  std::string mutant;             // "" for the correct protocol
-  std::vector<Value> parameters;  // one for each of protocol->parameters, in that order
-
-  std::uint32_t nodes = 3;
-  std::uint32_t spares = 0;       // servers after those, which may join later
-  std::vector<NodeGroup> groups;  // empty, or counts that sum up to `nodes`
-  Duration duration = 60'000_ms;  // then faults heal, and the run settles
-  Duration settle = 10'000_ms;
-  WorldConfig world;  // with the seed
-  std::optional<WorkloadConfig> workload;
-  ChaosPlan chaos;
-  std::optional<std::vector<std::string>> checks;  // nullopt: all that apply
-  std::vector<temporal::Property> properties;      // of `check:`, too, under names of their own
-  bool progress = true;                            // `progress: off` wants its reason in `about`
-  std::optional<Steadiness> steady;                // `progress: { within: 3s, from: 10s }`
-  std::string expect_violates;                     // "": expect: pass
-  std::optional<Published> published;
-  OnViolation on_violation = OnViolation::kStop;
-  std::vector<Trigger> triggers;
-  std::optional<Breakdown> breakdown;  // the run stops where that one ended, with this verdict
-  ComparisonPlan compare;              // for `bench`; no run depends on it
-  /// The rest of `violates: [a, b]`, whose first check is `expect_violates`. Ignored without that.
-  std::vector<std::string> expect_also;
-  /// Between `duration` and `settle`: faults have ended, the network is reliable, clients continue.
-  Duration calm;
-  std::vector<SwarmItem> swarm;  // for `--swarm`; no run depends on it
-  bool rules = false;            // Invariants of the kind kRule are evaluated, too.
-  std::uint32_t first_node = 1;  // The number in the first server's name.
-  /// The least fraction of the operations that must succeed.
-  std::optional<Probability> availability;
-  std::vector<Objective> slo;  // At most one for each metric.
-  ExhaustBounds exhaust;       // For `exhaust`; no run depends on it.
-  /// If set, these steps are all that happens, and nothing is left to timing.
-  std::optional<std::vector<ScheduleStep>> schedule;
-  bool allows_lost_writes = false;  // Otherwise the loss of an acknowledged write fails a check.
-  /// `recovery` is checked without `calm`, and whatever `checks` lists. The reader sets this.
-  bool always_checks_recovery = false;
-  std::optional<AdversaryConfig> adversary;
-  ScenarioPromise promise;
-  /// Both are set if `groups` defines services. The words of the second name the servers.
-  std::shared_ptr<const detail::Application> application;
-  CommandLine host_names;
-  bool watches_points = false;  // Real servers report their points even if no fault needs them.
+  std::string file;                     // It is empty if the scenario was not read from a file.
+  std::string plugin;                   // The shared library that defines the protocol, if any.
+  std::vector<std::string> data_files;  // The samples, matrices and graphs that it was read with.
   /// What a file that the scenario names does not do as its author may expect, with the place.
   std::vector<std::string> warnings;
+
+  // --- The system
+
+  const Protocol* protocol = nullptr;
+  std::string variant;                     // It is empty for the protocol's defaults.
+  std::string mutant;                      // It is empty for the correct protocol.
+  std::vector<Value> parameters;           // One for each of protocol->parameters, in that order.
   std::vector<std::optional<Value>> with;  // Those of `parameters` that `with:` has set.
   /// What groups and upgrades may give to a server in place of `parameters`.
   std::vector<std::vector<Value>> other_parameters;
+  std::uint32_t nodes = 3;
+  std::uint32_t spares = 0;       // Further servers, which may join later.
+  std::uint32_t first_node = 1;   // The number in the first server's name.
+  std::vector<NodeGroup> groups;  // If there are any, their counts add up to `nodes`.
+  WorldConfig world;              // It includes the seed.
   std::vector<detail::MovingLink> moving_links;
+
+  // --- Real servers
+
+  /// Both are set if `groups` defines services. The words of the second name the servers.
+  std::shared_ptr<const detail::Application> application;
+  CommandLine host_names;
+  bool watches_points = false;  // They report their points even if no fault needs them.
+
+  // --- The phases, in their order
+
+  Duration duration = 60'000_ms;  // Faults occur, and clients send requests.
+  Duration calm;                  // The network is reliable, and the clients continue.
+  Duration settle = 10'000_ms;    // The clients have stopped, except for their final reads.
+
+  // --- The load and the faults
+
+  std::optional<WorkloadConfig> workload;
   std::vector<detail::TimedOperation> extra_operations;  // They are sorted by time.
-  /// The fraction of a swarm's events that goes to tiny worlds. No run depends on it.
-  std::optional<Probability> tiny_worlds;
+  ChaosPlan chaos;
+  std::vector<Trigger> triggers;
+  std::optional<AdversaryConfig> adversary;
+  /// If set, these steps are all that happens, and nothing is left to timing.
+  std::optional<std::vector<ScheduleStep>> schedule;
+  std::optional<Breakdown> breakdown;  // The run stops where that one ended, with its verdict.
+
+  // --- What is checked
+
+  ScenarioPromise promise;
+  std::optional<std::vector<std::string>> checks;  // Without a list, all that apply are checked.
+  std::vector<temporal::Property> properties;      // Those of `check:`, under their own names.
+  bool rules = false;                              // Invariants of the kind kRule count, too.
+  bool progress = true;                            // `progress: off` needs a reason in `about`.
+  std::optional<Steadiness> steady;                // `progress: { within: 3s, from: 10s }`
+  /// `recovery` is checked without `calm`, and whatever `checks` lists. The reader sets this.
+  bool always_checks_recovery = false;
+  bool allows_lost_writes = false;  // Otherwise the loss of an acknowledged write fails a check.
+  /// The least fraction of the operations that must succeed.
+  std::optional<Probability> availability;
+  std::vector<Objective> slo;  // At most one for each metric.
+  std::optional<Published> published;
   std::vector<std::string> allowed;  // The types of notes that do not keep a run from passing.
+  std::vector<std::string> expected_violations;  // The checks that must fail. No other check may.
+  OnViolation on_violation = OnViolation::kStop;
+
+  // --- Settings of commands, on which no run depends
+
+  ComparisonPlan compare;
+  ExhaustBounds exhaust;
+  std::vector<SwarmItem> swarm;
+  std::optional<Probability> tiny_worlds;  // The fraction of a swarm's events that they get.
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }
@@ -173,16 +188,11 @@ struct Scenario {
   Time final_reads_at() const { return clients_stop() + settle / 2; }
   Time end() const { return clients_stop() + settle; }
 
-  /// The checks that must fail. No other check may.
-  std::vector<std::string> expected_violations() const {
-    if (expect_violates.empty()) return {};
-    std::vector<std::string> all = expect_also;
-    all.insert(all.begin(), expect_violates);
-    return all;
-  }
+  bool expects_pass() const { return expected_violations.empty(); }
+  /// The check that reports name as the expected one, or "".
+  std::string first_expected() const { return expects_pass() ? "" : expected_violations.front(); }
   bool expects_violation_of(std::string_view check) const {
-    if (expect_violates.empty()) return false;
-    return check == expect_violates || std::ranges::find(expect_also, check) != expect_also.end();
+    return std::ranges::find(expected_violations, check) != expected_violations.end();
   }
   /// Whether `check:` lists it, in which case it must be evaluated.
   bool names(std::string_view check) const {

@@ -4,7 +4,9 @@
 #include <bit>
 #include <string>
 
-namespace seedbed {
+#include "sim/run/run.h"
+
+namespace seedbed::detail {
 
 namespace {
 
@@ -16,11 +18,9 @@ std::uint64_t hash_of_state(const ProcessBase& process) {
   return hash_of(hash_text(text), hasher.hash());
 }
 
-}  // namespace
-
-void count_traffic(const World& world, NodeId server, std::vector<detail::ServerTraffic>& traffic) {
+/// Adds the exchange of the last event, which happened on this server.
+void count_traffic(const World& world, NodeId server, ServerTraffic& own) {
   constexpr std::uint64_t kFirstHashed = 8;
-  detail::ServerTraffic& own = traffic[server.value - 1];
   const Exchange& exchange = world.exchange();
   const auto leaves = [&](const Exchange::Sent& sent) { return sent.to != server; };
   if (std::ranges::any_of(exchange.sent, leaves)) {
@@ -45,4 +45,17 @@ void count_traffic(const World& world, NodeId server, std::vector<detail::Server
   own.state = state;
 }
 
-}  // namespace seedbed
+}  // namespace
+
+std::span<const ServerTraffic> TrafficCounter::of(const Run& run) {
+  const auto* const counter = run.monitors().find<TrafficCounter>();
+  return counter != nullptr ? counter->traffic_ : std::span<const ServerTraffic>{};
+}
+
+bool TrafficCounter::on_event(Run& run, const Step& step) {
+  if (step.node.value - 1 < run.world().servers())
+    count_traffic(run.world(), step.node, traffic_[step.node.value - 1]);
+  return true;
+}
+
+}  // namespace seedbed::detail

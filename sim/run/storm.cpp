@@ -6,6 +6,7 @@
 #include <map>
 
 #include "sim/base/text_encoding.h"
+#include "sim/run/run.h"
 #include "sim/world/world.h"
 
 namespace seedbed {
@@ -113,6 +114,15 @@ std::string storm_text(const Storm& storm, std::uint64_t in_flight) {
   return fmt::format("{} messages are in flight, mostly {}{}{}{}", in_flight, storm.name,
                      example.empty() ? "" : ", such as ", example.substr(0, end),
                      end < example.size() ? "..." : "");
+}
+
+void detail::StormMonitor::sample(Run& run) {
+  if (run.over() || !watch_.sees_storm(run.world())) return;
+  World ahead = run.world();
+  const Storm storm = examine_storm(ahead);
+  throw AssertionFailed(
+      fmt::format("{} of {}", kMessageStorm, storm.name),
+      fmt::format("{}: {}", kMessageStorm, storm_text(storm, messages_in_flight(run.world()))));
 }
 
 }  // namespace seedbed

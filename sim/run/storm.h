@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "sim/base/time.h"
+#include "sim/run/monitor.h"
 
 namespace seedbed {
 
@@ -30,7 +31,7 @@ std::uint64_t messages_in_flight(const World& world);
 class StormWatch {
  public:
   /// The number of events between samples.
-  static constexpr std::uint64_t kEvery = 1024;
+  static constexpr std::uint64_t kEvery = detail::Monitors::kSampleEvery;
 
   struct Sample {
     Time at;
@@ -55,5 +56,16 @@ struct Storm {
 Storm examine_storm(World& world);
 /// "131072 messages are in flight, mostly Forward, such as Forward request=..."
 std::string storm_text(const Storm& storm, std::uint64_t in_flight);
+
+namespace detail {
+/// Ends a run in which it sees a storm with a failed assertion.
+class StormMonitor : public MonitorOf<StormMonitor> {
+ public:
+  void sample(Run& run) override;
+
+ private:
+  StormWatch watch_;
+};
+}  // namespace detail
 
 }  // namespace seedbed

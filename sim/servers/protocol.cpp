@@ -258,12 +258,12 @@ constexpr Protocol kDescription = {
     .recovery = recovery,
     .deploy = deploy,
     .topics = kTopics,
-    .real_programs = true,
-    .notes = notes,
     .needs_every_server = true,
+    .notes = notes,
+    .hooks = {.runtime = runtime},
+    .real_programs = true,
     .network_servers = &kNetworkServers,
     .gaps = gaps,
-    .hooks = {.runtime = runtime},
 };
 
 constexpr auto kDefinition =

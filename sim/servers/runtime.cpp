@@ -67,7 +67,7 @@ class ServerRuntime final : public ProgramRuntime {
       world.add_node({make(plans[i], i), adapter()}, warmup(s));
     return true;
   }
-  bool advance_phases(Run& run) const override { return detail::advance_phases(run), true; }
+  void add_monitors(Run& run) const override { run.monitors().add<detail::PhaseMonitor>(); }
   bool has_open_phase(const Run& run) const override { return detail::has_open_phase(run); }
 
   // --- Evidence

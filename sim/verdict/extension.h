@@ -36,6 +36,8 @@ struct Extension {
   int second_chances = 0;  // How often the clients continued because a copy had recovered.
   /// The liveness invariants that held only in a copy, but in time, and when they did.
   std::map<std::string, Time, std::less<>> held_later = {};
+  /// The successes of a twin without faults, if the end of the run made one necessary.
+  std::optional<std::size_t> undisturbed_successes = {};
 };
 
 }  // namespace seedbed::detail

@@ -52,7 +52,7 @@ TEST(NewServerLike, CopiesEveryFileOfEverySystem) {
         EXPECT_EQ(slurp(copy / name), slurp(file)) << file;
         continue;
       }
-      const bool is_safe = read(original + name)->expect_violates.empty();
+      const bool is_safe = read(original + name)->expects_pass();
       EXPECT_EQ(without_first_line(slurp(copy / (is_safe ? "scenario.yaml" : "unsafe.yaml"))),
                 without_first_line(slurp(file)));
     }
@@ -133,7 +133,7 @@ class DebianServers : public ::testing::TestWithParam<std::string> {
     for (int i = 0; i < 2; ++i) {
       const Outcome run = on_scenario("run --json");
       if (lacks_conda_package(run)) GTEST_SKIP() << run.err;
-      ASSERT_LE(run.code, read(GetParam())->expect_violates.empty() ? 0 : 1) << run.out << run.err;
+      ASSERT_LE(run.code, read(GetParam())->expects_pass() ? 0 : 1) << run.out << run.err;
       if (run.out.contains("seemed to spin")) continue;
       EXPECT_THAT(run.out, ::testing::HasSubstr("exact replay expected"));
       digests.insert(nlohmann::json::parse(run.out)["digest"].dump());
@@ -154,7 +154,7 @@ TEST_P(DebianServers, ReplayExactly) {
   const Outcome run = on_scenario("run --verify");
   if (lacks_conda_package(run)) GTEST_SKIP() << run.err;
   EXPECT_THAT(run.out, ::testing::HasSubstr("exact replay verified")) << run.err;
-  if (read(GetParam())->expect_violates.empty()) {
+  if (read(GetParam())->expects_pass()) {
     EXPECT_EQ(run.code, 0) << run.out;
   }
 }

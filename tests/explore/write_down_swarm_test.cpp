@@ -5,6 +5,7 @@
 #include "sim/explore/tiny_worlds.h"
 #include "sim/host/scenario_source.h"
 #include "sim/run/run.h"
+#include "sim/verdict/extension.h"
 #include "tests/support/paths.h"
 #include "tests/support/registry.h"
 #include "tests/support/scenarios.h"

@@ -18,9 +18,10 @@ void checks_ask_the_record(const Source& source, Findings& out) {
       {"sim/run/evaluation/judge.cpp", kPlan},
       {"sim/servers/checks/unstruck.cpp", kPlan},
       // These inject or end faults, or decide how long a run continues.
-      {"sim/run/evaluation/overload.cpp", {"chaos", "network"}},
+      {"sim/audit/overload.cpp", {"chaos", "network"}},
       {"sim/run/evaluation/recovery.h", {"loses_messages"}},
-      {"sim/run/evaluation/run_extension.cpp", {"loses_messages"}},
+      {"sim/audit/client_extension.cpp", {"loses_messages"}},
+      {"sim/audit/auditor.cpp", {"chaos"}},
       {"sim/servers/checks/control_runs.cpp", {"chaos"}},
       {"sim/servers/checks/episode_audits.cpp", {"chaos"}},
       {"sim/servers/checks/episodes.cpp", kPlan},
@@ -28,7 +29,7 @@ void checks_ask_the_record(const Source& source, Findings& out) {
       {"sim/servers/checks/phases.cpp", {"chaos"}},
       {"sim/servers/checks/quorum_walk.cpp", kPlan},
       {"sim/servers/checks/survival_audit.cpp", {"chaos"}}};
-  if (!source.in("sim/verdict/") && !source.in("sim/run/evaluation/") &&
+  if (!source.in("sim/verdict/") && !source.in("sim/run/evaluation/") && !source.in("sim/audit/") &&
       !source.in("sim/servers/checks/"))
     return;
   const auto allowed = kAllowed.find(source.path);

@@ -17,9 +17,9 @@ const std::map<std::string, int>& floors() {
       {"sim/kernel", 1},   {"sim/lib", 2},          {"sim/world", 2},    {"sim/chaos", 4},
       {"sim/check", 4},    {"sim/metrics", 3},      {"sim/trace", 4},    {"sim/workload", 4},
       {"sim/protocol", 5}, {"sim/program_node", 6}, {"protocols", 7},    {"sim/run", 7},
-      {"sim/scenario", 8}, {"sim/explore", 9},      {"sim/servers", 10}, {"sim/host", 11},
-      {"sim/report", 12},  {"sim/public", 14},      {"tools", 14},       {"sim/verdict", 6},
-      {"sim/library", 6},  {"sim/os", 1},           {"sim/crashes", 13}};
+      {"sim/scenario", 9}, {"sim/explore", 10},     {"sim/servers", 11}, {"sim/host", 12},
+      {"sim/report", 13},  {"sim/public", 15},      {"tools", 15},       {"sim/verdict", 6},
+      {"sim/library", 6},  {"sim/os", 1},           {"sim/crashes", 14}, {"sim/audit", 8}};
   return kFloors;
 }
 

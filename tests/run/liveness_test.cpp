@@ -103,7 +103,7 @@ TEST(Progress, ASilenceMayLastToTheEnd) {
   const auto scenario = fragile({hit(&faults::kCrash, 15_s, 1_s)});
   scenario->steady = Steadiness{4_s, {}};
   scenario->checks = {"linearizable"};
-  scenario->expect_violates = "progress";
+  scenario->expected_violations = {"progress"};
   const Result result = run_of(scenario);
   EXPECT_EQ(find(result, "progress")->verdict, Verdict::kFail);
   EXPECT_TRUE(result.as_expected);
@@ -163,7 +163,7 @@ TEST(Recovery, AServiceThatIsBackPasses) {
 
 TEST(Recovery, AServiceThatStaysAwayFails) {
   const auto scenario = fragile({hit(&faults::kCrash, 5_s, 1_s)});
-  scenario->expect_violates = "recovery";
+  scenario->expected_violations = {"recovery"};
   const Result result = run_of(scenario);
   const CheckResult check = *find(result, "recovery");
   ASSERT_EQ(check.verdict, Verdict::kFail);

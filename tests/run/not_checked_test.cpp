@@ -96,7 +96,7 @@ TEST_P(EveryInvariant, IsEvaluatedOrHasAReason) {
       EXPECT_EQ(std::ranges::count(result.checks, info.name, &CheckResult::name) +
                     std::ranges::count(result.not_checked, info.name, &NotChecked::name),
                 1);
-      const Coverage coverage = run.coverage(info.name);
+      const Coverage coverage = run.invariants().coverage(info.name);
       EXPECT_EQ(coverage.vacuous_if.find("report.examined"), std::string_view::npos)
           << "it needs a kVacuousIf";
       EXPECT_NE(status(result, info.name), "not checked: ");
@@ -116,7 +116,7 @@ TEST_P(EveryInvariant, PassesByNameOnlyAfterAnEvaluation) {
     const Result result = judge(run);
     for (const InvariantInfo& info : GetParam()->invariants) {
       SCOPED_TRACE(scenario->variant + " " + std::string(info.name));
-      const Coverage coverage = run.coverage(info.name);
+      const Coverage coverage = run.invariants().coverage(info.name);
       const bool evaluated = coverage.examined && coverage.skipped.empty();
       EXPECT_THAT(status(result, info.name),
                   ::testing::AnyOf(evaluated ? "pass" : "unknown", "fail"));
@@ -367,7 +367,7 @@ TEST(Expect, AShrunkFileListsEveryCheckThatFails) {
   const std::string text = kTwoFailures + "on_violation: continue\n";
   const Reproduction found{"case.yaml", parse_yaml(text, 0, "", errors).value(), 1, nullptr};
   const auto written = parsed(document_of(expecting_its_violations(found)));
-  EXPECT_THAT(written->expected_violations(), ::testing::ElementsAre("early", "late"));
+  EXPECT_THAT(written->expected_violations, ::testing::ElementsAre("early", "late"));
   EXPECT_TRUE(ended(written).as_expected);
 }
 

@@ -41,7 +41,7 @@ constexpr Protocol kWriter = kDefinition;
 TEST(Invariant, CanAskWhatIsDurable) {
   seedbed::Run run(testing::quiet(kWriter));
   run.to_end();
-  EXPECT_TRUE(run.coverage(DurableOnceNoted::kName).examined);
+  EXPECT_TRUE(run.invariants().coverage(DurableOnceNoted::kName).examined);
 }
 
 TEST(RecoveryTime, CanBeAPlainDuration) {

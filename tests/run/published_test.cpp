@@ -1,6 +1,7 @@
 // A run that measures what a paper published: it ends with the value.
 #include <gtest/gtest.h>
 
+#include "sim/run/measures.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "tests/support/scenarios.h"
@@ -83,8 +84,8 @@ TEST(Published, TheLastOfSeveralValuesEndsTheRun) {
   seedbed::Run run(scenario);
   run.to_end();
   EXPECT_EQ(run.world().now(), Time{} + 70_s) << "the second has none before";
-  EXPECT_EQ(run.measured(0), (5_s).count());
-  EXPECT_EQ(run.measured(1), (70_s).count());
+  EXPECT_EQ(detail::measured_value(run, 0), (5_s).count());
+  EXPECT_EQ(detail::measured_value(run, 1), (70_s).count());
 }
 
 TEST(Published, ACopyMeasuresOnItsOwn) {
@@ -92,10 +93,10 @@ TEST(Published, ACopyMeasuresOnItsOwn) {
   for (int i = 0; i < 3; ++i) run.step();
   seedbed::Run copy = run;
   run.to_end();
-  EXPECT_EQ(copy.measured(0), std::nullopt);
+  EXPECT_EQ(detail::measured_value(copy, 0), std::nullopt);
   copy.to_end();
-  EXPECT_EQ(copy.measured(0), run.measured(0));
-  EXPECT_TRUE(run.measured());
+  EXPECT_EQ(detail::measured_value(copy, 0), detail::measured_value(run, 0));
+  EXPECT_TRUE(detail::has_all_measures(run));
 }
 
 }  // namespace

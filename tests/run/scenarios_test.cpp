@@ -54,7 +54,7 @@ void expect_as_expected(const seedbed::Run& run) {
   const Scenario& scenario = run.scenario();
   const Result result = judge(run);
   EXPECT_TRUE(result.as_expected) << "seed " << result.seed << "\n" << testing::failures(result);
-  if (scenario.expect_violates.empty() && scenario.workload && !scenario.published) {
+  if (scenario.expects_pass() && scenario.workload && !scenario.published) {
     // A scenario with a script or a low rate must acknowledge at least half of its operations.
     const bool has_mostly_succeeded = result.ok > result.fail + result.info;
     EXPECT_TRUE(result.throughput_millihertz > 5'000U || has_mostly_succeeded)
@@ -90,7 +90,7 @@ std::string try_scenario(const std::string& name, const std::string& stored_line
                                        : finished(testing::read(name, seed));
     lines += digest_line(name, run);
     EXPECT_TRUE(digests.insert(run.world().digest()).second) << "two seeds have the same history";
-    if (seed == own_seed || run.scenario().expect_violates.empty()) expect_as_expected(run);
+    if (seed == own_seed || run.scenario().expects_pass()) expect_as_expected(run);
   }
   if (own_seed < 1 || own_seed > kGoldenSeeds) {
     expect_as_expected(finished(testing::read(name, own_seed)));
@@ -165,14 +165,14 @@ TEST_P(GoldenSample, CopiesOfTheFirstSeedHaveItsStoredDigest) {
     }
     run->to_end();
     EXPECT_TRUE(digests[name].starts_with(digest_line(name, *run))) << digest_line(name, *run);
-    if (run->scenario().expect_violates.empty()) expect_as_expected(*run);
+    if (run->scenario().expects_pass()) expect_as_expected(*run);
   }
 }
 
 TEST_P(ScenariosLong, ThatExpectToPassDoSoWithMoreSeeds) {
   for (const std::string& name : in_folder(testing::scenario_files())) {
     SCOPED_TRACE(name);
-    const std::uint64_t seeds = testing::read(name)->expect_violates.empty() ? kLongSeeds : 1;
+    const std::uint64_t seeds = testing::read(name)->expects_pass() ? kLongSeeds : 1;
     for (std::uint64_t i = 0; i < seeds; ++i) {
       expect_as_expected(finished(testing::read(name, seed_in_file(name) + i)));
     }

@@ -89,9 +89,9 @@ TEST(Faults, DisksAndLinks) {
   ASSERT_EQ(plan.size(), 5U);
   const auto fault = [&](std::size_t i) -> const Fault& { return plan[i].one_of[0]; };
   EXPECT_EQ(fault(0).info, &faults::kDiskSlow);
-  EXPECT_EQ(fault(0).by.max, 3_s);
+  EXPECT_EQ(fault(0).own.get<detail::TimeOptions>().time.max, 3_s);
   EXPECT_EQ(fault(1).info, &faults::kLoseTail);
-  EXPECT_EQ(fault(1).entries, 3U);
+  EXPECT_EQ(fault(1).own.get<detail::CountOptions>().count, 3U);
   EXPECT_EQ(fault(2).info, &faults::kCut);
   EXPECT_EQ(fault(2).who.nodes, (std::vector{NodeId{1}, NodeId{4}}));
   EXPECT_EQ(fault(4).partition.kind, PartitionShape::Kind::kRing);

@@ -52,7 +52,7 @@ TEST(FullScenario, WhatRuns) {
   EXPECT_EQ(s.settle, 5_s);
   EXPECT_EQ(s.checks, (std::vector<std::string>{"linearizable", "log_matching"}));
   EXPECT_FALSE(s.progress);
-  EXPECT_EQ(s.expect_violates, "log_matching");
+  EXPECT_EQ(s.first_expected(), "log_matching");
   EXPECT_EQ(s.on_violation, OnViolation::kContinue);
 }
 
@@ -115,7 +115,7 @@ TEST(FullScenario, ChaosOnNodes) {
   EXPECT_EQ(fault(11).info, &faults::kClockJump);
   EXPECT_EQ(fault(11).who.kind, Selector::Kind::kRandom);
   EXPECT_EQ(fault(11).who.count, 1U);
-  EXPECT_EQ(fault(11).by, (Range<Duration>{-(500_ms), 500_ms}));
+  EXPECT_EQ(fault(11).own.get<detail::TimeOptions>().time, (Range<Duration>{-(500_ms), 500_ms}));
   EXPECT_EQ(fault(12).info, &faults::kHeal);
 }
 
@@ -131,17 +131,17 @@ TEST(FullScenario, ChaosOfTheNetwork) {
   EXPECT_EQ(fault(6).link.from.role, "leader");
   EXPECT_EQ(fault(6).link.to.role, "follower");
   EXPECT_EQ(fault(7).info, &faults::kLoss);
-  EXPECT_EQ(fault(7).chance, Probability::percent(20));
+  EXPECT_EQ(fault(7).own.get<detail::ChanceOptions>().chance, Probability::percent(20));
   EXPECT_EQ(fault(7).on.who.nodes, std::vector{NodeId{3}});
   EXPECT_EQ(fault(7).only, "AppendEntries");
   EXPECT_EQ(fault(8).info, &faults::kDelay);
-  EXPECT_EQ(fault(8).by, (Range<Duration>{10_ms, 50_ms}));
+  EXPECT_EQ(fault(8).own.get<detail::TimeOptions>().time, (Range<Duration>{10_ms, 50_ms}));
   EXPECT_EQ(fault(8).on.who.kind, Selector::Kind::kMinority);
   EXPECT_EQ(fault(9).info, &faults::kDuplicate);
   EXPECT_EQ(fault(9).on.who.kind, Selector::Kind::kMajority);
   EXPECT_EQ(fault(10).info, &faults::kReorder);
-  EXPECT_EQ(fault(10).held.chance, Probability::percent(1));
-  EXPECT_EQ(fault(10).held.by, (Range<Duration>{10_ms, 10_ms}));
+  EXPECT_EQ(fault(10).own.get<detail::ReorderOptions>().held.chance, Probability::percent(1));
+  EXPECT_EQ(fault(10).own.get<detail::ReorderOptions>().held.by, (Range<Duration>{10_ms, 10_ms}));
   EXPECT_EQ(fault(10).on.who.kind, Selector::Kind::kAll);
 }
 
@@ -177,7 +177,7 @@ TEST(ReadScenario, DefaultsAreTheStructs) {
   EXPECT_FALSE(s.checks);
   EXPECT_TRUE(s.progress);
   EXPECT_FALSE(s.steady);
-  EXPECT_EQ(s.expect_violates, "");
+  EXPECT_EQ(s.first_expected(), "");
   for (std::size_t i = 0; i < s.parameters.size(); ++i) {
     EXPECT_EQ(s.parameters[i], s.protocol->parameters[i].initial);
   }
@@ -299,7 +299,7 @@ TEST(ReadScenario, EveryMutantAndEveryInvariantHasItsName) {
                "\nexpect: { violates: " + std::string(mutant.dies_by) + " }" + workload);
       ASSERT_TRUE(result.scenario) << lines_of(result);
       EXPECT_EQ(result.scenario->mutant, mutant.name);
-      EXPECT_EQ(result.scenario->expect_violates, mutant.dies_by);
+      EXPECT_EQ(result.scenario->first_expected(), mutant.dies_by);
     }
     for (const InvariantInfo& invariant : protocol->invariants) {
       EXPECT_EQ(errors_of(base + "check: [" + std::string(invariant.name) + "]\n"), "");
@@ -387,10 +387,10 @@ TEST(Forms, TimeDaemonsFaultPointsAndSpares) {
   const auto fault = [&](std::size_t i) { return s.chaos.at(i).one_of.at(0); };
   EXPECT_EQ(fault(0).info, &faults::kJoin);
   EXPECT_EQ(fault(0).who.nodes, std::vector{NodeId{5}});
-  EXPECT_EQ(fault(1).skew, 50_ms);
+  EXPECT_EQ(fault(1).own.get<detail::RestartOptions>().skew, 50_ms);
   EXPECT_EQ(fault(2).who.nodes, std::vector{NodeId{6}}) << "clients come after the spares";
-  EXPECT_EQ(fault(3).factor.permille, 2500U);
-  EXPECT_EQ(fault(4).drift_ppb, (Range<std::int64_t>{-1'000, 2'000}));
+  EXPECT_EQ(fault(3).own.get<detail::SlowOptions>().factor.permille, 2500U);
+  EXPECT_EQ(fault(4).own.get<detail::DriftOptions>().ppb, (Range<std::int64_t>{-1'000, 2'000}));
   EXPECT_EQ(fault(5).who.share, Probability::percent(40));
   EXPECT_EQ(fault(5).who.role, "follower");
 }

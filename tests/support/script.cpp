@@ -215,7 +215,8 @@ void Script::set(const std::string& name, const std::string& text, Scenario& sce
     scenario.mutant = text;
     for (const MutantInfo& mutant : protocol_.mutants) {
       if (mutant.name != text) continue;
-      scenario.expect_violates = mutant.dies_by;  // If that is a rule, it is evaluated.
+      // If that is a rule, it is evaluated.
+      scenario.expected_violations = {std::string(mutant.dies_by)};
       return;
     }
     throw std::runtime_error("no mutant " + text);

@@ -105,7 +105,7 @@ std::vector<std::string> Checks::evaluated() const {
 
 void Checks::note_coverage(const Run& run, Entry& entry) {
   if (entry.is_final) return;
-  const Coverage coverage = run.coverage(entry.name);
+  const Coverage coverage = run.invariants().coverage(entry.name);
   if (!coverage.skipped.empty()) {
     entry.reason = coverage.skipped;
     entry.is_final = true;

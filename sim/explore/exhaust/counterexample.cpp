@@ -64,9 +64,9 @@ std::string counterexample_document(const std::string& file, YamlNode root,
     lines.push_back(line_of(step, scenario.node_names()));
   }
   set("schedule", list(lines));
-  set("expect",
-      fmt::format("{{ violates: {} }}",
-                  scenario.expect_also.empty() ? check : list(scenario.expected_violations())));
+  set("expect", fmt::format("{{ violates: {} }}", scenario.expected_violations.size() <= 1
+                                                      ? check
+                                                      : list(scenario.expected_violations)));
   std::string document = to_document(root);
 
   ReadResult read = read_scenario(file, document, {});

@@ -77,8 +77,7 @@ Scenario without_timing(Scenario scenario, const Checks& checks) {
   scenario.slo.clear();
   scenario.properties.clear();
   scenario.published.reset();
-  scenario.expect_violates.clear();
-  scenario.expect_also.clear();
+  scenario.expected_violations.clear();
   scenario.on_violation = OnViolation::kStop;
   if (scenario.checks) scenario.checks = checks.evaluated();
   set_schedule(scenario, {});
@@ -186,10 +185,10 @@ void confirm(ExhaustResult& result) {
   result.violation = judged.first_violation;
   result.scenario = scenario;
   if (!result.violation) return void(result.end = ExhaustEnd::kNotReproduced);
-  scenario->expect_violates = result.violation->check;
+  scenario->expected_violations = {result.violation->check};
   for (const CheckResult& check : judged.checks) {
-    if (check.verdict != Verdict::kFail || check.name == scenario->expect_violates) continue;
-    scenario->expect_also.push_back(check.name);
+    if (check.verdict != Verdict::kFail || check.name == scenario->first_expected()) continue;
+    scenario->expected_violations.push_back(check.name);
   }
 }
 
@@ -223,7 +222,7 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits) {
   checks.report(result);
   result.as_expected = result.violation
                            ? scenario.expects_violation_of(result.violation->check)
-                           : result.verdict == Verdict::kPass && scenario.expect_violates.empty();
+                           : result.verdict == Verdict::kPass && scenario.expects_pass();
   return result;
 }
 

@@ -96,7 +96,7 @@ Probe::NodeIdentity Probe::node(NodeId n) const {
 std::uint64_t Probe::invariants() const {
   StateHasher h(names_);
   h(hash_text("invariants"));
-  run_.identify_invariants(h);
+  run_.invariants().identify(h);
   return hash_or_refusal(h, "an invariant", "\nOr leave the invariant out with `check:`.");
 }
 

@@ -9,7 +9,7 @@ namespace seedbed {
 
 static constexpr std::string_view kPairsField = "\tpairs\t";
 
-HandlerWatch::HandlerWatch(Run& run) : handled_(run.record_handled_types()) {
+HandlerWatch::HandlerWatch(Run& run) : handled_(HandledTypes::record(run)) {
   const Scenario& scenario = run.scenario();
   // The process that stands in for a real program has none of that program's handlers.
   if (scenario.protocol->traits().opaque_messages) return;

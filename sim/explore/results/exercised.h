@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "sim/explore/results/meetings.h"
+#include "sim/run/handled_types.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 

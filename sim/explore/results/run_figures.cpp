@@ -15,6 +15,7 @@
 #include "sim/run/figures/measured.h"
 #include "sim/run/figures/objectives.h"
 #include "sim/run/figures/splits.h"
+#include "sim/run/measures.h"
 
 namespace seedbed {
 
@@ -218,7 +219,7 @@ void add_measures(const Run& run, const Result& result, const std::vector<Measur
   std::size_t measure = result.measured.size();  // The scenario's own measures come first.
   for (const Measurable& what : wanted) {
     if (what.measure != nullptr) {
-      if (const auto value = ended_as_planned(run).measured(measure++))
+      if (const auto value = detail::measured_value(ended_as_planned(run), measure++))
         out.add(key_of(what), *value);
       continue;
     }
@@ -310,7 +311,7 @@ RunFigures RunFigures::parse(std::string_view text) {
 
 MeasuredRun measure_to_end(Run& run, const std::vector<Measurable>& wanted) {
   for (const Measurable& what : wanted) {
-    if (what.measure != nullptr) run.measure(*what.measure);
+    if (what.measure != nullptr) detail::add_measure(run, *what.measure);
   }
   const std::vector<Totals> samples = run_and_sample(run);
   MeasuredRun measured{judge(run), {}};

@@ -6,6 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/metrics/percentile.h"
+#include "sim/run/measures.h"
 #include "sim/run/run.h"
 
 namespace seedbed {
@@ -27,9 +28,9 @@ Trials run_trials(const Scenario& scenario, std::uint64_t count, bool (*stop)())
       trials.violation = run.violations().front();
     }
     for (std::size_t i = 0; i < trials.values.size(); ++i) {
-      if (const auto value = run.measured(i)) trials.values[i].push_back(*value);
+      if (const auto value = detail::measured_value(run, i)) trials.values[i].push_back(*value);
     }
-    if (!run.measured() && ++trials.missing == 1) trials.first_missing = seed;
+    if (!detail::has_all_measures(run) && ++trials.missing == 1) trials.first_missing = seed;
   }
   for (auto& values : trials.values) std::sort(values.begin(), values.end());
   return trials;

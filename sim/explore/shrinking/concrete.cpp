@@ -129,7 +129,7 @@ std::vector<ListedOperation> operations_of(const Run& run) {
                       texts ? op.function : std::string_view(),
                       texts ? std::string(op.asked) : std::string(), sagas});
   }
-  for (const auto& [id, server] : run.directed_operations()) listed[id].server = server;
+  for (const auto& [id, server] : run.extra_operations().directed()) listed[id].server = server;
   // Some operations happen by themselves, and a scenario cannot list them.
   std::erase_if(listed, [&](const ListedOperation& op) {
     return texts && std::ranges::count(workload->kind->functions, op.function) == 0 &&
@@ -146,11 +146,16 @@ Concrete write_down(std::shared_ptr<const Scenario> scenario) {
   run.observe(&fates);
   run.to_end();
   const bool was_stopped = run.stopped_early() && !run.violations().empty();
-  return {faults_of(run),    operations_of(run), fates.latency(),
-          fates.decisions(), fates.cut(),        run.world().now(),
-          run.scenario().calm, run.scenario().duration,
+  return {faults_of(run),
+          operations_of(run),
+          fates.latency(),
+          fates.decisions(),
+          fates.cut(),
+          run.world().now(),
+          run.scenario().calm,
+          run.scenario().duration,
           was_stopped ? run.violations().front().check : "",
-          run.extra_operations()};
+          run.extra_operations().started()};
 }
 
 }  // namespace seedbed

@@ -15,9 +15,12 @@ bool has_random_effects(const Fault& fault) {
   constexpr const FaultInfo* kAlwaysRandom[] = {&kCorrupt, &kBitRot, &kMisdirect, &kSwizzle};
   const auto is_uncertain = [](Probability p) { return p && p.ppb < Probability::kOne; };
   const auto is_range = [](const auto& range) { return range.min != range.max; };
-  return std::ranges::count(kAlwaysRandom, fault.info) > 0 || is_uncertain(fault.chance) ||
-         is_uncertain(fault.held.chance) || is_range(fault.by) || is_range(fault.held.by) ||
-         is_range(fault.drift_ppb) || fault.skew != Duration{};
+  const HeldBack& held = fault.own.get<detail::ReorderOptions>().held;
+  return std::ranges::count(kAlwaysRandom, fault.info) > 0 ||
+         is_uncertain(fault.own.get<detail::ChanceOptions>().chance) || is_uncertain(held.chance) ||
+         is_range(fault.own.get<detail::TimeOptions>().time) || is_range(held.by) ||
+         is_range(fault.own.get<detail::DriftOptions>().ppb) ||
+         fault.own.get<detail::RestartOptions>().skew != Duration{};
 }
 
 std::string with_draws(std::string line, std::optional<std::uint64_t> draws) {

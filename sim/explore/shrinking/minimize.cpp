@@ -170,7 +170,7 @@ class Minimizer {
     Fault& fault = slow.one_of.emplace_back();
     fault.info = &faults::kDiskSlow;
     fault.who = Selector::of({n});
-    fault.by = {10_ms, 10_ms};
+    fault.own.edit(&detail::TimeOptions::time) = {10_ms, 10_ms};
     slow.at = Time{};
     slow.text = line_of(*slow.at, fault, base_->node_names());
     return lists;

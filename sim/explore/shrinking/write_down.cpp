@@ -63,11 +63,13 @@ bool still_fails(const Reproduction& r, const Failing& failing) {
 /// All messages are lost, or late by so much.
 bool draws_nothing(const Fault& fault) {
   const auto certain = [](Probability p) { return p.ppb == Probability::kOne; };
-  if (fault.info == &faults::kDelay) return fault.by.min == fault.by.max;
+  const Range<Duration> delay = fault.own.get<detail::TimeOptions>().time;
+  const HeldBack& held = fault.own.get<detail::ReorderOptions>().held;
+  if (fault.info == &faults::kDelay) return delay.min == delay.max;
   if (fault.info == &faults::kReorder) {
-    return certain(fault.held.chance) && fault.held.by.min == fault.held.by.max;
+    return certain(held.chance) && held.by.min == held.by.max;
   }
-  return fault.info == &faults::kLoss && certain(fault.chance);
+  return fault.info == &faults::kLoss && certain(fault.own.get<detail::ChanceOptions>().chance);
 }
 
 }  // namespace

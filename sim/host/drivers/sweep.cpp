@@ -112,7 +112,7 @@ class Loaded {
       const std::string settings = join_lines(o.settings);
       const bool unique = names[s.name] == 1;
       all.push_back(
-          {unique ? s.name : o.file, o.file, settings, o.mutant, s.expect_violates,
+          {unique ? s.name : o.file, o.file, settings, o.mutant, s.first_expected(),
            hash_of(hash_text(sources_[i].text()), hash_text(settings), hash_text(s.mutant))});
       all.back().files = files_named_by(s);
       if (!swarm_) continue;
@@ -218,7 +218,7 @@ class Loaded {
       return row;
     }
     RunRow row = row_of(job, result);
-    if (!result.as_expected && !row.check.empty() && row.check == scenario->expect_violates &&
+    if (!result.as_expected && !row.check.empty() && row.check == scenario->first_expected() &&
         row.ending == Ending::kFail) {
       row.message += kPartlyAsExpected;
     }

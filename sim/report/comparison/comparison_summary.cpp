@@ -26,9 +26,9 @@ Finding trouble_of(const BenchRow& row) {
   if (const auto& t = row.trouble) {
     finding.lines = {t->check + ": " + t->message, repeat_command(row.options, t->seed)};
   }
-  if (s.unexpected > 0 && !row.scenario->expect_violates.empty()) {
+  if (s.unexpected > 0 && !row.scenario->expects_pass()) {
     finding.lines.push_back(fmt::format("seed {} was expected to violate {} first, but did not",
-                                        s.first_unexpected, row.scenario->expect_violates));
+                                        s.first_unexpected, row.scenario->first_expected()));
   }
   return finding;
 }

@@ -51,21 +51,16 @@ void ChosenFault::write_to(Fault& fault) const {
     fault.on.link.reset();
   }
   fault.only = only;
-  fault.sent = sent;
-  fault.entries = entries;
-  fault.chance = chance;
-  fault.by = by;
-  fault.drift_ppb = {drift_ppb, drift_ppb};
-  fault.held = held;
-  fault.factor = factor;
-  fault.rate = rate;
+  fault.own = own;
   fault.persists = persists;
 }
 
 ChosenFault against(const FaultInfo& kind, const Nodes& who) { return {.info = &kind, .who = who}; }
 
 ChosenFault on_links(const FaultInfo& kind, const Links& links, std::uint64_t count) {
-  return {.info = &kind, .links = links, .entries = count};
+  ChosenFault fault = {.info = &kind, .links = links};
+  if (count > 0) fault.own.edit(&detail::CountOptions::count) = count;
+  return fault;
 }
 
 ChosenFault partition_of(std::span<const Nodes> groups) {

@@ -1,5 +1,5 @@
 // A fault as the adversary chooses and queues it. It has only the members of `Fault` that moves
-// use, and keeps its nodes inline, so that a decision allocates nothing.
+// use, and keeps its nodes inline, so that most decisions allocate nothing.
 #pragma once
 
 #include <cstdint>
@@ -26,14 +26,7 @@ struct ChosenFault {  // NOLINT(bugprone-exception-escape): a move may allocate
   std::optional<Nodes> who = {};  // Those of a partition are its groups, each ended by kNobody.
   std::optional<Links> links = {};
   std::string_view only = {};  // It is the name of a message type, which outlives every run.
-  Duration sent = {};
-  std::uint64_t entries = 0;
-  Probability chance = {};
-  Range<Duration> by = {};
-  std::int64_t drift_ppb = 0;
-  HeldBack held = {};
-  Factor factor = {};
-  Rate rate = {};
+  detail::OwnOptions own = {};
   bool persists = false;
 
   /// Whether it applies to this message. It must have links.

@@ -24,22 +24,27 @@ Faults Moves::disturb(NodeId subject, std::uint64_t pattern_seed) {
   const auto fixed = [](Duration by) { return Range<Duration>{by, by}; };
   if (kind.weather) fault.links = links_of(subject);
   if (&kind == &kSlow) {
-    fault.factor = {random_.among<std::uint64_t>({10'000, 100'000})};
+    fault.own.edit(&detail::SlowOptions::factor) = {
+        random_.among<std::uint64_t>({10'000, 100'000})};
   } else if (&kind == &kFlap || &kind == &kSwizzle) {
-    fault.by = fixed(20_ms + random_.scaled(1_s, 5));
+    fault.own.edit(&detail::TimeOptions::time) = fixed(20_ms + random_.scaled(1_s, 5));
   } else if (&kind == &kDelay || &kind == &kDiskSlow) {
-    fault.by = fixed(random_.scaled(1_s, 9));
+    fault.own.edit(&detail::TimeOptions::time) = fixed(random_.scaled(1_s, 9));
   } else if (&kind == &kReorder) {
-    fault.held = {Probability::percent(20), {1_ms, 1_ms * random_.among({50, 500})}};
+    fault.own.edit(&detail::ReorderOptions::held) = {Probability::percent(20),
+                                                     {1_ms, 1_ms * random_.among({50, 500})}};
   } else if (&kind == &kLoss || &kind == &kCorrupt || &kind == &kDiskError) {
-    fault.chance = Probability::percent(random_.among({10U, 20U, 50U}));
+    fault.own.edit(&detail::ChanceOptions::chance) =
+        Probability::percent(random_.among({10U, 20U, 50U}));
   } else if (&kind == &kBandwidth) {
-    fault.rate = {random_.among<std::uint64_t>({100'000, 1'000'000})};
+    fault.own.edit(&detail::BandwidthOptions::rate) = {
+        random_.among<std::uint64_t>({100'000, 1'000'000})};
   } else if (&kind == &kClockJump) {
-    fault.by = fixed(random_.scaled(60_s, 9));
-    if (random_.percent(50)) fault.by = fixed(-fault.by.min);
+    const Duration jump = random_.scaled(60_s, 9);
+    fault.own.edit(&detail::TimeOptions::time) = fixed(random_.percent(50) ? -jump : jump);
   } else if (&kind == &kClockDrift) {
-    fault.drift_ppb = random_.among({-500'000, 200'000, 500'000});
+    const std::int64_t ppb = random_.among({-500'000, 200'000, 500'000});
+    fault.own.edit(&detail::DriftOptions::ppb) = {ppb, ppb};
   }
   return {fault};
 }

@@ -83,8 +83,8 @@ class Driver : public detail::Adversary {
   void carry_out(Run& run, const EndFault& task);
   void carry_out(Run& run, const ExtraOperation& request);
   void carry_out(Run& run, LastMove task);
-  static void carry_out(Run& run, Shorten task) { run.shorten_fault_phase(task.end); }
-  static void carry_out(Run& run, EndRun /*task*/) { run.end_if_recovered(); }
+  static void carry_out(Run& run, Shorten task) { run.phases().shorten_fault_phase(run, task.end); }
+  static void carry_out(Run& run, EndRun /*task*/) { run.phases().end_if_recovered(run); }
 
   Pending<Task> tasks_;
   Pending<ChosenFault> faults_;  // There is one for each BeginFault among the tasks.

@@ -21,7 +21,7 @@ class Ending {
   /// Returns the next request, if this event has acknowledged an operation. The requests read every
   /// key, and then write and read in turn.
   std::optional<ExtraOperation> next_request(const Run& run, const EventCues& event);
-  /// Whether it is time to try Run::end_if_recovered.
+  /// Whether it is time to try Phases::end_if_recovered.
   bool is_due(Time now, const EventCues& event);
 
  private:

@@ -77,7 +77,7 @@ Faults Moves::persistent_faults() {
   if (random_.percent(40)) others.resize(1 + random_.below(others.size()));
   std::ranges::sort(others);
   ChosenFault stall = against(kDiskSlow, {subject});
-  stall.by = {3600_s, 3600_s};
+  stall.own.edit(&detail::TimeOptions::time) = {3600_s, 3600_s};
   Faults choices = {against(kIsolate, {subject}),
                     against(kPause, {subject}),
                     against(kCut, {subject, others.back()}),

@@ -86,7 +86,7 @@ Faults Moves::filter(NodeId subject, std::uint64_t pattern_seed) {
   const bool hits_clients = run_.scenario().workload && random_.percent(8);
   ChosenFault fault = on_links(duplicates ? faults::kDuplicate : faults::kLoss,
                                hits_clients ? links_of_clients() : links_of(subject));
-  fault.chance = Probability::percent(100);
+  fault.own.edit(&detail::ChanceOptions::chance) = Probability::percent(100);
   if (!hits_clients) fault.only = message_type();
   return {fault};
 }
@@ -98,8 +98,8 @@ Faults Moves::drift(NodeId subject, std::uint64_t pattern_seed) {
       run_.scenario().adversary->drift_ppb * (Random(pattern_seed).percent(50) ? 1 : -1);
   Faults made = {against(faults::kClockDrift, {subject}),
                  against(faults::kClockDrift, all_but(subject))};
-  made[0].drift_ppb = own;
-  made[1].drift_ppb = -own;
+  made[0].own.edit(&detail::DriftOptions::ppb) = {own, own};
+  made[1].own.edit(&detail::DriftOptions::ppb) = {-own, -own};
   return made;
 }
 
@@ -130,7 +130,7 @@ Faults Moves::call(const ProtocolAction& action, NodeId subject) {
 Faults Moves::lose_tail(NodeId subject) {
   if (!world_.is_up(subject)) return {};
   ChosenFault fault = against(faults::kLoseTail, {subject});
-  fault.entries = random_.among<std::uint64_t>({1, 1, 3, 20});
+  fault.own.edit(&detail::CountOptions::count) = random_.among<std::uint64_t>({1, 1, 3, 20});
   return {fault};
 }
 
@@ -138,11 +138,12 @@ Faults Moves::corrupt_disk(NodeId subject, std::uint64_t pattern_seed) {
   if (!world_.is_up(subject)) return {};
   if (Random(pattern_seed).percent(25)) {
     ChosenFault fault = against(faults::kMisdirect, {subject});
-    fault.chance = Probability::percent(random_.among({20U, 100U}));
+    fault.own.edit(&detail::ChanceOptions::chance) =
+        Probability::percent(random_.among({20U, 100U}));
     return {fault};
   }
   ChosenFault fault = against(faults::kBitRot, {subject});
-  fault.entries = random_.among<std::uint64_t>({1, 10, 1000});
+  fault.own.edit(&detail::CountOptions::count) = random_.among<std::uint64_t>({1, 10, 1000});
   return {fault, against(faults::kCrash, {subject})};
 }
 

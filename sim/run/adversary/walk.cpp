@@ -305,7 +305,7 @@ void Walk::disturb(Run& run) {
 void Walk::filter(Run& run, const PayloadType& type) {
   const Nodes all = joined_servers(run.world());
   ChosenFault fault = on_links(faults::kLoss, {all, all});
-  fault.chance = Probability::percent(100);
+  fault.own.edit(&detail::ChanceOptions::chance) = Probability::percent(100);
   fault.only = type.name;
   end_faults(run, kFilter);
   begin_allowed(run, kFilter, fault);
@@ -334,11 +334,10 @@ void Walk::write_to(Run& run, NodeId server, int count) {
 
 void Walk::deliver_late(Run& run, NodeId server) {
   for (const auto& old : old_messages_.for_server(run, server, weights_.floods, random_)) {
-    begin_fault(run, std::nullopt,
-                {.info = &faults::kRedeliver,
-                 .links = Links{{old.from}, {server}},
-                 .only = old.type->name,
-                 .sent = std::max(old.sent - Time{}, 1_ns)});
+    ChosenFault fault = on_links(faults::kRedeliver, {{old.from}, {server}});
+    fault.only = old.type->name;
+    fault.own.edit(&detail::RedeliverOptions::sent) = std::max(old.sent - Time{}, 1_ns);
+    begin_fault(run, std::nullopt, fault);
   }
 }
 

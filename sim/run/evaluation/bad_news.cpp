@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/evidence.h"
+#include "sim/run/replica_lag.h"
 #include "sim/run/runtime.h"
 #include "sim/verdict/notes.h"
 
@@ -17,7 +18,7 @@ namespace {
 std::vector<verdict::Note> typed_notes_on(const Run& run) {
   std::vector<verdict::Note> notes;
   const auto rounded = [](Duration d) { return to_text(100_ms * (d.count() / (100_ms).count())); };
-  for (const ReplicaLag& lag : run.lagging_replicas()) {
+  for (const ReplicaLag& lag : LagMonitor::lags_of(run)) {
     notes.push_back(note_of(
         verdict::kLagNote,
         fmt::format("{} may be unable to catch up under load: after {} without a fault, it was "

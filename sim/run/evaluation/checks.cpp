@@ -101,7 +101,7 @@ std::optional<Violation> first_violation_of(const Run& run,
   const Scenario& scenario = run.scenario();
   const auto rank = [&](const CheckResult& check) {
     const bool at_end = check.kind == "history" || check.kind == "run";
-    return std::tuple(is_expected(run, check), check.name != scenario.expect_violates,
+    return std::tuple(is_expected(run, check), check.name != scenario.first_expected(),
                       at_end ? run.world().events() : check.violations.front().event);
   };
   const CheckResult* first = nullptr;
@@ -115,14 +115,14 @@ std::optional<Violation> first_violation_of(const Run& run,
 
 bool is_as_expected(const Run& run, const Result& result) {
   const Scenario& scenario = run.scenario();
-  if (scenario.expect_violates.empty()) return result.verdict == Verdict::kPass;
+  if (scenario.expects_pass()) return result.verdict == Verdict::kPass;
   std::vector<std::string> failed;
   for (const CheckResult& check : result.checks) {
     if (check.verdict != Verdict::kFail) continue;
     if (!is_expected(run, check)) return false;
     if (scenario.expects_violation_of(check.name)) failed.push_back(check.name);
   }
-  return std::ranges::is_permutation(failed, scenario.expected_violations());
+  return std::ranges::is_permutation(failed, scenario.expected_violations);
 }
 
 }  // namespace

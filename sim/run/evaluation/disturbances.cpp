@@ -31,13 +31,16 @@ bool is_slight(const FaultRecord& fault) {
   const auto size_of = [](const auto& range) { return std::max(-range.min, range.max); };
   const Fault& exact = *fault.exact;
   if (fault.info == &kDelay || fault.info == &kDiskSlow || fault.info == &kClockJump)
-    return size_of(exact.by) <= verdict::kSlightDelay;
+    return size_of(exact.own.get<detail::TimeOptions>().time) <= verdict::kSlightDelay;
   if (fault.info == &kPause || fault.info == &kDelayTimers || fault.info == &kClockFreeze)
     return fault.until && *fault.until - fault.at <= verdict::kSlightDelay;
-  if (fault.info == &kReorder) return exact.held.by.max <= verdict::kSlightDelay;
-  if (fault.info == &kClockDrift) return size_of(exact.drift_ppb) <= kSlightDrift;
-  if (fault.info == &kBandwidth) return exact.rate.bits >= kFastLink;
-  if (fault.info == &kSlow) return exact.factor.permille <= 1'000;
+  if (fault.info == &kReorder)
+    return exact.own.get<detail::ReorderOptions>().held.by.max <= verdict::kSlightDelay;
+  if (fault.info == &kClockDrift)
+    return size_of(exact.own.get<detail::DriftOptions>().ppb) <= kSlightDrift;
+  if (fault.info == &kBandwidth)
+    return exact.own.get<detail::BandwidthOptions>().rate.bits >= kFastLink;
+  if (fault.info == &kSlow) return exact.own.get<detail::SlowOptions>().factor.permille <= 1'000;
   return fault.info == &kDuplicate || fault.info == &kSyncLies;
 }
 
@@ -45,7 +48,7 @@ bool is_slight(const FaultRecord& fault) {
 /// messages that it picks.
 bool picks_messages(const FaultRecord& fault) {
   const bool loses = fault.info == &faults::kLoss || fault.info == &faults::kCorrupt;
-  return loses ? fault.exact->chance.ppb < Probability::kOne
+  return loses ? fault.exact->own.get<detail::ChanceOptions>().chance.ppb < Probability::kOne
                : fault.info == &faults::kReorder || fault.info == &faults::kHold;
 }
 
@@ -60,7 +63,8 @@ Duration retransmission_in(const WorldConfig& world) {
 }
 
 Duration aftermath_of(const FaultRecord& fault, const WorldConfig& world) {
-  if (fault.info == &faults::kDelay || fault.info == &faults::kDiskSlow) return fault.exact->by.max;
+  if (fault.info == &faults::kDelay || fault.info == &faults::kDiskSlow)
+    return fault.exact->own.get<detail::TimeOptions>().time.max;
   const bool restarts = fault.info == &faults::kDiskError || fault.info == &faults::kDiskFull;
   return restarts ? world.disk.restart : Duration{};
 }

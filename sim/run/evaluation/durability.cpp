@@ -74,7 +74,7 @@ bool has_durability(const Scenario& scenario) {
 }
 
 bool expects_other_than_durability(const Scenario& scenario) {
-  return !scenario.expect_violates.empty() && !asks_for_durability(scenario);
+  return !scenario.expects_pass() && !asks_for_durability(scenario);
 }
 
 bool checks_durability_of_schedules(const Scenario& scenario) {

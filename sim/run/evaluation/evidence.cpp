@@ -8,7 +8,9 @@
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/extension.h"
+#include "sim/run/measures.h"
 #include "sim/run/runtime.h"
+#include "sim/run/server_traffic.h"
 #include "sim/workload/coordination.h"
 
 namespace seedbed {
@@ -97,7 +99,7 @@ verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operati
                              .operations = operations,
                              .side_requests = world.history().side_requests(),
                              .malformed = world.history().malformed(),
-                             .traffic = run.traffic(),
+                             .traffic = detail::TrafficCounter::of(run),
                              .conditions = conditions_of(run),
                              .extension = run.extension()};
   for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
@@ -115,7 +117,7 @@ verdict::Evidence evidence_of(const Run& run, std::span<const Operation> operati
 
 verdict::Ending ending_of(const Run& run) {
   verdict::Ending ending{.stopped_early = run.stopped_early(),
-                         .is_measured = run.measured(),
+                         .is_measured = detail::has_all_measures(run),
                          .not_simulated = run.not_simulated()};
   const auto& schedule = run.scenario().schedule;
   if (!schedule || run.stopped_early()) return ending;

@@ -79,7 +79,10 @@ std::string describe_unused_field(const Run& run, std::size_t entry) {
   const auto& traitors = run.world().traitors();
   for (const Traitor& traitor : traitors) {
     const std::string& field = traitor.how.field;
-    if (field.empty() || std::ranges::count(written.one_of, field, &Fault::field) == 0) continue;
+    const auto names_it = [&](const Fault& fault) {
+      return fault.own.get<detail::ByzantineOptions>().field == field;
+    };
+    if (field.empty() || std::ranges::none_of(written.one_of, names_it)) continue;
     const auto has_used_it = [&](const Traitor& t) { return t.has_lied && t.how.field == field; };
     if (std::ranges::none_of(traitors, has_used_it)) return never_lied(run, traitor);
   }

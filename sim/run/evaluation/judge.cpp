@@ -7,6 +7,8 @@
 #include "sim/run/figures/figures.h"
 #include "sim/run/figures/measured.h"
 #include "sim/run/figures/notes.h"
+#include "sim/run/measures.h"
+#include "sim/run/protocol_meter.h"
 #include "sim/run/replays.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
@@ -82,7 +84,8 @@ Result judge(const Run& run) {
     const auto& measures = scenario.published->measures;
     for (std::size_t i = 0; i < measures.size(); ++i) {
       const MeasureInfo& info = *measures[i].measure;
-      result.measured.push_back({std::string(info.name), info.kind, planned.measured(i)});
+      result.measured.push_back(
+          {std::string(info.name), info.kind, detail::measured_value(planned, i)});
     }
   }
   for (const MetricInfo& metric : scenario.protocol->metrics) {
@@ -92,7 +95,8 @@ Result judge(const Run& run) {
     }
     result.metrics.emplace_back(metric.name, value);
   }
-  if (run.meter() != nullptr) add_readings(planned.meter()->read(planned.world()), result);
+  if (const auto* const meter = detail::ProtocolMeter::of(planned))
+    add_readings(meter->read(planned.world()), result);
   result.fault_points = fault_points_of(run);
   detail::runtime_of(scenario).add_results(run, result);
   if (scenario.protocol->gaps != nullptr) result.gaps = scenario.protocol->gaps(world);

@@ -54,8 +54,7 @@ void add_promises_to_recover(const Run& run, std::vector<verdict::DeclaredPromis
 
 std::vector<verdict::DeclaredPromise> declared_promises(const Run& run) {
   const Scenario& s = run.scenario();
-  if (!run.over() || !ending_of(run).is_complete() || !s.expect_violates.empty() || !s.workload)
-    return {};
+  if (!run.over() || !ending_of(run).is_complete() || !s.expects_pass() || !s.workload) return {};
   std::vector<verdict::DeclaredPromise> all;
   const ScenarioPromise& promise = s.promise;
   if (promise.keeps_writes)

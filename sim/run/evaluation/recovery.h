@@ -6,6 +6,7 @@
 
 #include "sim/run/extension.h"
 #include "sim/run/run.h"
+#include "sim/verdict/extension.h"
 
 namespace seedbed {
 

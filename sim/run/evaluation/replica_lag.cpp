@@ -25,8 +25,6 @@ Duration time_to_produce(const World& world, std::uint64_t entries) {
   return {};
 }
 
-}  // namespace
-
 std::vector<ReplicaLag> find_lagging_replicas(const Run& run) {
   const World& world = run.world();
   const Protocol& protocol = *run.scenario().protocol;
@@ -46,6 +44,17 @@ std::vector<ReplicaLag> find_lagging_replicas(const Run& run) {
     lags.push_back({server, highest - commit, age, world.now() - disturbances_of(run).end()});
   }
   return lags;
+}
+
+}  // namespace
+
+std::span<const ReplicaLag> LagMonitor::lags_of(const Run& run) {
+  const auto* const monitor = run.monitors().find<LagMonitor>();
+  return monitor != nullptr ? monitor->lags_ : std::span<const ReplicaLag>{};
+}
+
+void LagMonitor::on_milestone(Run& run, Milestone milestone) {
+  if (milestone == Milestone::kClientsAreDue) lags_ = find_lagging_replicas(run);
 }
 
 }  // namespace seedbed::detail

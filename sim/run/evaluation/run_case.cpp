@@ -12,7 +12,6 @@
 #include "sim/run/evaluation/durability.h"
 #include "sim/run/evaluation/fault_history.h"
 #include "sim/run/evaluation/idle_faults.h"
-#include "sim/run/evaluation/overload.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/evaluation/write_audit.h"
 #include "sim/run/figures/figures.h"
@@ -187,16 +186,15 @@ CheckOutcome RunCase::recovery() {
   evidence_.possible_exemption = possible_exemption(run_, verdict::kRecovery);
   verdict::Promise audited = promise_;
   audited.is_audited = is_audited_;
+  evidence_.undisturbed_successes = run_.extension().undisturbed_successes;
   const verdict::Case c(audited, evidence_);
-  if (promise_.sheds_load && !no_recovery_promised(c) && collapse(c))
-    evidence_.undisturbed_successes = undisturbed_successes(run_, c.due);
   CheckOutcome outcome = outcome_of_rules(verdict::kRecovery, c);
   evidence_.operations = planned;
   return outcome;
 }
 
 CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
-  const Coverage coverage = run_.coverage(invariant.name);
+  const Coverage coverage = run_.invariants().coverage(invariant.name);
   verdict::InvariantEvidence& seen = evidence_.invariant;
   seen = {.why_omitted = reason_to_omit(scenario_, invariant),
           .violations = violations_of(run_, invariant.name),

@@ -17,6 +17,7 @@
 #include "sim/check/orders/kv_orders.h"
 #include "sim/run/evaluation/lookups.h"
 #include "sim/run/evaluation/run_summary.h"
+#include "sim/verdict/extension.h"
 #include "sim/workload/typed_history.h"
 
 namespace seedbed {
@@ -156,6 +157,11 @@ std::string WorkloadChecks::lack_of(std::string_view functions) const {
   if (any) return "";
   if (names.empty()) return "no operation succeeded";
   return fmt::format("no {} succeeded", fmt::join(names, " or "));
+}
+
+Time detail::final_reads_begin(const Run& run) {
+  const std::vector<Time>& rounds = run.extension().rereads;
+  return rounds.size() < 2 ? run.scenario().final_reads_at() : rounds[rounds.size() - 2];
 }
 
 }  // namespace seedbed

@@ -13,6 +13,7 @@
 #include "sim/run/evaluation/linearized_writes.h"
 #include "sim/run/evaluation/run_summary.h"
 #include "sim/run/evaluation/write_ledger.h"
+#include "sim/run/protocol_meter.h"
 #include "sim/workload/tables.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"
@@ -413,7 +414,7 @@ AuditedWrites audit_run(const Run& run, bool may_linearize) {
   WriteCounts counts = audit.counts;
   const auto refine = scenario.protocol->count_writes;
   if (refine != nullptr && !may_skip_request_ids(run)) refine(run.world(), counts);
-  if (run.meter() != nullptr) run.meter()->count_writes(counts);
+  if (const auto* const meter = detail::ProtocolMeter::of(run)) meter->count_writes(counts);
   if (counts == audit.counts) return audit;
   // The servers' state gives only totals. They prove a survivor if later writes cannot explain
   // them.

@@ -27,7 +27,16 @@ void CostMeter::open_if_due(const Run& run) {
   if (is_due) opened_ = costs_so_far(run);
 }
 
-void CostMeter::close(const Run& run) { closed_ = costs_so_far(run); }
+const CostMeter& CostMeter::of(const Run& run) { return *run.monitors().find<CostMeter>(); }
+
+bool CostMeter::after_event(Run& run, const Step& /*step*/) {
+  if (!opened_) open_if_due(run);
+  return !opened_;
+}
+
+void CostMeter::on_milestone(Run& run, Milestone milestone) {
+  if (milestone == Milestone::kFaultsEnd) closed_ = costs_so_far(run);
+}
 
 WindowCosts CostMeter::since(Time from, const Run& run) const {
   const bool is_closed = closed_ && run.world().now() >= Time{} + run.scenario().duration;

@@ -245,7 +245,7 @@ Impact impact_of(const Run& run) {
   Impact impact{.outcomes = metrics::count_outcomes(detail::load_of(run, operations)),
                 .window = measurement.window(),
                 .acknowledged = measurement.acknowledged(),
-                .costs = run.cost_meter().since(measurement.window().from, run)};
+                .costs = detail::CostMeter::of(run).since(measurement.window().from, run)};
   std::erase_if(operations, [&](const Operation& op) { return op.invoked_at >= end; });
   if (operations.empty() || !run.scenario().workload) return impact;
   for (const Operation& op : operations) {

@@ -14,6 +14,7 @@
 #include "sim/metrics/capacity.h"
 #include "sim/metrics/measurement.h"
 #include "sim/metrics/outcome.h"
+#include "sim/run/cost_meter.h"
 #include "sim/run/run.h"
 
 namespace seedbed {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/base/hash.h"
+#include "sim/run/cost_meter.h"
 #include "sim/run/figures/measured.h"
 
 namespace seedbed {
@@ -39,7 +40,8 @@ class OfOperations : public Measure<OfOperations<find>>, public detail::RunMeasu
     if (from_ == Time{} && until_ == run.as_written()->own_operations_end()) {
       Window window{detail::measure(run, operations)};
       // A message cannot be attributed to its operation, so only all of them give an exact ratio.
-      window.messages = std::max(at_last_response_, run.cost_meter().since(Time{}, run).messages);
+      window.messages =
+          std::max(at_last_response_, detail::CostMeter::of(run).since(Time{}, run).messages);
       window.senders = detail::load_of(run, operations).size();
       this->value_ = find(window);
       return;

@@ -68,7 +68,8 @@ void check_faults(const Cursor& root, const Scenario& s) {
     } else if (entry.one_of[0].info == &faults::kFlap) {
       const Fault& flap = entry.one_of[0];
       const Duration lasts = flap.lasts ? flap.lasts->max : s.duration;
-      count = times_in(std::min(lasts, s.duration), middle(flap.by));
+      count =
+          times_in(std::min(lasts, s.duration), middle(flap.own.get<detail::TimeOptions>().time));
     }
     if (count > left) {
       const Cursor at = root.nearest("chaos").item(i).nearest("every");

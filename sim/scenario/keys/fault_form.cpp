@@ -206,9 +206,11 @@ void check_joiners(const Cursor& at, const Selector& joiners, const Who& who) {
 /// `how` it betrays.
 void check_way(const Cursor& at, const Fault& fault, const Who& who) {
   if (!who.certain) return;
-  const std::string_view how = fault.how.empty() ? kAsTwins : fault.how;
-  if (fault.field.empty() && fault.off_by != 0) at.nearest("off_by").key_error("requires `field`");
-  if (!fault.field.empty()) {
+  const auto& options = fault.own.get<detail::ByzantineOptions>();
+  const std::string_view how = options.how.empty() ? kAsTwins : options.how;
+  if (options.field.empty() && options.off_by != 0)
+    at.nearest("off_by").key_error("requires `field`");
+  if (!options.field.empty()) {
     if (how != kAsLiar) at.nearest("field").key_error("requires `how: lies`");
     return;
   }

@@ -447,8 +447,7 @@ void ExpectForm::read(const Cursor& at, Scenario& out) const {
   fields(reader, expectation);
   reader.finish();
   if (expectation.violates.empty()) return;
-  out.expect_violates = expectation.violates.front();
-  out.expect_also.assign(expectation.violates.begin() + 1, expectation.violates.end());
+  out.expected_violations = expectation.violates;
 }
 Shape ExpectForm::shape() const {
   Expectation scratch{{}, {{judged, true}}};

@@ -322,7 +322,7 @@ void check_expectation(const Cursor& root, const Scenario& s) {
   }
   if (!root.errors().clean("expect") || !root.errors().clean("check")) return;
   const Cursor at = root.nearest("expect").nearest("violates");
-  for (const std::string& name : s.expected_violations()) {
+  for (const std::string& name : s.expected_violations) {
     if (!s.progress && name == kProgressCheck) {
       at.error("`progress` is off, so it cannot be violated");
     }

@@ -69,8 +69,7 @@ const ServerExit* forbidden_exit_of(const Run& run, const ServerJournal& journal
   if (exits.empty() || policy == kAllow) return nullptr;
   if (policy == kForbid) return &exits.front();
   // `running` reports a server that stays down, and an expected violation may include an exit.
-  const bool expects_other =
-      !s.expect_violates.empty() && !s.expects_violation_of(verdict::kNoCrash);
+  const bool expects_other = !s.expects_pass() && !s.expects_violation_of(verdict::kNoCrash);
   if (service.exit || expects_other || journal.phases.phase < Phase::kFaults) return nullptr;
   for (verdict::Disturbance& fault : record.faults) {
     if (fault.reach == verdict::Disturbance::Reach::kOwnNodes && fault.hits(service.node))

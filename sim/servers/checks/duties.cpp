@@ -7,6 +7,7 @@
 #include "sim/protocol/declared_actions.h"
 #include "sim/run/evaluation/promises.h"
 #include "sim/run/figures/figures.h"
+#include "sim/run/measures.h"
 #include "sim/servers/checks/application_case.h"
 #include "sim/servers/checks/cluster_checks.h"
 #include "sim/servers/checks/race_checks.h"
@@ -119,7 +120,7 @@ DeclaredDuties all_duties(const Run& run, bool is_swarm) {
 }  // namespace
 
 DeclaredDuties declared_duties(const Run& run, bool is_swarm) {
-  if (run.stopped_early() || run.measured()) return {};
+  if (run.stopped_early() || detail::has_all_measures(run)) return {};
   return unless_waived(run.scenario(), all_duties(run, is_swarm));
 }
 

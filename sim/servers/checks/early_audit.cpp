@@ -1,6 +1,6 @@
 #include "sim/servers/checks/early_audit.h"
 
-#include "sim/run/evaluation/continuation.h"
+#include "sim/audit/auditor.h"
 #include "sim/servers/checks/boot.h"
 #include "sim/servers/checks/episode_audits.h"
 #include "sim/servers/checks/replica_audit.h"
@@ -45,9 +45,8 @@ static bool passes_early_reads(Run& run, ServerJournal& journal) {
   state.early.is_over = true;
   move_final_reads(run, s.final_reads_at() - *reads_at);
   const Duration settle = (*reads_at - kMargin - s.clients_stop()) * 2;
-  const bool passes =
-      agree.value_or(false) && last.completion != Completion::kInfo &&
-      verdict_of_audit(Continuation::judge_with_settle(run, settle)) == Verdict::kPass;
+  const bool passes = agree.value_or(false) && last.completion != Completion::kInfo &&
+                      verdict_of_audit(judge_with_settle(run, settle)) == Verdict::kPass;
   if (!passes || !can_resume_clients(run)) journal.cluster.audit = {};
   return passes;
 }

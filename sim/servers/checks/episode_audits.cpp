@@ -9,6 +9,7 @@
 #include "sim/servers/checks/server_checks.h"
 #include "sim/servers/checks/survival_audit.h"
 #include "sim/servers/spec/commands.h"
+#include "sim/verdict/extension.h"
 #include "sim/verdict/notes.h"
 #include "sim/verdict/rules.h"
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/audit/auditor.h"
 #include "sim/os/costs.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
@@ -53,9 +54,9 @@ bool are_final_reads_advancing(const Run& run) {
   return last.completion == Completion::kOk && last.returned_at + 1_s > run.world().now();
 }
 
-class Phases {
+class ServerPhases {
  public:
-  explicit Phases(Run& run)
+  explicit ServerPhases(Run& run)
       : run_(run),
         scenario_(run.scenario()),
         world_(run.world()),
@@ -249,16 +250,27 @@ class Phases {
   bool has_commands_;
 };
 
-}  // namespace
-
 void advance_phases(Run& run) {
   ServerJournal& journal = run.world().history().shared<ServerJournal>();
   if (!run.over()) advance_quorum_walk(run, journal);
   if (!run.over()) advance_replica_audit(run, journal);
   if (!run.over()) advance_survival_audit(run, journal);
-  Phases(run).advance();
+  ServerPhases(run).advance();
   if (!run.over()) advance_episode_audits(run);
   if (!run.over() && journal.is_single_test) advance_single_test(run, journal);
+}
+
+}  // namespace
+
+/// The phase decides whether a fault that is due must wait.
+bool PhaseMonitor::on_event(Run& run, const Step& step) {
+  if (step.kind == Event::Kind::kAction) advance_phases(run);
+  return true;
+}
+
+bool PhaseMonitor::after_event(Run& run, const Step& /*step*/) {
+  advance_phases(run);
+  return true;
 }
 
 bool has_open_phase(const Run& run) {
@@ -274,7 +286,7 @@ void move_end_of_faults(Run& run, Time end) {
   ServerJournal& journal = run.world().history().shared<ServerJournal>();
   PhaseState& state = journal.phases;
   SEEDBED_ASSERT(state.phase == Phase::kFaults || !has_open_phase(run), "the audit is not over");
-  run.move_end_of_faults(end);
+  Auditor::of(run).move_end_of_faults(run, end);
   journal.cluster.audit = {};
   const Time now = run.world().now();
   if (state.phase != Phase::kFaults) {

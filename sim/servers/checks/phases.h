@@ -13,7 +13,12 @@
 namespace seedbed::detail {
 
 /// Reports what the user's tests have found, and begins the next phase if it is due.
-void advance_phases(Run& run);
+class PhaseMonitor : public MonitorOf<PhaseMonitor> {
+ public:
+  bool on_event(Run& run, const Step& step) override;
+  bool after_event(Run& run, const Step& step) override;
+};
+
 /// Whether the run must go on beyond its planned end.
 bool has_open_phase(const Run& run);
 /// Lets the phase `faults` end at this time. After an audit, that phase begins again. References to

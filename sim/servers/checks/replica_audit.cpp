@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/audit/auditor.h"
 #include "sim/interfaces/adapter.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/evidence.h"
@@ -216,7 +217,7 @@ class MemberInquiry {
     const bool can_reread =
         world_.prototype({world_.servers() + 1}).handles(kPayloadType<ReadBack>);
     if (audit_.rereads++ == 2 || !can_reread) return enter(Stage::kOver);
-    run_.repeat_final_reads();
+    Auditor::of(run_).repeat_final_reads(run_);
     enter(Stage::kRereading);
   }
 

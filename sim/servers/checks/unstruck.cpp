@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/chaos/rolling_restart.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/hold_list.h"
@@ -50,12 +51,12 @@ std::vector<verdict::DeclaredDuty> upgrade_duties(const Run& run, const ServerJo
   const ChaosPlan& plan = run.scenario().chaos;
   std::vector<verdict::DeclaredDuty> duties;
   for (const FaultRecord& record : run.chaos().records()) {
-    const Fault& fault = *record.exact;
-    const bool is_upgrade = record.info == &kUpgrade || (record.info == &faults::kRollingRestart &&
-                                                         (fault.command || fault.env.number != 0));
+    const auto& roll = record.exact->own.get<RollOptions>();
+    const bool is_upgrade = record.info == &kUpgrade ||
+                            (record.info == &faults::kRollingRestart && roll.upgrades_program());
     if (!is_upgrade || record.entry >= plan.size() || plan[record.entry].is_generated) continue;
     const auto is_this = [&](const Upgrade& u) {
-      return u.command.number == fault.command.number && u.env.number == fault.env.number &&
+      return u.command.number == roll.command.number && u.env.number == roll.env.number &&
              u.is_next_version == (record.info == &kUpgrade);
     };
     std::vector<std::string> missed;

@@ -11,12 +11,17 @@ namespace seedbed {
 
 namespace {
 
+struct StopOptions {
+  Duration grace;  // As in a rolling restart.
+};
+
+template <class Options>
 constexpr FaultField kGrace = {
-    "grace", &Fault::grace, false,
+    "grace", detail::kOwnOption<&Options::grace>, false,
     "time until a server that has not exited is killed (default: its `stop_grace_period`, or 10s)"};
 constexpr FaultField kStopFields[] = {
     {"sigterm", &Fault::who, true, "servers to stop", "random"},
-    kGrace,
+    kGrace<StopOptions>,
     {"for", &Fault::lasts, false,
      "time from the signal to the restart, which also waits for the exit (default: until "
      "`duration` ends)",
@@ -24,9 +29,11 @@ constexpr FaultField kStopFields[] = {
 };
 constexpr FaultField kRollingRestartFields[] = {
     {"rolling_restart", &Fault::who, true, "servers to restart, one after the other", "all"},
-    kGrace,
-    {"command", &Fault::command, false, "command that they run from then on (default: the same)"},
-    {"env", &Fault::env, false, "variables that are added to their environment from then on"},
+    kGrace<detail::RollOptions>,
+    {"command", detail::kOwnOption<&detail::RollOptions::command>, false,
+     "command that they run from then on (default: the same)"},
+    {"env", detail::kOwnOption<&detail::RollOptions::env>, false,
+     "variables that are added to their environment from then on"},
     detail::kRollingRestartOfModelFields[1],
     detail::kRollingRestartOfModelFields[2],
     detail::kRollingRestartOfModelFields[3],
@@ -35,7 +42,8 @@ constexpr FaultField kRollingRestartFields[] = {
 };
 
 constexpr FaultField kUpgradeFields[] = {
-    {"upgrade_member", &Fault::who, true, "servers to upgrade, one after the other"}, kGrace};
+    {"upgrade_member", &Fault::who, true, "servers to upgrade, one after the other"},
+    kGrace<detail::RollOptions>};
 
 /// A paused machine could not handle the signal.
 bool can_be_signalled(const World& world, NodeId n) {
@@ -48,7 +56,8 @@ void begin_stop(World& world, Firing& firing) {
   const auto is_missed = [&](NodeId n) { return !can_be_signalled(world, n); };
   std::erase_if(firing.under_way.hits, [&](const auto& hit) { return is_missed(hit.node); });
   std::erase_if(firing.record.on, is_missed);
-  for (const NodeId n : firing.record.on) world.tell(n, detail::StopGracefully{firing.fault.grace});
+  const Duration grace = firing.fault.own.get<StopOptions>().grace;
+  for (const NodeId n : firing.record.on) world.tell(n, detail::StopGracefully{grace});
 }
 
 void end_stop(World& world, const UnderWay& under_way) {
@@ -66,7 +75,8 @@ void begin_rolling_restart(World& world, Firing& firing) {
     firing.record.on.push_back(n);
     firing.under_way.hits.push_back({n});
   }
-  if (firing.fault.command || firing.fault.env.number != 0) firing.record.detail = "upgrade";
+  if (firing.fault.own.get<detail::RollOptions>().upgrades_program())
+    firing.record.detail = "upgrade";
 }
 
 /// As in Kubernetes, a server that does not become available halts the roll.
@@ -77,9 +87,10 @@ std::optional<Duration> roll_on(World& world, UnderWay& roll) {
     world.relaunch(n);
     roll.id = kToBecomeAvailable;
   } else if (roll.id == kToStop && can_be_signalled(world, n)) {
-    world.tell(n, detail::Upgrade{roll.fault->command, roll.fault->env,
-                                  roll.fault->info == &detail::kUpgrade});
-    world.tell(n, detail::StopGracefully{roll.fault->grace});
+    const auto& options = roll.fault->own.get<detail::RollOptions>();
+    world.tell(
+        n, detail::Upgrade{options.command, options.env, roll.fault->info == &detail::kUpgrade});
+    world.tell(n, detail::StopGracefully{options.grace});
     roll.id = kToRelaunch;
   } else if (detail::is_available(world, n) || !world.is_member(n)) {
     roll.hits.erase(roll.hits.begin());

@@ -65,6 +65,7 @@ struct WalkOptions {
   Duration within;
 };
 struct SwitchOptions {
+  Range<Duration> hold;
   std::string switches;
   std::uint64_t odds = 0;
 };

@@ -1,6 +1,7 @@
 #include "sim/servers/keys/server_keys.h"
 
 #include "sim/base/text.h"
+#include "sim/chaos/rolling_restart.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
 #include "sim/servers/keys/application_rules.h"
@@ -41,7 +42,8 @@ class KeysOfServers final : public ProgramKeys {
     std::vector<Words> all;
     if (s.workload) all.push_back(s.workload->only_command.words());
     for (const ChaosEntry& entry : s.chaos) {
-      for (const Fault& fault : entry.one_of) all.push_back(fault.command.words());
+      for (const Fault& fault : entry.one_of)
+        all.push_back(fault.own.get<detail::RollOptions>().command.words());
     }
     for (const ServiceSpec& service :
          s.application ? s.application->services : Application().services) {

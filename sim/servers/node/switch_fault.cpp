@@ -20,15 +20,15 @@ namespace {
 constexpr FaultField kSwitchThreadsFields[] = {
     {"switch_threads", &Fault::who, true, "servers or clients whose threads are switched"},
     {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
-    {"by", &Fault::by, false, "time for which a thread waits at a switch (default: 20ms)", "", 0,
-     (10_s).count()},
+    {"by", kOwnOption<&SwitchOptions::hold>, false,
+     "time for which a thread waits at a switch (default: 20ms)", "", 0, (10_s).count()},
     {"switches", kOwnOption<&SwitchOptions::switches>, false,
      "the only switches to make, with commas between them, or `none` (default: random ones)"}};
 
 constexpr FaultField kHoldThreadsFields[] = {
     {"hold_threads", &Fault::who, true, "servers or clients whose threads are held"},
     {"for", &Fault::lasts, false, "time for which that goes on (default: until `duration` ends)"},
-    {"by", &Fault::by, false,
+    {"by", kOwnOption<&SwitchOptions::hold>, false,
      "longest hold (default: of each 32 seeds, the last has none, and in the others it grows from "
      "125us to 128ms)",
      "", 0, (10_s).count()},
@@ -50,7 +50,7 @@ void start_holds(World& world, Firing& firing, external::SwitchOptions options,
   races::RaceRecord& record = world.history().shared<ServerJournal>().races;
   std::erase_if(firing.record.on, [&](NodeId n) { return record.switched.contains(n); });
   if (firing.record.on.empty()) return;
-  firing.exact.by = {Duration(options.hold), Duration(options.hold)};
+  firing.exact.own.edit(&SwitchOptions::hold) = {Duration(options.hold), Duration(options.hold)};
   const std::string& list = firing.exact.own.get<SwitchOptions>().switches;
   read_hold_list(list, options);
   constexpr std::size_t kLongestDetail = 200;
@@ -68,7 +68,7 @@ void start_holds(World& world, Firing& firing, external::SwitchOptions options,
 void begin_switches(World& world, Firing& firing) {
   hit_living(world, firing);
   std::erase_if(firing.record.on, [&](NodeId n) { return world.process(n)->role() == kDown; });
-  const Duration hold = pick(firing.rng.next(), firing.fault.by);
+  const Duration hold = pick(firing.rng.next(), firing.fault.own.get<SwitchOptions>().hold);
   start_holds(world, firing, {(hold == Duration{} ? 20_ms : hold).count()}, "at any lock");
 }
 
@@ -77,7 +77,7 @@ void begin_holds(World& world, Firing& firing) {
   constexpr std::uint64_t kCycle = 32, kOctaves = 10, kPowersOfOdds = 8;
   firing.record.on = resolve(firing.fault.who, world, firing.rng);  // Some may start later.
   const std::uint64_t place = (world.config().seed - 1) % kCycle;
-  Duration longest = pick(firing.rng.next(), firing.fault.by);
+  Duration longest = pick(firing.rng.next(), firing.fault.own.get<SwitchOptions>().hold);
   std::string& list = firing.exact.own.edit(&SwitchOptions::switches);
   if (longest == Duration{} && place == kCycle - 1 && list.empty()) list = "none";
   if (longest == Duration{})

@@ -43,7 +43,7 @@ std::string describe_struck_request(const Run& run, const traffic::Traffic& traf
 std::string describe_fault(const Run& run, const traffic::Traffic& traffic, std::size_t record) {
   const FaultRecord& fault = run.chaos().records()[record];
   if (fault.on.empty()) return "";
-  const Duration by = fault.exact->by.min;
+  const Duration by = fault.exact->own.get<TimeOptions>().time.min;
   if (fault.info == &kSkipTime)
     return fmt::format(
         "The services were running while {} passed, so tokens, leases or cached "

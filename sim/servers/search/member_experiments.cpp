@@ -2,6 +2,7 @@
 // formation.
 #include <fmt/format.h>
 
+#include "sim/chaos/rolling_restart.h"
 #include "sim/servers/faults/server_faults.h"
 #include "sim/servers/node/parameters.h"
 #include "sim/servers/search/experiment_table.h"
@@ -55,7 +56,7 @@ void add_written_upgrades(ExperimentTable& t) {
   for (const ChaosEntry& entry : t.scenario.chaos) {
     const Fault& fault = entry.one_of.front();
     if (entry.one_of.size() > 1 || fault.info != &faults::kRollingRestart ||
-        (!fault.command && fault.env.number == 0))
+        !fault.own.get<RollOptions>().upgrades_program())
       continue;
     ExperimentStep step = ExperimentStep::parse(entry.text).front();
     for (const char* key : {"id", "episode", "at", "every", "from", "until", "after", "ends_after",

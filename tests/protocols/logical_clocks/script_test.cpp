@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "protocols/logical_clocks/server.h"
+#include "sim/run/measures.h"
 #include "tests/support/scenarios.h"
 #include "tests/support/script_files.h"
 
@@ -71,9 +72,10 @@ std::int64_t measured(std::string_view name, const std::string& file,
   auto scenario = std::make_shared<Scenario>(read_scenario_file(path, settings).scenario.value());
   scenario->published.reset();
   Simulation run(scenario);
-  run.measure(*std::ranges::find(scenario->protocol->measures, name, &MeasureInfo::name));
+  detail::add_measure(run,
+                      *std::ranges::find(scenario->protocol->measures, name, &MeasureInfo::name));
   run.to_end();
-  return run.measured(0).value();
+  return detail::measured_value(run, 0).value();
 }
 
 TEST(LogicalClocksMeasures, CountTheMessagesOnTheNetwork) {

@@ -78,7 +78,7 @@ SweptScenario as_swept(const BenchRow& row, std::size_t place) {
           row.options.file,
           fmt::format("{}", fmt::join(row.options.settings, "\n")),
           row.options.mutant,
-          row.scenario->expect_violates,
+          row.scenario->first_expected(),
           hash,
           files_named_by(*row.scenario)};
 }

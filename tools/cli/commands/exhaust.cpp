@@ -140,7 +140,7 @@ static int explore(const ExhaustOptions& options, const ScenarioSource& source) 
   } else {
     print_exhaust_text(result, options);
     if (result.verdict == Verdict::kPass && !result.as_expected) {
-      fmt::print("\nthe scenario expects a violation of {}\n", scenario->expect_violates);
+      fmt::print("\nthe scenario expects a violation of {}\n", scenario->first_expected());
     }
   }
   if (result.verdict == Verdict::kUnknown) return interrupted() ? kInterrupted : kUndecided;

@@ -1,5 +1,6 @@
 #include "tools/cli/text/timeline.h"
 #include "sim/run/evaluation/persistent_faults.h"
+#include "sim/verdict/extension.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

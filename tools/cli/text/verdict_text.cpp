@@ -81,7 +81,7 @@ std::string render_summary(const Run& run, const Result& r) {
   }
   if (r.verdict == Verdict::kPass && r.as_expected && !turned_off.empty())
     text += "  " + remark_on_turned_off(turned_off);
-  const std::vector<std::string> wanted = run.scenario().expected_violations();
+  const std::vector<std::string> wanted = run.scenario().expected_violations;
   if (wanted.empty()) return text;
   if (r.as_expected) return text + ", as expected";
   std::vector<std::string> missing = wanted;

@@ -1,4 +1,4 @@
-#include "sim/run/evaluation/overload.h"
+#include "sim/audit/overload.h"
 
 #include <algorithm>
 #include <memory>
@@ -6,9 +6,10 @@
 
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
+#include "sim/run/evaluation/evidence.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/measured.h"
-#include "sim/run/server_traffic.h"
+#include "sim/run/ping_pong.h"
 #include "sim/workload/retry_policy.h"
 #include "sim/workload/workload.h"
 
@@ -54,7 +55,8 @@ std::string evidence_of_overload(const Run& run, Time since) {
   if (!late.empty() && late[late.last_index()] >= recently) {
     return "responses arrived after their timeouts";
   }
-  if (const auto pair = run.ping_pong().long_exchange(since)) {
+  const auto* const ping_pong = run.monitors().find<detail::PingPong>();
+  if (const auto pair = ping_pong != nullptr ? ping_pong->long_exchange(since) : std::nullopt) {
     return fmt::format("{} and {} were still transferring state", world.names()(pair->first),
                        world.names()(pair->second));
   }
@@ -182,6 +184,19 @@ std::size_t undisturbed_successes(const Run& run, Time due) {
   };
   return static_cast<std::size_t>(
       std::ranges::count_if(twin.world().history().operations(), counts));
+}
+
+std::optional<std::size_t> baseline_for_collapse(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  if (!scenario.protocol->promise.sheds_load || !checks_recovery(run.as_planned().scenario()) ||
+      !ending_of(run).is_complete())
+    return std::nullopt;
+  const std::vector<Operation> operations = workload_operations(run);
+  const verdict::Promise promise = promise_of(run);
+  const verdict::Evidence evidence = evidence_of(run, operations);
+  const verdict::Case c(promise, evidence);
+  if (no_recovery_promised(c) || !collapse(c)) return std::nullopt;
+  return undisturbed_successes(run, c.due);
 }
 
 }  // namespace seedbed

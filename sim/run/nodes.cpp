@@ -1,10 +1,12 @@
-// Creates the servers and clients of a run.
+#include "sim/run/nodes.h"
+
 #include <algorithm>
 
 #include "sim/run/extension.h"
 #include "sim/run/final_read_pace.h"
 #include "sim/run/run.h"
 #include "sim/run/runtime.h"
+#include "sim/run/server_traffic.h"
 #include "sim/workload/client_groups.h"
 #include "sim/workload/workload.h"
 #include "sim/world/nearest.h"
@@ -79,54 +81,51 @@ Deployment detail::deployment_of(const Scenario& scenario, std::span<const std::
   return deployment;
 }
 
-std::vector<std::shared_ptr<const ProcessBase>> Run::prototypes_of(const detail::ServerVersion& v) {
-  const auto groups = std::make_shared<const std::vector<std::uint32_t>>(scenario_->group_sizes());
-  const auto parameters = std::make_shared<const std::vector<Value>>(v.parameters(*scenario_));
+/// Returns the process of each of the protocol's classes.
+static std::vector<std::shared_ptr<const ProcessBase>> prototypes_of(
+    Run& run, const detail::ServerVersion& v) {
+  const Scenario& scenario = run.scenario();
+  const auto groups = std::make_shared<const std::vector<std::uint32_t>>(scenario.group_sizes());
+  const auto parameters = std::make_shared<const std::vector<Value>>(v.parameters(scenario));
   std::vector<std::shared_ptr<const ProcessBase>> servers;
-  for (const Make make : makers_of_servers(*scenario_, v.mutant)) {
-    const auto factory = [make, shared = scenario_, groups, parameters] {
+  for (const Make make : makers_of_servers(scenario, v.mutant)) {
+    const auto factory = [make, shared = run.shared_scenario(), groups, parameters] {
       Deployment deployment = detail::deployment_of(*shared, *groups);
       deployment.parameters = *parameters;
       return deployed(make(*parameters), *shared->protocol, deployment);
     };
     // The deleter keeps the parameters, to which the process may point.
     servers.emplace_back(factory().release(), [parameters](const ProcessBase* p) { delete p; });
-    if (!is_constructed_at_each_boot(*scenario_)) continue;
+    if (!is_constructed_at_each_boot(scenario)) continue;
     // A factory is found by the address of its prototype, which must therefore not be reused.
     const auto kept = servers.back();
-    world_.construct_afresh(*kept, [factory, kept] { return factory(); });
+    run.world().construct_afresh(*kept, [factory, kept] { return factory(); });
   }
   return servers;
 }
 
-void Run::add_servers() {
-  const Scenario& scenario = *scenario_;
+static void add_servers(Run& run) {
+  const Scenario& scenario = run.scenario();
+  World& world = run.world();
   const Protocol& protocol = *scenario.protocol;
-  world_.set_names(scenario.node_names());
+  world.set_names(scenario.node_names());
   const std::vector<std::uint32_t> groups = scenario.group_sizes();
   const Deployment deployment = detail::deployment_of(scenario, groups);
   const detail::ServerVersion usual = detail::ServerVersion::of(scenario);
-  const auto servers = prototypes_of(usual);
+  const auto servers = prototypes_of(run, usual);
   for (const TraitorInfo& traitor : protocol.traitors) {
-    world_.add_deceiver(traitor.name,
-                        deployed(traitor.make(scenario.parameters), protocol, deployment));
+    world.add_deceiver(traitor.name,
+                       deployed(traitor.make(scenario.parameters), protocol, deployment));
   }
   const auto add_until = [&](std::uint32_t last, const auto& classes) {
-    for (NodeId n{world_.nodes() + 1}; n.value <= std::min(last, scenario.servers()); ++n.value)
-      world_.add_node({classes[protocol.class_of(n, deployment)]});
+    for (NodeId n{world.nodes() + 1}; n.value <= std::min(last, scenario.servers()); ++n.value)
+      world.add_node({classes[protocol.class_of(n, deployment)]});
   };
   for (const NodeGroup& group : scenario.groups) {
     const detail::ServerVersion own = usual.changed_by(group.change);
-    add_until(world_.nodes() + group.count, own == usual ? servers : prototypes_of(own));
+    add_until(world.nodes() + group.count, own == usual ? servers : prototypes_of(run, own));
   }
   add_until(scenario.servers(), servers);
-}
-
-void Run::add_clients() {
-  add_workload();
-  if (const auto helper = scenario_->protocol->helper) {
-    world_.add_node({std::shared_ptr<const ProcessBase>(helper())});
-  }
 }
 
 /// A Byzantine protocol's client retries at every server, which all respond. That must not happen
@@ -137,41 +136,70 @@ static Duration retry_at_every_server(const WorkloadConfig& config, const WorldC
   return std::max(config.retry_after(), std::min(request * 3 / 2, config.timeout / 2));
 }
 
-void Run::add_workload() {
-  if (!scenario_->workload) return;
-  WorkloadConfig config = *scenario_->workload;
-  if (!scenario_->protocol->traits().has_request_ids) config.retry = config.timeout * 2;  // never
-  if (const auto believes = scenario_->protocol->believes; config.believes == 0 && believes) {
-    config.believes = believes(scenario_->nodes);
+static void add_clients(Run& run) {
+  const Scenario& scenario = run.scenario();
+  World& world = run.world();
+  WorkloadConfig config = *scenario.workload;
+  if (!scenario.protocol->traits().has_request_ids) config.retry = config.timeout * 2;  // never
+  if (const auto believes = scenario.protocol->believes; config.believes == 0 && believes) {
+    config.believes = believes(scenario.nodes);
   }
   if (config.believes > 0 && !config.retry) {
-    config.retry = retry_at_every_server(config, scenario_->world);
+    config.retry = retry_at_every_server(config, scenario.world);
   }
-  config.all_read_back |= judges_clients_by(*scenario_, "eventual");
-  if (config.value_size) world_.pad_values(*config.value_size - std::uint32_t{sizeof(kv::Value)});
+  config.all_read_back |= judges_clients_by(scenario, "eventual");
+  if (config.value_size) world.pad_values(*config.value_size - std::uint32_t{sizeof(kv::Value)});
   if (config.asks == Asks::kNear || !config.groups.empty()) {
-    config.near = nearest_servers(scenario_->world.network, scenario_->nodes, scenario_->spares,
-                                  config.clients);
+    config.near =
+        nearest_servers(scenario.world.network, scenario.nodes, scenario.spares, config.clients);
   }
-  tells_changes_ = config.kind->of_members;
-  world_.history().set_timeout(config.timeout);
-  world_.history().set_end_of_load(scenario_->own_operations_end());
-  Deployment deployment = detail::deployment_of(*scenario_);
+  world.history().set_timeout(config.timeout);
+  world.history().set_end_of_load(scenario.own_operations_end());
+  Deployment deployment = detail::deployment_of(scenario);
   deployment.workload = &config;
-  if (runtime_->add_clients(world_, *scenario_, deployment)) return;
+  if (detail::runtime_of(scenario).add_clients(world, scenario, deployment)) return;
   const auto plan = std::make_shared<ClientPlan>(*ClientPlan::make(
-      config, scenario_->world.seed, scenario_->clients_stop(), scenario_->final_reads_at()));
-  plan->final_reads = detail::concurrent_final_reads(*scenario_);
+      config, scenario.world.seed, scenario.clients_stop(), scenario.final_reads_at()));
+  plan->final_reads = detail::concurrent_final_reads(scenario);
   constexpr std::uint32_t kMostWatched = 64;
-  if (checks_recovery(*scenario_) && is_audited(*scenario_) && !plan->is_listed() &&
-      world_.servers() <= kMostWatched) {
-    traffic_.resize(world_.servers());
-    world_.record_exchanges();
+  if (checks_recovery(scenario) && is_audited(scenario) && !plan->is_listed() &&
+      world.servers() <= kMostWatched) {
+    run.monitors().add<detail::TrafficCounter>(world);
   }
-  const auto own = scenario_->protocol->client;
+  const auto own = scenario.protocol->client;
   const auto make = own != nullptr ? own : config.kind->client;
   const auto plans = detail::plans_of_clients(plan);
-  for (std::uint32_t i = 0; i < config.clients; ++i) world_.add_node({make(plans[i], i)});
+  for (std::uint32_t i = 0; i < config.clients; ++i) world.add_node({make(plans[i], i)});
+}
+
+void detail::add_nodes(Run& run) {
+  add_servers(run);
+  if (run.scenario().workload) add_clients(run);
+  if (const auto helper = run.scenario().protocol->helper)
+    run.world().add_node({std::shared_ptr<const ProcessBase>(helper())});
+}
+
+void detail::ServerUpgrades::install(Run& run) {
+  const Scenario& scenario = run.scenario();
+  World& world = run.world();
+  const std::vector<ServerUpgrade>& upgrades = world.upgrades();
+  for (; installed_ < upgrades.size(); ++installed_) {
+    const auto [n, record] = upgrades[installed_];
+    const auto [entry, is_first] = versions_.try_emplace(n, ServerVersion::of(scenario));
+    ServerVersion& version = entry->second;
+    std::uint32_t before = 0;
+    for (const NodeGroup& group : scenario.groups) {
+      if (is_first && before < n.value && n.value <= before + group.count)
+        version = version.changed_by(group.change);
+      before += group.count;
+    }
+    const ServerVersion next =
+        version.changed_by(ServerVersion::of(*run.chaos().records().at(record).exact));
+    if (std::exchange(version, next) == next) continue;
+    const std::vector<std::uint32_t> groups = scenario.group_sizes();
+    const std::size_t kind = scenario.protocol->class_of(n, deployment_of(scenario, groups));
+    world.replace_prototype(n, prototypes_of(run, next).at(kind));
+  }
 }
 
 }  // namespace seedbed

@@ -1,16 +1,17 @@
-// Waits for the final reads of many keys, and repeats them while a write with an unknown outcome
-// may explain why they disagree.
+#include "sim/audit/rereads.h"
+
+#include <algorithm>
 #include <map>
 
-#include "sim/run/evaluation/overload.h"
+#include "sim/audit/overload.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/evaluation/workload_checks.h"
 #include "sim/run/final_read_pace.h"
 
-namespace seedbed {
+namespace seedbed::detail {
 
 static bool final_reads_disagree(const Run& run) {
-  const Time from = detail::final_reads_begin(run);
+  const Time from = final_reads_begin(run);
   std::map<kv::Key, kv::Value> seen;
   return std::ranges::any_of(run.world().history().operations(), [&](const Operation& op) {
     return op.invoked_at >= from && op.completion == Completion::kOk &&
@@ -19,7 +20,7 @@ static bool final_reads_disagree(const Run& run) {
 }
 
 /// A violation is final: further reads could hide it, for example by repairing a replica.
-static bool needs_another_round(const Run& run) {
+bool needs_another_round(const Run& run) {
   const Scenario& scenario = run.scenario();
   if (!scenario.workload || scenario.workload->kind != &kKvWorkload ||
       !scenario.workload->listed.empty() || scenario.schedule || !run.violations().empty() ||
@@ -38,12 +39,12 @@ static bool needs_another_round(const Run& run) {
 }
 
 /// A key that remained unread could hide a lost write.
-static bool is_reading_many_keys(const Run& run) {
+bool is_reading_many_keys(const Run& run) {
   const auto& workload = run.scenario().workload;
   if (!workload || workload->kind != &kKvWorkload || !workload->listed.empty()) return false;
   const History& history = run.world().history();
   if (history.completions() == history.invocations() || run.scenario().settle == Duration{} ||
-      history.used_keys().size() <= detail::concurrent_final_reads(run.scenario()))
+      history.used_keys().size() <= concurrent_final_reads(run.scenario()))
     return false;
   const Time from = run.scenario().final_reads_at(),
              recently = run.world().now() - workload->timeout;
@@ -53,29 +54,8 @@ static bool is_reading_many_keys(const Run& run) {
          });
 }
 
-Time detail::final_reads_begin(const Run& run) {
-  const std::vector<Time>& rounds = run.extension().rereads;
-  return rounds.size() < 2 ? run.scenario().final_reads_at() : rounds[rounds.size() - 2];
+Duration time_for_final_reads(const Scenario& scenario) {
+  return std::max(scenario.workload->timeout, scenario.settle / 4);
 }
 
-void Run::repeat_final_reads() {
-  for (std::uint32_t i = 1; i <= scenario_->workload->clients; ++i) {
-    const NodeId client{world_.servers() + i};
-    if (world_.is_up(client)) world_.tell(client, ReadBack{});
-  }
-  extension_.rereads.push_back(world_.now());
-}
-
-bool Run::reads_again() {
-  if (world_.now() >= cut_off_at_) return false;
-  if (!is_reading_many_keys(*this)) {
-    if (!needs_another_round(*this)) return false;
-    repeat_final_reads();
-  }
-  const Duration round = std::max(scenario_->workload->timeout, scenario_->settle / 4);
-  extension_.settle += round;
-  world_.schedule_action(world_.now() + round, kEnd);
-  return true;
-}
-
-}  // namespace seedbed
+}  // namespace seedbed::detail

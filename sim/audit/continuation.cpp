@@ -1,18 +1,19 @@
-#include "sim/run/evaluation/continuation.h"
+#include "sim/audit/continuation.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <utility>
 
+#include "sim/audit/auditor.h"
+#include "sim/audit/final_checks.h"
+#include "sim/audit/overload.h"
 #include "sim/base/text.h"
-#include "sim/run/deadline.h"
 #include "sim/run/evaluation/evidence.h"
-#include "sim/run/evaluation/overload.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/measured.h"
+#include "sim/run/measures.h"
 #include "sim/verdict/next_step.h"
 
 namespace seedbed::detail {
@@ -32,12 +33,6 @@ Time deadline_of_copy(const Run& run) {
   if (deadline == Time::never() || scenario.promise.recovery_time) return deadline;
   const Duration backlog = scenario.workload ? scenario.clients_stop() - Time{} : Duration{};
   return std::max(deadline, run.world().now() + backlog + recovery_time(run).value());
-}
-
-bool has_skipped(const std::vector<Cloned<WatchBase>>& watches, std::string_view invariant) {
-  return std::ranges::any_of(watches, [&](const Cloned<WatchBase>& watch) {
-    return watch->has(invariant) && !watch->coverage(invariant).skipped.empty();
-  });
 }
 
 /// Invariants skip the servers that are down, but a server that stops has not recovered.
@@ -65,15 +60,6 @@ bool is_in_a_spell(const verdict::Case& c) {
 
 }  // namespace
 
-Result Continuation::judge_with_settle(Run& run, Duration settle) {
-  const auto shorter = std::make_shared<Scenario>(*run.scenario_);
-  shorter->settle = settle;
-  const auto own = std::exchange(run.scenario_, shorter);
-  Result result = judge(run);
-  run.scenario_ = own;
-  return result;
-}
-
 /// A run that was cut off within its fault phase has no end of its faults to wait from, and after a
 /// violation the servers need not behave as their protocol says.
 bool Continuation::is_possible(const Run& run) {
@@ -81,21 +67,6 @@ bool Continuation::is_possible(const Run& run) {
   const ProtocolTraits traits = scenario.protocol->traits();
   return traits.can_copy && !traits.costly_runs && !scenario.schedule && run.violations().empty() &&
          run.world().now() >= Time{} + scenario.duration;
-}
-
-void watch_liveness_deadline(Run& run) { Continuation::watch_deadline(run); }
-
-void Continuation::watch_deadline(Run& run) {
-  const Scenario& scenario = run.scenario();
-  if (!scenario.promise.recovery_time || scenario.protocol->invariants.empty() || !is_possible(run))
-    return;
-  const Time deadline = liveness_deadline(run);
-  if (deadline >= scenario.end() || deadline < run.world().now()) return;
-  if (deadline > run.world().now()) return run.world().schedule_action(deadline, Run::kEnd);
-  std::vector<Cloned<WatchBase>> trial = run.watches_;
-  Report report;
-  run.check_liveness(trial, report);
-  run.found_all(diagnose(run, report.take()));
 }
 
 Continuation::Continuation(const Run& run, Conditions conditions)
@@ -106,12 +77,10 @@ Continuation::Continuation(const Run& run, Conditions conditions)
       patience_(longest_drain(run) + recovery_time(run).value_or(Duration{}) +
                 std::max(end_of_faults(run) - began_, Duration{})),
       last_event_(run.world().events() * 4 + 1'000'000) {
-  SEEDBED_ASSERT(!run.is_continuation_, "a continuation does not end, so it has no failures");
-  copy_.is_continuation_ = true;
-  copy_.adversary_.reset();
-  copy_.measures_.clear();
-  if (copy_.temporal_) copy_.observers().remove(*copy_.temporal_);
-  copy_.temporal_.reset();
+  Auditor::of(copy_).suspend();
+  copy_.drop_adversary();
+  copy_.drop_properties();
+  copy_.monitors().remove<Measures>();
   if (!copy_.world().calm_since()) copy_.world().calm_down();
   if (conditions == Conditions::kPerfect) copy_.world().lift_capacity_limits();
 }
@@ -125,12 +94,11 @@ bool Continuation::advance(Time deadline) {
 
 Diagnosis Continuation::await_service(const verdict::Case& failed) {
   constexpr std::int64_t kLongestWait = 10;  // A low load may take that much longer to show it.
-  if (!copy_.planned_) copy_.planned_ = std::make_shared<Run>(copy_);
   Extension next = copy_.extension();
   next.calm += patience_ * (kLongestWait * 2);
   next.reliable_at = next.reliable_at.value_or(began_);
   if (conditions_ == Conditions::kPerfect) next.unloaded_at = next.unloaded_at.value_or(began_);
-  copy_.extend_clients(next);
+  Auditor::of(copy_).extend_clients(copy_, next);
   while (now() < began_ + patience_ * kLongestWait && advance()) {
     const std::vector<Operation> operations = workload_operations(copy_);
     verdict::Evidence evidence = evidence_of(copy_, operations);
@@ -149,7 +117,7 @@ Diagnosis Continuation::await_service(const verdict::Case& failed) {
       return {Liveness::kStuck, now()};
     next = copy_.extension();
     std::ranges::copy(servers_to_try(c), std::back_inserter(next.tried));
-    if (next.tried != copy_.extension().tried) copy_.extend_clients(next);
+    if (next.tried != copy_.extension().tried) Auditor::of(copy_).extend_clients(copy_, next);
   }
   return {};
 }
@@ -214,9 +182,9 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
   while (std::ranges::any_of(seen, is_open)) {
     const bool is_dense = std::ranges::any_of(seen, is_on_trial);
     if (!perfect.advance(is_dense ? perfect.now() + kSampleInterval : deadline)) break;
-    std::vector<Cloned<WatchBase>> trial = perfect.copy_.watches_;
+    InvariantWatches trial = perfect.copy_.invariants();
     Report report;
-    perfect.copy_.check_liveness(trial, report);
+    check_liveness(perfect.copy_, trial, report);
     const std::vector<Report::Finding> again = report.take();
     const bool is_due = !was_settled || why_not_settled(perfect.copy_).empty();
     for (auto& [name, of_it] : seen) {
@@ -224,7 +192,8 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
       if (std::ranges::count(again, name, &Report::Finding::invariant) > 0 ||
           has_lost_subject(findings, name, run.world(), perfect.copy_.world()))
         of_it = {perfect.now()};
-      else if (is_due && !has_skipped(trial, name)) of_it.held_at.push_back(perfect.now());
+      else if (is_due && trial.coverage(name).skipped.empty())
+        of_it.held_at.push_back(perfect.now());
       else of_it.held_at.clear();
     }
   }
@@ -235,7 +204,7 @@ std::vector<Report::Finding> Continuation::diagnose(Run& run,
     const Time failed_at = of_it.failed_at;
     const auto held_at = of_it.holds() ? std::optional(of_it.held_at.front()) : std::nullopt;
     if (held_at && failed_at < deadline) {
-      run.extension_.held_later.emplace(finding.invariant, *held_at);
+      Auditor::of(run).note_held_later(finding.invariant, *held_at);
       continue;
     }
     if (held_at) {

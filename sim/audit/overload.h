@@ -12,5 +12,7 @@ verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c);
 Duration longest_drain(const Run& run);
 /// Takes a second run to find `Evidence::undisturbed_successes`.
 std::size_t undisturbed_successes(const Run& run, Time due);
+/// Returns that number for a finished run, if its system sheds load and seems to have collapsed.
+std::optional<std::size_t> baseline_for_collapse(const Run& run);
 
 }  // namespace seedbed

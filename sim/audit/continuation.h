@@ -14,10 +14,6 @@ namespace seedbed::detail {
 class Continuation {
  public:
   static bool is_possible(const Run& run);
-  /// Returns the result that the run would have now if its `settle` had this length.
-  static Result judge_with_settle(Run& run, Duration settle);
-  /// Implements sim/run/deadline.h.
-  static void watch_deadline(Run& run);
   /// Call this when the audit would let the clients stop. Returns the run's extension with a
   /// diagnosis of its failure, if it has one. The extension has grown if the service recovers by
   /// itself and has broken no promise.
