@@ -26,7 +26,7 @@ STAGES = [
      "tools/seedbed sweep ../shop/scenario.yaml --swarm --seeds 1..1", 0.65),
     ("the complete program", "tools/seedbed --version", 1.0),
 ]
-EDITED = ["protocols/raft/election.cpp", "sim/servers/search/experiments.cpp"]
+EDITED = ["protocols/raft/election.cpp", "sim/programs/servers/search/experiments.cpp"]
 SECONDS_PER_EDIT = 20
 
 

@@ -11,10 +11,10 @@
 
 #include "bench/figures.h"
 #include "bench/statistics.h"
+#include "sim/programs/tracer/environment.h"
+#include "sim/programs/tracer/running_program.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
-#include "sim/tracer/environment.h"
-#include "sim/tracer/running_program.h"
 
 namespace seedbed::bench {
 
@@ -39,7 +39,7 @@ class BareEcho {
     int out[2];
     if (pipe(in) != 0 || pipe(out) != 0) throw std::runtime_error("no pipes");
     std::vector<const char*> variables;  // a node's: some of ours would slow Python down
-    for (const std::string& v : external::environment()) variables.push_back(v.c_str());
+    for (const std::string& v : tracer::environment()) variables.push_back(v.c_str());
     variables.push_back(nullptr);
     process_ = fork();
     if (process_ == 0) {

@@ -32,7 +32,7 @@ endfunction()
 
 # seedbed_catalogue(OUT): does the same with the scripts of the servers that `like` can name.
 function(seedbed_catalogue out)
-  set(folder ${PROJECT_SOURCE_DIR}/sim/servers/spec/catalogue)
+  set(folder ${PROJECT_SOURCE_DIR}/sim/programs/servers/spec/catalogue)
   file(GLOB scripts ${folder}/*.sh)
   seedbed_watch("${folder};${scripts}")
   file(GLOB scripts RELATIVE ${folder} ${folder}/*.sh)
@@ -40,9 +40,9 @@ function(seedbed_catalogue out)
   string(REPLACE ".sh\",\n" "\",\n" entries "${entries}")
   set(source ${PROJECT_BINARY_DIR}/catalogue.cpp)
   file(CONFIGURE OUTPUT ${source} @ONLY CONTENT
-       [[#include "sim/servers/spec/service_catalogue.h"
+       [[#include "sim/programs/servers/spec/service_catalogue.h"
 
-std::span<const seedbed::detail::CatalogueService> seedbed::detail::service_catalogue() {
+std::span<const seedbed::servers::CatalogueService> seedbed::servers::service_catalogue() {
   static constexpr CatalogueService kServices[] = {
 @entries@  };
   return kServices;

@@ -10,9 +10,9 @@
 #include "sim/explore/runtime_search.h"
 #include "sim/host/limits.h"
 #include "sim/host/pilot_process.h"
-#include "sim/servers/node/server_journal.h"
-#include "sim/servers/search/journal.h"
-#include "sim/servers/search/steps.h"
+#include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/search/journal.h"
+#include "sim/programs/servers/search/steps.h"
 
 namespace seedbed::bench {
 
@@ -37,7 +37,7 @@ std::vector<std::int64_t> run_to_end(Run& run, const std::vector<std::string>& e
   std::vector<std::size_t> part_of_episode = {0};
   for (const std::string& text : experiments) {
     part_of_episode.push_back(part_of_episode.back() + 1);
-    for (const auto& step : detail::ExperimentStep::parse(text)) {
+    for (const auto& step : servers::ExperimentStep::parse(text)) {
       if (step.is_audit()) part_of_episode.push_back(part_of_episode.back());
     }
   }
@@ -91,7 +91,7 @@ class Recorder {
 
   std::optional<Hand> schedule(std::uint64_t seed) const {
     for (std::uint64_t like = seed; like < seed + 8; ++like) {
-      if (!detail::experiments_of_seed(*scenario_, {}, like)) return Hand{.like = like};
+      if (!servers::experiments_of_seed(*scenario_, {}, like)) return Hand{.like = like};
     }
     return std::nullopt;
   }

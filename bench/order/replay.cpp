@@ -14,8 +14,8 @@ using Outcome = ExperimentRecord::Outcome;
 
 Replay::Replay(const BugRecord& bug)
     : bug_(bug),
-      journal_(detail::make_journal(*host::ScenarioSource(bug.scenario).read(),
-                                    detail::decode_pilot(bug.pilot), {})) {
+      journal_(servers::make_journal(*host::ScenarioSource(bug.scenario).read(),
+                                     servers::decode_pilot(bug.pilot), {})) {
   for (const ExperimentRecord& e : journal_->records()) first_table_.insert(name_of(e));
   for (const RecordedBoot& boot : bug.boots) {
     (boot.is_schedule ? schedules_ : boots_).push_back(&boot);

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "bench/order/bug_record.h"
-#include "sim/servers/search/journal.h"
+#include "sim/programs/servers/search/journal.h"
 
 namespace seedbed::bench {
 

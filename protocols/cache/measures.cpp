@@ -7,8 +7,8 @@
 
 #include "sim/base/hash.h"
 #include "sim/check/invariant.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/write_fates.h"
 
 namespace seedbed::cache {
 

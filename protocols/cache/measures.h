@@ -11,7 +11,7 @@
 #include "protocols/cache/database.h"
 #include "sim/check/measure.h"
 #include "sim/check/per_node.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::cache {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/metrics/percentile.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::chord {
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "protocols/crdt/ledger.h"
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/write_fates.h"
 
 namespace seedbed::crdt {
 

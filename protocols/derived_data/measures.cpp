@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/write_fates.h"
 
 namespace seedbed::derived_data {
 

@@ -9,7 +9,7 @@
 #include "sim/base/time.h"
 #include "sim/check/measure.h"
 #include "sim/check/per_node.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::derived_data {
 

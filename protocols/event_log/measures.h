@@ -10,7 +10,7 @@
 
 #include "protocols/event_log/node.h"
 #include "sim/check/measure.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::event_log {
 

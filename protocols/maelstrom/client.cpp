@@ -7,7 +7,7 @@
 #include <limits>
 #include <vector>
 
-#include "sim/program_node/translate.h"
+#include "sim/programs/nodes/translate.h"
 #include "sim/workload/witnesses.h"
 #include "sim/workload/words.h"
 #include "sim/workload/workload.h"
@@ -311,10 +311,9 @@ void Client::request(Context& ctx, Open& open, std::string_view type, std::strin
   open.give_up = ctx.after(open.timeout, GiveUp{open.sequence});
   if (is_side_request(type)) ++ctx.history().side_requests(type).sent;
   if (open.server.value > ctx.most_servers()) return;  // A script named a server that is not there.
-  const std::string body =
-      is(kKvWorkload)
-          ? programs::request_body(open.call.command, open.message_id)
-          : programs::request_body(plan_->config.kind->service, type, value, open.message_id);
+  const std::string body = is(kKvWorkload) ? nodes::request_body(open.call.command, open.message_id)
+                                           : nodes::request_body(plan_->config.kind->service, type,
+                                                                 value, open.message_id);
   ctx.send(open.server, Line{fmt::format(R"({{"src":"{}","dest":"{}","body":{}}})",
                                          ctx.names()(ctx.self()), ctx.names()(open.server), body)});
 }
@@ -344,12 +343,12 @@ void Client::on(Context& ctx, const GiveUp& m) {
 void Client::on_response(Context& ctx, Open& open, const Value& body) {
   const std::string_view type = open.request;
   ctx.cancel(open.give_up);
-  if (const auto code = programs::error_in(body)) return on_error(ctx, open, *code);
+  if (const auto code = nodes::error_in(body)) return on_error(ctx, open, *code);
   Value result;
   try {
-    result = programs::check_response(body, type, plan_->config.kind->service);
+    result = nodes::check_response(body, type, plan_->config.kind->service);
     if (is(kTxnWorkload))
-      programs::check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
+      nodes::check_txn_values(result, plan_->config.txn.model == TxnModel::kListAppend);
   } catch (const AssertionFailed& wrong) {
     History::Malformed& malformed = ctx.history().malformed(type);
     if (malformed.count++ == 0) malformed.first = printable(wrong.what());
@@ -361,23 +360,22 @@ void Client::on_response(Context& ctx, Open& open, const Value& body) {
 }
 
 void Client::on_error(Context& ctx, Open& open, std::int64_t code) {
-  if (is(kKvWorkload) && open.request == "read" && code == programs::kNoSuchKey) {
+  if (is(kKvWorkload) && open.request == "read" && code == nodes::kNoSuchKey) {
     return finish(ctx, open, Completion::kOk);
   }
-  if (open.request == "cas" && (code == programs::kNoSuchKey || code == programs::kOtherValue)) {
+  if (open.request == "cas" && (code == nodes::kNoSuchKey || code == nodes::kOtherValue)) {
     return finish(ctx, open, Completion::kFail);
   }
   // Maelstrom's checks allow for an add or a broadcast that takes effect despite any error.
   const bool may_happen = open.request == "add" || open.request == "broadcast";
-  if (!programs::is_definite(code) || may_happen) return finish_unknown(ctx, open);
+  if (!nodes::is_definite(code) || may_happen) return finish_unknown(ctx, open);
   ctx.history().note_refusal(open.operation);
   finish(ctx, open, Completion::kFail);
 }
 
 void Client::on_result(Context& ctx, Open& open, const Value& result) {
   const std::string_view type = open.request;
-  if (is(kKvWorkload))
-    return finish(ctx, open, Completion::kOk, "", programs::register_value(result));
+  if (is(kKvWorkload)) return finish(ctx, open, Completion::kOk, "", nodes::register_value(result));
   if (is(kTxnWorkload)) {
     const auto writes_zero = [](const Call& call) {
       return call.value.find(" 0]") != call.value.npos;

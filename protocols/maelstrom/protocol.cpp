@@ -1,3 +1,4 @@
+#include "sim/programs/nodes/runtime.h"
 #include "sim/protocol/builder.h"
 
 #include <fmt/format.h>
@@ -68,7 +69,7 @@ Observations observations_of(const World& world) { return Server().observations_
 
 /// Returns notes on whether the run can be replayed, on refused connections and on the command.
 std::vector<std::string> notes(const World& world) {
-  std::vector<std::string> all = programs::notes_on(
+  std::vector<std::string> all = nodes::notes_on(
       observations_of(world), "nodes must communicate through standard input and output");
   const ProcessBase& server = world.prototype(NodeId{1});
   if (&server.type() == &Server::kType) {
@@ -77,9 +78,9 @@ std::vector<std::string> notes(const World& world) {
   return all;
 }
 
-std::vector<external::Gap> gaps(const World& world) { return observations_of(world).all_gaps(); }
+std::vector<os::Gap> gaps(const World& world) { return observations_of(world).all_gaps(); }
 
-constexpr ProtocolTraits traits() {
+constexpr ProtocolTraits own_traits() {
   ProtocolTraits traits = kProgramTraits;
   traits.maelstrom_workloads = true;
   return traits;
@@ -103,11 +104,11 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .client = make_client<Client>,
     .notes = notes,
-    .hooks = {.runtime = detail::program_runtime},
+    .hooks = {.runtime = programs::runtime},
     .real_programs = true,
     .helper = make_services,
     .message_aliases = kMessageAliases,
-    .own_traits = traits(),
+    .traits = own_traits(),
     .gaps = gaps,
 };
 

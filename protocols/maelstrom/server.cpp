@@ -6,9 +6,9 @@
 
 #include "protocols/maelstrom/generator.h"
 #include "protocols/maelstrom/services.h"
-#include "sim/program_node/translate.h"
-#include "sim/tracer/environment.h"
-#include "sim/tracer/machine/host_paths.h"
+#include "sim/programs/nodes/translate.h"
+#include "sim/programs/tracer/environment.h"
+#include "sim/programs/tracer/machine/host_paths.h"
 
 namespace seedbed::maelstrom {
 
@@ -73,24 +73,24 @@ void Server::start(Context& ctx, const Recovered&) {
     throw CannotRun("missing program to run on each node: set `with: { command: ... }`");
   }
   const auto processors = static_cast<int>(parameters_.processors);
-  external::ProgramOptions options = {
+  tracer::ProgramOptions options = {
       .command = parameters_.command.words(),
-      .environment = external::node_environment(),
-      .directory = programs::only_word(parameters_.workdir),
+      .environment = tracer::node_environment(),
+      .directory = nodes::only_word(parameters_.workdir),
       .seed = ctx.rng().next(),
       .first_id = 5'000'000 + 10'000 * static_cast<int>(ctx.self().value % 100'000),
       .processors = processors,
       .shuffle = parameters_.shuffle,
       .memory = std::uint64_t{parameters_.memory} << 20,
-      .cpu_limit = programs::whole_seconds(parameters_.cpu_limit)};
-  const std::string project = programs::only_word(parameters_.project);
-  const external::MachineOptions machine = {.name = ctx.names()(ctx.self()),
-                                            .processors = processors,
-                                            .seed = options.seed,
-                                            .project = project == "/" ? "" : project,
-                                            .nests_project = true,
-                                            .writable = parameters_.writable.words()};
-  programs::rename_files(options.command, machine.project, external::kNestedProject);
+      .cpu_limit = nodes::whole_seconds(parameters_.cpu_limit)};
+  const std::string project = nodes::only_word(parameters_.project);
+  const tracer::MachineOptions machine = {.name = ctx.names()(ctx.self()),
+                                          .processors = processors,
+                                          .seed = options.seed,
+                                          .project = project == "/" ? "" : project,
+                                          .nests_project = true,
+                                          .writable = parameters_.writable.words()};
+  nodes::rename_files(options.command, machine.project, tracer::kNestedProject);
   launch(ctx, machine, options);
 }
 
@@ -103,8 +103,7 @@ Observations& Server::observations(Context& ctx) const {
   return ctx.history().shared<Shared>().observations;
 }
 
-void Server::check_setup(Context& ctx, const external::ProgramFailed& failed,
-                         bool is_launch) const {
+void Server::check_setup(Context& ctx, const os::ProgramFailed& failed, bool is_launch) const {
   if (is_launch) throw CannotRun(failed.what() + own_gaps(ctx));
 }
 
@@ -113,7 +112,7 @@ void Server::on_launch(Context& ctx) {
   ctx.after({}, Initialise{});
 }
 
-void Server::on_incidents(Context& ctx, const external::Incidents& incidents) {
+void Server::on_incidents(Context& ctx, const tracer::Incidents& incidents) {
   if (incidents.has_met_disk_fault) disk_error_at_ = ctx.true_now();
 }
 
@@ -167,7 +166,7 @@ void Server::on_setup_response(Context& ctx, const Value& body) {
   if (awaits_ == Awaits::kNothing || to == nullptr) return;
   if (*to != Value::of(static_cast<std::int64_t>(awaits_))) return;
   if (awaits_ == Awaits::kTopologyOk) {
-    programs::check_response(body, "topology", deployment_.service);
+    nodes::check_response(body, "topology", deployment_.service);
   } else if (const Value* const type = body.get("type"); type == nullptr || !type->is("init_ok")) {
     misbehaves("no init_ok", fmt::format("expected `init_ok`, got {}", printable(json_of(body))));
   } else if (deployment_.service == "broadcast") {
@@ -212,7 +211,7 @@ void Server::on(Context& ctx, const Processed&) {
 
 // --- output
 
-void Server::on(Context& ctx, const programs::Wake&) {
+void Server::on(Context& ctx, const nodes::Wake&) {
   if (!is_test_over(ctx)) run(ctx);
 }
 

@@ -11,9 +11,9 @@
 #include "protocols/maelstrom/storm_limit.h"
 #include "protocols/maelstrom/topology.h"
 #include "protocols/maelstrom/wire.h"
-#include "sim/program_node/cpu_limit.h"
-#include "sim/program_node/host.h"
-#include "sim/program_node/project_parameters.h"
+#include "sim/programs/nodes/cpu_limit.h"
+#include "sim/programs/nodes/host.h"
+#include "sim/programs/nodes/project_parameters.h"
 #include "sim/protocol/protocol.h"
 #include "sim/world/context.h"
 
@@ -59,8 +59,8 @@ struct Parameters {
       kNotDrawn);
     declare_words(p, "project", project, WordList::kHostFolder,
                   "the folder that programs see as /project; by default, that of the scenario");
-    programs::declare_project_access(p, workdir, writable);
-    programs::declare_cpu_limit(p, cpu_limit);
+    nodes::declare_project_access(p, workdir, writable);
+    nodes::declare_cpu_limit(p, cpu_limit);
   }
 };
 
@@ -74,9 +74,9 @@ struct Initialise {};
 struct Supervise {};
 
 class Server final
-    : public Process<Server, Line, Initialise, InitOverdue, programs::Wake, Processed,
-                     ProgramSynced, SyncFailed, programs::Said, WallClockJumped, Supervise>,
-      public programs::Host,
+    : public Process<Server, Line, Initialise, InitOverdue, nodes::Wake, Processed, ProgramSynced,
+                     SyncFailed, programs::Said, WallClockJumped, Supervise>,
+      public nodes::Host,
       public ObservedProgram {
  public:
   Server() : Host(kLongestLogLine) {}
@@ -89,7 +89,7 @@ class Server final
   void on(Context& ctx, const Envelope& from, const Line& line);
   void on(Context& ctx, const Initialise&);
   void on(Context& ctx, const InitOverdue&);
-  void on(Context& ctx, const programs::Wake&);
+  void on(Context& ctx, const nodes::Wake&);
   void on(Context& ctx, const Processed&);
   void on(Context& ctx, const Supervise&) { start(ctx, ctx.durable()); }
 
@@ -103,11 +103,10 @@ class Server final
   static constexpr std::size_t kLongestLogLine = 65'536;
 
   Observations& observations(Context& ctx) const override;
-  void check_setup(Context& ctx, const external::ProgramFailed& failed,
-                   bool is_launch) const override;
+  void check_setup(Context& ctx, const os::ProgramFailed& failed, bool is_launch) const override;
   void on_launch(Context& ctx) override;
   void send_traffic(Context& ctx) override;
-  void on_incidents(Context& ctx, const external::Incidents& incidents) override;
+  void on_incidents(Context& ctx, const tracer::Incidents& incidents) override;
   void on_exit(Context& ctx, int status) override;
 
   bool is_test_over(Context& ctx) const;

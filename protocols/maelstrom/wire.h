@@ -4,17 +4,17 @@
 #include <string>
 
 #include "sim/base/time.h"
-#include "sim/program_node/json.h"
-#include "sim/program_node/log.h"
+#include "sim/programs/nodes/json.h"
+#include "sim/programs/nodes/log.h"
 
 namespace seedbed::maelstrom {
 
 using history::Value;
-using programs::json_of;
-using programs::json_of_edn;
-using programs::json_text;
-using programs::printable;
-using programs::read_object;
+using nodes::json_of;
+using nodes::json_of_edn;
+using nodes::json_text;
+using nodes::printable;
+using nodes::read_object;
 
 /// The time in which a program must respond to `init` and `topology`.
 inline constexpr Duration kInitWithin = 10_s;

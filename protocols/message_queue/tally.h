@@ -8,8 +8,8 @@
 #include <string>
 
 #include "protocols/message_queue/queues.h"
-#include "sim/metrics/write_counts.h"
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/write_counts.h"
+#include "sim/workload/metrics/write_fates.h"
 #include "sim/world/world.h"
 
 namespace seedbed::message_queue {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/metrics/outcome.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed::quorum_store {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/write_fates.h"
 
 namespace seedbed::replication {
 

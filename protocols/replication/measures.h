@@ -7,7 +7,7 @@
 #include "protocols/replication/server.h"
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::replication {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "protocols/saga/invariants.h"
-#include "sim/metrics/write_fates.h"
+#include "sim/workload/metrics/write_fates.h"
 
 namespace seedbed::saga {
 

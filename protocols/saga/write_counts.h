@@ -4,7 +4,7 @@
 #include <span>
 
 #include "protocols/saga/server.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 #include "sim/world/world.h"
 
 namespace seedbed::saga {

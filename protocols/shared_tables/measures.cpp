@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "sim/metrics/outcome.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed::shared_tables {
 

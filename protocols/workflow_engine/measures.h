@@ -2,7 +2,7 @@
 #pragma once
 
 #include "sim/check/measure.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::workflow_engine {
 

@@ -57,7 +57,8 @@ void watch_liveness_deadline(Run& run) {
 
 std::unique_ptr<Phases> Phases::make(Run& run) {
   schedule_phases(run, may_extend_recovery(run.scenario()));
-  return std::make_unique<Auditor>();
+  std::unique_ptr<Phases> own = runtime_of(run.scenario()).make_phases();
+  return own != nullptr ? std::move(own) : std::make_unique<Auditor>();
 }
 
 /// Actions cannot be cancelled, so those of a phase that has been moved still come.
@@ -99,11 +100,13 @@ void Auditor::end_or_settle_longer(Run& run) {
 Duration Auditor::postpone_end(Run& run) {
   if (const Duration more = time_to_settle(run); more > Duration{}) return more;
   if (is_reading_many_keys(run)) return time_for_final_reads(run.scenario());
-  if (needs_another_round(run)) {
-    repeat_final_reads(run);
-    return time_for_final_reads(run.scenario());
-  }
-  return runtime_of(run.scenario()).has_open_phase(run) ? 500_ms : Duration{};
+  return continue_after_reads(run);
+}
+
+Duration Auditor::continue_after_reads(Run& run) {
+  if (!needs_another_round(run)) return {};
+  repeat_final_reads(run);
+  return time_for_final_reads(run.scenario());
 }
 
 void Auditor::end(Run& run) {

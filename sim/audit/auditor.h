@@ -13,10 +13,12 @@
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/verdict/extension.h"
+#include "sim/verdict/next_step.h"
 
 namespace seedbed::detail {
 
-class Auditor final : public Phases {
+/// It has the answers for models. sim/programs derives those for real programs.
+class Auditor : public Phases {
  public:
   static Auditor& of(Run& run) { return static_cast<Auditor&>(run.phases()); }
 
@@ -44,6 +46,13 @@ class Auditor final : public Phases {
   void note_held_later(std::string_view invariant, Time at) {
     extension_.held_later.emplace(invariant, at);
   }
+
+ protected:
+  virtual verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) const;
+  /// Takes the copy of a run that is about to be extended. The metrics come from that copy.
+  virtual void finish_as_planned(Run& copy) const { copy.to_end(); }
+  /// Returns how much longer the run goes on after its final reads, and starts what it waits for.
+  virtual Duration continue_after_reads(Run& run);
 
  private:
   void end_faults(Run& run);

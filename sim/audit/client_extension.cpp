@@ -46,7 +46,7 @@ void Auditor::stop_or_extend_clients(Run& run) {
 
   if (!planned_) {
     const auto planned = std::make_shared<Run>(run);
-    if (!scenario.protocol->traits().costly_runs) planned->to_end();
+    finish_as_planned(*planned);
     if (planned->over() && scenario.calm == Duration{}) {
       if (shows_another_violation(*planned)) return;
       // The scenario's properties are about the run that it describes, and that has kept them.

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/audit/auditor.h"
 #include "sim/base/text.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/evidence.h"
@@ -78,15 +79,19 @@ Duration surplus_of_peaks(const Scenario& scenario) {
   return surplus;
 }
 
-/// The client library of a real server has timeouts of its own, but only adapters use one.
-bool was_abandoned(const Workload& workload, const Operation& op) {
-  return !workload.runs_commands && op.completion == Completion::kInfo &&
-         op.returned_at != Time::never();
+/// A model that serves nothing at all is broken, and not slow.
+bool is_slow_in_model(const Run& twin, const Operation& op) {
+  return takes_long(twin, op) && twin.world().history().count(Completion::kOk) > 0;
 }
 
-/// Whether requests time out even without faults. With `at_all_retries`, the load is that of
-/// clients that retry as often as they may, at which an overload sustains itself.
-bool lacks_capacity(const Run& run, bool at_all_retries = true) {
+}  // namespace
+
+bool takes_long(const Run& run, const Operation& op) {
+  const Time ended = std::min(op.returned_at, run.world().now());
+  return ended - op.invoked_at > run.scenario().workload->timeout / 2;
+}
+
+bool lacks_capacity(const Run& run, bool at_all_retries, IsSlow is_slow) {
   Scenario twin = undisturbed(run.as_planned().scenario());
   WorkloadConfig& workload = *twin.workload;
   twin.world = calmed(twin.world);
@@ -103,47 +108,19 @@ bool lacks_capacity(const Run& run, bool at_all_retries = true) {
     workload.rate_millihertz = usual * attempts;
   }
   Run loaded(std::make_shared<const Scenario>(twin));
-  const bool is_real = twin.protocol->traits().costly_runs;
-  const auto is_slow = [&](const Operation& op) {
-    const Time ended = std::min(op.returned_at, loaded.world().now());
-    return op.invoked_at >= Time{} + twin.duration &&
-           (ended - op.invoked_at > workload.timeout / 2 ||
-            (is_real && was_abandoned(*workload.kind, op)));
+  const auto shows_it = [&](const Operation& op) {
+    return op.invoked_at >= Time{} + twin.duration && is_slow(loaded, op);
   };
   // An overloaded twin gets ever more expensive, so it ends as soon as a request is slow.
   for (Time until = Time{} + twin.duration; until < twin.clients_stop();) {
     until = std::min(until + workload.timeout / 4 + 1_ns, twin.clients_stop());
     run.advance_other(loaded, until);
-    // The requests to a real server may delay each other so much that not even the first succeeds.
-    const bool may_work = loaded.world().history().count(Completion::kOk) > 0 || is_real;
-    if (may_work && std::ranges::any_of(workload_operations(loaded), is_slow)) return true;
+    if (std::ranges::any_of(workload_operations(loaded), shows_it)) return true;
   }
   return false;
 }
 
-/// A second run of real programs is made only if requests may have been slow before any fault.
-bool may_be_slow_without_faults(const verdict::Case& c) {
-  const Time first_fault = c.evidence.faults.first.value_or(c.evidence.now);
-  const auto is_slow = [&](const Operation& op) {
-    return was_abandoned(*c.promise.workload, op) ||
-           std::min(op.returned_at, c.evidence.now) - op.invoked_at > c.promise.timeout / 2;
-  };
-  std::size_t quick = 0;
-  for (const Operation& op : c.evidence.operations) {
-    if (op.returned_at >= first_fault) continue;
-    if (is_slow(op)) return true;
-    ++quick;
-  }
-  return quick < verdict::kEnough && std::ranges::any_of(c.evidence.operations, is_slow);
-}
-
-}  // namespace
-
-verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) {
-  if (run.scenario().protocol->traits().costly_runs) {
-    if (!may_be_slow_without_faults(c) || !lacks_capacity(run)) return {};
-    return {"requests time out even without faults", true};
-  }
+verdict::Overload detail::Auditor::diagnose_overload(const Run& run, const verdict::Case& c) const {
   const std::string sign = evidence_of_overload(run, c.due);
   const bool has_shrunk = !c.promise.retry_after && c.evidence.faults.lost_a_node &&
                           std::ranges::count(c.late, Completion::kOk, &Operation::completion) > 0;
@@ -154,7 +131,8 @@ verdict::Overload diagnose_overload(const Run& run, const verdict::Case& c) {
   if (is_bounded && run.scenario().progress && !has_shrunk) return {};
   // A second, longer twin may run into a storm by itself, which must not excuse that of a fault.
   if (!may_storm && !run.extension().overload.empty()) return {};
-  if (!has_shrunk && !lacks_capacity(run, may_storm)) return {is_bounded ? "" : sign};
+  if (!has_shrunk && !lacks_capacity(run, may_storm, is_slow_in_model))
+    return {is_bounded ? "" : sign};
   if (!sign.empty()) return {sign, true};
   return {has_shrunk ? "fewer servers were left for the same load"
                      : "requests time out even without faults",

@@ -24,7 +24,7 @@ bool needs_another_round(const Run& run) {
   const Scenario& scenario = run.scenario();
   if (!scenario.workload || scenario.workload->kind != &kKvWorkload ||
       !scenario.workload->listed.empty() || scenario.schedule || !run.violations().empty() ||
-      scenario.protocol->client != nullptr || scenario.protocol->traits().costly_runs) {
+      scenario.protocol->client != nullptr) {
     return false;
   }
   const auto& eventual = *std::ranges::find(kKvWorkload.checks, "eventual", &WorkloadCheck::name);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/explore/experiment_journal.h"
+#include "sim/explore/swarm_faults.h"
 #include "sim/explore/sweep_plan.h"
 #include "sim/run/runtime.h"
 
@@ -22,9 +23,11 @@ struct SwarmExperiments;
 struct SwarmShape;
 struct Why;
 
-namespace detail {
-
+namespace servers {
 struct Pilot;
+}
+
+namespace detail {
 
 class RuntimeSearch {
  public:
@@ -41,11 +44,22 @@ class RuntimeSearch {
                                         std::string_view usual) const {
     return usual;
   }
-  /// Returns keys of the workload with such values, for a protocol whose runs are costly.
-  virtual std::vector<std::pair<std::string_view, std::string>> workload_values(
-      const WorkloadConfig&, const SwarmDraws&) const {
-    return {};
+  using Values = std::vector<std::pair<std::string_view, std::string>>;
+  /// Returns keys of the workload with such values, or nothing to draw all that a model has.
+  virtual std::optional<Values> workload_values(const WorkloadConfig&, const SwarmDraws&) const {
+    return std::nullopt;
   }
+  /// Turns a uniform number below 100 into a profile. In a model, the adversary places a few faults
+  /// better than a random schedule does.
+  virtual SwarmProfile profile(std::uint64_t drawn) const {
+    return drawn < 4 ? SwarmProfile::kQuiet : SwarmProfile::kStorm;
+  }
+  /// Whether the servers restart quickly enough for the adversary, and for tiny worlds.
+  virtual bool affords_adversary() const { return true; }
+  /// Returns the least time between two outages in this window, if `wanted` is enough for a model.
+  virtual Duration outage_gap(Duration wanted, Duration /*window*/) const { return wanted; }
+  /// Whether servers may be lost for good. A model itself excludes the losses that would break it.
+  virtual bool may_lose_servers(const Scenario&) const { return true; }
   /// Returns entries of `chaos`. `usual` draws the engine's, without the faults that it is given.
   virtual Words draw_faults(const Scenario&, const SwarmShape&, Words without, const SwarmDraws&,
                             const std::function<Words(const Words&)>& usual) const {
@@ -54,7 +68,7 @@ class RuntimeSearch {
   }
   /// Fills in this seed's part of a systematic search, or returns false to draw a random schedule.
   /// The settings apply in both cases.
-  virtual bool draw_experiments(const Scenario&, const Pilot*, std::uint64_t /*seed*/,
+  virtual bool draw_experiments(const Scenario&, const servers::Pilot*, std::uint64_t /*seed*/,
                                 const Words& /*without*/, const Words& /*experiments*/,
                                 SwarmExperiments&) const {
     return false;
@@ -64,7 +78,7 @@ class RuntimeSearch {
     return seed;
   }
   /// Returns null if there is no systematic search.
-  virtual std::unique_ptr<ExperimentJournal> make_journal(const Scenario&, const Pilot*,
+  virtual std::unique_ptr<ExperimentJournal> make_journal(const Scenario&, const servers::Pilot*,
                                                           Shard) const {
     return nullptr;
   }
@@ -77,7 +91,9 @@ class RuntimeSearch {
   virtual std::string run_pilot(Run&, const std::function<void(std::string_view)>&) const {
     return "";
   }
-  virtual std::shared_ptr<const Pilot> read_pilot(const std::string&) const { return nullptr; }
+  virtual std::shared_ptr<const servers::Pilot> read_pilot(const std::string&) const {
+    return nullptr;
+  }
 
   // --- Explanation
 
@@ -93,6 +109,14 @@ class RuntimeSearch {
     return {};
   }
 
+  /// Decides whether a shrinker's candidate is written as a document, and run from that. Most
+  /// candidates pass, and `fails` finds that out without the document.
+  virtual bool is_worth_writing(const std::function<bool()>& fails) const { return fails(); }
+  /// With how many other seeds a shrunk scenario must pass once its bug is fixed.
+  virtual std::uint64_t seeds_for_fixes() const { return 10; }
+  /// How short a shrinker may make `settle` if the final reads come in it. Early ones may miss a
+  /// write, even in the fixed system.
+  virtual Duration shortest_settle(const Scenario& original) const { return original.settle; }
   /// Whether the run is one test, with one outcome. `duration` is then a deadline, which a shorter
   /// run would miss for another reason.
   virtual bool is_one_test(const Scenario&) const { return false; }
@@ -105,10 +129,13 @@ class RuntimeSearch {
   }
 };
 
-inline const RuntimeSearch& runtime_search(const Scenario& scenario) {
+inline const RuntimeSearch& runtime_search(const Protocol& protocol) {
   static const RuntimeSearch kOfModels;
-  const RuntimeSearch* const own = runtime_of(scenario).search();
+  const RuntimeSearch* const own = runtime_of(protocol).search();
   return own != nullptr ? *own : kOfModels;
+}
+inline const RuntimeSearch& runtime_search(const Scenario& scenario) {
+  return runtime_search(*scenario.protocol);
 }
 
 }  // namespace detail

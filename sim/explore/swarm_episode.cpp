@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/scenario/keys/fault_form.h"
 #include "sim/workload/workload.h"
 
@@ -29,8 +30,7 @@ bool can_end_early(const Scenario& scenario) {
 }  // namespace
 
 bool draws_episode(const Scenario& scenario, const SwarmDraws& draws) {
-  // The adversary restarts servers far more often than a real program can afford.
-  if (scenario.protocol->traits().costly_runs || scenario.schedule) return false;
+  if (!detail::runtime_search(scenario).affords_adversary() || scenario.schedule) return false;
   return draws.happens("episode", can_end_early(scenario) ? 96 : 80);
 }
 

@@ -142,7 +142,7 @@ class FaultDrawer {
   void add_outages(std::int64_t least, std::int64_t most, const std::string& condition = "") {
     using namespace faults;
     const std::string who =
-        !condition.empty() && percent(85) && !protocol_.traits().costly_runs ? "it" : victim();
+        !condition.empty() && percent(85) && !protocol_.traits.costly_runs ? "it" : victim();
     const FaultInfo* kind =
         pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
                       &kIsolate, &kPause, &kOneWay, &kPartition, &kTerminate, &kTerminate});
@@ -198,10 +198,7 @@ class FaultDrawer {
   void add_losses() {
     using namespace faults;
     if (nodes_ == 1) return;  // Nothing would be left to check.
-    // A model excludes the losses that would break it, but a program has only the user's word.
-    if (protocol_.real_programs &&
-        !scenario_.promise.survives.value_or(protocol_.survives_losses()))
-      return;
+    if (!detail::runtime_search(scenario_).may_lose_servers(scenario_)) return;
     // A minority of all servers may be the majority of a group, or serve most of the clients that
     // do not retry elsewhere.
     const bool asks_once = scenario_.workload && scenario_.workload->kind->asks_once;
@@ -276,8 +273,7 @@ class FaultDrawer {
   std::string times(std::int64_t least, std::int64_t most, Duration pause = {}) {
     const std::int64_t counts[] = {least, (2 * least + most) / 3, most};
     const Duration window = until_ - from_;
-    // Each restart of a real program costs as much as a whole run of a simulated one.
-    if (protocol_.traits().costly_runs) pause = window;
+    pause = detail::runtime_search(scenario_).outage_gap(pause, window);
     const Duration gap = std::max(window / pick(counts), std::min(pause, window / 4));
     return fmt::format("every: {}..{}, from: {}, until: {}", time_text(gap / 2),
                        time_text(gap * 3 / 2), to_text(from_), to_text(until_));
@@ -397,12 +393,7 @@ class FaultDrawer {
 }  // namespace
 
 SwarmProfile draw_profile(const Protocol& protocol, const SwarmDraws& draws) {
-  const std::uint64_t which = draws.of("profile").below(100);
-  if (which < 4) return SwarmProfile::kQuiet;
-  // In a model, the adversary places a few faults better than a random schedule does.
-  if (which >= 80 || !protocol.traits().costly_runs) return SwarmProfile::kStorm;
-  if (which < 20) return SwarmProfile::kLight;
-  return which < 42 ? SwarmProfile::kChurn : SwarmProfile::kAimed;
+  return detail::runtime_search(protocol).profile(draws.of("profile").below(100));
 }
 
 std::vector<std::string> draw_faults(const Scenario& scenario, const SwarmShape& shape,

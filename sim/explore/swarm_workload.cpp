@@ -62,15 +62,15 @@ std::vector<Setting> draw_workload(const Scenario& scenario, const WorkloadShape
   };
   if (workload.groups.empty()) draw("clients", shape.is_episode ? " | | 2 | 3" : " | 1 | 3 | 10");
   if (shape.has_pinned_kind) return settings;
-  if (scenario.protocol->traits().costly_runs) {
-    for (const auto& [key, values] : runtime.workload_values(workload, draws)) draw(key, values);
+  if (const auto own = runtime.workload_values(workload, draws)) {
+    for (const auto& [key, values] : *own) draw(key, values);
     draw_parameters();
     return settings;
   }
   if (workload.rate_millihertz && workload.rates.empty() && !shape.is_episode)
     draw("rate", draw_rates(*workload.rate_millihertz, shape.duration, draws));
   // Clients without a backoff cause more duplicates, and more requests during a change of leader.
-  if (!workload.kind->asks_once && scenario.protocol->traits().has_request_ids)
+  if (!workload.kind->asks_once && scenario.protocol->traits.has_request_ids)
     draw("backoff", " | 0s | 0s");
   const bool is_kv = workload.kind == &kKvWorkload;
   for (const auto& [key, values] : workload.kind->swarm) {

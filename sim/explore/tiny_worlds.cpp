@@ -6,6 +6,7 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/runtime_search.h"
 #include "sim/run/adversary/moves.h"
 #include "sim/run/run.h"
 #include "sim/workload/workload.h"
@@ -63,7 +64,7 @@ bool allows_tiny_worlds(const Scenario& scenario, std::span<const Setting> pinne
   const auto chooses_faults = [](const Setting& setting) {
     return setting.path.starts_with("chaos") || setting.path.starts_with("adversary");
   };
-  return !scenario.protocol->traits().costly_runs && !scenario.schedule &&
+  return detail::runtime_search(scenario).affords_adversary() && !scenario.schedule &&
          std::ranges::none_of(pinned, chooses_faults) &&
          (adversary::may_inject(scenario, faults::kLoss) ||
           adversary::may_inject(scenario, faults::kDelay));

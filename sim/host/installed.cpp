@@ -1,6 +1,6 @@
 #include "sim/host/installed.h"
 
-#include "sim/os/platform.h"
+#include "sim/base/os/platform.h"
 
 namespace seedbed::host {
 
@@ -9,7 +9,7 @@ namespace {
 namespace fs = std::filesystem;
 
 fs::path installed_folder() {
-  return external::program_path().parent_path().parent_path() / "share/seedbed";
+  return os::program_path().parent_path().parent_path() / "share/seedbed";
 }
 
 }  // namespace

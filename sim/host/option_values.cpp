@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <charconv>
 
+#include "sim/base/os/platform.h"
 #include "sim/base/sanitizers.h"
 #include "sim/base/text.h"
-#include "sim/os/platform.h"
 #include "sim/host/format.h"
 #include "sim/run/result.h"
 #include "sim/scenario/yaml/units.h"
@@ -53,12 +53,12 @@ Probability share_of(const std::string& text, const char* option) {
   return *parsed.value;
 }
 
-unsigned jobs_of(unsigned asked) { return asked != 0 ? asked : external::usable_cpus(); }
+unsigned jobs_of(unsigned asked) { return asked != 0 ? asked : os::usable_cpus(); }
 
 std::uint64_t memory_for(unsigned processes) {
   if (detail::has_address_sanitizer()) return 0;
   // An eighth is reserved for this process, which must outlive the others to report on them.
-  return external::usable_memory() / 8 * 7 / std::max(processes, 1U);
+  return os::usable_memory() / 8 * 7 / std::max(processes, 1U);
 }
 
 SeedRange parse_seeds(const std::string& text) {

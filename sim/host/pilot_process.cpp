@@ -11,9 +11,9 @@
 #include <stdexcept>
 
 #include "sim/base/hash.h"
+#include "sim/base/os/cache_folder.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/host/limits.h"
-#include "sim/os/cache_folder.h"
 
 namespace seedbed::host {
 
@@ -26,7 +26,7 @@ std::string id_of(std::string_view bytes) { return fmt::format("{:010x}", hash_t
 /// Returns nothing if the file is missing or incomplete.
 std::optional<std::string> stored_pilot(const std::string& id) {
   std::stringstream bytes;
-  bytes << std::ifstream(fs::path(external::cache_folder()) / "pilots" / id).rdbuf();
+  bytes << std::ifstream(fs::path(os::cache_folder()) / "pilots" / id).rdbuf();
   return id_of(bytes.view()) == id ? std::optional(bytes.str()) : std::nullopt;
 }
 
@@ -65,7 +65,7 @@ PilotOutcome record_pilot(const std::shared_ptr<const Scenario>& piloted,
 
 void store_pilot(const std::string& bytes) {
   if (bytes.empty()) return;
-  const fs::path folder = external::cache_folder() + "/pilots";
+  const fs::path folder = os::cache_folder() + "/pilots";
   std::error_code ignored;
   fs::create_directories(folder, ignored);
   for (const fs::directory_entry& old : fs::directory_iterator(folder, ignored)) {

@@ -7,7 +7,7 @@
 
 #include <cstdio>
 
-#include "sim/os/platform.h"
+#include "sim/base/os/platform.h"
 #include "sim/host/format.h"
 
 extern char** environ;
@@ -16,7 +16,7 @@ namespace seedbed::host {
 
 ChildProcess::ChildProcess(const std::vector<std::string>& arguments, bool errors_too) {
   int ends[2];
-  if (!external::open_pipe(ends)) throw std::runtime_error("cannot create a pipe");
+  if (!os::open_pipe(ends)) throw std::runtime_error("cannot create a pipe");
   std::vector<std::string> words{"seedbed"};
   words.insert(words.end(), arguments.begin(), arguments.end());
   std::vector<char*> argv;
@@ -26,8 +26,7 @@ ChildProcess::ChildProcess(const std::vector<std::string>& arguments, bool error
   posix_spawn_file_actions_init(&actions);
   posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
   if (errors_too) posix_spawn_file_actions_adddup2(&actions, ends[1], STDERR_FILENO);
-  const int error =
-      posix_spawn(&pid_, external::kThisProgram, &actions, nullptr, argv.data(), environ);
+  const int error = posix_spawn(&pid_, os::kThisProgram, &actions, nullptr, argv.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
   close(ends[1]);
   output_ = fdopen(ends[0], "r");

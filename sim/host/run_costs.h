@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/os/platform.h"
+#include "sim/base/os/platform.h"
 #include "sim/run/run.h"
 
 namespace seedbed::host {
@@ -19,7 +19,7 @@ struct RunCosts {
   /// The same, for each node, clients included.
   std::size_t bytes_a_node(const World& world) const { return memory_bytes / world.nodes(); }
 
-  std::size_t before = external::peak_memory();
+  std::size_t before = os::peak_memory();
 };
 
 }  // namespace seedbed::host

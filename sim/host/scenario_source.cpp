@@ -8,10 +8,10 @@
 #include <filesystem>
 
 #include "sim/base/known_secrets.h"
+#include "sim/base/os/platform.h"
 #include "sim/base/text.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_faults.h"
-#include "sim/os/platform.h"
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
 #include "sim/host/partial_build.h"
@@ -227,7 +227,7 @@ std::shared_ptr<const Scenario> load_scenario(const ScenarioOptions& options, Li
 
 std::string program_called() {
   const char* called = std::getenv("SEEDBED_CALLED");  // tools/seedbed says it of itself
-  return called != nullptr ? called : external::invocation_name();
+  return called != nullptr ? called : os::invocation_name();
 }
 
 static std::string command_for(const std::string& program, const ScenarioOptions& options,
@@ -258,7 +258,7 @@ std::string like_command(ScenarioOptions options, std::uint64_t seed) {
 }
 
 std::string debug_command(const ScenarioOptions& options, std::uint64_t seed, std::uint64_t event) {
-  const std::filesystem::path program = external::program_path();
+  const std::filesystem::path program = os::program_path();
   const std::string near = std::filesystem::proximate(program).string();
   return command_for("gdb -q -ex run --args " +
                          shell_quoted(near.starts_with("..") ? program.string() : near) + " run",

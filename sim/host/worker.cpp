@@ -17,9 +17,9 @@
 #include <utility>
 
 #include "sim/base/assert.h"
+#include "sim/base/os/platform.h"
 #include "sim/base/text.h"
 #include "sim/host/process_state.h"
-#include "sim/os/platform.h"
 
 namespace seedbed::host {
 
@@ -82,7 +82,7 @@ void set_up_child(const WorkerLimits& limits) {
   signal(SIGINT, SIG_IGN);
   signal(SIGTERM, SIG_DFL);
   signal(SIGPIPE, SIG_DFL);
-  external::die_with_parent();
+  os::die_with_parent();
   limit(RLIMIT_CORE, 0);
   if (limits.memory > 0) limit(RLIMIT_AS, limits.memory);
   std::set_new_handler(out_of_memory);
@@ -216,7 +216,7 @@ void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, cons
     if (place.tiny_seed()) row.details.tiny_seed = place.tiny_seed();  // It may have thrown.
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now() - start);
     // A worker is killed in the end, and the CPU time of programs that still ran would be lost.
-    if (place.has_costly_runs()) place.end_run();
+    place.end_run();
     Alarm::stop();
     row.wall_us = static_cast<std::uint64_t>(took.count());
     send(row, 0);
@@ -251,7 +251,7 @@ Death death_of(int wait_status, const WorkerLimits& limits, const Workplace& pla
     return {Ending::kMemory, "killed", "killed by SIGKILL, possibly by the kernel's OOM killer"};
   }
   if (signal != 0) {
-    const char* name = external::signal_name(signal);
+    const char* name = os::signal_name(signal);
     const std::string shape = name == nullptr ? std::to_string(signal) : std::string("SIG") + name;
     return {Ending::kCrash, shape,
             fmt::format("the process was terminated by {} ({})", shape, strsignal(signal)), event};
@@ -268,7 +268,7 @@ RunRow row_of(Job job, const Death& death) {
 
 Outcome run_apart(const WorkerLimits& limits, Workplace& place, const std::function<int()>& body) {
   int ends[2];
-  if (!external::open_pipe(ends)) throw std::runtime_error("cannot create a pipe");
+  if (!os::open_pipe(ends)) throw std::runtime_error("cannot create a pipe");
   const int pid = start_apart(limits, [&] {
     Alarm::set(limits, place);
     const int code = body();

@@ -9,7 +9,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/os/scratch.h"
+#include "sim/base/os/scratch.h"
 #include "sim/run/storm.h"
 
 namespace seedbed::host {
@@ -42,13 +42,13 @@ Workplace::Workplace() {
 
 Workplace::~Workplace() {
   if (begun_) end_run();
-  if (shared_->costly_runs) external::remove_abandoned_folders();
+  if (shared_->costly_runs) os::remove_abandoned_folders();
   munmap(shared_, sizeof(Shared));
 }
 
 Run& Workplace::begin(std::shared_ptr<const Scenario> scenario) {
   end_run();
-  if (scenario->protocol->traits().costly_runs) shared_->costly_runs = true;
+  if (scenario->protocol->traits.costly_runs) shared_->costly_runs = true;
   const std::uint32_t number = shared_->begun;
   for (const Death& death : deaths_) {
     if (death.run != number) continue;

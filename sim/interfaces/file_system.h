@@ -1,5 +1,5 @@
-// The file systems whose crash states Seedbed knows. sim/tracer/crash_states/rules.h has their
-// rules.
+// The file systems whose crash states Seedbed knows. sim/programs/tracer/crash_states/rules.h has
+// their rules.
 #pragma once
 
 #include <cstdint>

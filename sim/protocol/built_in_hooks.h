@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/os/gap.h"
 #include "sim/base/parameters.h"
-#include "sim/tracer/gap.h"
 #include "sim/world/direction.h"
 #include "sim/world/process.h"
 
@@ -47,8 +47,6 @@ struct NetworkServers {
 namespace detail {
 
 class Runtime;
-/// The runtime of programs that are no network servers. sim/servers defines it.
-const Runtime& program_runtime();
 
 struct BuiltInHooks {
   /// Why an exhaustive search would say nothing about its guarantees. It follows "because".

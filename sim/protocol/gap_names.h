@@ -5,25 +5,25 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/tracer/gap.h"
+#include "sim/base/os/gap.h"
 
 namespace seedbed {
 
 struct GapKindInfo {
-  external::Gap::Kind kind;
+  os::Gap::Kind kind;
   std::string_view key;    // It is stored, so it must not change.
   std::string_view label;  // It takes an "s" in the plural.
 };
 
 inline constexpr GapKindInfo kGapKinds[] = {
-    {external::Gap::Kind::kRefusedCall, "refused_call", "refused call"},
-    {external::Gap::Kind::kIgnoredOption, "ignored_option", "ignored option"},
-    {external::Gap::Kind::kMissingFile, "missing_file", "missing file"}};
+    {os::Gap::Kind::kRefusedCall, "refused_call", "refused call"},
+    {os::Gap::Kind::kIgnoredOption, "ignored_option", "ignored option"},
+    {os::Gap::Kind::kMissingFile, "missing_file", "missing file"}};
 
 /// Returns the names of the gaps of one kind, in their order.
-std::vector<std::string> gap_names(const auto& gaps, external::Gap::Kind kind) {
+std::vector<std::string> gap_names(const auto& gaps, os::Gap::Kind kind) {
   std::vector<std::string> names;
-  for (const external::Gap& gap : gaps) {
+  for (const os::Gap& gap : gaps) {
     if (gap.kind == kind) names.push_back(gap.name);
   }
   return names;

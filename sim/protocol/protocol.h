@@ -21,10 +21,10 @@
 #include "sim/chaos/fault.h"
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
-#include "sim/metrics/write_counts.h"
 #include "sim/protocol/built_in_hooks.h"
 #include "sim/protocol/promised.h"
 #include "sim/protocol/recovery_time.h"
+#include "sim/workload/metrics/write_counts.h"
 #include "sim/world/config.h"
 #include "sim/world/process.h"
 
@@ -32,7 +32,7 @@ namespace seedbed {
 
 struct Workload;
 struct WorkloadConfig;
-namespace detail {
+namespace servers {
 struct Application;
 }
 
@@ -144,7 +144,7 @@ struct Deployment {
   std::span<const std::uint32_t> groups = {};
   const WorkloadConfig* workload = nullptr;  // The scenario's `workload:`, or null.
   /// The services of real servers, or null if all nodes run the same command.
-  std::shared_ptr<const detail::Application> application = {};
+  std::shared_ptr<const servers::Application> application = {};
   Time clients_stop = {};
   bool watches_logs = false;  // A fault may follow a line of a program's log.
   bool watches_points = false;  // A fault may strike before a system call.
@@ -284,14 +284,9 @@ struct Protocol {
   std::unique_ptr<ProcessBase> (*helper)() = nullptr;
   const NetworkServers* network_servers = nullptr;
   std::span<const MessageAlias> message_aliases = {};
-  /// Replaces the usual traits of a model or a program.
-  std::optional<ProtocolTraits> own_traits = {};
+  ProtocolTraits traits = {};
   /// Returns what its programs have used in a run that Seedbed does not simulate.
-  std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
-
-  constexpr ProtocolTraits traits() const {
-    return own_traits.value_or(real_programs ? kProgramTraits : ProtocolTraits{});
-  }
+  std::vector<os::Gap> (*gaps)(const World& world) = nullptr;
 
   /// Creates one process of each class: those of `node_classes`, and then that of `make`.
   std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
@@ -357,7 +352,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 39;
+constexpr unsigned kPluginAbi = 40;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

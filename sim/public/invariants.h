@@ -5,5 +5,5 @@
 //   define_protocol<Server>(...).invariant<seedbed::OneLeaderPerTerm<Server>>()
 #pragma once
 
-#include "sim/library/invariants.h"
+#include "sim/protocol/library/invariants.h"
 #include "sim/public/protocol.h"

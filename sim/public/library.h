@@ -6,8 +6,8 @@
 //   class Server : public seedbed::LibraryProcess<Server, seedbed::Bytes<>, Tick> { ... };
 #pragma once
 
-#include "sim/library/bytes.h"
-#include "sim/library/invariants.h"
-#include "sim/library/library_process.h"
-#include "sim/os/libc_replacements.h"
+#include "sim/base/os/libc_replacements.h"
+#include "sim/protocol/library/bytes.h"
+#include "sim/protocol/library/invariants.h"
+#include "sim/protocol/library/library_process.h"
 #include "sim/public/protocol.h"

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "sim/base/command_line.h"
+#include "sim/base/os/platform.h"
 #include "sim/base/text.h"
 #include "sim/check/history/check_report.h"
 #include "sim/explore/swarm.h"
@@ -21,7 +22,6 @@
 #include "sim/host/errors.h"
 #include "sim/host/named_files.h"
 #include "sim/host/output/output_guard.h"
-#include "sim/os/platform.h"
 #include "sim/report/analysis/exhaust_report.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
@@ -123,7 +123,7 @@ std::string crash_text(const RunRow& row) {
 /// There is no memory limit, because a test may be built with a sanitizer.
 host::Pool pool_of(const Tries& tries) {
   if (!tries.jobs) return {};
-  return {*tries.jobs != 0 ? *tries.jobs : external::usable_cpus(), {std::chrono::minutes(5)}};
+  return {*tries.jobs != 0 ? *tries.jobs : os::usable_cpus(), {std::chrono::minutes(5)}};
 }
 
 std::shared_ptr<const Scenario> with_seed(const Scenario& scenario, std::uint64_t seed) {
@@ -195,7 +195,7 @@ std::string write_report(const Source& source, std::uint64_t seed, const Tries& 
          .run = run,
          .result = result,
          .json = host::result_json(run, result, costs, {}),
-         .command = fmt::format("SEEDBED_SEED={} {}", seed, external::program_path().string()),
+         .command = fmt::format("SEEDBED_SEED={} {}", seed, os::program_path().string()),
          .file = source.file,
          .until = Time::never(),
          .why = has_crashed(row) || is_storm(row) ? WhyBudget{0, 0} : WhyBudget{}});
@@ -353,8 +353,8 @@ Tried try_every_order(const std::string& file, const Exploration& exploration,
 }
 
 std::string test_command(std::uint64_t seed, const std::string& test) {
-  return fmt::format("SEEDBED_SEED={} {} --gtest_filter={}", seed,
-                     external::program_path().string(), test);
+  return fmt::format("SEEDBED_SEED={} {} --gtest_filter={}", seed, os::program_path().string(),
+                     test);
 }
 
 }  // namespace seedbed

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/percentile.h"
 #include "sim/run/figures/measured.h"
 #include "sim/run/result.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::host {
 

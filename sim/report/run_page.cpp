@@ -16,7 +16,7 @@
 #include "sim/report/page.h"
 #include "sim/report/recording.h"
 #include "sim/report/why_json.h"
-#include "sim/servers/checks/run_secrets.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -120,8 +120,7 @@ PageJson roles_json(const Run& run, const std::vector<NodeId>& lanes) {
     at.push_back(changes[i].at.count());
     node.push_back(lane - lanes.begin());
     role.push_back(changes[i].role);
-    // The epoch of a real server is only the time at which it has announced its role.
-    term.push_back(run.scenario().protocol->network_servers != nullptr ? 0 : changes[i].epoch);
+    term.push_back(detail::runtime_of(run.scenario()).term_of(changes[i].epoch));
   }
   return {{"at_ns", at}, {"node", node}, {"role", role}, {"term", term}};
 }
@@ -306,8 +305,8 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   for (const RoleInfo& role : scenario.protocol->roles) data["roles"].push_back(role.name);
   data.update(PageJson::parse(operations_json(about.run, worth_a_look, scenario)));
   data["scenario"] = text_of(about.file);
-  const bool may_have_credentials = scenario.protocol->real_programs;
-  if (may_have_credentials) data["result"]["notes"].push_back(kMaskingNotice);
+  const auto secrets = detail::runtime_of(scenario).secrets_in(about.run);
+  if (secrets) data["result"]["notes"].push_back(kMaskingNotice);
   data["why"] = story;
   data["lead"] = lead_json(about);
   data["servers"] =
@@ -326,7 +325,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
     data.update(Stretches(moments.nodes, recording).json());
     std::string json = compact(data);
     if (json.size() > most_bytes && most > 1) continue;
-    return may_have_credentials ? Masker(detail::secrets_of(about.run)).json(json) : json;
+    return secrets ? Masker(*secrets).json(json) : json;
   }
 }
 

@@ -9,7 +9,6 @@
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
 #include "sim/run/runtime.h"
-#include "sim/servers/checks/run_secrets.h"
 
 namespace seedbed::host {
 
@@ -96,25 +95,22 @@ void SpanFile::write(const Trace& trace) {
     scope["spans"] = std::move(of_node);
     held_.push_back(line.dump(-1, ' ', false, Json::error_handler_t::replace));
   }
-  // A server may log a token before the client has captured it.
-  if (run_.scenario().protocol->network_servers == nullptr) flush();
+  if (is_streamed_) flush();
 }
 
 void SpanFile::flush() {
   if (held_.empty()) return;
-  const bool has_client = run_.scenario().protocol->network_servers != nullptr;
-  const Masker masker(has_client ? detail::secrets_of(run_) : detail::Secrets{});
+  const auto secrets = detail::runtime_of(run_.scenario()).secrets_in(run_);
+  const Masker masker(secrets.value_or(detail::Secrets{}));
   for (const std::string& text : held_) {
     sink_(std::exchange(empty_, false) ? "\n" : ",\n");
-    sink_(run_.scenario().protocol->real_programs ? masker.json(text) : text);
+    sink_(secrets ? masker.json(text) : text);
   }
   held_.clear();
 }
 
 bool SpanFile::is_complete() const {
-  // A real server may answer a request at any later time.
-  return run_.scenario().protocol->network_servers == nullptr &&
-         !trace_.has_open_trace(window_.from, window_.until);
+  return is_streamed_ && !trace_.has_open_trace(window_.from, window_.until);
 }
 
 void SpanFile::close() {

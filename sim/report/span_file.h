@@ -37,6 +37,9 @@ class SpanFile {
   MessageLog::Window window_;
   SpanTrace trace_;
   std::vector<std::string> held_;  // The lines that are not yet masked and written.
+  /// A real server may answer a request at any later time, and may log a token before the client
+  /// has captured it.
+  bool is_streamed_ = run_.scenario().protocol->network_servers == nullptr;
   bool empty_ = true;
 };
 

@@ -1,4 +1,5 @@
-// Reads the counters of a run at both ends of its measured window (sim/metrics/measurement.h).
+// Reads the counters of a run at both ends of its measured window
+// (sim/workload/metrics/measurement.h).
 #pragma once
 
 #include <cstdint>

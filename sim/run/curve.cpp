@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/metrics/outcome.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed {
 

@@ -1,6 +1,7 @@
 #include "sim/run/extension.h"
 
 #include "sim/run/own_names.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/client_timers.h"
 #include "sim/workload/workload.h"
 
@@ -23,11 +24,15 @@ bool checks_recovery(const Scenario& scenario) {
   return is_audited(scenario) || (has_bound && is_selected(scenario, "recovery"));
 }
 
+bool detail::Runtime::may_add_recovery_phase(const Scenario& scenario) const {
+  return is_audited(scenario) && !scenario.published;
+}
+
 bool may_extend_recovery(const Scenario& scenario) {
   if (!checks_recovery(scenario) || scenario.schedule) return false;
   if (!scenario.workload->listed.empty() || scenario.workload->operations) return false;
-  if (scenario.calm > Duration{} || scenario.protocol->traits().costly_runs) return true;
-  return is_audited(scenario) && !scenario.published;
+  return scenario.calm > Duration{} ||
+         detail::runtime_of(scenario).may_add_recovery_phase(scenario);
 }
 
 bool can_extend(const Run& run) {

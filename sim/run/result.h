@@ -9,15 +9,15 @@
 #include <variant>
 #include <vector>
 
+#include "sim/base/os/gap.h"
 #include "sim/chaos/injector.h"
 #include "sim/check/measure.h"
 #include "sim/check/verdict/verdict.h"
-#include "sim/tracer/gap.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/stable_latency.h"
 #include "sim/protocol/server_status.h"
 #include "sim/run/curve.h"
 #include "sim/run/route_tally.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/stable_latency.h"
 #include "sim/workload/service_meter.h"
 #include "sim/world/world.h"
 
@@ -130,7 +130,7 @@ struct Result {
 
   std::optional<MaelstromFigures> maelstrom;  // Of that protocol, if it had operations.
   std::vector<ServerStatus> servers;
-  std::vector<external::Gap> gaps;  // They are sorted.
+  std::vector<os::Gap> gaps;  // They are sorted.
   /// The assertions that some run of a sweep must satisfy, and whether this one did.
   std::vector<std::pair<std::string, bool>> goals;
   std::vector<detail::RouteTally> requests;  // By service and route.

@@ -9,10 +9,11 @@
 #include <new>
 #include <typeinfo>
 
+#include "sim/base/os/errors.h"
 #include "sim/base/text.h"
 #include "sim/run/own_names.h"
+#include "sim/run/runtime.h"
 #include "sim/run/storm.h"
-#include "sim/tracer/running_program.h"
 
 // What every event goes through is one function to the compiler.
 #define SEEDBED_HOT [[gnu::always_inline]] inline
@@ -68,7 +69,7 @@ void Run::thrown() {
   Report::Finding finding{"assert", "", "", {}};
   const std::string& handled = world_.failed_in();
   const auto threw = [&](const std::string& type, const std::string& description) {
-    if (scenario_->protocol->real_programs) throw;
+    detail::runtime_of(*scenario_).rethrow_own_error();
     finding.message = "threw " + world_.names().rewritten(description);
     finding.shape = fmt::format("threw {} in {}", type, handled.substr(0, handled.find(' ')));
   };
@@ -81,7 +82,7 @@ void Run::thrown() {
       finding.invariant = ended->check();
       finding.message = failed.what();  // It already has the names.
     }
-  } catch (const external::NotSimulated& gap) {
+  } catch (const os::NotSimulated& gap) {
     not_simulated_ =
         fmt::format("the program on {} {}", world_.names()(world_.acting()), gap.what());
     over_ = true;

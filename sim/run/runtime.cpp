@@ -1,23 +1,18 @@
-// Finds the runtime of a protocol, and completes the tables of faults and workloads from them all.
+// Finds the runtime of a protocol, and completes the tables of faults, rules and workloads from
+// them all.
 #include "sim/run/runtime.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "sim/verdict/rules.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
 
 const detail::Runtime& detail::runtime_of(const Protocol& protocol) {
   static const Runtime kOfModels;
-  const auto kind_of = [](const Protocol& p) {
-    return p.network_servers ? 2 : p.real_programs ? 1 : 0;
-  };
-  if (kind_of(protocol) == 0) return kOfModels;
-  // A plugin's programs run as those of the built-in protocol of their kind.
-  for (const Protocol* other : all_protocols()) {
-    if (other->hooks.runtime && kind_of(*other) == kind_of(protocol)) return other->hooks.runtime();
-  }
-  return kOfModels;
+  return protocol.hooks.runtime != nullptr ? protocol.hooks.runtime() : kOfModels;
 }
 
 std::vector<const detail::Runtime*> detail::all_runtimes() {
@@ -36,6 +31,20 @@ std::span<const FaultInfo* const> all_faults() {
     for (const detail::Runtime* runtime : detail::all_runtimes()) {
       all.insert(all.end() - 1, runtime->faults().begin(),
                  runtime->faults().end());  // `heal` is last.
+    }
+    return all;
+  }();
+  return kAll;
+}
+
+std::span<const verdict::Rule> verdict::rules() {
+  static const std::vector<Rule> kAll = [] {
+    std::vector<Rule> all = engine_rules();
+    const Rule* last = nullptr;  // The runtimes of real programs share one table.
+    for (const detail::Runtime* runtime : detail::all_runtimes()) {
+      const std::span<const Rule> own = runtime->rules();
+      if (std::exchange(last, own.data()) != own.data())
+        all.insert(all.end(), own.begin(), own.end());
     }
     return all;
   }();

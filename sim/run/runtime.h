@@ -1,25 +1,31 @@
 // What a run asks about the way in which a protocol's nodes run. This class answers for models.
-// sim/servers derives the answers for real programs from it, and the engine includes nothing from
-// there. The layers above have interfaces of their own: RuntimeKeys and RuntimeSearch.
+// sim/programs derives the answers for real programs from it, and the engine includes
+// nothing from there. The layers above have interfaces of their own: RuntimeKeys and RuntimeSearch.
 #pragma once
 
 #include <functional>
+#include <memory>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
+#include "sim/base/secrets.h"
+#include "sim/run/phases.h"
 #include "sim/run/result.h"
 #include "sim/run/scenario.h"
-#include "sim/verdict/application.h"
+#include "sim/verdict/declared.h"
 
 namespace seedbed {
 
 struct Trace;
 namespace verdict {
+struct Disturbance;
 struct Disturbances;
 struct Evidence;
 struct Note;
 struct Promise;
+struct Rule;
 }  // namespace verdict
 
 /// A check that runs have whatever their scenarios list under `check:`.
@@ -45,6 +51,7 @@ class Runtime {
   virtual std::span<const FaultInfo* const> faults() const { return {}; }
   virtual std::span<const Workload* const> workloads() const { return {}; }
   virtual std::span<const ServerCheck> checks() const { return {}; }
+  virtual std::span<const verdict::Rule> rules() const { return {}; }
 
   // --- Phases
 
@@ -53,14 +60,32 @@ class Runtime {
   /// Adds the nodes of the clients, or returns false to leave that to the engine.
   virtual bool add_clients(World&, const Scenario&, const Deployment&) const { return false; }
   virtual void add_monitors(Run&) const {}
-  /// Whether the run must go on beyond its planned end.
-  virtual bool has_open_phase(const Run&) const { return false; }
+  /// Null stands for the phases of models.
+  virtual std::unique_ptr<Phases> make_phases() const { return nullptr; }
+  /// Whether the audit may let the clients of a scenario without `calm` continue.
+  virtual bool may_add_recovery_phase(const Scenario& scenario) const;
+  /// Is called while an exception of a process is handled. If it returns, that is the protocol's
+  /// bug.
+  virtual void rethrow_own_error() const {}
+  /// While the result lives, a replay in this thread repeats only what is new.
+  virtual std::shared_ptr<void> remember_runs() const { return nullptr; }
 
   // --- Evidence
 
   virtual bool is_within_fault_model(const Protocol& protocol, const FaultInfo& fault) const {
     return protocol.tolerates(fault);
   }
+  /// Whether the protocol's description says which losses of servers the system survives.
+  virtual bool declares_losses(const Protocol& protocol) const {
+    return protocol.recovery != nullptr || protocol.needs_every_server ||
+           protocol.promise.tolerance != nullptr;
+  }
+  /// Whether the recovery time begins only when this fault has ended.
+  virtual bool postpones_recovery(const Scenario&, const verdict::Disturbance& fault) const;
+  /// Until when the disks and links had a backlog that the record of disturbances does not show.
+  virtual Time unrecorded_backlog(const World& world) const { return world.backlog_until(); }
+  /// How long the replicas may take to converge, if that is known.
+  virtual std::optional<Duration> time_to_converge(const Run& run) const;
   /// Adds what its own faults have done. The record has one entry for each fault of the run.
   virtual void complete_disturbances(const Run&, verdict::Disturbances&) const {}
   /// Says why this entry of `chaos` had to strike and has not, if only the runtime can tell.
@@ -79,6 +104,15 @@ class Runtime {
   /// Adds the notes that report bad news. `add_results` may add only remarks.
   virtual void add_notes(const Run&, std::vector<verdict::Note>&) const {}
   virtual void add_results(const Run&, Result&) const {}
+  /// Takes a note of bad news that has not become a check.
+  virtual void add_remark(const Violation& note, Result& result) const {
+    result.notes.push_back(note.message);
+  }
+  virtual void mask_result(Result&) const {}
+  /// Returns what reports must hide, or nothing if their texts need no masking.
+  virtual std::optional<Secrets> secrets_in(const Run&) const { return std::nullopt; }
+  /// Returns the term that reports show for a change of role with this epoch.
+  virtual std::uint64_t term_of(std::uint64_t epoch) const { return epoch; }
   /// Returns the requests of a route, for an `slo`.
   virtual std::vector<Operation> requests_of(const Run&, std::string_view /*route*/) const {
     return {};

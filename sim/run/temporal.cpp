@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/program_node/log.h"
+#include "sim/interfaces/program_events.h"
 #include "sim/run/result.h"
 
 namespace seedbed {

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/metrics/outcome.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed::verdict {
 

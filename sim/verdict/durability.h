@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::verdict {
 

@@ -20,10 +20,6 @@ Found incomplete_run(const Case& c) {
   return c.evidence.ending.is_measured ? measured_run(c) : stopped_run(c);
 }
 
-Found run_without_end(const Case& c) {
-  return c.evidence.ending.is_complete() ? std::nullopt : because(kStoppedEarly);
-}
-
 Found unsimulated_call(const Case& c) { return because(c.evidence.ending.not_simulated); }
 
 Found untaken_step(const Case& c) { return because(c.evidence.ending.untaken_step); }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,13 +11,12 @@
 #include <vector>
 
 #include "sim/base/node_names.h"
-#include "sim/metrics/outcome.h"
-#include "sim/verdict/application.h"
 #include "sim/verdict/disturbances.h"
 #include "sim/verdict/durability.h"
 #include "sim/verdict/extension.h"
 #include "sim/verdict/reports.h"
 #include "sim/verdict/traffic.h"
+#include "sim/workload/metrics/outcome.h"
 #include "sim/world/history.h"
 
 namespace seedbed::verdict {
@@ -28,11 +28,6 @@ struct Server {
   bool has_restarted = false;
   bool is_addressed = false;  // Clients call a name that it shares, so they meet it by chance.
   bool is_redundant = false;  // With `serving: any`, another instance serves in its place.
-};
-
-struct Program {
-  std::optional<Time> last_response = {};  // When it last sent any data to a client.
-  std::string remark = {};                 // It is appended to each finding about the server.
 };
 
 /// What follows from the record of disturbances and the promise.
@@ -75,16 +70,7 @@ struct Silence {
   Duration length;
 };
 
-struct Responses {
-  struct Error {
-    Failure request;
-    Violation violation;  // It names one node, the callee.
-    bool is_deadlock = false;
-  };
-  std::vector<Error> errors = {};     // In the order of the responses.
-  std::vector<Failure> decoded = {};  // The times of all requests that could have shown an error.
-  std::vector<Range<Time>> connections = {};  // The lifetimes of those between services.
-};
+struct ApplicationEvidence;
 
 struct Evidence {
   Time now = {};
@@ -96,14 +82,12 @@ struct Evidence {
   std::map<std::string_view, History::SideRequests> side_requests = {};
   std::map<std::string_view, History::Malformed> malformed = {};
   std::optional<Silence> longest_silence = {};
+  bool has_unrecorded_success = false;  // A client was served in something that is no operation.
 
   std::vector<Server> servers = {};  // Ordered by id, like the next two.
   /// Empty if the run does not watch its servers. It then does not send clients to them either.
   std::span<const detail::ServerTraffic> traffic = {};
-  std::vector<Program> programs = {};  // Only `serving` needs these.
   WriteEvidence writes = {};
-  ApplicationEvidence application = {};
-  Responses responses = {};  // Only `server_errors` needs these.
   Faults faults = {};
   Disturbances disturbances = {};
   Conditions conditions = {};
@@ -114,6 +98,7 @@ struct Evidence {
   Ending ending = {};
   std::vector<ObjectiveEvidence> objectives = {};
   LossEvidence loss = {};
+  std::shared_ptr<ApplicationEvidence> of_runtime = {};  // Only the rules of real programs read it.
   /// These three describe the check that is being decided.
   Observed observed = {};
   InvariantEvidence invariant = {};

@@ -71,17 +71,11 @@ inline Found because(std::string_view reason) {
 
 inline Found observed_doubt(const Case& c) { return because(c.evidence.observed.why_undecided); }
 
-// server_errors.cpp
-Found unexplained_errors(const Case& c);
-Found no_undisturbed_response(const Case& c);
-
 // ending.cpp
 Found stopped_run(const Case& c);
 Found measured_run(const Case& c);
 /// Either of those two.
 Found incomplete_run(const Case& c);
-/// The same, in the words of the checks of real servers.
-Found run_without_end(const Case& c);
 Found unsimulated_call(const Case& c);
 Found untaken_step(const Case& c);
 
@@ -156,9 +150,6 @@ std::string rounded_text(Duration duration);
 Found late_recovery(const Case& c);
 /// Nothing was served in time, but the late requests were few, and each has met a lost message.
 Found outage_or_bad_luck(const Case& c);
-Found failing_service(const Case& c);
-/// Whether test commands should go on, because a route that used to work has not yet done so again.
-bool awaits_drivers(const Case& c);
 /// Whether the faults are within the promise, and the network has become reliable.
 bool owes_recovery(const Case& c);
 /// Whether an intact server owed the attempt a response, and has had the time for it.
@@ -185,51 +176,9 @@ Found lost_write(const Case& c);
 Found no_verified_write(const Case& c);
 
 // servers.cpp
-Found idle_without_workload(const Case& c);
-Found no_workload(const Case& c);
 Found halted_server(const Case& c);
 Found stopped_server(const Case& c);
 Found unexpected_halt(const Case& c);
 Found silent_server(const Case& c);
-Found unresponsive_server(const Case& c);
-Found idle_server(const Case& c);
-Found no_final_read(const Case& c);
-Found no_server_called(const Case& c);
-
-// replicas.cpp
-Found replicas_not_read(const Case& c);
-Found diverged_replicas(const Case& c);
-Found unreadable_replica(const Case& c);
-Found single_replica(const Case& c);
-Found views_not_read(const Case& c);
-Found diverged_views(const Case& c);
-Found missing_view(const Case& c);
-Found no_view(const Case& c);
-Found incomplete_member_change(const Case& c);
-
-// programs.cpp
-Found crashed_server(const Case& c);
-Found state_outside_node(const Case& c);
-Found unreadable_assertions(const Case& c);
-Found unserved_request(const Case& c);
-
-// application.cpp
-Found exited_service(const Case& c);
-Found service_not_restarted(const Case& c);
-Found all_services_lost(const Case& c);
-Found unhealthy_service(const Case& c);
-Found service_not_yet_healthy(const Case& c);
-Found excused_service(const Case& c);
-Found no_driver_finished(const Case& c);
-Found unfinished_commands(const Case& c);
-Found commands_before_faults(const Case& c);
-Found no_service_reached(const Case& c);
-Found service_known_to_fail(const Case& c);
-Found silent_service(const Case& c);
-Found service_not_reached_again(const Case& c);
-Found nothing_audited(const Case& c);
-Found planned_action_unmet(const Case& c);
-Found swarm_action_unmet(const Case& c);
-Found upgrade_unmet(const Case& c);
 
 }  // namespace seedbed::verdict

@@ -48,11 +48,10 @@ bool awaits_avoided_server(const Case& c) {
          c.evidence.now < c.evidence.faults.end + kWaitForSuccess && !avoided_servers(c).empty();
 }
 
-/// A rare kind of operation may have had too few attempts to tell bad luck from a bug. Only a model
-/// can afford to wait for more.
+/// A rare kind of operation may have had too few attempts to tell bad luck from a bug.
 bool needs_more_attempts(const Case& c) {
   constexpr std::int64_t kLongestWait = 8;
-  if (!c.evidence.programs.empty() || c.overtime() >= kWaitForSuccess * kLongestWait) return false;
+  if (c.overtime() >= kWaitForSuccess * kLongestWait) return false;
   return doubtful_duty(c) && std::ranges::all_of(c.duties, [&](const Duty& duty) {
            return !is_in_breach(c, duty) || duty.failures.size() < kFew;
          });

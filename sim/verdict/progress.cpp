@@ -126,8 +126,7 @@ Found nothing_acknowledged(const Case& c) {
   const std::span<const Operation> operations = c.evidence.operations;
   const auto counts = [&](const Operation& op) { return is_progress(c, op); };
   if (c.promise.workload == nullptr || std::ranges::any_of(operations, counts)) return std::nullopt;
-  // Of the workloads with operations, only `http` has final commands, and they begin with a round.
-  if (c.evidence.application.commands.has_passed_final_check) return std::nullopt;
+  if (c.evidence.has_unrecorded_success) return std::nullopt;
   return Finding{fmt::format("no operation was acknowledged ({} attempted)", operations.size()),
                  "nothing was acknowledged"};
 }

@@ -32,6 +32,10 @@ struct Promise {
   Duration recovery_time = {};
   bool declares_recovery_time = true;  // If not, `recovery_time` is a first guess.
   bool is_recovery_time_own = false;   // The scenario itself states it.
+  bool derives_recovery_time = true;  // It follows from other parameters, so no user has chosen it.
+  /// A transport repeats lost packets, so a loss or a hang shows as a long wait and not as a
+  /// failure.
+  bool has_transport = false;
   /// The final audit applies. It does not if the scenario is about a different violation.
   bool is_audited = true;
   bool sheds_load = false;

@@ -268,7 +268,7 @@ Found doubtful_duty(const Case& c) {
 
 /// A protocol derives its recovery time from its parameters, so one long timeout can excuse hours.
 Found long_outage(const Case& c) {
-  if (c.promise.is_recovery_time_own || c.evidence.names.of_programs) return std::nullopt;
+  if (c.promise.is_recovery_time_own || !c.promise.derives_recovery_time) return std::nullopt;
   const Duration limit = std::max(c.evidence.conditions.duration * kDurationsOfOutage, kLongOutage);
   if (c.evidence.now - c.evidence.faults.end <= limit) return std::nullopt;
   std::map<std::string_view, Operations> failing;

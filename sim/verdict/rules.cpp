@@ -14,8 +14,6 @@ namespace {
 
 using enum Effect;
 
-constexpr std::string_view kLastRequest = "last-request";
-
 Rule rule_of_stop(std::string_view check) {
   return {check, "stopped run", kUnknown, stopped_run,
           "The run stopped at a violation, or at something that is not simulated."};
@@ -24,27 +22,6 @@ Rule rule_of_stop(std::string_view check) {
 Rule rule_of_measures(std::string_view check) {
   return {check, "measured run", kNotChecked, measured_run,
           "The run ended as soon as the measures under `published` were taken."};
-}
-
-/// Returns what the check would fail for, if an exemption might apply.
-Found possibly_excused_failure(std::string_view check, const Case& c) {
-  if (c.evidence.possible_exemption.empty()) return std::nullopt;
-  for (const Rule& rule : rules()) {
-    Found found = rule.check == check && rule.effect == kFail ? rule.find(c) : std::nullopt;
-    if (!found) continue;
-    if (!found->violations.empty()) found->message = found->violations.front().message;
-    found->message += ". The faults may excuse this: " + c.evidence.possible_exemption;
-    return found;
-  }
-  return std::nullopt;
-}
-
-template <const std::string_view& kCheck>
-Rule rule_of_possible_exemption() {
-  return {kCheck, "possible exemption", kUnknown,
-          [](const Case& c) { return possibly_excused_failure(kCheck, c); },
-          "The check would fail, but the faults may exceed what the system has to tolerate, and "
-          "the scenario does not decide that."};
 }
 
 std::vector<Rule> rules_of_invariants() {
@@ -163,41 +140,6 @@ std::vector<Rule> rules_of_progress() {
   };
 }
 
-Rule rule_of_late_recovery(std::string_view check) {
-  return {check, "late recovery", kFail, late_recovery,
-          fmt::format(
-              "A kind of request that was reliable before the faults failed {} times in a row, "
-              "until after the time in `promise.recovery`, which counts from the latest fault, or "
-              "in the `with.recovery` of a server with adapters. On a lossy network, it takes "
-              "more failures than chance explains. One server is enough "
-              "if several served it before the faults, or with "
-              "`serving: all`. If nothing has succeeded since that fault, two failures of a client "
-              "at each server "
-              "suffice, or one of a request that has failed over. So does a request to a real "
-              "program that "
-              "waits "
-              "unusually long beyond the recovery time of the last fault.",
-              kFew)};
-}
-
-Rule rule_of_intermittent_errors(std::string_view check) {
-  return {
-      check, "intermittent errors", kUnknown, intermittent_errors,
-      fmt::format("A kind of request succeeded {} or more times before the faults and never "
-                  "failed, but after the recovery time it fails in {} or more spells, too often "
-                  "for chance: 26% of the requests after 10 successes, or 3% after 100. Chance "
-                  "explains so clean a start in at most 5% of the runs. Clients that retry, and "
-                  "`serving: any`, turn this rule off.",
-                  kEnough, kSpells)};
-}
-
-Rule rule_of_avoided_server(std::string_view check) {
-  return {check, "avoided server", kUnknown, avoided_server,
-          "With `serving: all`, the last request to a real server failed, and it has served none "
-          "since the faults, for example because a proxy has ejected it. The audit waits for such "
-          "a server until 40s after the faults."};
-}
-
 std::vector<Rule> rules_of_recovery() {
   return {
       {kRecovery, "turned off", kNotChecked, recovery_turned_off,
@@ -258,7 +200,7 @@ std::vector<Rule> rules_of_recovery() {
   };
 }
 
-std::vector<Rule> rules_of_durability_and_serving() {
+std::vector<Rule> rules_of_durability() {
   return {
       {kDurability, "turned off", kNotChecked, durability_turned_off,
        "The scenario has `lost_writes: allow` or expects a different violation, or the run stopped "
@@ -276,132 +218,6 @@ std::vector<Rule> rules_of_durability_and_serving() {
        "An acknowledged write is missing at the end of the run."},
       {kDurability, "nothing verified", kNotChecked, no_verified_write,
        "No acknowledged write was found again, or none from before the last crash."},
-
-      {kServing, "idle without a workload", kUnknown, idle_without_workload,
-       "There is no workload, and the servers have done nothing that shows that they work."},
-      {kServing, "no workload", kNotChecked, no_workload, "There is no workload."},
-      {kServing, "unresponsive server", kFail, unresponsive_server,
-       "A real server that had served is still silent after the recovery time."},
-      {kServing, "idle server", kUnknown, idle_server,
-       "A real server that clients call has never served, or has stopped serving."},
-      {kServing, "no final read", kUnknown, no_final_read,
-       "No final read succeeded, although no server is lost."},
-      {kServing, "no server called", kNotChecked, no_server_called,
-       "No request was served after the last fault."},
-  };
-}
-
-/// These precede the other rules of their checks.
-std::vector<Rule> rules_of_programs() {
-  std::vector<Rule> rules = {
-      {kNoCrash, "crash", kFail, crashed_server,
-       "A process died of a signal that indicates a bug, or a server exited after the boot, and no "
-       "disturbance explains that. `exits: allow` permits any exit, and `exits: forbid` none. A "
-       "server may abort while its disk fails or is damaged."},
-      {kContainment, "state outside the node", kUnknown, state_outside_node,
-       "A server or a test command changed a file outside its node that `writable` does not list."},
-      {kAssertions, "unreadable output", kUnknown, unreadable_assertions,
-       "The output of an SDK is malformed or incomplete, or may still be in a buffer."},
-      {kServerErrors, "unexplained error", kFail, unexplained_errors,
-       fmt::format(
-           "A transaction deadlocked, or a service gave an error or no response, and no "
-           "disturbance "
-           "explains it: no fault within the recovery time, and no wait of {} or more for a lost "
-           "packet or a hold. Each connection that was open during a fault excuses one later "
-           "error.",
-           to_text(kShortestTimeout))},
-      {kServerErrors, "nothing examined", kNotChecked, no_undisturbed_response,
-       "No response was decoded, or a disturbance would explain an error in any of them."},
-      {kRequests, "unserved request", kUnknown, unserved_request,
-       "A route was never served, a fault on a request met none, or a listed hold never occurred."},
-      rule_of_possible_exemption<kLastRequest>(),
-  };
-  for (const std::string_view check : {kServing, kRunning, kHealthy, kCommands, kRecoveryOfCommands,
-                                       kActions, kUpgrades, kMemberChanges}) {
-    rules.push_back({check, "incomplete run", kNotChecked, run_without_end,
-                     "The run stopped early, or ended as soon as its measures were taken."});
-  }
-  return rules;
-}
-
-std::vector<Rule> rules_of_applications() {
-  return {
-      {kRunning, "exited service", kFail, exited_service,
-       "A real server has exited without a restart or after the last fault, or keeps exiting. A "
-       "fault has neither removed it nor damaged its data."},
-      {kRunning, "not restarted", kUnknown, service_not_restarted,
-       "The run ended before a server was started again."},
-      {kRunning, "all lost", kNotChecked, all_services_lost,
-       "Each server was removed, or refuses to work with damaged data."},
-      {kHealthy, "unhealthy service", kFail, unhealthy_service,
-       "A service fails its health check after the recovery time, and no fault excuses it."},
-      {kHealthy, "not healthy yet", kUnknown, service_not_yet_healthy,
-       "The run ended within the recovery time of such a service."},
-      {kHealthy, "excused service", kNotChecked, excused_service,
-       "A fault persists, or the service has peers while more servers are lost than "
-       "`promise.survives` covers, or every service with a health check is lost."},
-      {kCommands, "no driver finished", kUnknown, no_driver_finished,
-       "No driver has ended by itself."},
-      {kCommands, "unfinished", kUnknown, unfinished_commands,
-       "The run ended before its last command, or ran none of its final commands."},
-      {kCommands, "before the faults", kUnknown, commands_before_faults,
-       "All commands had ended before the scenario's first fault."},
-      {kCommands, "nothing reached", kUnknown, no_service_reached,
-       "No service accepted a connection of a command, read its datagram, or sent data to it. "
-       "`progress: off` turns this rule off, except in a swarm."},
-      {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
-       "`running` or `healthy` already reports a service."},
-      rule_of_late_recovery(kRecoveryOfCommands),
-      {kRecoveryOfCommands, "silent service", kUnknown, silent_service,
-       fmt::format("After the last fault, a service has left the requests of its last 2 "
-                   "connections unanswered, or of {} if it has a health check.",
-                   kFew)},
-      {kRecoveryOfCommands, "failing service", kUnknown, failing_service,
-       fmt::format(
-           "A server's last {} requests of a route failed after the faults. If the drivers ended "
-           "within the recovery time, a later health check or final command can excuse that. One "
-           "failure after that time is enough if none has succeeded since the faults.",
-           kFew)},
-      rule_of_avoided_server(kRecoveryOfCommands),
-      rule_of_intermittent_errors(kRecoveryOfCommands),
-      {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
-       "With `serving: all`, commands have reached a server only before the last fault."},
-      {kRecoveryOfCommands, "no promise", kNotChecked, no_recovery_promised,
-       "The promise does not cover a persistent fault, or the servers that are lost."},
-      {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,
-       "After the last fault, no health check or final command ran, and no command reached a "
-       "service."},
-      {kActions, "planned action", kUnknown, planned_action_unmet,
-       "An action of `chaos` never exited with code 0."},
-      {kActions, "action of a swarm", kNotChecked, swarm_action_unmet,
-       "An action of a swarm never did, which the swarm's other faults may explain."},
-      {kUpgrades, "partial upgrade", kUnknown, upgrade_unmet,
-       "A rolling restart with `command` or `env` has not reached all of its servers."},
-  };
-}
-
-std::vector<Rule> rules_of_clusters() {
-  constexpr const char* kNotRead =
-      "The run stopped early, its clients follow a script, a fault persists, or it promises no "
-      "recovery from its faults.";
-  return {
-      {kReplicas, "not read", kNotChecked, replicas_not_read, kNotRead},
-      {kReplicas, "diverged", kFail, diverged_replicas,
-       "Two members still return different data when the recovery time after the last request has "
-       "passed."},
-      {kReplicas, "unreadable member", kFail, unreadable_replica,
-       "With `serving: all`, a member has answered no read by then, although another one has."},
-      {kReplicas, "nothing compared", kNotChecked, single_replica,
-       "Fewer than two members have answered a read."},
-      {kViews, "not read", kNotChecked, views_not_read, kNotRead},
-      {kViews, "diverged", kFail, diverged_views,
-       "`with.view` still prints different lines on two members when the recovery time "
-       "after the last request has passed."},
-      {kViews, "missing view", kFail, missing_view,
-       "It still fails on an undamaged member by then, although it works on another one."},
-      {kViews, "no view", kUnknown, no_view, "It fails or prints nothing on every member."},
-      {kMemberChanges, "incomplete change", kUnknown, incomplete_member_change,
-       "The command that adds or removes a member never exited with code 0."},
   };
 }
 
@@ -443,7 +259,6 @@ std::string note_on_recovery(const Case& c) {
 
 std::string note_on_pass(std::string_view check, const Case& c) {
   if (check == kRecovery) return note_on_recovery(c);
-  if (check == kContainment) return c.evidence.application.outside_changes;
   if (check == kSlo) return describe_objectives(c);
   if (check == kHistory) return c.evidence.history.note;
   if (const auto later = c.evidence.invariant.held_later; check == kInvariant && later)
@@ -457,23 +272,66 @@ std::string note_on_pass(std::string_view check, const Case& c) {
 
 }  // namespace
 
+Found possibly_excused_failure(std::string_view check, const Case& c) {
+  if (c.evidence.possible_exemption.empty()) return std::nullopt;
+  for (const Rule& rule : rules()) {
+    Found found = rule.check == check && rule.effect == kFail ? rule.find(c) : std::nullopt;
+    if (!found) continue;
+    if (!found->violations.empty()) found->message = found->violations.front().message;
+    found->message += ". The faults may excuse this: " + c.evidence.possible_exemption;
+    return found;
+  }
+  return std::nullopt;
+}
+
+Rule rule_of_late_recovery(std::string_view check) {
+  return {check, "late recovery", kFail, late_recovery,
+          fmt::format(
+              "A kind of request that was reliable before the faults failed {} times in a row, "
+              "until after the time in `promise.recovery`, which counts from the latest fault, or "
+              "in the `with.recovery` of a server with adapters. On a lossy network, it takes "
+              "more failures than chance explains. One server is enough "
+              "if several served it before the faults, or with "
+              "`serving: all`. If nothing has succeeded since that fault, two failures of a client "
+              "at each server "
+              "suffice, or one of a request that has failed over. So does a request to a real "
+              "program that "
+              "waits "
+              "unusually long beyond the recovery time of the last fault.",
+              kFew)};
+}
+
+Rule rule_of_intermittent_errors(std::string_view check) {
+  return {
+      check, "intermittent errors", kUnknown, intermittent_errors,
+      fmt::format("A kind of request succeeded {} or more times before the faults and never "
+                  "failed, but after the recovery time it fails in {} or more spells, too often "
+                  "for chance: 26% of the requests after 10 successes, or 3% after 100. Chance "
+                  "explains so clean a start in at most 5% of the runs. Clients that retry, and "
+                  "`serving: any`, turn this rule off.",
+                  kEnough, kSpells)};
+}
+
+Rule rule_of_avoided_server(std::string_view check) {
+  return {check, "avoided server", kUnknown, avoided_server,
+          "With `serving: all`, the last request to a real server failed, and it has served none "
+          "since the faults, for example because a proxy has ejected it. The audit waits for such "
+          "a server until 40s after the faults."};
+}
+
 std::string_view name_of(Effect effect) {
   if (effect == kNotChecked) return "not checked";
   return effect == kFail ? "fail" : "unknown";
 }
 
-std::span<const Rule> rules() {
-  static const std::vector<Rule> kRules = [] {
-    std::vector<Rule> all;
-    for (const auto part :
-         {rules_of_invariants, rules_of_histories, rules_of_targets, rules_of_programs,
-          rules_of_progress, rules_of_recovery, rules_of_durability_and_serving,
-          rules_of_applications, rules_of_clusters, rules_of_observers}) {
-      for (Rule& rule : part()) all.push_back(std::move(rule));
-    }
-    return all;
-  }();
-  return kRules;
+std::vector<Rule> engine_rules() {
+  std::vector<Rule> all;
+  for (const auto part :
+       {rules_of_invariants, rules_of_histories, rules_of_targets, rules_of_progress,
+        rules_of_recovery, rules_of_durability, rules_of_engine_observers}) {
+    for (Rule& rule : part()) all.push_back(std::move(rule));
+  }
+  return all;
 }
 
 Decision decide(std::string_view check, const Case& c) {

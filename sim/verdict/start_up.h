@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/metrics/outcome.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed::verdict {
 

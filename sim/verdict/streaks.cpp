@@ -1,4 +1,6 @@
 // Finds requests that kept failing after a fault had ended.
+#include "sim/verdict/streaks.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,28 +8,10 @@
 #include <set>
 
 #include "sim/base/text.h"
-#include "sim/verdict/findings.h"
-#include "sim/verdict/start_up.h"
 
 namespace seedbed::verdict {
 
 namespace {
-
-/// The attempts of one kind, at one server or at all of them.
-struct Series {
-  Operations attempts;  // Those after the faults.
-  Operations since_first_fault;
-  std::set<NodeId> servers;  // Those that have served one at any time.
-  StartUp start_up;
-  /// Of the attempts between its first success and the first fault: all, and those that may have
-  /// failed because of a lost message.
-  std::uint64_t tried_at_first = 0, lost_at_first = 0;
-  bool is_flaky = false;         // One failed after a success, but before the first fault.
-  bool worked_at_first = true;   // None was aborted before the first fault.
-  bool failed_at_first = false;  // One failed before the first fault.
-  bool failed_last = false;      // The latest one failed, perhaps during the faults.
-  bool is_expected = false;  // It has worked, or a fault came first and it has worked elsewhere.
-};
 
 /// When the faults ended, and when the time in `promise.recovery` did.
 Time promised_start(const Case& c) {
@@ -41,7 +25,7 @@ Time promised_end(const Case& c) {
 /// `with.recovery` of a server with adapters. A model derives its own for a reliable network.
 bool is_recovery_time_binding(const Case& c) {
   return c.promise.is_recovery_time_own ||
-         (c.evidence.names.of_programs && c.promise.declares_recovery_time &&
+         (!c.promise.derives_recovery_time && c.promise.declares_recovery_time &&
           c.promise.workload != nullptr && !c.promise.workload->runs_commands);
 }
 
@@ -64,7 +48,7 @@ Duration wait_for_losses(const Case& c, const Operation& op) {
 
 /// Such a failure says nothing about how reliable a service is without faults.
 bool may_have_lost_packet(const Case& c, const Operation& op) {
-  return (c.evidence.names.of_programs || c.evidence.disturbances.has_background_loss()) &&
+  return (c.promise.has_transport || c.evidence.disturbances.has_background_loss()) &&
          !metrics::is_served(op) && op.returned_at < c.evidence.faults.first &&
          op.returned_at - op.invoked_at >= kShortestTimeout &&
          c.evidence.disturbances.lost_message(op.invoked_at, op.returned_at);
@@ -88,43 +72,6 @@ std::set<std::string_view> kinds_of_each_server(const Case& c) {
       kinds.insert(kind);
   }
   return kinds;
-}
-
-/// With `by_server`, all kinds have a series for each server. The faults count as over at `end`.
-std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, bool by_server,
-                                                                Time end) {
-  const Faults& faults = c.evidence.faults;
-  const std::set<std::string_view> of_each = kinds_of_each_server(c);
-  std::map<std::pair<std::string_view, NodeId>, Series> all;
-  std::set<std::string_view> served;
-  for (const Operation& op : c.evidence.attempts()) {
-    const bool is_of_each = of_each.contains(op.function);
-    // A standby may refuse a connection, and the caller then tries the next address.
-    const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
-    if (is_passed_on || !is_decided_attempt(c, op)) continue;
-    Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
-    const bool is_sample = series.start_up.is_over_for(op) && op.returned_at < faults.first;
-    series.start_up.add(op);
-    series.tried_at_first += is_sample ? 1U : 0U;
-    if (may_have_lost_packet(c, op)) {
-      series.lost_at_first += is_sample ? 1U : 0U;
-      continue;
-    }
-    if (metrics::is_served(op)) series.servers.insert(op.server);
-    else series.is_flaky |= is_sample;
-    if (op.returned_at < faults.first && metrics::is_served(op))
-      series.worked_at_first &= metrics::succeeded(op);
-    if (op.invoked_at >= end) series.attempts.push_back(&op);
-    if (op.invoked_at >= faults.first.value_or(Time{})) series.since_first_fault.push_back(&op);
-    series.failed_last = !metrics::is_served(op);
-    series.failed_at_first |=
-        series.failed_last && op.returned_at < faults.first.value_or(Time::never());
-    if (!series.failed_last) served.insert(op.function);
-  }
-  for (auto& [key, series] : all)
-    series.is_expected =
-        !series.servers.empty() || (!series.failed_at_first && served.contains(key.first));
-  return all;
 }
 
 /// Whether a disturbance may have come between `since` and the end of the attempt, or within the
@@ -205,46 +152,10 @@ bool is_brief_relapse(const Case& c, const Series& series, const Operations& str
                                               first.returned_at);
 }
 
-/// Returns the outages: the runs of failures without a disturbance among them.
-std::vector<Operations> streaks_in(const Case& c, const Series& series) {
-  std::vector<Operations> streaks(1);
-  // An abort is a service, unless many came and nothing has worked since the faults.
-  if (c.promise.workload != nullptr && !c.promise.may_starve_clients && series.worked_at_first) {
-    const auto end = std::ranges::find_if(
-        series.attempts, [&](const Operation* op) { return has_worked(c.promise, *op); });
-    const Operations first(series.attempts.begin(), end);
-    if (first.size() >= kEnough) streaks.insert(streaks.begin(), first);
-  }
-  for (const Operation* op : series.since_first_fault) {
-    const bool has_failed = !metrics::is_served(*op);
-    if (const Operations& streak = streaks.back();
-        !streak.empty() && (!has_failed || is_interrupted(c, streak.back()->invoked_at, *op)))
-      streaks.emplace_back();
-    if (has_failed && !is_interrupted(c, op->invoked_at, *op)) streaks.back().push_back(op);
-  }
-  std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(c, series, streak); });
-  return streaks;
-}
-
-/// A proxy tries a failing instance so rarely that a few failures must be enough.
-bool is_never_served_again(const Case& c, const Series& series) {
-  return !series.servers.empty() && !series.attempts.empty() &&
-         series.attempts.back()->invoked_at > c.due &&
-         std::ranges::none_of(series.attempts,
-                              [](const auto* op) { return metrics::is_served(*op); });
-}
-
 std::string describe_streak(const Case& c, const Operations& streak, NodeId server) {
   return fmt::format("{} `{}` requests{} failed in a row, from {} to {}", streak.size(),
                      streak.front()->function, server ? " to " + c.evidence.names(server) : "",
                      to_text(streak.front()->invoked_at), to_text(streak.back()->invoked_at));
-}
-
-Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
-  const char* remedy = server ? " (if it need not serve, set `promise: { serving: any }`)" : "";
-  if (c.evidence.faults.loss_is_unstated)
-    remedy = " (set `promise: { survives: N }` to the number of losses that it must survive)";
-  return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
 }
 
 /// Returns the intact servers that serve at some time, or none if the service is unreliable even
@@ -308,7 +219,7 @@ Duration usual_wait(const Case& c, std::string_view kind, Time end_of_outage) {
 /// A server that hangs causes few failures, or none if its clients are patient. A client's first
 /// request may have used a broken connection, so it counts only if it is served in the end.
 Found late_first_response(const Case& c, const Series& series, NodeId server) {
-  if (!c.evidence.names.of_programs || has_lasting_loss(c)) return std::nullopt;
+  if (!c.promise.has_transport || has_lasting_loss(c)) return std::nullopt;
   const Time due = promised_end(c);
   Time back = c.evidence.now;
   for (const Operation* op : series.attempts) {
@@ -337,6 +248,76 @@ Found late_first_response(const Case& c, const Series& series, NodeId server) {
 }
 
 }  // namespace
+
+std::map<std::pair<std::string_view, NodeId>, Series> series_of(const Case& c, bool by_server,
+                                                                Time end) {
+  const Faults& faults = c.evidence.faults;
+  const std::set<std::string_view> of_each = kinds_of_each_server(c);
+  std::map<std::pair<std::string_view, NodeId>, Series> all;
+  std::set<std::string_view> served;
+  for (const Operation& op : c.evidence.attempts()) {
+    const bool is_of_each = of_each.contains(op.function);
+    // A standby may refuse a connection, and the caller then tries the next address.
+    const bool is_passed_on = op.failed_over && !c.evidence.requests.empty() && !is_of_each;
+    if (is_passed_on || !is_decided_attempt(c, op)) continue;
+    Series& series = all[{op.function, by_server || is_of_each ? op.server : kNobody}];
+    const bool is_sample = series.start_up.is_over_for(op) && op.returned_at < faults.first;
+    series.start_up.add(op);
+    series.tried_at_first += is_sample ? 1U : 0U;
+    if (may_have_lost_packet(c, op)) {
+      series.lost_at_first += is_sample ? 1U : 0U;
+      continue;
+    }
+    if (metrics::is_served(op)) series.servers.insert(op.server);
+    else series.is_flaky |= is_sample;
+    if (op.returned_at < faults.first && metrics::is_served(op))
+      series.worked_at_first &= metrics::succeeded(op);
+    if (op.invoked_at >= end) series.attempts.push_back(&op);
+    if (op.invoked_at >= faults.first.value_or(Time{})) series.since_first_fault.push_back(&op);
+    series.failed_last = !metrics::is_served(op);
+    series.failed_at_first |=
+        series.failed_last && op.returned_at < faults.first.value_or(Time::never());
+    if (!series.failed_last) served.insert(op.function);
+  }
+  for (auto& [key, series] : all)
+    series.is_expected =
+        !series.servers.empty() || (!series.failed_at_first && served.contains(key.first));
+  return all;
+}
+
+std::vector<Operations> streaks_in(const Case& c, const Series& series) {
+  std::vector<Operations> streaks(1);
+  // An abort is a service, unless many came and nothing has worked since the faults.
+  if (c.promise.workload != nullptr && !c.promise.may_starve_clients && series.worked_at_first) {
+    const auto end = std::ranges::find_if(
+        series.attempts, [&](const Operation* op) { return has_worked(c.promise, *op); });
+    const Operations first(series.attempts.begin(), end);
+    if (first.size() >= kEnough) streaks.insert(streaks.begin(), first);
+  }
+  for (const Operation* op : series.since_first_fault) {
+    const bool has_failed = !metrics::is_served(*op);
+    if (const Operations& streak = streaks.back();
+        !streak.empty() && (!has_failed || is_interrupted(c, streak.back()->invoked_at, *op)))
+      streaks.emplace_back();
+    if (has_failed && !is_interrupted(c, op->invoked_at, *op)) streaks.back().push_back(op);
+  }
+  std::erase_if(streaks, [&](const Operations& streak) { return !is_outage(c, series, streak); });
+  return streaks;
+}
+
+bool is_never_served_again(const Case& c, const Series& series) {
+  return !series.servers.empty() && !series.attempts.empty() &&
+         series.attempts.back()->invoked_at > c.due &&
+         std::ranges::none_of(series.attempts,
+                              [](const auto* op) { return metrics::is_served(*op); });
+}
+
+Finding final_streak(const Case& c, const Operations& streak, NodeId server) {
+  const char* remedy = server ? " (if it need not serve, set `promise: { serving: any }`)" : "";
+  if (c.evidence.faults.loss_is_unstated)
+    remedy = " (set `promise: { survives: N }` to the number of losses that it must survive)";
+  return {describe_streak(c, streak, server) + ", and none succeeded later" + remedy};
+}
 
 bool owes_recovery(const Case& c) {
   return c.evidence.faults.beyond_recovery.empty() && !c.evidence.faults.loss_is_unstated &&
@@ -397,54 +378,6 @@ Found avoided_server(const Case& c) {
         c.evidence.names(server), to_text(c.evidence.faults.end))};
   }
   return std::nullopt;
-}
-
-Found failing_service(const Case& c) {
-  if (Found found = outage_or_bad_luck(c)) return found;
-  if (!owes_recovery(c) && !c.evidence.faults.loss_is_unstated) return std::nullopt;
-  const bool must_all_serve = c.promise.serving == PromisedServers::kAll;
-  Time last_success;
-  for (const Operation& op : c.evidence.attempts()) {
-    if (metrics::is_served(op)) last_success = op.invoked_at;
-  }
-  for (const auto& [key, series] :
-       series_of(c, c.promise.serving != PromisedServers::kAny, c.evidence.faults.end)) {
-    if (series.is_flaky || (!series.is_expected && !must_all_serve)) continue;
-    if (is_never_served_again(c, series) && key.second)
-      return final_streak(c, series.attempts, key.second);
-    const std::vector<Operations> streaks = streaks_in(c, series);
-    if (streaks.empty() || series.attempts.empty()) continue;
-    if (streaks.back().back() != series.attempts.back()) continue;
-    const Operations& streak = streaks.back();
-    // Within its recovery time, a service may have come back after the drivers had ended.
-    const ApplicationEvidence& application = c.evidence.application;
-    const bool is_checked_later =
-        application.commands.has_passed_final_check ||
-        std::ranges::any_of(application.services, &Service::has_health_check);
-    const bool is_called_at_end =
-        c.evidence.attempts().back().invoked_at >= c.evidence.conditions.audit_begins;
-    const bool may_be_back =
-        is_checked_later && (last_success > streak.front()->invoked_at || !is_called_at_end);
-    if (must_all_serve || !may_be_back || streak.back()->invoked_at > c.due)
-      return final_streak(c, streak, key.second);
-  }
-  return std::nullopt;
-}
-
-bool awaits_drivers(const Case& c) {
-  const Time now = c.evidence.now;
-  if (!c.evidence.faults.first || !c.evidence.faults.beyond_recovery.empty()) return false;
-  if (now >= c.due + kWaitForAttempt || late_recovery(c)) return false;
-  if (service_not_reached_again(c) || awaits_end_of_errors(c)) return true;
-  std::map<NodeId, bool> is_tried;  // Whether a server that had served was called after the faults.
-  for (const auto& [key, series] :
-       series_of(c, c.promise.serving != PromisedServers::kAny, c.evidence.faults.end)) {
-    if (!series.is_expected) continue;
-    if (series.failed_last && !series.is_flaky) return true;
-    is_tried[key.second] |= !series.attempts.empty();
-  }
-  return now < c.evidence.faults.end + kWaitForAttempt &&
-         std::ranges::any_of(is_tried, [](const auto& entry) { return !entry.second; });
 }
 
 }  // namespace seedbed::verdict

@@ -3,8 +3,8 @@
 #include <fmt/ranges.h>
 
 #include "sim/base/text.h"
-#include "sim/metrics/measurement.h"
 #include "sim/verdict/findings.h"
+#include "sim/workload/metrics/measurement.h"
 
 namespace seedbed::verdict {
 

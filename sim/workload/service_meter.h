@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "sim/base/ids.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed {
 

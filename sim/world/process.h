@@ -90,7 +90,8 @@ class ProcessBase {
 
 namespace detail {
 
-/// A process that cannot be copied, and overrides `clone_to` (sim/library/library_process.h).
+/// A process that cannot be copied, and overrides `clone_to`
+/// (sim/protocol/library/library_process.h).
 template <class P>
 concept Rebuilt = requires { P::kIsRebuiltFromInputs; };
 

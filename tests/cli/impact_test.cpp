@@ -1,5 +1,5 @@
 // Compares the fault impact that `run` reports with a naive calculation from the recorded history,
-// which follows the definitions in sim/metrics and scenarios/compare.
+// which follows the definitions in sim/workload/metrics and scenarios/compare.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// How comparisons, the terminal and HTML reports present the metrics of sim/metrics.
+// How comparisons, the terminal and HTML reports present the metrics of sim/workload/metrics.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

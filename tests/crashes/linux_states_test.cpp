@@ -8,12 +8,12 @@
 #include <fstream>
 #include <map>
 
-#include "sim/os/scratch.h"
-#include "sim/tracer/crash_states/plans.h"
-#include "sim/tracer/recorded_command.h"
+#include "sim/base/os/scratch.h"
+#include "sim/programs/tracer/crash_states/plans.h"
+#include "sim/programs/tracer/recorded_command.h"
 #include "tests/support/paths.h"
 
-namespace seedbed::external::crash {
+namespace seedbed::tracer::crash {
 namespace {
 
 /// Returns " d/ d/f=a*100,0*20,#600@7": runs of bytes, then a mode and a time that were set.
@@ -75,7 +75,7 @@ bool lacks_flush(const Rules& rules, const std::string& calls, const std::string
 
 void expect_all_states_of(const Rules& rules) {
   const std::string here = testing::source_dir() + "/tests/tracer/linux",
-                    folder = new_name("calls");
+                    folder = os::new_name("calls");
   std::filesystem::create_directory(folder);
   ASSERT_EQ(
       std::system(fmt::format("cc -O1 -o '{}/file_calls' '{}/file_calls.c'", folder, here).c_str()),
@@ -100,4 +100,4 @@ TEST(LinuxStates, OfXfsAreBuilt) { expect_all_states_of(rules_of(FileSystem::kXf
 TEST(LinuxStates, OfBtrfsAreBuilt) { expect_all_states_of(rules_of(FileSystem::kBtrfs)); }
 
 }  // namespace
-}  // namespace seedbed::external::crash
+}  // namespace seedbed::tracer::crash

@@ -10,13 +10,13 @@
 #include "sim/host/input/maelstrom_options.h"
 #include "sim/host/input/unpack.h"
 #include "sim/lib/schema/encoding.h"
+#include "sim/programs/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/secret_values.h"
+#include "sim/programs/servers/decoders/traffic.h"
 #include "sim/scenario/files/graphml.h"
 #include "sim/scenario/files/latency_matrix.h"
 #include "sim/scenario/files/samples.h"
 #include "sim/scenario/yaml/yaml_tree.h"
-#include "sim/servers/conversation/script.h"
-#include "sim/servers/conversation/secret_values.h"
-#include "sim/servers/decoders/traffic.h"
 
 namespace seedbed::fuzz {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/script.h"
 #include "tools/http/client/expression.h"
 #include "tools/http/client/sent_fields.h"
 #include "tools/http/fields.h"

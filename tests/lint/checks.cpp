@@ -12,25 +12,25 @@ void checks_ask_the_record(const Source& source, Findings& out) {
   static const std::map<std::string, Names> kAllowed = {
       // These write the record.
       {"sim/run/evaluation/disturbances.cpp", kRaw},
-      {"sim/servers/checks/server_disturbances.cpp", kRaw},
+      {"sim/programs/servers/checks/server_disturbances.cpp", kRaw},
       // These report the plan or compare it with what happened, and excuse nothing.
       {"sim/run/evaluation/idle_faults.cpp", kPlan},
       {"sim/run/evaluation/judge.cpp", kPlan},
-      {"sim/servers/checks/unstruck.cpp", kPlan},
+      {"sim/programs/servers/checks/unstruck.cpp", kPlan},
       // These inject or end faults, or decide how long a run continues.
       {"sim/audit/overload.cpp", {"chaos", "network"}},
       {"sim/run/evaluation/recovery.h", {"loses_messages"}},
       {"sim/audit/client_extension.cpp", {"loses_messages"}},
       {"sim/audit/auditor.cpp", {"chaos"}},
-      {"sim/servers/checks/control_runs.cpp", {"chaos"}},
-      {"sim/servers/checks/episode_audits.cpp", {"chaos"}},
-      {"sim/servers/checks/episodes.cpp", kPlan},
-      {"sim/servers/checks/leaks.cpp", kPlan},
-      {"sim/servers/checks/phases.cpp", {"chaos"}},
-      {"sim/servers/checks/quorum_walk.cpp", kPlan},
-      {"sim/servers/checks/survival_audit.cpp", {"chaos"}}};
+      {"sim/programs/servers/checks/control_runs.cpp", {"chaos"}},
+      {"sim/programs/servers/checks/episode_audits.cpp", {"chaos"}},
+      {"sim/programs/servers/checks/episodes.cpp", kPlan},
+      {"sim/programs/servers/checks/leaks.cpp", kPlan},
+      {"sim/programs/servers/checks/phases.cpp", {"chaos"}},
+      {"sim/programs/servers/checks/quorum_walk.cpp", kPlan},
+      {"sim/programs/servers/checks/survival_audit.cpp", {"chaos"}}};
   if (!source.in("sim/verdict/") && !source.in("sim/run/evaluation/") && !source.in("sim/audit/") &&
-      !source.in("sim/servers/checks/"))
+      !source.in("sim/programs/verdict/") && !source.in("sim/programs/servers/checks/"))
     return;
   const auto allowed = kAllowed.find(source.path);
   for (const Token& t : source.tokens) {

@@ -12,14 +12,34 @@ namespace {
 
 /// Higher floors include lower ones; two folders on one floor never include each other.
 const std::map<std::string, int>& floors() {
-  static const std::map<std::string, int> kFloors = {
-      {"sim/base", 0},     {"sim/tracer", 2},       {"sim/hashing", 1},  {"sim/interfaces", 1},
-      {"sim/kernel", 1},   {"sim/lib", 2},          {"sim/world", 2},    {"sim/chaos", 4},
-      {"sim/check", 4},    {"sim/metrics", 3},      {"sim/trace", 4},    {"sim/workload", 4},
-      {"sim/protocol", 5}, {"sim/program_node", 6}, {"protocols", 7},    {"sim/run", 7},
-      {"sim/scenario", 9}, {"sim/explore", 10},     {"sim/servers", 11}, {"sim/host", 12},
-      {"sim/report", 13},  {"sim/public", 15},      {"tools", 15},       {"sim/verdict", 6},
-      {"sim/library", 6},  {"sim/os", 1},           {"sim/crashes", 14}, {"sim/audit", 8}};
+  static const std::map<std::string, int> kFloors = {{"sim/base", 0},
+                                                     {"sim/hashing", 1},
+                                                     {"sim/interfaces", 1},
+                                                     {"sim/kernel", 1},
+                                                     {"sim/programs/os", 1},
+                                                     {"sim/lib", 2},
+                                                     {"sim/programs/tracer", 2},
+                                                     {"sim/world", 2},
+                                                     {"sim/chaos", 4},
+                                                     {"sim/check", 4},
+                                                     {"sim/trace", 4},
+                                                     {"sim/workload", 4},
+                                                     {"sim/protocol", 5},
+                                                     {"sim/programs/nodes", 6},
+                                                     {"sim/verdict", 6},
+                                                     {"protocols", 7},
+                                                     {"sim/programs/verdict", 7},
+                                                     {"sim/run", 7},
+                                                     {"sim/audit", 8},
+                                                     {"sim/scenario", 9},
+                                                     {"sim/explore", 10},
+                                                     {"sim/programs", 11},
+                                                     {"sim/programs/servers", 11},
+                                                     {"sim/host", 12},
+                                                     {"sim/report", 13},
+                                                     {"sim/programs/crashes", 14},
+                                                     {"sim/public", 15},
+                                                     {"tools", 15}};
   return kFloors;
 }
 
@@ -29,7 +49,9 @@ std::string folder_of(const std::string& path) {
   const std::size_t first = path.find('/');
   const std::size_t second = path.find('/', first + 1);
   if (path.starts_with("tools/") || second == path.npos) return path.substr(0, first);
-  return path.substr(0, second);
+  // Real programs have layers of their own.
+  const std::size_t third = path.find('/', second + 1);
+  return path.substr(0, path.starts_with("sim/programs/") && third != path.npos ? third : second);
 }
 
 std::optional<int> floor_of(const std::string& folder) {
@@ -38,7 +60,7 @@ std::optional<int> floor_of(const std::string& folder) {
   return found == floors().end() ? std::nullopt : std::optional(found->second);
 }
 
-/// The protocols that are built on another one.
+/// The folders that are built on another one of their floor.
 bool is_built_on(const std::string& from, const std::string& target) {
   static const std::multimap<std::string, std::string> kBuiltOn = {
       {"protocols/commit_over_raft", "protocols/raft"},
@@ -46,7 +68,9 @@ bool is_built_on(const std::string& from, const std::string& target) {
       {"protocols/message_queue", "protocols/raft"},
       {"protocols/paxos_commit", "protocols/two_phase_commit"},
       {"protocols/three_phase_commit", "protocols/two_phase_commit"},
-      {"protocols/workflow_engine", "protocols/saga"}};
+      {"protocols/workflow_engine", "protocols/saga"},
+      {"sim/programs", "sim/programs/servers"},  // It reads env files as Compose does.
+      {"sim/programs/servers", "sim/programs"}};
   const auto [first, last] = kBuiltOn.equal_range(from);
   return std::any_of(first, last, [&](const auto& pair) { return pair.second == target; });
 }
@@ -59,6 +83,9 @@ std::string objection(const std::string& from, const std::string& to) {
   const auto below = floor_of(target);
   if (!below) return to + " is on no floor: include by the path from the root";
   if (folder == target) return "";
+  if (target.starts_with("sim/programs") && folder.starts_with("sim/") &&
+      !folder.starts_with("sim/programs"))
+    return "the engine reaches real programs only through Runtime";
   if (is_built_on(folder, target)) return "";
   if (target.starts_with("protocols/")) return "only a protocol's own folder includes it";
   if (floor == *below) return "is on the same floor: siblings do not include each other";
@@ -117,18 +144,19 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"yaml-cpp/", {"sim/scenario/"}},
       {"CLI/", {"tools/"}},
       {"nlohmann/",
-       {"tools/", "sim/report/", "sim/crashes/crash_report.", "sim/scenario/",
+       {"tools/", "sim/report/", "sim/programs/crashes/crash_report.", "sim/scenario/",
         "sim/check/history/json.cpp", "sim/lib/schema/json.cpp",
-        "sim/servers/decoders/postgres_table.cpp", "sim/servers/image/manifest.cpp"}},
+        "sim/programs/servers/decoders/postgres_table.cpp",
+        "sim/programs/servers/image/manifest.cpp"}},
       {"boost/",
        {"sim/base/base64.h", "sim/base/flat_map.h", "sim/interfaces/kv_store.h",
         "sim/world/topology.cpp", "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp",
         "sim/check/", "sim/base/identity.h", "sim/explore/exhaust/model.h",
-        "sim/servers/decoders/http.cpp", "tools/http/", "sim/base/small_vector.h",
+        "sim/programs/servers/decoders/http.cpp", "tools/http/", "sim/base/small_vector.h",
         "sim/host/comparison/significance.cpp"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
       {"zlib.h", {"sim/host/input/", "tools/http/"}},
-      {"sys/prctl.h", {"sim/os/", "sim/tracer/"}},
+      {"sys/prctl.h", {"sim/base/os/", "sim/programs/tracer/"}},
       {"gtest/", {"tests/", "sim/public/"}},
       {"gmock/", {"tests/"}},
   };

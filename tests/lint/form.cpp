@@ -267,11 +267,12 @@ void sizes(const Source& source, Findings& out) {
 
 /// These know of this process, its variables and its folders, which outlive runs.
 void mutable_globals(const Source& source, Findings& out) {
-  for (const char* exempt : {"sim/os/", "sim/tracer/", "sim/host/", "sim/crashes/"}) {
+  for (const char* exempt : {"sim/base/os/", "sim/programs/os/", "sim/programs/tracer/",
+                             "sim/host/", "sim/programs/crashes/"}) {
     if (source.in(exempt)) return;
   }
-  for (const char* exempt :
-       {"sim/servers/image/", "sim/base/known_secrets.", "sim/servers/compose/outside_values."}) {
+  for (const char* exempt : {"sim/programs/servers/image/", "sim/base/known_secrets.",
+                             "sim/programs/servers/compose/outside_values."}) {
     if (source.in(exempt)) return;
   }
   if (simulated(source)) MutableGlobals(source, out).walk(source);

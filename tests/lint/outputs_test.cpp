@@ -64,7 +64,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       "sim/host/output/output_guard"};
   const std::map<std::string, FileWrites> expected = {
       // It fills a new folder, which Outputs has opened.
-      {"sim/crashes/disk_folders.cpp",
+      {"sim/programs/crashes/disk_folders.cpp",
        {{"O_CREAT", 1},
         {"O_WRONLY", 1},
         {"create_directories", 1},
@@ -88,7 +88,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
     const bool serves_commands = source.in("tools/cli/") || source.in("sim/host/") ||
-                                 source.in("sim/report/") || source.in("sim/crashes/") ||
+                                 source.in("sim/report/") || source.in("sim/programs/crashes/") ||
                                  source.in("sim/explore/") || source.in("sim/public/");
     const bool is_writer = writers.contains(source.path.substr(0, source.path.rfind('.')));
     if (!serves_commands || is_writer) continue;

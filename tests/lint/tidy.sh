@@ -19,12 +19,12 @@ done < <(grep -o 'SEEDBED_[A-Z_]*=' tests/CMakeLists.txt | sort -u)
 # group_of FILE: sets `group`. The files of a group include much the same headers.
 group_of() {
   case $1 in
-    sim/base/* | sim/os/* | sim/tracer/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
+    sim/base/* | sim/programs/os/* | sim/programs/tracer/*/* | tests/scenario/* | tests/trace/* | tools/new/*) group=${1%/*} ;;
     sim/check/handled_event.h | sim/check/periodic_timer.h) group=invariants ;;
     sim/check/* | sim/lib/schema/*) group=checks ;;
-    sim/servers/node/* | sim/servers/faults/* | sim/servers/image/*) group=server-nodes ;;
-    sim/servers/*) group=servers ;;
-    sim/crashes/* | sim/host/* | sim/report/* | tools/cli/debug/*) group=${1%/*} ;;
+    sim/programs/servers/node/* | sim/programs/servers/faults/* | sim/programs/servers/image/*) group=server-nodes ;;
+    sim/programs/servers/*) group=servers ;;
+    sim/programs/crashes/* | sim/host/* | sim/report/* | tools/cli/debug/*) group=${1%/*} ;;
     sim/explore/* | sim/public/* | sim/run/* | sim/scenario/*) group=runs ;;
     sim/*) group=engine ;;
     protocols/[a-e]*) group=protocols-1 ;;

@@ -1,15 +1,15 @@
-// The definitions in sim/metrics, on histories that are written by hand.
+// The definitions in sim/workload/metrics, on histories that are written by hand.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <numeric>
 
-#include "sim/metrics/availability.h"
-#include "sim/metrics/capacity.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/percentile.h"
 #include "sim/run/figures/figures.h"
 #include "sim/verdict/evidence.h"
+#include "sim/workload/metrics/availability.h"
+#include "sim/workload/metrics/capacity.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::metrics {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/metrics/stable_latency.h"
+#include "sim/workload/metrics/stable_latency.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

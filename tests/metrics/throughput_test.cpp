@@ -1,5 +1,5 @@
 // The comparison of a window with its offered load, on written histories.
-#include "sim/metrics/throughput.h"
+#include "sim/workload/metrics/throughput.h"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <thread>
 
-#include "sim/tracer/kernel/write_barrier.h"
+#include "sim/programs/tracer/kernel/write_barrier.h"
 #include "tests/program_node/project_fixture.h"
 
 namespace seedbed::testing {
@@ -105,9 +105,9 @@ TEST_F(OutsideTheNode, TheKernelRefusesWhatTheTracerMisses) {
   write("other/f", "");
   bool is_offered = false;
   std::thread([&] {  // Landlock restricts only this thread.
-    is_offered = external::WriteBarrier({path("own")}).enter();
+    is_offered = tracer::WriteBarrier({path("own")}).enter();
     EXPECT_EQ(unlink(path("own/f").c_str()), 0);
-    EXPECT_EQ(!external::Descriptor(open(path("other/f").c_str(), O_WRONLY)), is_offered);
+    EXPECT_EQ(!os::Descriptor(open(path("other/f").c_str(), O_WRONLY)), is_offered);
     EXPECT_EQ(unlink(path("other/f").c_str()) != 0, is_offered);
   })
       .join();

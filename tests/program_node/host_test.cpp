@@ -16,7 +16,7 @@
 namespace seedbed {
 namespace {
 
-using external::Gap;
+using os::Gap;
 using ::testing::AllOf;
 using ::testing::ContainsRegex;
 using ::testing::ElementsAre;

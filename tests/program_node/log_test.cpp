@@ -1,9 +1,9 @@
-#include "sim/program_node/log.h"
+#include "sim/programs/nodes/log.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace seedbed::programs {
+namespace seedbed::nodes {
 namespace {
 
 using ::testing::IsEmpty;
@@ -51,4 +51,4 @@ TEST(Printable, EscapesInvalidBytesAndKeepsCharactersWhole) {
 }
 
 }  // namespace
-}  // namespace seedbed::programs
+}  // namespace seedbed::nodes

@@ -10,11 +10,11 @@
 #include <string>
 
 #include "sim/check/history/check_report.h"
+#include "sim/programs/servers/checks/server_checks.h"
 #include "sim/public/run.h"
 #include "sim/public/workload.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/migration/renames.h"
-#include "sim/servers/checks/server_checks.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::testing {

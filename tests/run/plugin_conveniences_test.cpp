@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "sim/interfaces/kv.h"
-#include "sim/library/bytes.h"
 #include "sim/protocol/builder.h"
+#include "sim/protocol/library/bytes.h"
 #include "sim/run/run.h"
 #include "sim/world/context.h"
 #include "tests/support/scenarios.h"

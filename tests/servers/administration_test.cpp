@@ -2,9 +2,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/programs/servers/search/pilot.h"
 #include "sim/run/result.h"
 #include "sim/scenario/scenario_reader.h"
-#include "sim/servers/search/pilot.h"
 #include "tests/support/paths.h"
 #include "tests/support/programs.h"
 
@@ -17,10 +17,10 @@ std::shared_ptr<Scenario> log_of_changes(const std::vector<Setting>& settings) {
 
 TEST(Administration, APilotKnowsThePointsOfAssertions) {
   SEEDBED_NEEDS("python3");
-  Simulation pilot_run(detail::pilot_scenario(*log_of_changes({})));
+  Simulation pilot_run(servers::pilot_scenario(*log_of_changes({})));
   EXPECT_THAT(
-      detail::run_pilot(pilot_run).points,
-      ::testing::Contains(::testing::Field(&detail::Pilot::Point::name, "assert the log grows")));
+      servers::run_pilot(pilot_run).points,
+      ::testing::Contains(::testing::Field(&servers::Pilot::Point::name, "assert the log grows")));
 }
 
 TEST(Administration, ARunThatEndsEarlyStillWaitsForTheFinalReads) {

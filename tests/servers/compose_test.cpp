@@ -3,11 +3,11 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/rng.h"
+#include "sim/programs/servers/compose/project.h"
+#include "sim/programs/servers/compose/variables.h"
+#include "sim/programs/servers/spec/application.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/compose/project.h"
-#include "sim/servers/compose/variables.h"
-#include "sim/servers/spec/application.h"
 #include "tests/support/images.h"
 #include "tests/support/temporary_folder.h"
 
@@ -86,7 +86,7 @@ class ComposeFile : public ::testing::Test {
     write(name, text);
     project_ = compose::read_project(folder_ / name, *find_protocol("servers"));
     std::string result =
-        project_.has_errors() ? "" : to_line(detail::groups_from(project_.services));
+        project_.has_errors() ? "" : to_line(servers::groups_from(project_.services));
     for (const ScenarioError& error : project_.take_errors()) result += error.text() + "\n";
     const std::string path = std::filesystem::path(folder_ / "").parent_path();
     for (std::size_t at = 0; (at = result.find(path)) != result.npos;)
@@ -349,7 +349,7 @@ groups: [{ name: a, image: j, disk: [/d], depends_on: [], healthcheck: [NONE] },
                                         {});
   ASSERT_TRUE(read.scenario) << read.errors[0].text();
   const auto& services = read.scenario.value().application->services;
-  const detail::Container& container = services[0].container.value();
+  const servers::Container& container = services[0].container.value();
   ASSERT_EQ(container.root.mounts.size(), 2U);
   EXPECT_EQ(container.root.mounts[0].target + container.root.mounts[1].target, "/t/d");
   EXPECT_TRUE(container.may_pull && container.has_own_health_check);

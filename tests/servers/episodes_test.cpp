@@ -2,16 +2,16 @@
 #include <gmock/gmock.h>
 
 #include "sim/check/temporal/point_pattern.h"
+#include "sim/programs/servers/search/experiments.h"
 #include "sim/scenario/scenario_reader.h"
-#include "sim/servers/search/experiments.h"
 #include "tests/support/paths.h"
 #include "tests/support/programs.h"
 
 namespace seedbed::testing {
 namespace {
 
-using detail::Experiment;
-using detail::Pilot;
+using servers::Experiment;
+using servers::Pilot;
 
 TEST(PointPatterns, AreAnchoredOnRequest) {
   EXPECT_TRUE(matches_point("sync /data/db", "sync /data/db-wal"));
@@ -27,11 +27,11 @@ TEST(Episodes, APauseOutlastsTheTimeoutThatAServiceSets) {
   SEEDBED_NEEDS("python3");
   const auto application =
       open_scenario(source_dir() + "/tests/servers/cases/episodes/timeout.yaml");
-  Simulation pilot_run(detail::pilot_scenario(*application));
-  const Pilot pilot = detail::run_pilot(pilot_run);
+  Simulation pilot_run(servers::pilot_scenario(*application));
+  const Pilot pilot = servers::run_pilot(pilot_run);
   EXPECT_GT(pilot.timeout, 6_s);
   EXPECT_THAT(
-      detail::experiments_of(*application, pilot),
+      servers::experiments_of(*application, pilot),
       ::testing::Contains(::testing::Field(&Experiment::fault, "pause beyond the timeouts")));
 }
 

@@ -7,19 +7,19 @@
 #include <csignal>
 #include <utility>
 
-#include "sim/tracer/ptrace/process_files.h"
-#include "sim/tracer/ptrace/watchdog.h"
+#include "sim/programs/tracer/ptrace/process_files.h"
+#include "sim/programs/tracer/ptrace/watchdog.h"
 
 namespace seedbed::testing {
 
 /// No limit on CPU time is ever reached on it.
-class FakeHost : public external::Watchdog {
+class FakeHost : public tracer::Watchdog {
  public:
   FakeHost() : Watchdog(std::chrono::milliseconds(2)) {}
-  external::Nanoseconds cpu_time(external::CpuClock, pid_t) override { return 0; }
+  os::Nanoseconds cpu_time(tracer::CpuClock, pid_t) override { return 0; }
 
  protected:
-  external::Nanoseconds slowed(external::CpuClock clock, pid_t process) {
+  os::Nanoseconds slowed(tracer::CpuClock clock, pid_t process) {
     return 100 * Watchdog::cpu_time(clock, process);
   }
 };
@@ -31,7 +31,7 @@ class NoTicks : public FakeHost {
     for (;;) {
       const std::optional<Report> report = Watchdog::wait(thread);
       if (report) return report;
-      const char state = external::state_letter(thread);
+      const char state = tracer::state_letter(thread);
       if (state != 'R' && state != 't') return std::nullopt;
     }
   }
@@ -46,8 +46,8 @@ class FrequentTicks : public FakeHost {
     if (report && report->status >> 8 == SIGTRAP) ++steps;
     return report;
   }
-  external::Nanoseconds cpu_time(external::CpuClock clock, pid_t process) override {
-    return clock == external::CpuClock::kUserMode ? slowed(clock, process) : 0;
+  os::Nanoseconds cpu_time(tracer::CpuClock clock, pid_t process) override {
+    return clock == tracer::CpuClock::kUserMode ? slowed(clock, process) : 0;
   }
 
   int steps = 0;  // The instructions through which the tracer has stepped.
@@ -61,25 +61,24 @@ class LateTicks : public NoTicks {
     const bool is_interrupt = held_ && held_->status >> 16 == PTRACE_EVENT_STOP;
     if (!held_ || !WIFSTOPPED(held_->status) || is_interrupt || ++ticks_ > 2)
       return std::exchange(held_, std::nullopt);
-    user_time_ += external::kSecond;
+    user_time_ += os::kSecond;
     return std::nullopt;
   }
-  external::Nanoseconds cpu_time(external::CpuClock clock, pid_t) override {
-    return clock == external::CpuClock::kUserMode ? user_time_ : 0;
+  os::Nanoseconds cpu_time(tracer::CpuClock clock, pid_t) override {
+    return clock == tracer::CpuClock::kUserMode ? user_time_ : 0;
   }
 
  private:
   std::optional<Report> held_;
   int ticks_ = 0;
-  external::Nanoseconds user_time_ = 0;
+  os::Nanoseconds user_time_ = 0;
 };
 
 /// Its programs take a hundred times as long.
 class SlowHost : public FakeHost {
  public:
-  external::Nanoseconds cpu_time(external::CpuClock clock, pid_t process) override {
-    const bool counts =
-        clock == external::CpuClock::kUserMode || clock == external::CpuClock::kProcess;
+  os::Nanoseconds cpu_time(tracer::CpuClock clock, pid_t process) override {
+    const bool counts = clock == tracer::CpuClock::kUserMode || clock == tracer::CpuClock::kProcess;
     return counts ? slowed(clock, process) : 0;
   }
 };

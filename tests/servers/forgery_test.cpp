@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/base/rng.h"
-#include "sim/servers/decoders/forgery.h"
+#include "sim/programs/servers/decoders/forgery.h"
 
 namespace seedbed::testing {
 namespace {

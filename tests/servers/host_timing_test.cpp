@@ -39,7 +39,7 @@ class HostTiming : public ::testing::Test {
   template <class Host>
   Result run_on() {
     const auto host = std::make_shared<Host>();
-    external::Watchdog::install(host);
+    tracer::Watchdog::install(host);
     Simulation run(scenario_);
     run.to_end();
     if constexpr (requires { host->steps; }) steps_ = host->steps;
@@ -113,12 +113,12 @@ TEST_F(HostTiming, TooMuchOutputFailsWithoutATick) {
 
 TEST_F(HostTiming, NoTickMakesRoomForAWriterThatDoesNotWait) {
   SEEDBED_NEEDS("python3");
-  const auto output_on = [&](const std::shared_ptr<external::Watchdog>& host) {
-    external::Watchdog::install(host);
+  const auto output_on = [&](const std::shared_ptr<tracer::Watchdog>& host) {
+    tracer::Watchdog::install(host);
     std::ifstream script(folder_ / "output.py");
-    const auto program = external::traced_program(
+    const auto program = tracer::traced_program(
         {.command = {"python3", "-Sc", {std::istreambuf_iterator<char>(script), {}}},
-         .environment = external::environment(),
+         .environment = tracer::environment(),
          .directory = "/"});
     program->start({});
     EXPECT_EQ(program->ended(), 0);

@@ -5,9 +5,9 @@
 #include <map>
 
 #include "sim/base/rng.h"
-#include "sim/servers/image/archive.h"
-#include "sim/servers/image/layer.h"
-#include "sim/servers/image/manifest.h"
+#include "sim/programs/servers/image/archive.h"
+#include "sim/programs/servers/image/layer.h"
+#include "sim/programs/servers/image/manifest.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/images.h"
 #include "tests/support/temporary_folder.h"
@@ -15,7 +15,7 @@
 namespace seedbed::testing {
 namespace {
 
-using external::ImageError;
+using servers::ImageError;
 using ::testing::HasSubstr;
 using ::testing::ThrowsMessage;
 using FileTree = std::map<std::string, std::string>;
@@ -29,12 +29,12 @@ class ImageLayer : public ::testing::Test {
     EXPECT_LE(std::distance(std::filesystem::directory_iterator(folder_ / "."), {}), 3);
   }
 
-  void apply(const std::vector<TarEntry>& entries, external::UnpackBudget budget = {}) const {
+  void apply(const std::vector<TarEntry>& entries, servers::UnpackBudget budget = {}) const {
     write_bytes(folder_ / "layer", tar_of(entries));
     unpack(budget);
   }
-  void unpack(external::UnpackBudget budget = {}) const {
-    external::apply_layer(folder_ / "layer", folder_ / "root", budget);
+  void unpack(servers::UnpackBudget budget = {}) const {
+    servers::apply_layer(folder_ / "layer", folder_ / "root", budget);
   }
   /// Maps each path to a file's contents, to "-> target" or to "/".
   FileTree tree(const std::string& top = "root") const {
@@ -156,13 +156,13 @@ TEST_F(ImageLayer, ReadsCompressedLayersAndRefusesTruncatedOnes) {
 }
 
 TEST_F(ImageLayer, ManifestsCannotNameOutsideFilesOrOtherPlatforms) {
-  const auto parts = [&] { external::parts_of_image(folder_ / "root"); };
+  const auto parts = [&] { servers::parts_of_image(folder_ / "root"); };
   write_bytes(folder_ / "root/manifest.json", R"([{"Config": "../outside/victim", "Layers": []}])");
   EXPECT_THAT(parts, ThrowsMessage<ImageError>(HasSubstr("it lacks ../outside/victim")));
   write_bytes(folder_ / "root/manifest.json", R"([{"Config": 7}])");
   EXPECT_THAT(parts, ThrowsMessage<ImageError>(HasSubstr("invalid JSON")));
   write_bytes(folder_ / "root/config", image_config("null", "arm64"));
-  EXPECT_THAT([&] { external::read_image_config(folder_ / "root/config"); },
+  EXPECT_THAT([&] { servers::read_image_config(folder_ / "root/config"); },
               ThrowsMessage<ImageError>(HasSubstr("got one for linux/arm64")));
 }
 

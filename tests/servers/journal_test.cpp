@@ -1,5 +1,5 @@
 // The table of experiments, and the order in which a journal deals it. No program runs here.
-#include "sim/servers/search/journal.h"
+#include "sim/programs/servers/search/journal.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,11 +9,11 @@
 #include <set>
 
 #include "sim/check/temporal/point_pattern.h"
+#include "sim/programs/servers/search/experiments.h"
+#include "sim/programs/servers/search/promise_filter.h"
+#include "sim/programs/servers/search/swarm_experiments.h"
+#include "sim/programs/servers/search/variable_words.h"
 #include "sim/scenario/scenario_reader.h"
-#include "sim/servers/search/experiments.h"
-#include "sim/servers/search/promise_filter.h"
-#include "sim/servers/search/swarm_experiments.h"
-#include "sim/servers/search/variable_words.h"
 
 namespace seedbed::testing {
 namespace {
@@ -28,7 +28,7 @@ class Journals : public ::testing::Test {
   using Names = std::multiset<std::string>;
 
   Journals() {
-    using enum detail::Pilot::Context;
+    using enum servers::Pilot::Context;
     for (const auto context : {kFirstUse, kLoad, kAction, kRecovery}) {
       for (const char* name :
            {"write /data/a", "sync /data/a", "after sync /data/a", "reply 80", "log x", "assert y"})
@@ -45,7 +45,7 @@ class Journals : public ::testing::Test {
   void open(const std::string& keys, Shard shard = {}) {
     keys_ = keys;
     dealt_.clear();
-    journal_ = detail::make_journal(read(keys).scenario.value(), pilot_, shard);
+    journal_ = servers::make_journal(read(keys).scenario.value(), pilot_, shard);
   }
   /// Lets the next hands pass, and returns their entries, all of which the scenario must accept.
   std::string play(int hands) {
@@ -54,7 +54,7 @@ class Journals : public ::testing::Test {
     for (; hands > 0; --hands) {
       auto hand = journal_->deal(seed_ += stride_);
       if (hand.experiments.empty()) continue;
-      const auto drawn = detail::draw_experiments(scenario, {}, seed_, {}, hand.experiments);
+      const auto drawn = servers::draw_experiments(scenario, {}, seed_, {}, hand.experiments);
       const std::string list = fmt::format("[{}]", fmt::join(drawn.value().entries, ", "));
       for (const ScenarioError& error : read(keys_ + "\nduration: 900s\nchaos: " + list).errors)
         ADD_FAILURE() << error.text();
@@ -69,7 +69,7 @@ class Journals : public ::testing::Test {
   std::string entries(const std::string& keys, int hands) { return open(keys), play(hands); }
   std::size_t distinct() const { return std::set(dealt_.begin(), dealt_.end()).size(); }
 
-  detail::Pilot pilot_ = {.load = 4_s, .failover = 1_s, .boot = 1_s, .points = {}};
+  servers::Pilot pilot_ = {.load = 4_s, .failover = 1_s, .boot = 1_s, .points = {}};
   std::string keys_;
   std::unique_ptr<detail::ExperimentJournal> journal_;
   std::uint64_t seed_ = 0, stride_ = 1;
@@ -108,7 +108,7 @@ TEST(ExpectedLength, AddsDelaysAndAuditsButNotFaultsThatOverlap) {
        {std::pair{"{reset: n1}", 4_s},
         {"[{pause: n1, for: 8s..12s}, {at: 3s, sigterm: n2, for: 1s}]", 14_s},
         {"[{crash: n1, for: 1s}, audit, {at: 15s, reset: it}]", 24_s}})
-    EXPECT_EQ(detail::expected_length(detail::ExperimentStep::parse(steps)), length) << steps;
+    EXPECT_EQ(servers::expected_length(servers::ExperimentStep::parse(steps)), length) << steps;
 }
 
 TEST_F(Journals, CanDealEachRowOnceAndThenEnd) {
@@ -182,7 +182,8 @@ TEST_F(Journals, ARowThatDidNotStrikeIsDealtAgain) {
 
 TEST_F(Journals, APointWhoseRowsMissGetsRowsInAnotherContext) {
   open("nodes: 1");
-  const std::string point = detail::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
+  const std::string point =
+      servers::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
   const auto adds_rows = [&](const char* fault) {
     const std::size_t before = journal_->records().size();
     journal_->learn({"all servers", fault, Ending::kPassed, 1, 0, "", {point}});
@@ -202,7 +203,7 @@ TEST_F(Journals, ARandomScheduleBecomesARowOnlyIfItLeadsToOthers) {
   const auto hand = journal_->deal(4);
   for (const auto& [point, kept] : {std::pair{"request GET / to n1", 0U}, {"mkdir /data/b", 1U}}) {
     std::vector<ExperimentRecord> records = {{"random schedule", "[{ pause: n1, for: 1s }]"}};
-    records[0].discoveries = {detail::Discovery{point, {1}, false, 1, 1, 1_s, 9_s}.encode()};
+    records[0].discoveries = {servers::Discovery{point, {1}, false, 1, 1, 1_s, 9_s}.encode()};
     journal_->complete(hand, records);
     EXPECT_EQ(records.size(), kept) << point;
   }
@@ -212,12 +213,12 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
   open("nodes: 1");
   play(3);
   const std::string repair =
-      detail::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
+      servers::Discovery{"rename /data/b", {1}, true, 1, 1, 1_s, 9_s}.encode();
   journal_->learn({"all servers", "torn_write", Ending::kPassed, 1, 0, "", {repair}});
   journal_->learn({"log x", "sigkill", Ending::kFailed, 1});
   const std::string stored = encode_experiments(journal_->records());
 
-  pilot_.points.push_back({detail::Pilot::Context::kLoad, "", "log new", {1}, 2, 1_s, 500_ms});
+  pilot_.points.push_back({servers::Pilot::Context::kLoad, "", "log new", {1}, 2, 1_s, 500_ms});
   open("nodes: 1");
   journal_->inherit(decode_experiments(stored));
   play(1);
@@ -228,7 +229,7 @@ TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries
 
 TEST_F(Journals, AFailureAtADiscoveredFirstUseInAnOlderJournalComesFirst) {
   open("nodes: 1");
-  const std::string point = detail::Discovery{"mkdir /data/b", {1}, false, 0, 1, {}, 1_s}.encode();
+  const std::string point = servers::Discovery{"mkdir /data/b", {1}, false, 0, 1, {}, 1_s}.encode();
   const ExperimentRecord old[] = {{"all servers", "crash", Ending::kPassed, 1, 0, "", {point}},
                                   {"first use: mkdir /data/b", "crash", Ending::kFailed, 1}};
   journal_->inherit(old);
@@ -239,7 +240,8 @@ TEST_F(Journals, AFailureAtADiscoveredFirstUseInAnOlderJournalComesFirst) {
 }
 
 TEST_F(Journals, EachTryChoosesItsConditions) {
-  pilot_.points = {{detail::Pilot::Context::kAction, "backup", "write /data/a", {1}, 41, 1_s, 1_s}};
+  pilot_.points = {
+      {servers::Pilot::Context::kAction, "backup", "write /data/a", {1}, 41, 1_s, 1_s}};
   EXPECT_THAT(entries("nodes: 1", 30),
               AllOf(HasSubstr("occurrence: 1,"), HasSubstr("occurrence: 41,"),
                     HasSubstr("occurrence: 1..41,"), HasSubstr("pause: clients"),
@@ -249,7 +251,7 @@ TEST_F(Journals, EachTryChoosesItsConditions) {
 TEST_F(Journals, ThePromiseCountsTheServersThatFailTogether) {
   const auto allows = [](const std::string& promise, const char* steps) {
     const Scenario s = read("nodes: 3\npromise: { " + promise + " }").scenario.value();
-    return detail::why_beyond_promise(s, detail::ExperimentStep::parse(steps)).empty();
+    return servers::why_beyond_promise(s, servers::ExperimentStep::parse(steps)).empty();
   };
   for (const char* steps : {"[{crash: n1}, {pause: n1}]", "[{crash: random}, {stop: it}]",
                             "[{crash: n1}, audit, {crash: n2}]", "[{pause: clients}, {stop: n2}]",
@@ -271,20 +273,20 @@ TEST_F(Journals, AnInterruptedActionRunsAgainBeforeTheSecondRestart) {
 }
 
 TEST(VariableWords, DifferBetweenTwoRecordingsAndHideNoOtherName) {
-  const auto parts = detail::variable_parts(
+  const auto parts = servers::variable_parts(
       {"write /data/log", "write /data/tmpqwertz", "sync /data/a/.tmp-ab_*/x", "sync /data/b/late"},
       {"write /data/log", "write /data/tmpasdfgh", "sync /data/a/.tmp-couvoyxn/x"});
   EXPECT_THAT(parts, ::testing::UnorderedElementsAre("/tmp**", "/.tmp-**"));
-  EXPECT_EQ(detail::generalized("unlink /data/c/.tmp-*/y @ f", parts),
+  EXPECT_EQ(servers::generalized("unlink /data/c/.tmp-*/y @ f", parts),
             "unlink /data/c/.tmp-**/y @ f");
 }
 
 TEST(VariableWords, ARandomNameMayContainHyphens) {
-  const auto parts = detail::variable_parts(
+  const auto parts = servers::variable_parts(
       {"sync /data/log", "sync /data/up/*", "sync /data/up/*-Kq-*", "sync /data/up/xY-*"},
       {"sync /data/log", "sync /data/up/*", "sync /data/up/-*-Zb", "sync /data/up/Tr-*-*"});
   for (const char* name : {"*", "*-Kq-*", "-ab-", "w-*-*-v"})
-    EXPECT_EQ(detail::generalized(fmt::format("sync /data/up/{}", name), parts),
+    EXPECT_EQ(servers::generalized(fmt::format("sync /data/up/{}", name), parts),
               "sync /data/up/**");
   EXPECT_TRUE(matches_point("^sync /**-old.**$", "sync /a-b-old.c-d"));
   EXPECT_FALSE(matches_point("^sync /**-old$", "sync /old"));
@@ -292,14 +294,14 @@ TEST(VariableWords, ARandomNameMayContainHyphens) {
 }
 
 TEST(VariableWords, TheExtensionTellsARandomNameFromAFixedOne) {
-  const auto parts = detail::variable_parts({"sync /data/log", "sync /data/-mxojw.tmp"},
-                                            {"sync /data/log", "sync /data/qr-vu.tmp"});
-  EXPECT_EQ(detail::generalized("sync /data/_ab-.tmp", parts), "sync /data/**.tmp");
-  EXPECT_EQ(detail::generalized("sync /data/log", parts), "sync /data/log");
+  const auto parts = servers::variable_parts({"sync /data/log", "sync /data/-mxojw.tmp"},
+                                             {"sync /data/log", "sync /data/qr-vu.tmp"});
+  EXPECT_EQ(servers::generalized("sync /data/_ab-.tmp", parts), "sync /data/**.tmp");
+  EXPECT_EQ(servers::generalized("sync /data/log", parts), "sync /data/log");
 }
 
 TEST(VariableWords, LaterNamesShareAPatternUnlessTheyRecur) {
-  detail::LaterFileNames names;
+  servers::LaterFileNames names;
   names.add_fixed("write /data/log");
   for (const auto& [file, wanted] : {std::pair{"tmpqwertz", "tmpqwertz"},
                                      {"tmpasdfgh", "tmp**"},

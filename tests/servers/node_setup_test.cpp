@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "sim/tracer/installation.h"
-#include "sim/tracer/kernel/kernel.h"
-#include "sim/tracer/real_node.h"
+#include "sim/programs/tracer/installation.h"
+#include "sim/programs/tracer/kernel/kernel.h"
+#include "sim/programs/tracer/real_node.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"
@@ -21,7 +21,7 @@ using ::testing::Not;
 TEST(NodeSetup, AnInstallationRunsOncePerProcess) {
   SEEDBED_NEEDS("sh");
   const auto install = [](std::uint64_t seed) {
-    return external::install({.seed = seed}, {.command = {"/bin/sh", "-c", ">a"}, .seed = seed});
+    return tracer::install({.seed = seed}, {.command = {"/bin/sh", "-c", ">a"}, .seed = seed});
   };
   EXPECT_NE(install(1)->disk, nullptr);
   EXPECT_EQ(install(1), install(2));
@@ -30,14 +30,14 @@ TEST(NodeSetup, AnInstallationRunsOncePerProcess) {
 TEST(NodeSetup, ACachedNodeRunsNoProgramUntilItsInputsDiffer) {
   SEEDBED_NEEDS("sh");
   const TemporaryFolder folder;
-  const external::TurnCache cache;
+  const tracer::TurnCache cache;
   const std::string witness = folder / "starts";
   const auto answer_to = [&](const std::string& line) {
-    external::RealNode node({.writable = {witness}});
+    tracer::RealNode node({.writable = {witness}});
     node.start({.command = {"/bin/sh", "-c", "echo >>" + witness + "; read a; echo got $a"}}, {});
     node.write_stdin(line + "\n");
     node.run({});
-    node.run({{external::kSecond, external::kSecond}});
+    node.run({{os::kSecond, os::kSecond}});
     return node.take_lines().at(0);
   };
   EXPECT_EQ(answer_to("one"), "got one");
@@ -53,11 +53,11 @@ TEST(PrivateAddresses, TheProcessesAreInAnEmptyNetworkNamespace) {
     GTEST_SKIP() << "this host does not permit network namespaces";
   }
   const TemporaryFolder folder;
-  external::Machine machine({.ip = 0x0a000101}, folder / "machine");
-  const auto program = external::traced_program(
+  tracer::Machine machine({.ip = 0x0a000101}, folder / "machine");
+  const auto program = tracer::traced_program(
       {.command = {"/bin/sh", "-c", "sleep 99 & wait"}, .machine = &machine});
   program->start({});
-  const auto& processes = static_cast<external::Kernel&>(*program).processes();
+  const auto& processes = static_cast<tracer::Kernel&>(*program).processes();
   ASSERT_EQ(processes.size(), 2U);
   for (const auto& [number, process] : processes) {
     const std::string proc = "/proc/" + std::to_string(process.id);

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "sim/base/rng.h"
-#include "sim/servers/node/sdk_reader.h"
-#include "sim/tracer/machine/python_assertions.h"
+#include "sim/programs/servers/node/sdk_reader.h"
+#include "sim/programs/tracer/machine/python_assertions.h"
 
 namespace seedbed::testing {
 namespace {
@@ -17,7 +17,7 @@ using ::testing::IsEmpty;
 std::vector<std::string> declared_in(const std::string& source) {
   std::vector<std::string> messages;
   for (const servers::SdkRecord& record :
-       servers::SdkReader().read(external::python_declarations(source))) {
+       servers::SdkReader().read(tracer::python_declarations(source))) {
     const auto& assertion = std::get<servers::SdkAssertion>(record);
     EXPECT_TRUE(assertion.must_hit && !assertion.is_hit);
     messages.push_back(assertion.message);

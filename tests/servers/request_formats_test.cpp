@@ -3,8 +3,8 @@
 #include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
-#include "sim/servers/conversation/json_path.h"
-#include "sim/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/json_path.h"
+#include "sim/programs/servers/conversation/script.h"
 
 namespace seedbed::conversation {
 namespace {

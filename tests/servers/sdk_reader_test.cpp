@@ -1,4 +1,4 @@
-#include "sim/servers/node/sdk_reader.h"
+#include "sim/programs/servers/node/sdk_reader.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/check/temporal/point_pattern.h"
-#include "sim/servers/search/known_points.h"
+#include "sim/programs/servers/search/known_points.h"
 
 namespace seedbed::testing {
 namespace {
@@ -18,7 +18,7 @@ TEST(PointPatterns, ACallerIsAWholeFunctionOrFrame) {
 }
 
 TEST(KnownStacks, AreNamedByANewFunctionOrElseByANewFrame) {
-  detail::KnownPoints known;
+  servers::KnownPoints known;
   const auto learn = [&](const std::string& point) {
     const auto novelty = known.novelty_of(point, false);
     known.add(point, false);

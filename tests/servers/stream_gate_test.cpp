@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/tracer/net/stream_gate.h"
+#include "sim/programs/tracer/net/stream_gate.h"
 
 namespace seedbed::testing {
 namespace {
@@ -16,7 +16,7 @@ TEST(StreamGate, LetsOtherStreamsOvertakeWhereverTheBytesAreCut) {
                     other = frame(1, 3) + frame(0, 3);
   const std::string sent = start + frame(0, 1) + other, expected = start + other + frame(0, 1);
   for (std::size_t cut = 0; cut < sent.size(); ++cut) {
-    external::StreamGate gate;
+    tracer::StreamGate gate;
     gate.hold(1);
     std::string passed = gate.pass(sent.substr(0, cut));
     passed += gate.pass(sent.substr(cut, sent.size() - 1 - cut));

@@ -5,18 +5,18 @@
 
 #include <cstdlib>
 
-#include "sim/tracer/environment.h"
-#include "sim/tracer/running_program.h"
+#include "sim/programs/tracer/environment.h"
+#include "sim/programs/tracer/running_program.h"
 
 namespace seedbed::testing {
 
 /// "" if programs can be traced here; else why not.
 inline std::string why_no_programs() {
   try {
-    external::traced_program(
-        {.command = {"true"}, .environment = external::environment(), .directory = "/"})
+    tracer::traced_program(
+        {.command = {"true"}, .environment = tracer::environment(), .directory = "/"})
         ->start({});
-  } catch (const external::NotTraceable& refused) {
+  } catch (const os::NotTraceable& refused) {
     return refused.what();
   }
   return "";

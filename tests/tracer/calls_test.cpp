@@ -7,7 +7,7 @@
 
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::ElementsAre;
@@ -21,7 +21,7 @@ class SystemCalls : public ::testing::Test {
   std::string what_is_not_simulated(const std::string& code) {
     try {
       driver_.python(code);
-    } catch (const NotSimulated& gap) {
+    } catch (const os::NotSimulated& gap) {
       return gap.what();
     }
     return "";
@@ -84,9 +84,9 @@ TEST_F(SystemCalls, SystemVObjectsBelongToTheirNode) {
 TEST_F(SystemCalls, GapsAreRecordedAndLeaveTheProgramsOwnErrorAlone) {
   driver_.probe("calls", {"fail_after_gaps"});
   EXPECT_THAT(driver_.node.incidents().gaps,
-              ::testing::IsSupersetOf({Gap{Gap::Kind::kRefusedCall, "io_uring_setup"},
-                                       Gap{Gap::Kind::kIgnoredOption, "TCP_DEFER_ACCEPT"},
-                                       Gap{Gap::Kind::kMissingFile, "/proc/PID/pagemap"}}));
+              ::testing::IsSupersetOf({os::Gap{os::Gap::Kind::kRefusedCall, "io_uring_setup"},
+                                       os::Gap{os::Gap::Kind::kIgnoredOption, "TCP_DEFER_ACCEPT"},
+                                       os::Gap{os::Gap::Kind::kMissingFile, "/proc/PID/pagemap"}}));
   EXPECT_EQ(driver_.node.end(), "ended by itself with exit code 1");
   EXPECT_EQ(driver_.node.log_tail().back(), "AssertionError: no ring");
 }
@@ -99,10 +99,10 @@ TEST_F(SystemCalls, ARefusalThatTheLibraryWorksAroundIsNoGap) {
 
 TEST_F(SystemCalls, EveryOtherRefusalIsAGap) {
   driver_.probe("calls", {"insist_on_newer_calls"});
-  constexpr Gap::Kind kRefused = Gap::Kind::kRefusedCall;
+  constexpr os::Gap::Kind kRefused = os::Gap::Kind::kRefusedCall;
   EXPECT_THAT(driver_.node.incidents().gaps,
-              ElementsAre(Gap{kRefused, "clone3"}, Gap{kRefused, "fchmodat2"},
-                          Gap{kRefused, "rseq"}, Gap{kRefused, "unshare"}));
+              ElementsAre(os::Gap{kRefused, "clone3"}, os::Gap{kRefused, "fchmodat2"},
+                          os::Gap{kRefused, "rseq"}, os::Gap{kRefused, "unshare"}));
 }
 
 TEST_F(SystemCalls, TheLogOfATurnSurvivesACallThatIsNotSimulated) {
@@ -154,4 +154,4 @@ TEST_F(SystemCalls, APeerSeesAKillButNotAPowerFailure) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -17,13 +17,13 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/os/descriptor.h"
-#include "sim/tracer/ptrace/pinning.h"
+#include "sim/base/os/descriptor.h"
+#include "sim/programs/tracer/ptrace/pinning.h"
 #include "tests/cli/waiting.h"
 #include "tests/support/temporary_folder.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::ElementsAre;
@@ -33,7 +33,7 @@ class Containment : public ::testing::Test {
  protected:
   void SetUp() override { SEEDBED_NEEDS("python3"); }
 
-  static bool has_input(const Descriptor& file) {
+  static bool has_input(const os::Descriptor& file) {
     pollfd ready = {*file, POLLIN, 0};
     return poll(&ready, 1, 0) != 0;
   }
@@ -48,9 +48,9 @@ class Containment : public ::testing::Test {
 
 TEST_F(Containment, NoSocketReachesAListenerOfTheHost) {
   const testing::TemporaryFolder folder;
-  const Descriptor tcp(socket(AF_INET, SOCK_STREAM, 0)), udp(socket(AF_INET, SOCK_DGRAM, 0));
-  const Descriptor local(socket(AF_UNIX, SOCK_STREAM, 0));
-  const auto port_of = [](const Descriptor& file) {
+  const os::Descriptor tcp(socket(AF_INET, SOCK_STREAM, 0)), udp(socket(AF_INET, SOCK_DGRAM, 0));
+  const os::Descriptor local(socket(AF_UNIX, SOCK_STREAM, 0));
+  const auto port_of = [](const os::Descriptor& file) {
     sockaddr_in at = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
     socklen_t size = sizeof at;
     EXPECT_EQ(bind(*file, reinterpret_cast<sockaddr*>(&at), size), 0);
@@ -58,7 +58,7 @@ TEST_F(Containment, NoSocketReachesAListenerOfTheHost) {
     return std::to_string(ntohs(at.sin_port));
   };
   const std::string tcp_port = port_of(tcp), udp_port = port_of(udp);
-  const sockaddr_un path = unix_address(folder / "s");
+  const sockaddr_un path = os::unix_address(folder / "s");
   ASSERT_EQ(bind(*local, reinterpret_cast<const sockaddr*>(&path), sizeof path), 0);
   ASSERT_EQ(listen(*tcp, 1) + listen(*local, 1), 0);
   EXPECT_THAT(driver_.probe("containment", {"connect", tcp_port, udp_port, folder / "s"}),
@@ -150,5 +150,5 @@ TEST(Pinning, UsesOneAllowedCpuAndRestoresTheOthers) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer
 #endif

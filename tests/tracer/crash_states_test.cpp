@@ -10,12 +10,12 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
-#include "sim/tracer/crash_states/plans.h"
-#include "sim/tracer/crash_states/random_crash.h"
-#include "sim/tracer/recorded_command.h"
+#include "sim/programs/tracer/crash_states/plans.h"
+#include "sim/programs/tracer/crash_states/random_crash.h"
+#include "sim/programs/tracer/recorded_command.h"
 #include "tests/support/paths.h"
 
-namespace seedbed::external::crash {
+namespace seedbed::tracer::crash {
 namespace {
 
 using Files = std::map<std::string, std::string>;
@@ -233,4 +233,4 @@ TEST(CrashStates, RandomCallsLeaveWhatTheKernelHas) {
 }
 
 }  // namespace
-}  // namespace seedbed::external::crash
+}  // namespace seedbed::tracer::crash

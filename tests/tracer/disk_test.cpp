@@ -11,7 +11,7 @@
 
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::ElementsAre;
@@ -334,4 +334,4 @@ TEST_F(RealDisk, ACopyHasItsOwnFilesAndProcesses) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -9,7 +9,7 @@
 #include "sim/base/hash.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 struct LedgerMode {
@@ -62,7 +62,8 @@ class Durability : public ::testing::TestWithParam<LedgerMode> {
     for (node.start(driver_.options, now); waits-- > 0 && node.alive(); node.run(now)) {
       for (const auto& sync : node.take_syncs())
         node.persist(sync.number), node.synced(sync.number);
-      if (node.wakes() != kNever) now.time = now.clocks.wall = now.clocks.monotonic = node.wakes();
+      if (node.wakes() != os::kNever)
+        now.time = now.clocks.wall = now.clocks.monotonic = node.wakes();
     }
   }
 
@@ -138,4 +139,4 @@ INSTANTIATE_TEST_SUITE_P(, DurabilityControl, unsynced_ledgers(),
                          ::testing::PrintToStringParamName());
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

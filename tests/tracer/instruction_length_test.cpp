@@ -1,8 +1,8 @@
-#include "sim/tracer/stacks/instruction_length.h"
+#include "sim/programs/tracer/stacks/instruction_length.h"
 
 #include <gtest/gtest.h>
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using namespace std::string_view_literals;
@@ -32,4 +32,4 @@ TEST(InstructionLength, EndsWhereTheInstructionEnds) {
 TEST(InstructionLength, DoesNotGuess) { EXPECT_EQ(instruction_length("\xc5\xf8\x77"), 0U); }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -17,7 +17,7 @@
 #include "tests/support/temporary_folder.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 class LikeLinux : public ::testing::Test {
@@ -111,4 +111,4 @@ TEST_F(LikeLinux, AtMostTenDifferencesAreAccepted) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/tracer/environment.h"
-#include "sim/tracer/real_node.h"
+#include "sim/programs/tracer/environment.h"
+#include "sim/programs/tracer/real_node.h"
 #include "tests/support/paths.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"
@@ -29,7 +29,7 @@ class NodeDriver {
  public:
   using Lines = std::vector<std::string>;
 
-  explicit NodeDriver(external::MachineOptions machine = {})
+  explicit NodeDriver(tracer::MachineOptions machine = {})
       : node(with_probes(std::move(machine))) {}
 
   /// Starts a program and returns its output once it waits for nothing but input.
@@ -51,7 +51,7 @@ class NodeDriver {
       const auto syncs = node.take_syncs();
       for (const auto& sync : syncs) node.persist(sync.number), node.synced(sync.number);
       if (!syncs.empty()) continue;
-      if (node.program_wakes() == external::kNever) return node.take_lines();
+      if (node.program_wakes() == os::kNever) return node.take_lines();
       now.time = now.clocks.wall = now.clocks.monotonic = std::max(now.time + 1, node.wakes());
     }
   }
@@ -59,12 +59,12 @@ class NodeDriver {
     node.lose_power(now.time, bits, torn);
   }
 
-  external::RealNode node;
-  external::RealNode::Moment now;
-  external::ProgramOptions options = {.command = {}, .environment = external::environment()};
+  tracer::RealNode node;
+  tracer::RealNode::Moment now;
+  tracer::ProgramOptions options = {.command = {}, .environment = tracer::environment()};
 
  private:
-  static external::MachineOptions with_probes(external::MachineOptions machine) {
+  static tracer::MachineOptions with_probes(tracer::MachineOptions machine) {
     machine.scenario = source_dir() + "/tests/tracer/probes";
     return machine;
   }

@@ -7,13 +7,13 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/os/scratch.h"
-#include "sim/tracer/crash_states/node_disk.h"
-#include "sim/tracer/machine/disk_folder.h"
-#include "sim/tracer/machine/machine.h"
+#include "sim/base/os/scratch.h"
+#include "sim/programs/tracer/crash_states/node_disk.h"
+#include "sim/programs/tracer/machine/disk_folder.h"
+#include "sim/programs/tracer/machine/machine.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 class DiskFolders : public ::testing::Test {
@@ -66,7 +66,7 @@ TEST_F(DiskFolders, AFullDiskAppliesToThem) {
 TEST_F(DiskFolders, SomeCannotBeOnTheDisk) {
   for (const char* folder : {"", "var/lib", "/", "/etc", "/var/../proc/x", "/dev/shm", "/sys"}) {
     EXPECT_NE(disk_folder_problem(folder), "") << folder;
-    EXPECT_THROW(Machine({.disk = {folder}}, new_name("n1")), std::invalid_argument);
+    EXPECT_THROW(Machine({.disk = {folder}}, os::new_name("n1")), std::invalid_argument);
   }
   for (const char* folder : {"/etc/app", "/process", "/data/db", "/tmp"}) {
     EXPECT_EQ(disk_folder_problem(folder), "") << folder;
@@ -82,7 +82,7 @@ std::string run_on(Machine& machine, const std::string& script) {
 }
 
 TEST_F(DiskFolders, AnImageRestoresTheDiskDurablyOnAnotherMachine) {
-  Machine source({.disk = folders_}, new_name("n1"));
+  Machine source({.disk = folders_}, os::new_name("n1"));
   run_on(source, R"(mkdir d; echo text > d/f; chmod 400 d/f; ln d/f /usr/include/hard; mkfifo pipe
 ln -s /usr/include/hard soft; truncate -s 1G sparse; echo end >> sparse; chmod 500 d
 echo temporary > /tmp/t)");
@@ -94,7 +94,8 @@ echo temporary > /tmp/t)");
   }
   EXPECT_LT(bytes, 4U << 20);
 
-  Machine copy({.disk = folders_}, new_name("n2")), twin({.disk = folders_}, new_name("n3"));
+  Machine copy({.disk = folders_}, os::new_name("n2")),
+      twin({.disk = folders_}, os::new_name("n3"));
   run_on(copy, "echo replaced > old");
   copy.load_disk(image);
   crash::NodeDisk disk(copy);
@@ -107,13 +108,13 @@ echo temporary > /tmp/t)");
             "d/f -r-------- 2 5\npipe prw-r--r-- 1 0\nsparse -rw-r--r-- 1 1073741828\ndr-x------\n"
             "text\nend\n/data: d pipe soft sparse /tmp: seedbed-test\n");
 
-  Machine fresh({.disk = folders_}, new_name("n4"));
+  Machine fresh({.disk = folders_}, os::new_name("n4"));
   twin.load_disk(image);
   fresh.load_disk(image);
   const std::string identities = "stat -c '%i %Y' /data/*";
   EXPECT_EQ(run_on(twin, identities), run_on(fresh, identities));
-  EXPECT_THROW(Machine({}, new_name("n5")).load_disk(image), std::invalid_argument);
+  EXPECT_THROW(Machine({}, os::new_name("n5")).load_disk(image), std::invalid_argument);
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -5,11 +5,11 @@
 
 #include <filesystem>
 
-#include "sim/os/scratch.h"
-#include "sim/tracer/machine/machine.h"
+#include "sim/base/os/scratch.h"
+#include "sim/programs/tracer/machine/machine.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 class Proc : public ::testing::Test {
@@ -125,12 +125,12 @@ TEST_F(Proc, EachNodeHasItsOwnIdentityAndIsNoContainer) {
 TEST_F(Proc, OnlyAFileThatLinuxMayHaveIsAGap) {
   driver_.shell("cat /proc/77/stat /proc/self/fd/99 /proc/xen /proc/self/pagemap /sys/power/state");
   EXPECT_THAT(driver_.node.incidents().gaps,
-              ::testing::ElementsAre(Gap{Gap::Kind::kMissingFile, "/proc/PID/pagemap"},
-                                     Gap{Gap::Kind::kMissingFile, "/sys/power/state"}));
+              ::testing::ElementsAre(os::Gap{os::Gap::Kind::kMissingFile, "/proc/PID/pagemap"},
+                                     os::Gap{os::Gap::Kind::kMissingFile, "/sys/power/state"}));
 }
 
 TEST_F(Proc, RealFilesExistOnlyForWhatIsUsed) {
-  const Machine machine({}, new_name("n1"));
+  const Machine machine({}, os::new_name("n1"));
   for (const char* folder : {"/proc", "/sys", "/etc"}) {
     EXPECT_FALSE(std::filesystem::exists(machine.root() + folder));
   }
@@ -165,4 +165,4 @@ TEST_F(Proc, PsutilWorks) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -14,12 +14,12 @@
 #include <iterator>
 #include <sstream>
 
-#include "sim/tracer/kernel/kernel.h"
+#include "sim/programs/tracer/kernel/kernel.h"
 #include "tests/support/paths.h"
 #include "tests/support/programs.h"
 #include "tests/support/temporary_folder.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::HasSubstr;
@@ -49,7 +49,7 @@ TEST_F(ProgramTest, AnswersWhatItIsGivenAndThenRests) {
   const auto cat = traced_program(options({"cat"}));
   cat->start({});
   EXPECT_EQ(cat->take_output(), "");
-  EXPECT_EQ(cat->wakes(), kNever);
+  EXPECT_EQ(cat->wakes(), os::kNever);
   cat->write_stdin("one\n");
   EXPECT_EQ(cat->take_output(), "") << "nobody lets it run";
   cat->run({1, 1});
@@ -80,7 +80,7 @@ TEST_F(ProgramTest, SleepsInSimulatedTimeAfterItHasWaitedForAChild) {
 std::string what_it_says(const ProgramOptions& options) {
   const auto program = traced_program(options);
   program->start({});
-  while (program->wakes() != kNever) program->run({program->wakes(), program->wakes()});
+  while (program->wakes() != os::kNever) program->run({program->wakes(), program->wakes()});
   return program->take_output();
 }
 
@@ -103,11 +103,11 @@ TEST_F(ProgramTest, ItsSyncsTakeAsLongAsSomebodySays) {
   ASSERT_EQ(syncs.size(), 1);
   EXPECT_EQ(program->take_output(), "");
   program->synced(syncs[0], 0);
-  program->run({kSecond, kSecond});
+  program->run({os::kSecond, os::kSecond});
   EXPECT_EQ(program->take_output(), "synced\n");
   ASSERT_EQ(syncs.size(), 2);
   program->synced(syncs[1], EIO);
-  program->run({kSecond, kSecond});
+  program->run({os::kSecond, os::kSecond});
   EXPECT_EQ(program->take_output(), "Input/output error\n");
 }
 
@@ -119,12 +119,12 @@ TEST_F(ProgramTest, ThatIsNotThereSaysSo) {
       {
         try {
           missing->start({});
-        } catch (const ProgramFailed& failed) {
+        } catch (const os::ProgramFailed& failed) {
           EXPECT_THAT(failed.what(), HasSubstr("./no-such-program: not found"));
           throw;
         }
       },
-      ProgramFailed);
+      os::ProgramFailed);
 }
 
 TEST_F(ProgramTest, ThatEndsTellsHow) {
@@ -140,7 +140,7 @@ void expect_failure(const ProgramOptions& options, const std::string& what) {
   try {
     program->start({});
     FAIL() << "it came to rest";
-  } catch (const ProgramFailed& failed) {
+  } catch (const os::ProgramFailed& failed) {
     EXPECT_THAT(failed.what(), HasSubstr(what));
   }
 }
@@ -163,7 +163,7 @@ TEST_F(ProgramTest, ThatPollsAFileLetsTimePass) {
   program->write_stdin("go\n");
   program->run({1, 1});
   EXPECT_TRUE(program->alive());
-  EXPECT_LT(program->wakes(), 10 * kMillisecond);
+  EXPECT_LT(program->wakes(), 10 * os::kMillisecond);
 }
 
 TEST_F(ProgramTest, ThatWritesWithoutEndIsGivenUp) {
@@ -200,7 +200,7 @@ TEST_F(ProgramTest, ThatForksWithoutEndIsGivenUpAndLeavesNobodyBehind) {
   pid_t group = 0;
   {
     const auto program = traced_program(options);
-    EXPECT_THROW(program->start({}), ProgramFailed);
+    EXPECT_THROW(program->start({}), os::ProgramFailed);
     group = dynamic_cast<Kernel&>(*program).first_process();
     EXPECT_EQ(living_in(group), 20) << "they are there as long as the program is";
   }
@@ -228,5 +228,5 @@ TEST_F(ProgramTest, IsNotLetOut) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer
 #endif

@@ -1,5 +1,5 @@
 // Seedbed removes the temporary folders of its dead processes, and nothing else.
-#include "sim/os/scratch.h"
+#include "sim/base/os/scratch.h"
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -10,7 +10,7 @@
 
 #include "tests/support/temporary_folder.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 class Scratch : public ::testing::Test {
@@ -19,7 +19,7 @@ class Scratch : public ::testing::Test {
   std::filesystem::path abandon() const {
     const pid_t child = fork();
     if (child == 0) {
-      std::ofstream(own_folder(parent_ / "") + "/data") << "of a node";
+      std::ofstream(os::own_folder(parent_ / "") + "/data") << "of a node";
       _exit(0);
     }
     waitpid(child, nullptr, 0);
@@ -31,13 +31,13 @@ class Scratch : public ::testing::Test {
 
 TEST_F(Scratch, AnAbandonedFolderIsRemoved) {
   ASSERT_TRUE(std::filesystem::exists(abandon() / "data"));
-  remove_abandoned_folders(parent_ / "");
+  os::remove_abandoned_folders(parent_ / "");
   EXPECT_TRUE(std::filesystem::is_empty(parent_ / ""));
 }
 
 TEST_F(Scratch, AFolderInUseStays) {
-  const std::string folder = own_folder(parent_ / "");
-  remove_abandoned_folders(parent_ / "");
+  const std::string folder = os::own_folder(parent_ / "");
+  os::remove_abandoned_folders(parent_ / "");
   EXPECT_TRUE(std::filesystem::exists(folder));
 }
 
@@ -52,11 +52,11 @@ TEST_F(Scratch, FilesOfTheUserStayWhateverTheirNames) {
   const char* const kept[] = {"seedbed-run-20261225.html", "seedbed-runs-abcdef",
                               "seedbed-run-2026-12-25/data", "seedbed-runs-Ab12Cd/data"};
   for (const char* name : kept) std::ofstream(parent_ / name) << "keep";
-  own_folder(parent_ / "");
+  os::own_folder(parent_ / "");
   for (const char* name : kept) EXPECT_TRUE(fs::exists(parent_ / name)) << name;
   EXPECT_TRUE(fs::exists(parent_ / "seedbed-runs-copied/data"));
   EXPECT_TRUE(fs::exists(abandoned / "data")) << "through the link";
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

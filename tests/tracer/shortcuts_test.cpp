@@ -6,10 +6,10 @@
 
 #include <fstream>
 
-#include "sim/os/costs.h"
+#include "sim/programs/os/costs.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::ElementsAre;
@@ -25,8 +25,8 @@ class Shortcuts : public ::testing::TestWithParam<const char*> {
     std::ofstream(project_ / "app/file") << "abc";
     std::filesystem::copy(testing::source_dir() + "/tests/tracer/probes/shortcuts.py",
                           project_ / "app");
-    Costs::begin();
-    Costs::of_this_thread()->shortcuts.clear();
+    os::Costs::begin();
+    os::Costs::of_this_thread()->shortcuts.clear();
   }
 
   /// Runs functions of probes/shortcuts.py on one machine, with a power failure after each.
@@ -40,7 +40,8 @@ class Shortcuts : public ::testing::TestWithParam<const char*> {
         std::ranges::copy(driver.run({"python3", "-S", "-u", "/project/shortcuts.py", probe}),
                           std::back_inserter(outputs[is_logged]));
         EXPECT_EQ(driver.node.ended(), 0) << ::testing::PrintToString(driver.node.take_log());
-        for (const auto& [call, count] : Costs::of_this_thread()->shortcuts) taken_[call] += count;
+        for (const auto& [call, count] : os::Costs::of_this_thread()->shortcuts)
+          taken_[call] += count;
         driver.lose_power();
       }
     }
@@ -97,4 +98,4 @@ TEST_P(Shortcuts, ChangeNeitherTheOrderOfThreadsNorTheTime) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

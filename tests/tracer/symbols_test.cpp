@@ -1,5 +1,5 @@
 // The names of functions in stacks.
-#include "sim/tracer/stacks/symbols.h"
+#include "sim/programs/tracer/stacks/symbols.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 
 #include "sim/base/rng.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 TEST(Symbols, NamesLeaveOutWhatVariesBetweenBuilds) {
@@ -45,4 +45,4 @@ TEST(Symbols, ADamagedFileYieldsOnlyNamesThatNeedNoQuotes) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -12,10 +12,10 @@
 #include <set>
 #include <sstream>
 
-#include "sim/tracer/syscalls/syscall.h"
+#include "sim/programs/tracer/syscalls/syscall.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 std::string text_of_file(const std::filesystem::path& path) {
@@ -66,7 +66,7 @@ TEST(SyscallTable, HasOneRowPerCall) {
 }
 
 TEST(SyscallTable, IsListedInTheManual) {
-  const std::string path = testing::source_dir() + "/sim/tracer/calls.md";
+  const std::string path = testing::source_dir() + "/sim/programs/tracer/calls.md";
   if (std::getenv("SEEDBED_REWRITE") != nullptr) std::ofstream(path) << list_of_calls();
   EXPECT_EQ(text_of_file(path), list_of_calls()) << "set SEEDBED_REWRITE=1 to update it";
 }
@@ -75,7 +75,7 @@ TEST(SyscallTable, OnlyOneFolderNamesARegister) {
   const std::regex name(
       R"(\b(orig_rax|r[acd]x|r[sd]i|r[is]p|r8|r9|r10|user_regs_struct|PTRACE_\w+)\b)");
   std::set<std::string> folders;
-  const std::filesystem::path root = testing::source_dir() + "/sim/tracer";
+  const std::filesystem::path root = testing::source_dir() + "/sim/programs/tracer";
   for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
     const bool is_source = entry.path().extension() == ".h" || entry.path().extension() == ".cpp";
     if (is_source && std::regex_search(text_of_file(entry.path()), name)) {
@@ -99,5 +99,5 @@ TEST(SyscallLog, ShowsArgumentsAndResultsAndChangesNothing) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer
 #endif

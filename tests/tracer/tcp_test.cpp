@@ -8,10 +8,10 @@
 #include <memory>
 
 #include "sim/base/rng.h"
-#include "sim/tracer/net/network.h"
+#include "sim/programs/tracer/net/network.h"
 #include "tests/support/temporary_folder.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 constexpr std::uint32_t kClient = 0x7f000101, kServer = 0x7f000102;
@@ -48,12 +48,12 @@ class TcpLink {
     return socket;
   }
 
-  void pass(Nanoseconds duration) {
-    for (const Nanoseconds end = now_ + duration; now_ < end;) step(end);
+  void pass(os::Nanoseconds duration) {
+    for (const os::Nanoseconds end = now_ + duration; now_ < end;) step(end);
   }
   /// Returns how long it takes until the socket has an error.
-  Nanoseconds time_to_fail(TcpSocket& socket) {
-    const Nanoseconds start = now_, end = now_ + 10'000 * kSecond;
+  os::Nanoseconds time_to_fail(TcpSocket& socket) {
+    const os::Nanoseconds start = now_, end = now_ + 10'000 * os::kSecond;
     while ((socket.events() & POLLERR) == 0 && now_ < end) step(end);
     return now_ - start;
   }
@@ -62,7 +62,7 @@ class TcpLink {
   std::vector<ip::Packet> sent;
 
  private:
-  void step(Nanoseconds next) {
+  void step(os::Nanoseconds next) {
     for (auto& [ip, network] : machines_) {
       network->flush();
       for (const ip::Packet& packet : network->take()) transmit(packet);
@@ -83,16 +83,16 @@ class TcpLink {
     };
     for (int copies = happens(20) ? 2 : 1; copies > 0; --copies) {
       if (is_cut || happens(10)) continue;
-      in_flight_.emplace(now_ + (happens(20) ? 500 : 1) * kMillisecond, packet);
+      in_flight_.emplace(now_ + (happens(20) ? 500 : 1) * os::kMillisecond, packet);
     }
   }
 
   testing::TemporaryFolder folder_;
   std::uint64_t seed_, draws_ = 0;
   std::uint32_t boots_ = 0;
-  Nanoseconds now_ = 0;
+  os::Nanoseconds now_ = 0;
   std::map<std::uint32_t, std::unique_ptr<Network>> machines_;
-  std::multimap<Nanoseconds, ip::Packet> in_flight_;
+  std::multimap<os::Nanoseconds, ip::Packet> in_flight_;
 };
 
 std::string read_all_of(TcpSocket& socket) {
@@ -106,7 +106,7 @@ struct TcpPair : TcpLink {
   explicit TcpPair(const SocketOptions& options = {}) {
     const auto listener = listen();
     client = connect(options);
-    pass(2 * kMillisecond);
+    pass(2 * os::kMillisecond);
     server = listener->accept();
     listener->release();
   }
@@ -119,7 +119,7 @@ TEST(SimulatedTcp, DeliversEachByteOnceAndInOrderOverAnyLink) {
     link.is_lossy = true;
     const auto listener = link.listen();
     const auto client = link.connect({.receive_buffer = seed % 2 == 0 ? 4096 : 0});
-    link.pass(60 * kSecond);
+    link.pass(60 * os::kSecond);
     const std::shared_ptr<TcpSocket> ends[] = {client, listener->accept()};
     ASSERT_NE(ends[1], nullptr) << seed;
     std::string sent, received[2];
@@ -131,7 +131,7 @@ TEST(SimulatedTcp, DeliversEachByteOnceAndInOrderOverAnyLink) {
         if (i == 100) ends[end]->shutdown(SHUT_WR);
         received[end] += read_all_of(*ends[end]);
       }
-      link.pass(i < 100 ? 10 * kMillisecond : kSecond);
+      link.pass(i < 100 ? 10 * os::kMillisecond : os::kSecond);
     }
     for (const int end : {0, 1}) {
       EXPECT_TRUE(received[end] == sent && ends[end]->was_closed_by_peer()) << seed;
@@ -144,31 +144,31 @@ TEST(SimulatedTcp, TimesOutWhenLinuxDoes) {
   TcpLink link;
   link.is_cut = true;
   const auto connecting = link.connect();
-  EXPECT_EQ(link.time_to_fail(*connecting), 127 * kSecond);
+  EXPECT_EQ(link.time_to_fail(*connecting), 127 * os::kSecond);
   EXPECT_EQ(connecting->connect(kService), ETIMEDOUT);
 
   TcpPair pair;
   pair.is_cut = true;
   pair.client->send("x");
-  EXPECT_EQ(pair.time_to_fail(*pair.client) / (10 * kSecond), 92);
+  EXPECT_EQ(pair.time_to_fail(*pair.client) / (10 * os::kSecond), 92);
 }
 
 TEST(SimulatedTcp, AUserTimeoutLimitsBothRetransmissionsAndAClosedWindow) {
   TcpPair silent({.user_timeout = 2'000});
   silent.is_cut = true;
   silent.client->send("x");
-  EXPECT_EQ(silent.time_to_fail(*silent.client), 2 * kSecond);
+  EXPECT_EQ(silent.time_to_fail(*silent.client), 2 * os::kSecond);
 
   TcpPair full({.user_timeout = 2'000});
   full.client->send(std::string(1 << 20, 'x'));
-  EXPECT_EQ(full.time_to_fail(*full.client) / kSecond, 2);
+  EXPECT_EQ(full.time_to_fail(*full.client) / os::kSecond, 2);
   EXPECT_EQ(full.client->take_error(), ETIMEDOUT);
 }
 
 TEST(SimulatedTcp, AClosedWindowAloneIsNoError) {
   TcpPair pair;
   pair.client->send(std::string(1 << 20, 'x'));
-  pair.pass(5'000 * kSecond);
+  pair.pass(5'000 * os::kSecond);
   EXPECT_EQ(pair.client->take_error(), 0);
   EXPECT_EQ(pair.server->unread(), 64U << 10);
 }
@@ -177,17 +177,17 @@ TEST(SimulatedTcp, KeepaliveNoticesOnlyAPeerThatIsGone) {
   const SocketOptions options = {
       .keepalive = 1, .keepalive_idle = 10, .keepalive_interval = 2, .keepalive_count = 3};
   TcpPair alive(options);
-  alive.pass(1'000 * kSecond);
+  alive.pass(1'000 * os::kSecond);
   EXPECT_EQ(alive.client->take_error(), 0);
 
   TcpPair silent(options);
   silent.is_cut = true;
-  EXPECT_EQ(silent.time_to_fail(*silent.client), (10 + 3 * 2) * kSecond);
+  EXPECT_EQ(silent.time_to_fail(*silent.client), (10 + 3 * 2) * os::kSecond);
   EXPECT_EQ(silent.client->take_error(), ETIMEDOUT);
 
   TcpPair rebooted(options);
   rebooted.boot(kServer);
-  EXPECT_EQ(rebooted.time_to_fail(*rebooted.client) / kSecond, 10);
+  EXPECT_EQ(rebooted.time_to_fail(*rebooted.client) / os::kSecond, 10);
   EXPECT_EQ(rebooted.client->take_error(), ECONNRESET);
 }
 
@@ -195,25 +195,25 @@ TEST(SimulatedTcp, ARebootedPeerResetsAtTheNextRetransmission) {
   TcpPair pair;
   pair.is_cut = true;
   pair.client->send("x");
-  pair.pass(2 * kSecond);
+  pair.pass(2 * os::kSecond);
   pair.boot(kServer);
   pair.is_cut = false;
   // The retransmissions come 0.2, 0.6, 1.4 and 3 seconds after the first attempt.
-  EXPECT_EQ(pair.time_to_fail(*pair.client) / (100 * kMillisecond), 10);
+  EXPECT_EQ(pair.time_to_fail(*pair.client) / (100 * os::kMillisecond), 10);
   EXPECT_EQ(pair.client->take_error(), ECONNRESET);
 }
 
 TEST(SimulatedTcp, ReplayedSegmentsDoNotRepeatARequestAfterAReboot) {
   TcpPair pair;
   pair.client->send("request");
-  pair.pass(kSecond);
+  pair.pass(os::kSecond);
   EXPECT_EQ(read_all_of(*pair.server), "request");
   pair.boot(kServer);
   const auto listener = pair.listen();
   for (const ip::Packet& packet : std::vector(pair.sent)) {
     if (ip::destination_of(packet) == kService) pair.machine(kServer).receive(packet);
   }
-  pair.pass(kSecond);
+  pair.pass(os::kSecond);
   EXPECT_EQ(listener->accept()->unread(), 0U);
 }
 
@@ -221,24 +221,24 @@ TEST(SimulatedTcp, AFullBacklogDelaysAConnection) {
   TcpLink link;
   const auto listener = link.listen(0);
   const auto first = link.connect(), second = link.connect();
-  link.pass(500 * kMillisecond);
+  link.pass(500 * os::kMillisecond);
   EXPECT_TRUE(first->has_peer() && second->is_connecting());
   EXPECT_NE(listener->accept(), nullptr);
-  link.pass(kSecond);
+  link.pass(os::kSecond);
   EXPECT_TRUE(second->has_peer());
 }
 
 TEST(SimulatedTcp, TheEndThatClosesFirstKeepsItsPortForAMinute) {
   TcpPair pair;
   pair.server->release();
-  pair.pass(kSecond);
+  pair.pass(os::kSecond);
   pair.client->release();
-  pair.pass(59 * kSecond);
+  pair.pass(59 * os::kSecond);
   EXPECT_EQ(pair.machine(kClient).connections(), 0U);
   EXPECT_EQ(pair.socket_on(kServer)->bind(kService), EADDRINUSE);
-  pair.pass(2 * kSecond);
+  pair.pass(2 * os::kSecond);
   EXPECT_EQ(pair.socket_on(kServer)->bind(kService), 0);
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

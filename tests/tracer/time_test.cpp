@@ -5,7 +5,7 @@
 #include "tests/support/temporary_folder.h"
 #include "tests/tracer/node_driver.h"
 
-namespace seedbed::external {
+namespace seedbed::tracer {
 namespace {
 
 using ::testing::ElementsAre;
@@ -22,8 +22,8 @@ TEST_F(BusyWaits, ReadingTheClockTakesTheWorldsTime) {
   NodeDriver driver;
   const NodeDriver::Lines lines = driver.probe("busy_waits", {"read_the_clock"});
   ASSERT_EQ(lines.size(), 1U);
-  EXPECT_GT(driver.now.time, 47 * kMillisecond);
-  EXPECT_LT(std::stoll(lines[0]) - driver.now.time, 3 * kMillisecond);
+  EXPECT_GT(driver.now.time, 47 * os::kMillisecond);
+  EXPECT_LT(std::stoll(lines[0]) - driver.now.time, 3 * os::kMillisecond);
 }
 
 TEST_F(BusyWaits, OtherThreadsWakeUpMeanwhile) {
@@ -63,4 +63,4 @@ TEST_F(BusyWaits, ALongComputationIsNotTakenForASpin) {
 }
 
 }  // namespace
-}  // namespace seedbed::external
+}  // namespace seedbed::tracer

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/verdict/rounds.h"
+#include "sim/programs/verdict/rounds.h"
 
 namespace seedbed::verdict {
 namespace {

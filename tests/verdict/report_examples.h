@@ -1,6 +1,7 @@
 // Examples for the rules that weigh what invariants, checkers and programs have reported.
 #pragma once
 
+#include "sim/programs/verdict/program_rules.h"
 #include "tests/verdict/written.h"
 
 namespace seedbed::verdict {
@@ -19,10 +20,10 @@ inline void observe(Written& w, int n) {
 inline void answer_with_error(Written& w, int second) {
   static constexpr NodeId kHit[] = {{1}};
   w.evidence.disturbances.faults = {{&faults::kCrash, Time{} + 10_s, Time{} + 20_s, kHit}};
-  Responses::Error& error = w.evidence.responses.errors.emplace_back();
+  Responses::Error& error = application_of(w.evidence).responses.errors.emplace_back();
   error.request = {Time{} + 1_s * second, Time{} + 1_s * second + 1_ms};
   error.violation.nodes = {NodeId{1}};
-  w.evidence.responses.decoded.push_back(error.request);
+  application_of(w.evidence).responses.decoded.push_back(error.request);
 }
 
 inline constexpr Example kExamplesOfErrors[] = {
@@ -30,13 +31,13 @@ inline constexpr Example kExamplesOfErrors[] = {
     {kServerErrors, "nothing examined", 10, 9, answer_with_error, "unexplained error"},
     {kServerErrors, "unexplained error", 2, 1,
      [](Written& w, int n) {
-       w.evidence.responses.connections = {{Time{}, Time::never()}};
+       application_of(w.evidence).responses.connections = {{Time{}, Time::never()}};
        for (int i = 0; i < n; ++i) answer_with_error(w, 90);
      }},
     {kServerErrors, "unexplained error", 1, 0,
      [](Written& w, int n) {
        answer_with_error(w, 15);
-       w.evidence.responses.errors[0].is_deadlock = n > 0;
+       application_of(w.evidence).responses.errors[0].is_deadlock = n > 0;
      },
      "nothing examined"},
 };
@@ -196,7 +197,7 @@ inline constexpr Example kExamplesOfReports[] = {
     {kServing, "idle without a workload", 1, 0,
      [](Written& w, int n) {
        w.promise.workload = nullptr;
-       w.evidence.application.idle = reason_if(n);
+       application_of(w.evidence).idle = reason_if(n);
      },
      "no workload"},
     {kServing, "no workload", 1, 0,
@@ -213,12 +214,12 @@ inline constexpr Example kExamplesOfReports[] = {
        if (n > 0) w.service().forbidden_exit = {.at = {}, .how = "exited"};
      }},
     {kContainment, "state outside the node", 1, 0,
-     [](Written& w, int n) { w.evidence.application.has_state_outside = n > 0; }},
+     [](Written& w, int n) { application_of(w.evidence).has_state_outside = n > 0; }},
     {kAssertions, "unreadable output", 1, 0,
-     [](Written& w, int n) { w.evidence.application.unreadable_assertions = reason_if(n); }},
+     [](Written& w, int n) { application_of(w.evidence).unreadable_assertions = reason_if(n); }},
     {kRequests, "unserved request", 1, 0,
      [](Written& w, int n) {
-       w.evidence.application.requests = {{"served GET /a"}, {"served GET /b", reason_if(n)}};
+       application_of(w.evidence).requests = {{"served GET /a"}, {"served GET /b", reason_if(n)}};
      }},
 };
 

@@ -9,6 +9,7 @@
 #include <iterator>
 #include <set>
 
+#include "sim/programs/verdict/program_rules.h"
 #include "sim/verdict/next_step.h"
 #include "tests/support/paths.h"
 #include "tests/verdict/report_examples.h"
@@ -140,7 +141,7 @@ constexpr Example kExamples[] = {
     {kRecovery, "late recovery", 17, 16,
      [](Written& w, int n) {
        static constexpr NodeId kHit[] = {{1}};
-       w.promise.is_recovery_time_own = w.evidence.names.of_programs = true;
+       w.promise.is_recovery_time_own = w.promise.has_transport = true;
        w.evidence.disturbances = {{{&faults::kPause, Time{} + 10_s, Time{} + 11_s, kHit},
                                    {&faults::kPause, Time{} + 19_s, Time{} + 20_s, kHit}}};
        w.add(5, 1_s * n, "read", Reply::kRefused);
@@ -240,7 +241,7 @@ constexpr Example kExamples[] = {
      [](Written& w, int n) {
        w.fail_health_check();
        w.service(1).is_removed = true;
-       w.evidence.application.survives_its_losses = n > 0;
+       application_of(w.evidence).survives_its_losses = n > 0;
      },
      "unhealthy service"},
     {kCommands, "no driver finished", 0, 1,
@@ -294,16 +295,16 @@ constexpr Example kExamples[] = {
      }},
     {kActions, "planned action", 1, 0,
      [](Written& w, int n) {
-       w.evidence.application.actions = {{"backup", "it failed", n > 0 ? "actions" : ""}};
+       application_of(w.evidence).actions = {{"backup", "it failed", n > 0 ? "actions" : ""}};
      },
      "action of a swarm"},
     {kActions, "action of a swarm", 1, 0,
      [](Written& w, int n) {
-       w.evidence.application.actions = {{"backup", n > 0 ? "it failed" : ""}};
+       application_of(w.evidence).actions = {{"backup", n > 0 ? "it failed" : ""}};
      }},
     {kUpgrades, "partial upgrade", 1, 0,
      [](Written& w, int n) {
-       w.evidence.application.upgrades = {{"v2", n > 0 ? "it ended early" : "", "upgrades"}};
+       application_of(w.evidence).upgrades = {{"v2", n > 0 ? "it ended early" : "", "upgrades"}};
      }},
 };
 
@@ -315,29 +316,29 @@ MemberReadings readings_with(int second, bool must_answer = true) {
   return readings;
 }
 
-void read_replicas(Written& w, int n) { w.evidence.application.replicas = readings_with(n); }
-void read_views(Written& w, int n) { w.evidence.application.views = readings_with(n); }
+void read_replicas(Written& w, int n) { application_of(w.evidence).replicas = readings_with(n); }
+void read_views(Written& w, int n) { application_of(w.evidence).views = readings_with(n); }
 
 constexpr Example kExamplesOfClusters[] = {
     {kReplicas, "not read", 1, 0,
-     [](Written& w, int n) { w.evidence.application.replicas.why_not_read = reason_if(n > 0); },
+     [](Written& w, int n) { application_of(w.evidence).replicas.why_not_read = reason_if(n > 0); },
      "nothing compared"},
     {kReplicas, "diverged", 2, 1, read_replicas},
     {kReplicas, "unreadable member", 0, 1, read_replicas},
     {kReplicas, "nothing compared", 0, 1,
-     [](Written& w, int n) { w.evidence.application.replicas = readings_with(n, false); }},
+     [](Written& w, int n) { application_of(w.evidence).replicas = readings_with(n, false); }},
     {kViews, "not read", 1, 0,
-     [](Written& w, int n) { w.evidence.application.views.why_not_read = reason_if(n > 0); }},
+     [](Written& w, int n) { application_of(w.evidence).views.why_not_read = reason_if(n > 0); }},
     {kViews, "diverged", 2, 1, read_views},
     {kViews, "missing view", 0, 1, read_views},
     {kViews, "no view", 0, 1,
      [](Written& w, int n) {
        read_views(w, n);
-       if (n == 0) w.evidence.application.views.members[0].facts.reset();
+       if (n == 0) application_of(w.evidence).views.members[0].facts.reset();
      }},
     {kMemberChanges, "incomplete change", 1, 0,
      [](Written& w, int n) {
-       w.evidence.application.member_changes = {{"added a member", n > 0 ? "it failed" : ""}};
+       application_of(w.evidence).member_changes = {{"added a member", n > 0 ? "it failed" : ""}};
      }},
 };
 
@@ -354,8 +355,12 @@ std::vector<Example> all_examples() {
     all.push_back({check, "incomplete run", 1, 0, end_at_measures, otherwise});
   }
   all.insert(all.end(), std::begin(kExamplesOfErrors), std::end(kExamplesOfErrors));
-  for (const Rule& rule : rules_of_observers())
-    all.push_back({rule.check, rule.name, 1 + static_cast<int>(rule.effect), 0, observe});
+  for (const Rule& model : rules_of_observers({{"any", "fails", "is unknown", "is not checked"}})) {
+    for (const Rule& rule : rules()) {
+      if (rule.find != model.find || rule.name != model.name) continue;
+      all.push_back({rule.check, rule.name, 1 + static_cast<int>(rule.effect), 0, observe});
+    }
+  }
   for (const std::string_view check : {kAvailability, kSlo, kProgress})
     all.push_back({check, "missed by requests", 2, 0, observe});
   all.push_back({kHistory, "lost history", 2, 0, observe});

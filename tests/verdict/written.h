@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/programs/verdict/program_rules.h"
 #include "sim/verdict/next_step.h"
-#include "sim/verdict/rules.h"
 
 namespace seedbed::verdict {
 
@@ -18,9 +18,9 @@ inline constexpr NodeId kFirstClient{4}, kSecondClient{5};
 struct Written {
   Written() {
     evidence.servers.resize(3);
-    evidence.programs.resize(3);
+    application_of(evidence).programs.resize(3);
     for (const std::uint32_t n : {1U, 2U}) {
-      evidence.application.services.push_back(
+      application_of(evidence).services.push_back(
           {.node = {n}, .has_peers = true, .last_reached = Time{} + 30_s});
     }
     add(30, 1_s, "read", Reply::kOk);
@@ -44,8 +44,8 @@ struct Written {
       operations.push_back(op);
     }
   }
-  Service& service(std::size_t n = 0) { return evidence.application.services[n]; }
-  TestCommands& commands() { return evidence.application.commands; }
+  Service& service(std::size_t n = 0) { return application_of(evidence).services[n]; }
+  TestCommands& commands() { return application_of(evidence).commands; }
   void fail_health_check() {
     service().has_health_check = true;
     service().unhealthy = "is unhealthy";

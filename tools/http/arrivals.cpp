@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/guesses.h"
+#include "sim/programs/servers/conversation/guesses.h"
 #include "tools/http/fields.h"
 #include "tools/http/idempotency.h"
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "sim/verdict/rounds.h"
+#include "sim/programs/verdict/rounds.h"
 #include "tools/http/mentions.h"
 
 namespace seedbed::http {

@@ -3,8 +3,8 @@
 #include <sstream>
 #include <thread>
 
-#include "sim/servers/conversation/guesses.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/conversation/guesses.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/arrivals.h"
 #include "tools/http/connection.h"
 #include "tools/http/records.h"
@@ -167,11 +167,11 @@ int check_arrivals(Arguments arguments) {
     std::this_thread::sleep_for(milliseconds_in(arguments[1]));
     found = look();
   }
-  for (const std::string& guess : found.guesses) report(detail::kGuessMark, guess);
+  for (const std::string& guess : found.guesses) report(servers::kGuessMark, guess);
   const std::string& message = found.surplus.empty() ? found.missing : found.surplus;
   if (message.empty() && found.doubt.empty()) return 0;
   std::puts((message.empty() ? found.doubt : message).c_str());
-  return message.empty() ? detail::kUndecidedExitCode : 1;
+  return message.empty() ? servers::kUndecidedExitCode : 1;
 }
 
 }  // namespace seedbed::http

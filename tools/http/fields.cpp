@@ -11,8 +11,8 @@
 
 #include "sim/base/ascii.h"
 #include "sim/base/base64.h"
-#include "sim/servers/conversation/markup.h"
-#include "sim/servers/conversation/text.h"
+#include "sim/programs/servers/conversation/markup.h"
+#include "sim/programs/servers/conversation/text.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
 #include "tools/http/records.h"
@@ -65,7 +65,7 @@ Fields fields_of_xml(const std::string& body) try {
     fields.push_back({depth, name + ">", text});
   }
   return fields;
-} catch (const external::NotSimulated& gap) {
+} catch (const os::NotSimulated& gap) {
   exit_for_lack_of_library(gap);
 }
 

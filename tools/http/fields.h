@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/forms.h"
 
 namespace seedbed::http {
 

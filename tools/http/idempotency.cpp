@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/text.h"
+#include "sim/programs/servers/conversation/text.h"
 #include "tools/http/fields.h"
 
 namespace seedbed::http {

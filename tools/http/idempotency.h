@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "sim/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/forms.h"
 #include "tools/http/mentions.h"
 
 namespace seedbed::http {

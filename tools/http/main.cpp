@@ -2,8 +2,8 @@
 #include <cstdio>
 #include <exception>
 
-#include "sim/os/errors.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/base/os/errors.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/commands.h"
 
 int main(int count, char** words) try {
@@ -14,9 +14,9 @@ int main(int count, char** words) try {
   if (command == "stub" || command == "smtp") return run_stub(arguments, command == "smtp");
   if (command == "probe") return records_of("localhost"), 0;
   return run_client(command, arguments);
-} catch (const seedbed::external::NotSimulated& gap) {
+} catch (const seedbed::os::NotSimulated& gap) {
   std::puts(gap.what());  // What this machine lacks says nothing about the application.
-  return seedbed::detail::kUndecidedExitCode;
+  return seedbed::servers::kUndecidedExitCode;
 } catch (const std::exception& error) {
   std::fprintf(stderr, "%s\n", error.what());
   return 2;

@@ -4,7 +4,7 @@
 #include <array>
 #include <memory>
 
-#include "sim/os/shared_library.h"
+#include "sim/base/os/shared_library.h"
 
 // These declarations of GMime 3 and GLib spare a build their many headers.
 extern "C" {
@@ -40,7 +40,7 @@ namespace seedbed::http {
 
 namespace {
 
-constexpr external::SharedLibrary kGmime = {
+constexpr os::SharedLibrary kGmime = {
     {"libgmime-3.0.so.0"},
     "Seedbed cannot read mail without GMime; install it with: apt-get install libgmime-3.0-0"};
 

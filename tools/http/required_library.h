@@ -4,22 +4,22 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "sim/os/shared_library.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/base/os/shared_library.h"
+#include "sim/programs/servers/decoders/round_report.h"
 
 namespace seedbed::http {
 
 /// Ends the program, because its callers would take an exception for a failed request.
-[[noreturn]] inline void exit_for_lack_of_library(const external::NotSimulated& gap) {
+[[noreturn]] inline void exit_for_lack_of_library(const os::NotSimulated& gap) {
   std::puts(gap.what());
   std::fflush(stdout);
-  std::_Exit(detail::kMissingLibraryExitCode);
+  std::_Exit(servers::kMissingLibraryExitCode);
 }
 
-struct RequiredLibrary : external::SharedLibrary {
+struct RequiredLibrary : os::SharedLibrary {
   void* find(const char* function) const try {
     return SharedLibrary::find(function);
-  } catch (const external::NotSimulated& gap) {
+  } catch (const os::NotSimulated& gap) {
     exit_for_lack_of_library(gap);
   }
 };

@@ -9,8 +9,8 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/servers/decoders/paths.h"
-#include "sim/servers/decoders/stub_port.h"
+#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/decoders/stub_port.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
 #include "tools/http/fields.h"
@@ -188,7 +188,7 @@ int run_stub(Arguments arguments, bool is_mail) {
   const StubOptions options = stub_options(arguments, is_mail);
   std::vector<int> listeners(options.ports.size());
   std::ranges::transform(options.ports, listeners.begin(), listen_on);
-  const int control = listen_on(detail::kStubControlPort);
+  const int control = listen_on(servers::kStubControlPort);
   std::signal(SIGTERM, [](int) { _exit(0); });
   Stub stub(options);
   for (const int listener : listeners)
@@ -198,7 +198,7 @@ int run_stub(Arguments arguments, bool is_mail) {
 }
 
 std::string records_of(const std::string& stub) {
-  Connection connection(stub, std::to_string(detail::kStubControlPort),
+  Connection connection(stub, std::to_string(servers::kStubControlPort),
                         Clock::now() + std::chrono::seconds(5));
   return connection.read_all();
 }

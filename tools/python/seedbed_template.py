@@ -1,7 +1,7 @@
 """Starts a test command in Python many times for the cost of one interpreter. Only Seedbed runs this.
 
 It imports the standard modules with which the script begins, and then forks for each invocation. The
-tracer makes each child a job of its own: see `JobOptions::parent` in sim/tracer/running_program.h.
+tracer makes each child a job of its own: see `JobOptions::parent` in sim/programs/tracer/running_program.h.
 """
 import ast
 import os

@@ -8,7 +8,6 @@
 #include <numeric>
 
 #include "sim/explore/results/trials.h"
-#include "sim/metrics/outcome.h"
 #include "sim/run/evaluation/write_audit.h"
 #include "sim/run/figures/figures.h"
 #include "sim/run/figures/impact.h"
@@ -16,6 +15,7 @@
 #include "sim/run/figures/objectives.h"
 #include "sim/run/figures/splits.h"
 #include "sim/run/measures.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed {
 

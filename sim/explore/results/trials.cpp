@@ -5,9 +5,9 @@
 #include <numeric>
 
 #include "sim/base/hash.h"
-#include "sim/metrics/percentile.h"
 #include "sim/run/measures.h"
 #include "sim/run/run.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed {
 

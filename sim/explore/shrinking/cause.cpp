@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/explore/runtime_search.h"
 #include "sim/run/doubt.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario_reader.h"
@@ -12,7 +13,7 @@ namespace seedbed::shrinking {
 
 namespace {
 
-constexpr std::uint64_t kOwnSeed = 0, kOtherSeeds = 10;
+constexpr std::uint64_t kOwnSeed = 0;
 
 /// A regression test of a fixed bug expects no violation.
 Reproduction as_regression_test(Reproduction source) {
@@ -78,7 +79,7 @@ bool Cause::passes_with_fix(const Reproduction& source, std::uint64_t seed,
 }
 
 bool Cause::learn_fixes(const Runner& run) {
-  const std::uint64_t last = original_->protocol->traits().costly_runs ? kOwnSeed : kOtherSeeds;
+  const std::uint64_t last = detail::runtime_search(*original_).seeds_for_fixes();
   if (violation_ && violation_->check == verdict::kRecovery)
     most_untested_ = untested_promises(run(original_));
   for (std::uint64_t seed = kOwnSeed; seed <= last; ++seed) {
@@ -95,10 +96,9 @@ bool Cause::leaves_time(const Scenario& candidate) const {
   const bool is_liveness = violation_->liveness != detail::Liveness::kNone;
   const bool is_found_at_the_end = violation_->at >= original_->clients_stop();
   if ((is_liveness || is_found_at_the_end) && candidate.settle < original_->settle) return false;
-  // Final reads that come too early may miss a write, even in the fixed system.
-  const bool hurries_reads = candidate.workload && candidate.workload->listed.empty() &&
-                             candidate.settle > Duration{} && candidate.settle < original_->settle;
-  if (hurries_reads && !candidate.protocol->traits().costly_runs) return false;
+  const Duration shortest = detail::runtime_search(*original_).shortest_settle(*original_);
+  const bool has_final_reads = candidate.workload && candidate.workload->listed.empty();
+  if (has_final_reads && candidate.settle > Duration{} && candidate.settle < shortest) return false;
   // With another seed, the adversary may begin an action for which the run must be extended.
   if (candidate.adversary && has_fixed_operations(candidate) && !has_fixed_operations(*original_))
     return false;
@@ -129,9 +129,8 @@ bool Cause::has_moved_into_audit(const Scenario& candidate, const Result& result
 
 bool Cause::is_shown_by(const Candidate& candidate, const Runner& run) const {
   if (candidate.scenario == nullptr || !leaves_time(*candidate.scenario)) return false;
-  // Most candidates pass, and to find that out a model needs no document.
-  const bool is_cheap = !original_->protocol->traits().costly_runs;
-  if (is_cheap && !is_failure_of(run(candidate.scenario))) return false;
+  const auto fails = [&] { return is_failure_of(run(candidate.scenario)); };
+  if (!detail::runtime_search(*original_).is_worth_writing(fails)) return false;
   const std::shared_ptr<Scenario> written = as_written(candidate.source);
   if (written == nullptr) return false;
   const Result result = run(written);

@@ -8,7 +8,7 @@
 #include <span>
 
 #include "sim/host/comparison/matchup.h"
-#include "sim/metrics/percentile.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::host {
 

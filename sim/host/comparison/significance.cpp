@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "sim/metrics/percentile.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::host {
 

@@ -8,10 +8,10 @@
 #include <fstream>
 
 #include "sim/base/hash.h"
+#include "sim/base/os/platform.h"
 #include "sim/host/drivers/shard.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/named_files.h"
-#include "sim/os/platform.h"
 #include "sim/run/plugin.h"
 
 namespace seedbed::host {
@@ -36,7 +36,7 @@ std::uint64_t hash_of_binary(const std::string& path) {
 
 /// Hashes the program and its plugins, so that results from different builds are never mixed.
 std::uint64_t program_hash(std::uint64_t sources, const std::vector<std::string>& plugins) {
-  std::uint64_t hash = sources != 0 ? sources : hash_of_binary(external::kThisProgram);
+  std::uint64_t hash = sources != 0 ? sources : hash_of_binary(os::kThisProgram);
   for (const std::string& file : plugins) hash = hash_of(hash, hash_of_binary(file));
   return hash;
 }

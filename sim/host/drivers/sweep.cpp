@@ -143,7 +143,7 @@ class Loaded {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
     const Scenario& scenario = *scenarios_[job.scenario];
-    if (swarm_ && !options.like && !scenario.protocol->traits().costly_runs) {
+    if (swarm_ && !options.like && detail::runtime_search(scenario).affords_adversary()) {
       RunRow row = run_with_tiny_worlds(
           scenario, sources_[job.scenario].pinned(), job.seed, place,
           [&](std::uint64_t seed) { return run({seed, job.scenario}, place, {}); });

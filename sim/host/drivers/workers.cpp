@@ -12,8 +12,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "sim/os/platform.h"
-#include "sim/os/shared_record.h"
+#include "sim/base/os/platform.h"
+#include "sim/base/os/shared_record.h"
 #include "sim/host/process_state.h"
 #include "sim/host/worker.h"
 
@@ -78,7 +78,7 @@ RunRow compared(RunRow alone, const std::optional<RunRow>& after_others) {
 
 Workers::Workers(unsigned count, WorkerLimits limits, RunOne run_one, bool doubts)
     : limits_(limits), run_one_(std::move(run_one)), doubts_(doubts) {
-  external::SharedRecord::share_with_children();
+  os::SharedRecord::share_with_children();
   for (unsigned i = 0; i < count; ++i) workers_.push_back(std::make_unique<Worker>());
 }
 
@@ -89,8 +89,8 @@ Workers::~Workers() {
 void Workers::start(Worker& worker) {
   int jobs[2];
   int rows[2];
-  if (!external::open_pipe(jobs)) throw std::runtime_error("cannot create a pipe");
-  if (!external::open_pipe(rows)) throw std::runtime_error("cannot create a pipe");
+  if (!os::open_pipe(jobs)) throw std::runtime_error("cannot create a pipe");
+  if (!os::open_pipe(rows)) throw std::runtime_error("cannot create a pipe");
   if (worker.place == nullptr) worker.place = std::make_unique<Workplace>();
   WorkerLimits limits = limits_;
   if (worker.repeats) {  // ends before whatever was too much

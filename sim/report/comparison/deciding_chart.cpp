@@ -4,8 +4,8 @@
 #include <cmath>
 #include <map>
 
-#include "sim/metrics/percentile.h"
 #include "sim/report/comparison/comparison_summary.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed::host {
 

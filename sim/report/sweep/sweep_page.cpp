@@ -13,7 +13,7 @@
 #include "sim/report/run_page.h"
 #include "sim/report/sweep/features.h"
 #include "sim/run/run.h"
-#include "sim/tracer/turn_cache.h"
+#include "sim/run/runtime.h"
 
 namespace seedbed::host {
 
@@ -70,9 +70,9 @@ SweepJson run_of(const SweepReport& report, const RunRow& row, Listener& listene
     return omitted(e.what());
   }
   const RunCosts costs;
-  external::TurnCache turns;  // Real programs then run only in this first replay.
+  const auto memory = detail::runtime_of(*scenario).remember_runs();  // The page replays it again.
   Run run(scenario);
-  const bool is_slow = scenario->protocol->traits().costly_runs;
+  const bool is_slow = row.wall_us >= 1'000'000;
   if (is_slow) listener.note(fmt::format("replaying seed {} for the report", row.job.seed));
   while (run.world().events() <= row.events && run.step()) {
     if (!is_slow) continue;

@@ -73,9 +73,7 @@ void add_bad_news(const Run& run, std::vector<CheckOutcome>& outcomes, Result& r
         findings.push_back(note.finding);
         continue;
       }
-      result.notes.push_back(note.finding.message);
-      if (run.scenario().protocol->real_programs)
-        result.warnings.emplace_back(note.finding.shape, note.finding.message);
+      detail::runtime_of(run.scenario()).add_remark(note.finding, result);
     }
     if (!findings.empty()) outcomes.push_back(outcome_of_notes(*type, std::move(findings)));
   }

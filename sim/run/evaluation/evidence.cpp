@@ -42,12 +42,11 @@ void add_faults(const Run& run, verdict::Evidence& evidence) {
   }
 }
 
-/// The record bounds the backlog of real programs by their retransmissions, but not that of models.
 bool has_unrecorded_stress(const Run& run) {
   const Scenario& s = run.as_planned().scenario();
   return (s.workload && s.workload->rates.size() > 1) || s.adversary ||
          std::ranges::any_of(run.world().fault_points(), &FaultPointCount::taken) ||
-         (!s.protocol->real_programs && run.world().backlog_until() > Time{});
+         detail::runtime_of(s).unrecorded_backlog(run.world()) > Time{};
 }
 
 verdict::Conditions conditions_of(const Run& run) {
@@ -83,7 +82,7 @@ verdict::Promise promise_of(const Run& run) {
       .may_starve_clients = is_custom || workload.kind == &detail::kLockWorkload,
       .has_maelstrom_clients = workload.maelstrom.is_used};
   if (scenario.steady) promise.longest_silence = scenario.steady->within;
-  if (!workload.kind->asks_once && protocol.traits().has_request_ids) {
+  if (!workload.kind->asks_once && protocol.traits.has_request_ids) {
     promise.retry_after = workload.retry_after();
     promise.clients_fail_over = workload.retry_after() * 2 <= workload.timeout;
   }

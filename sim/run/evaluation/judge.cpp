@@ -3,7 +3,6 @@
 #include "sim/base/text.h"
 #include "sim/protocol/observations.h"
 #include "sim/run/evaluation/checks.h"
-#include "sim/run/evaluation/masked_result.h"
 #include "sim/run/figures/figures.h"
 #include "sim/run/figures/measured.h"
 #include "sim/run/figures/notes.h"
@@ -103,7 +102,7 @@ Result judge(const Run& run) {
   if (&planned != &run) operations = workload_operations(run);
   add_checks(run, operations, result);
   name_gaps_if_nothing_succeeded(result);
-  if (scenario.protocol->real_programs) detail::mask_secrets(result);
+  detail::runtime_of(scenario).mask_result(result);
   return result;
 }
 

@@ -6,8 +6,8 @@
 
 #include "sim/check/history/families.h"
 #include "sim/check/linearizability/kv_linearizability.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/write_counts.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed::detail {
 

@@ -134,9 +134,8 @@ std::optional<Duration> recovery_time(const Run& run) {
 bool has_unstated_loss(const Run& run) {
   const Scenario& scenario = run.as_planned().scenario();
   const Protocol& protocol = *scenario.protocol;
-  const bool declares = protocol.recovery != nullptr || protocol.needs_every_server ||
-                        protocol.promise.tolerance != nullptr;
-  if (scenario.promise.survives || (declares && !protocol.real_programs)) return false;
+  if (scenario.promise.survives || detail::runtime_of(protocol).declares_losses(protocol))
+    return false;
   const Disturbances record = disturbances_of(run);
   return is_audited(scenario) && record.any([&](const Disturbance& fault) {
     const auto is_lost = [&](NodeId n) {
@@ -155,12 +154,9 @@ static Time end_of_faults(const Run& run, const Disturbances& record, Time last_
   // A stream over a link that stays cut retransmits for ever.
   if (record.any(&Disturbance::persists))
     last = std::min(last, healed + detail::longest_backlog(s.world));
-  // A slight fault does not postpone a promised time, but the audit of real programs must follow
-  // even a race or a repeated request.
-  const bool skips_slight = s.promise.recovery_time && !s.protocol->real_programs;
+  const detail::Runtime& runtime = detail::runtime_of(s);
   for (const Disturbance& fault : record.faults) {
-    if (skips_slight ? fault.reach == Disturbance::Reach::kService : fault.counts())
-      last = std::max(last, fault.until);
+    if (runtime.postpones_recovery(s, fault)) last = std::max(last, fault.until);
   }
   // The loss of a node is over at once only if the protocol claims to survive it.
   const bool has_lasting_loss = record.any([&](const Disturbance& fault) {
@@ -237,6 +233,15 @@ Duration calm_for(const Scenario& scenario) {
     requests = std::max(requests, 1'000_s * kRequests / millihertz);
   }
   return 100_ms * ((backlog + recovery + requests + 99_ms).count() / (100_ms).count());
+}
+
+/// A slight fault does not postpone a promised time.
+bool detail::Runtime::postpones_recovery(const Scenario& s, const Disturbance& fault) const {
+  return s.promise.recovery_time ? fault.reach == Disturbance::Reach::kService : fault.counts();
+}
+
+std::optional<Duration> detail::Runtime::time_to_converge(const Run& run) const {
+  return run.scenario().protocol->recovery ? recovery_time(run) : std::nullopt;
 }
 
 }  // namespace seedbed

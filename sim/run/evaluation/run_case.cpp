@@ -85,8 +85,8 @@ std::string why_too_early_to_converge(const Run& run, std::string_view convergin
   const bool of_data =
       model == "convergence" || (replicates_later && list_contains("counter, set-full", model));
   if (!of_data && converging.empty()) return "";
-  if (scenario.protocol->real_programs || !scenario.workload->listed.empty()) return "";
-  const auto bound = scenario.protocol->recovery ? recovery_time(run) : std::nullopt;
+  if (!scenario.workload->listed.empty()) return "";
+  const auto bound = runtime_of(scenario).time_to_converge(run);
   // Clients change the data until they stop, but only faults change the membership.
   const Time last_change =
       of_data || model == "broadcast" ? scenario.clients_stop() : end_of_faults(run);

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "sim/check/history/recorded.h"
-#include "sim/metrics/write_counts.h"
 #include "sim/run/run.h"
 #include "sim/verdict/durability.h"
+#include "sim/workload/metrics/write_counts.h"
 
 namespace seedbed {
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "sim/metrics/availability.h"
-#include "sim/metrics/outcome.h"
-#include "sim/metrics/percentile.h"
 #include "sim/run/figures/measured.h"
 #include "sim/run/runtime.h"
+#include "sim/workload/metrics/availability.h"
+#include "sim/workload/metrics/outcome.h"
+#include "sim/workload/metrics/percentile.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed {
@@ -75,7 +75,7 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   result.latency = latency_figures(measurement);
   result.longest_gap = longest_gap(run, operations, {});
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
-  if (scenario.protocol->traits().maelstrom_workloads && !operations.empty()) {
+  if (scenario.protocol->traits.maelstrom_workloads && !operations.empty()) {
     result.maelstrom = maelstrom_figures(run.as_planned(), operations);
   }
 }

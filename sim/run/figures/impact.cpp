@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/metrics/percentile.h"
-#include "sim/metrics/throughput.h"
 #include "sim/run/figures/measured.h"
+#include "sim/workload/metrics/percentile.h"
+#include "sim/workload/metrics/throughput.h"
 
 namespace seedbed {
 

@@ -10,12 +10,12 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/metrics/availability.h"
-#include "sim/metrics/capacity.h"
-#include "sim/metrics/measurement.h"
-#include "sim/metrics/outcome.h"
 #include "sim/run/cost_meter.h"
 #include "sim/run/run.h"
+#include "sim/workload/metrics/availability.h"
+#include "sim/workload/metrics/capacity.h"
+#include "sim/workload/metrics/measurement.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed {
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/metrics/measurement.h"
 #include "sim/run/run.h"
 #include "sim/run/runtime.h"
+#include "sim/workload/metrics/measurement.h"
 
 namespace seedbed {
 

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/metrics/percentile.h"
 #include "sim/run/figures/figures.h"
 #include "sim/run/figures/impact.h"
 #include "sim/run/figures/measured.h"
 #include "sim/run/runtime.h"
+#include "sim/workload/metrics/percentile.h"
 
 namespace seedbed {
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "sim/metrics/measurement.h"
 #include "sim/run/run.h"
+#include "sim/workload/metrics/measurement.h"
 
 namespace seedbed::detail {
 

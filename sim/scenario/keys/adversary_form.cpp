@@ -50,7 +50,7 @@ void AdversaryForm::read(const Cursor& at, Scenario& out) const {
   AdversaryConfig config;
   at.node().is_scalar() ? BooleanForm{}.read(at, is_on) : kAdversaryMap.read(at, config);
   if (!is_on || !at.errors().clean(at.path())) return;
-  if (out.protocol != nullptr && out.protocol->traits().opaque_messages) {
+  if (out.protocol != nullptr && out.protocol->traits.opaque_messages) {
     return at.key_error("applies only to models and plugins, not to real programs");
   }
   for (std::size_t i = 0; i < config.without.size(); ++i) {

@@ -10,6 +10,7 @@
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/fault_form.h"
 #include "sim/scenario/keys/latency_form.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/migration/migration.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
@@ -149,8 +150,8 @@ void check_gap(const Cursor& at, const ChaosEntry& entry) {
 }
 
 void check_episode(const Cursor& at, const Protocol* protocol) {
-  if (protocol != nullptr && protocol->network_servers == nullptr)
-    at.nearest("episode").key_error("requires `protocol: servers`");
+  if (protocol != nullptr)
+    detail::runtime_keys(*protocol).check_key_of_servers(at.nearest("episode"));
   for (const std::string_view key : {"every", "gap", "from", "until", "persists"}) {
     if (at.node().find(key) != nullptr)
       at.nearest(key).key_error("cannot be combined with `episode`");

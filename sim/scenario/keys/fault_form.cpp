@@ -10,6 +10,7 @@
 #include "sim/chaos/rolling_restart.h"
 #include "sim/scenario/keys/folders.h"
 #include "sim/scenario/keys/latency_form.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/keys/uneven_forms.h"
 
 namespace seedbed {
@@ -164,8 +165,8 @@ Meaning meaning_of(std::string_view key, const Protocol* protocol) {
     if (action.name == key) meaning.action = &action;
   });
   if (meaning) return meaning;
-  const FaultInfo& roll = faults::kRollingRestartOfModel;
-  if (key == roll.name && protocol != nullptr && !protocol->real_programs) return {&roll};
+  const FaultInfo* const own = protocol ? detail::runtime_keys(*protocol).own_fault(key) : nullptr;
+  if (own != nullptr) return {own};
   for (const FaultInfo* info : all_faults()) {
     if (info->name == key) meaning.fault = info;
   }
@@ -215,7 +216,7 @@ void check_way(const Cursor& at, const Fault& fault, const Who& who) {
     return;
   }
   std::vector<std::string_view> ways = {kAsMute};
-  const ProtocolTraits traits = who.protocol->traits();
+  const ProtocolTraits traits = who.protocol->traits;
   if (traits.can_copy) ways.push_back(kAsTwins);
   if (!traits.opaque_messages) ways.insert(ways.end(), {kAsForger, kAsReplayer});
   for (const TraitorInfo& traitor : who.protocol->traitors) ways.push_back(traitor.name);

@@ -414,7 +414,7 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
     if (std::ranges::count(words.messages, prototype->handled(i)) > 0) continue;
     words.messages.push_back(prototype->handled(i));
   }
-  if (protocol.real_programs) {  // which one, only a scenario says
+  if (!protocol.traits.can_copy) {  // Its state is elsewhere, so it cannot be booted here.
     FieldNames names(words.fields);
     return prototype->fields(names);
   }
@@ -452,7 +452,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   };
   for (const Workload* workload : all_workloads()) {
     if (!protocol.offers(workload->service)) continue;
-    if (!protocol.traits().maelstrom_workloads) {
+    if (!protocol.traits.maelstrom_workloads) {
       add(words.messages, workload->replies);
     }
     add(words.functions, workload->functions);

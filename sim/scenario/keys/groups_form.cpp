@@ -26,8 +26,7 @@ void read_plain_group(const Cursor& entry, Draft& draft) {
   const Protocol* const protocol = draft.scenario.protocol;
   group_fields(reader, group.name, group.count, group.region);
   version_fields(reader, group.change, protocol);
-  if (protocol != nullptr && protocol->real_programs && group.change != ServerVersion{})
-    entry.error("`variant`, `mutant` and `with` of a group apply only to models");
+  if (protocol != nullptr) detail::runtime_keys(*protocol).check_group(entry, group);
   add_group(entry.nearest("name"), group, draft);
   for (const YamlNode& child : entry.node().children) {
     if (std::ranges::count(reader.known(), child.key) > 0) continue;

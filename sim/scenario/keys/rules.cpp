@@ -233,7 +233,7 @@ void choose_for_maelstrom(const Cursor& root, Scenario& s) {
   if (s.protocol == nullptr || !s.workload) return;
   const Cursor workload = root.nearest("workload");
   const auto has = [&](std::string_view key) { return workload.node().find(key) != nullptr; };
-  if (!s.protocol->traits().maelstrom_workloads) {
+  if (!s.protocol->traits.maelstrom_workloads) {
     if (!has("max_writes_per_key")) return;
     return workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
   }
@@ -281,11 +281,11 @@ void check_times(const Cursor& root, const Scenario& s) {
 }
 
 void check_promise_to_swarms(const Cursor& root, const Scenario& s) {
-  if (s.protocol == nullptr || s.protocol->network_servers != nullptr) return;
+  if (s.protocol == nullptr) return;
   for (const std::string_view key : {"faults", "repair"}) {
     const Cursor promise = root.nearest("promise");
     if (root.node().find("promise") != nullptr && promise.node().find(key) != nullptr)
-      promise.nearest(key).key_error("requires `protocol: servers`");
+      detail::runtime_keys(*s.protocol).check_key_of_servers(promise.nearest(key));
   }
 }
 
@@ -305,9 +305,10 @@ void check_objectives(const Cursor& root, const Scenario& s) {
   if (!s.slo.empty() && !s.workload && root.errors().clean("workload")) {
     root.nearest("slo").error("objectives require a workload, but the scenario has none");
   }
-  if (s.protocol != nullptr && s.protocol->network_servers == nullptr &&
+  if (s.protocol != nullptr &&
       std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) > 0) {
-    root.nearest("slo").nearest("amplification").key_error("requires `protocol: servers`");
+    detail::runtime_keys(*s.protocol)
+        .check_key_of_servers(root.nearest("slo").nearest("amplification"));
   }
   if (detail::has_property(s, kSloCheck) && !s.slo.empty()) {
     root.nearest("slo").error("a property under `check` is also named 'slo'; rename it");

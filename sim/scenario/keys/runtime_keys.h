@@ -32,6 +32,12 @@ class RuntimeKeys {
   virtual void settle_workload(const Cursor& /*keys*/, WorkloadConfig&) const {}
   /// Applies its defaults and its rules between keys.
   virtual void settle(const Cursor& /*root*/, Draft&) const {}
+  /// Takes a key that only `protocol: servers` has.
+  virtual void check_key_of_servers(const Cursor& key) const;
+  virtual void check_group(const Cursor& /*entry*/, const NodeGroup&) const {}
+  virtual void check_clients(const Cursor& /*workload*/, const WorkloadConfig&) const {}
+  /// Returns the fault that a key means here, if that is not the one in `all_faults()`.
+  virtual const FaultInfo* own_fault(std::string_view key) const;
   virtual void add_words(PropertyWords&) const {}
   /// Whether `expect` may name a check that is known only once the user's tests run.
   virtual bool may_name_test(const Workload*, std::string_view /*name*/,

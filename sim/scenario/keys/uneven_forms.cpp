@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/scenario/keys/groups_form.h"
+#include "sim/scenario/keys/runtime_keys.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed::detail {
@@ -68,9 +69,7 @@ void check_client_group(const Cursor& at, const ClientGroup& group, const Scenar
 
 void check_clients(const Cursor& at, const Scenario& s) {
   const WorkloadConfig& w = *s.workload;
-  if (w.value_size && s.protocol->real_programs)
-    at.nearest("value_size")
-        .key_error("applies only to models, because a real program's adapter makes its values");
+  detail::runtime_keys(*s.protocol).check_clients(at, w);
   if (w.burst > 1 && (w.rate_millihertz || w.kind->runs_commands))
     at.nearest("burst").key_error("has no effect with `rate`, `commands` or `http`");
   if (w.groups.empty()) return;

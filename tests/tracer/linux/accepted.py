@@ -2,7 +2,7 @@
 import os
 import re
 
-PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../sim/tracer/differences.md")
+PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../sim/programs/tracer/differences.md")
 HEADING = "## Accepted differences from Linux\n"
 MOST_ENTRIES = 10
 

@@ -8,11 +8,11 @@
 
 #include "sim/base/known_secrets.h"
 #include "sim/host/process.h"
+#include "sim/programs/servers/checks/run_secrets.h"
+#include "sim/programs/servers/checks/single_test.h"
+#include "sim/programs/tracer/machine/host_paths.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
-#include "sim/servers/checks/run_secrets.h"
-#include "sim/servers/checks/single_test.h"
-#include "sim/tracer/machine/host_paths.h"
 #include "tools/cli/commands/bundle_contents.h"
 #include "tools/cli/commands/bundle_variables.h"
 #include "tools/cli/commands/reproductions.h"
@@ -62,7 +62,7 @@ class Bundler {
 
   void write(const Run& run, const UsedFiles& used, const Violation& violation,
              const std::string& images) {
-    received_ = detail::secrets_of(run);
+    received_ = servers::secrets_of(run);
     top_ = common_folder(source_, used.scripts);
     for (const fs::path& folder : used.folders) {
       const fs::path inside = folder.lexically_relative(top_);
@@ -149,7 +149,7 @@ class Bundler {
       replace_each(node.text, top_.string() + '/',
                    (top_.lexically_relative(source_) / "").string());
     if (is_variable) {
-      replace_each(node.text, home_folder() + '/', std::string(external::kCallersHome) + '/');
+      replace_each(node.text, home_folder() + '/', std::string(tracer::kCallersHome) + '/');
     }
     for (YamlNode& child : node.children) make_portable(child, node.key == "env");
   }
@@ -226,7 +226,7 @@ int bundle(const BundleOptions& options) {
     const UsedFiles used = files_used_by(run);
     const Result result = judge(run);
     const std::optional<Violation>& violation = result.first_violation;
-    if (violation && violation->check == detail::kTestCheck) {
+    if (violation && violation->check == servers::kTestCheck) {
       throw BadInput(
           "a test has no bundle, because it uses the host's files; report the output of `why`, "
           "and the command `seedbed test` that fails");

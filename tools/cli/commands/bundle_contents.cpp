@@ -12,12 +12,12 @@
 
 #include "sim/host/format.h"
 #include "sim/host/named_files.h"
-#include "sim/os/file_digest.h"
+#include "sim/programs/os/file_digest.h"
+#include "sim/programs/servers/compose/outside_values.h"
+#include "sim/programs/servers/spec/application.h"
+#include "sim/programs/servers/spec/commands.h"
+#include "sim/programs/tracer/machine/host_paths.h"
 #include "sim/scenario/yaml/text_file.h"
-#include "sim/servers/compose/outside_values.h"
-#include "sim/servers/spec/application.h"
-#include "sim/servers/spec/commands.h"
-#include "sim/tracer/machine/host_paths.h"
 #include "tools/cli/commands/reproductions.h"
 
 namespace seedbed::cli {
@@ -58,7 +58,7 @@ bool is_regular(const fs::path& file) {
 std::vector<fs::path> own_files_at(const std::string& path, const fs::path& project,
                                    const std::set<fs::path>& script_folders) {
   const auto below = [&](const fs::path& top) { return fs::path(path).lexically_relative(top); };
-  if (path.starts_with("/.seedbed/up/")) return {project / below(external::kNestedProject)};
+  if (path.starts_with("/.seedbed/up/")) return {project / below(tracer::kNestedProject)};
   if (path.starts_with("/project/")) return {project / below("/project")};
   if (!path.starts_with('/')) return {project / path};  // The project may be the working directory.
   std::vector<fs::path> files;
@@ -71,10 +71,10 @@ std::vector<fs::path> own_files_at(const std::string& path, const fs::path& proj
 /// Adds the host's files that this path of a service with an image may have led to.
 void add_mounted_files(const Scenario& scenario, const fs::path& path, std::set<fs::path>& files) {
   if (!scenario.application) return;
-  for (const detail::ServiceSpec& service : scenario.application->services) {
+  for (const servers::ServiceSpec& service : scenario.application->services) {
     if (!service.container) continue;
-    for (const external::Mount& mount : service.container->root.mounts) {
-      if (mount.kind == external::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
+    for (const tracer::Mount& mount : service.container->root.mounts) {
+      if (mount.kind == tracer::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
       // The working directory may be the mount.
       const fs::path inside = path.is_absolute() ? path.lexically_relative(mount.target) : path;
       const fs::path file = (mount.source / inside).lexically_normal();
@@ -85,17 +85,17 @@ void add_mounted_files(const Scenario& scenario, const fs::path& path, std::set<
 
 bool runs_image(const Scenario& scenario, NodeId node) {
   if (!scenario.application) return false;
-  const detail::ServiceSpec* service = scenario.application->of(node);
+  const servers::ServiceSpec* service = scenario.application->of(node);
   if (service == nullptr && scenario.workload && scenario.workload->suite)
     service = scenario.application->find(scenario.workload->suite->service);
   return service != nullptr && service->container &&
-         service->container->image != detail::Container::kHost;
+         service->container->image != servers::Container::kHost;
 }
 
 /// The scenario needs all of a layout, and each source of a mount, even one that no run reads.
 void add_images_and_mounts(const Scenario& scenario, UsedFiles& used) {
   if (!scenario.application) return;
-  for (const detail::ServiceSpec& service : scenario.application->services) {
+  for (const servers::ServiceSpec& service : scenario.application->services) {
     if (!service.container) continue;
     const std::string& image = service.container->image;
     std::error_code none;
@@ -105,8 +105,8 @@ void add_images_and_mounts(const Scenario& scenario, UsedFiles& used) {
         if (entry.is_regular_file()) used.scripts.insert(entry.path());
       }
     }
-    for (const external::Mount& mount : service.container->root.mounts) {
-      if (mount.kind == external::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
+    for (const tracer::Mount& mount : service.container->root.mounts) {
+      if (mount.kind == tracer::Mount::Kind::kText || !mount.source.starts_with('/')) continue;
       if (fs::is_directory(mount.source, none)) used.folders.insert(mount.source);
       if (compose::outside_values().find_file(mount.source)) used.scripts.insert(mount.source);
     }
@@ -125,8 +125,8 @@ fs::path found_in_path(const fs::path& name) {
 
 /// A node sees the caller's home, and the folders of the caller's PATH, under constant names.
 fs::path host_file_at(const std::string& path) {
-  if (path.starts_with(external::kCallersHome)) {
-    return home_folder() + path.substr(std::string_view(external::kCallersHome).size());
+  if (path.starts_with(tracer::kCallersHome)) {
+    return home_folder() + path.substr(std::string_view(tracer::kCallersHome).size());
   }
   return path.starts_with("/.seedbed/") ? found_in_path(fs::path(path).filename()) : fs::path(path);
 }
@@ -218,7 +218,7 @@ UsedFiles files_used_by(Run& run) {
   });
   if (scenario.workload && scenario.workload->suite) {
     for (const auto& commands : scenario.workload->suite->templates) {
-      for (const detail::TestCommand& command : commands) {
+      for (const servers::TestCommand& command : commands) {
         // In an image, only the script itself may be a file of the host.
         if (runs_image(scenario, {scenario.servers() + 1})) named.push_back(command.words.back());
         else named.insert(named.end(), command.words.begin(), command.words.end());
@@ -264,7 +264,7 @@ std::string table_of_programs(const std::set<fs::path>& programs) {
   std::string table = "| Program | Package | SHA-256 |\n|---|---|---|\n";
   for (const fs::path& program : programs) {
     table += fmt::format("| `{}` | {} | `{}` |\n", program.filename().string(), package_of(program),
-                         external::file_digest(program));
+                         os::file_digest(program));
   }
   return table;
 }

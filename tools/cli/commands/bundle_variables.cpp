@@ -7,7 +7,7 @@
 #include <set>
 
 #include "sim/base/known_secrets.h"
-#include "sim/servers/compose/outside_values.h"
+#include "sim/programs/servers/compose/outside_values.h"
 #include "tools/cli/common/outputs.h"
 
 namespace seedbed::cli {

@@ -1,5 +1,5 @@
 // seedbed crashes: checks the states in which a power failure can leave a program's files.
-#include "sim/crashes/crashes.h"
+#include "sim/programs/crashes/crashes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,15 +7,15 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "sim/crashes/crash_report.h"
-#include "sim/crashes/disk_folders.h"
-#include "sim/crashes/masked_failures.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/option_values.h"
 #include "sim/host/version.h"
-#include "sim/servers/compose/project_env.h"
-#include "sim/tracer/crash_states/rules.h"
-#include "sim/tracer/machine/disk_folder.h"
+#include "sim/programs/crashes/crash_report.h"
+#include "sim/programs/crashes/disk_folders.h"
+#include "sim/programs/crashes/masked_failures.h"
+#include "sim/programs/servers/compose/project_env.h"
+#include "sim/programs/tracer/crash_states/rules.h"
+#include "sim/programs/tracer/machine/disk_folder.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/secret_files.h"
@@ -25,7 +25,7 @@ namespace seedbed::cli {
 namespace {
 
 struct CrashesOptions {
-  CrashOptions search;
+  crashes::CrashOptions search;
   std::string file_system = "ext4";
   std::vector<std::string> skipped;
   std::string budget, accepted_share = "100%", out;
@@ -41,22 +41,22 @@ std::vector<std::string> names_in_table(const Table& table) {
   return names;
 }
 
-CrashOptions search_of(const CrashesOptions& options) {
-  CrashOptions search = options.search;
+crashes::CrashOptions search_of(const CrashesOptions& options) {
+  crashes::CrashOptions search = options.search;
   search.folder = std::filesystem::current_path();
   search.budget = duration_of(options.budget, "--budget");
   search.accepted_share = share_of(options.accepted_share, "--accept");
   search.jobs = jobs_of(options.jobs);
-  for (const external::crash::Rules& rules : external::crash::kRules) {
+  for (const tracer::crash::Rules& rules : tracer::crash::kRules) {
     if (rules.name == options.file_system) search.file_system = rules.file_system;
   }
-  for (std::size_t i = 0; i < kCrashStages.size(); ++i) {
-    if (std::ranges::count(options.skipped, kCrashStages.at(i).name) > 0)
-      search.skipped.insert(static_cast<CrashStage>(i));
+  for (std::size_t i = 0; i < crashes::kCrashStages.size(); ++i) {
+    if (std::ranges::count(options.skipped, crashes::kCrashStages.at(i).name) > 0)
+      search.skipped.insert(static_cast<crashes::CrashStage>(i));
   }
-  search.skips_single_stores = std::ranges::count(options.skipped, kSingleStores) > 0;
+  search.skips_single_stores = std::ranges::count(options.skipped, crashes::kSingleStores) > 0;
   for (const std::string& folder : search.disk) {
-    if (const std::string problem = external::disk_folder_problem(folder); !problem.empty())
+    if (const std::string problem = tracer::disk_folder_problem(folder); !problem.empty())
       throw BadInput(fmt::format("--disk {}: {}", shown(folder), problem));
   }
   return search;
@@ -78,13 +78,13 @@ echo '{{"antithesis_assert": {{"message": "check", "assert_type": "always", "hit
 exec sleep infinity
 )sh";
 
-void write_crash_failure(const CrashOptions& search, const CrashFailure& failure,
+void write_crash_failure(const crashes::CrashOptions& search, const crashes::CrashFailure& failure,
                          const std::string& folder, Outputs& outputs) {
   const auto write = [&](const char* name, const std::string& text) {
     outputs.open("--out", folder + "/" + name, FileKind::kNew).write(text);
   };
   outputs.open("--out", folder, FileKind::kEmptyFolder).create_folder();
-  write_disk(failure.disk, folder + "/disk", search.folder);
+  crashes::write_disk(failure.disk, folder + "/disk", search.folder);
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder + "/disk")) {
     if (std::filesystem::is_regular_file(entry.symlink_status()))
       overwrite_secrets_in_data(entry.path());
@@ -106,27 +106,27 @@ void write_crash_failure(const CrashOptions& search, const CrashFailure& failure
                     "output.txt what the run had printed.\n"
                     "The command may repair the files, so repeat the failure in a copy:\n\n"
                     "  cp -a disk/data copy && cd copy && sh -c {} < ../output.txt\n",
-                    crash_failure_text(failure, 200), kCrashLegend, kVersion,
-                    crashes_command_line(search), shell_quoted(command)));
+                    crashes::crash_failure_text(failure, 200), crashes::kCrashLegend, kVersion,
+                    crashes::crashes_command_line(search), shell_quoted(command)));
 }
 
-void print_crashes(const CrashesOptions& options, const CrashOptions& search,
-                   const CrashResult& result) {
+void print_crashes(const CrashesOptions& options, const crashes::CrashOptions& search,
+                   const crashes::CrashResult& result) {
   constexpr const char* kWords[] = {"PASS", "FAIL", "UNKNOWN"};
   constexpr std::size_t kMostFailures = 3;
   std::string text;
   if (result.calls > 0)
     text = fmt::format("recorded {}, {} among them\n", count_of(result.calls, "disk call"),
                        count_of(result.syncs, "sync"));
-  for (std::size_t i = 0; i < kCrashStages.size(); ++i) {
+  for (std::size_t i = 0; i < crashes::kCrashStages.size(); ++i) {
     const auto [planned, done] = result.stages.at(i);
     if (planned > 0)
-      text +=
-          fmt::format("  {} of {} {}\n", grouped(done), grouped(planned), kCrashStages.at(i).about);
+      text += fmt::format("  {} of {} {}\n", grouped(done), grouped(planned),
+                          crashes::kCrashStages.at(i).about);
   }
   for (std::size_t i = 0; i < result.failures.size(); ++i) {
     const std::string failure =
-        crash_failure_text(result.failures[i], options.results.verbose ? 1'000 : 12);
+        crashes::crash_failure_text(result.failures[i], options.results.verbose ? 1'000 : 12);
     const bool is_whole = options.results.verbose || i < kMostFailures;
     text += fmt::format("{}{}. {}", i <= kMostFailures || is_whole ? "\n" : "", i + 1,
                         is_whole ? failure : failure.substr(0, failure.find('\n') + 1));
@@ -137,7 +137,7 @@ void print_crashes(const CrashesOptions& options, const CrashOptions& search,
     text += fmt::format("note: The code behind these gaps was not tested: {}.\n",
                         shown(fmt::to_string(fmt::join(result.gaps, ", "))));
   text += fmt::format("{}  {}\n", styled(result.verdict, kWords[static_cast<int>(result.verdict)]),
-                      shown(crashes_headline(search, result)));
+                      shown(crashes::crashes_headline(search, result)));
   if (!result.failures.empty())
     text += options.out.empty() ? "to save the damaged files, add -o DIR\n"
                                 : fmt::format("the damaged files are in {}\n", shown(options.out));
@@ -145,24 +145,24 @@ void print_crashes(const CrashesOptions& options, const CrashOptions& search,
 }
 
 int crashes_command(const CrashesOptions& options) {
-  const CrashOptions search = search_of(options);
+  const crashes::CrashOptions search = search_of(options);
   Outputs outputs;
   const Output out = outputs.open("--out", options.out, FileKind::kEmptyFolder);
   const Output junit = outputs.open("--junit", options.results.junit, FileKind::kJunit);
   const Output report = outputs.open("--report", options.results.report, FileKind::kReport);
   Console console;
   compose::read_project_env(search.folder);
-  CrashResult result = check_crashes(search, console);
-  mask_secrets(result);
+  crashes::CrashResult result = crashes::check_crashes(search, console);
+  crashes::mask_secrets(result);
   if (out) out.create_folder();
   for (std::size_t i = 0; out && i < result.failures.size(); ++i) {
     if (!result.failures[i].steps.empty())
       write_crash_failure(search, result.failures[i], fmt::format("{}/{}", options.out, i + 1),
                           outputs);
   }
-  if (junit) junit.write(crashes_junit(search, result));
-  if (report) report.write(crashes_page(search, result));
-  if (options.results.json) fmt::print("{}", crashes_json(search, result));
+  if (junit) junit.write(crashes::crashes_junit(search, result));
+  if (report) report.write(crashes::crashes_page(search, result));
+  if (options.results.json) fmt::print("{}", crashes::crashes_json(search, result));
   else print_crashes(options, search, result);
   if (result.verdict == Verdict::kFail) return kNotAsExpected;
   if (interrupted()) return kInterrupted;
@@ -175,7 +175,7 @@ void add_crashes_command(CLI::App& app, int& exit_code) {
   auto [command, options] =
       add_command(app, "crashes", "Check that a program's files survive power failures",
                   crashes_command, exit_code);
-  CrashOptions& search = options.search;
+  crashes::CrashOptions& search = options.search;
   command
       ->add_option("--setup", search.setup,
                    "shell command that prepares the files; all of its changes are durable")
@@ -192,14 +192,14 @@ void add_crashes_command(CLI::App& app, int& exit_code) {
       ->type_name("COMMAND")
       ->required();
   command->add_option("--fs", options.file_system, "file system whose crash states are checked")
-      ->transform(CLI::IsMember(names_in_table(external::crash::kRules), CLI::ignore_case))
+      ->transform(CLI::IsMember(names_in_table(tracer::crash::kRules), CLI::ignore_case))
       ->capture_default_str();
   command
       ->add_option("--disk", search.disk,
                    "absolute folder that is on the simulated disk, besides the current one")
       ->type_name("DIR");
-  std::vector<std::string> skippable = names_in_table(kCrashStages);
-  skippable.emplace_back(kSingleStores);
+  std::vector<std::string> skippable = names_in_table(crashes::kCrashStages);
+  skippable.emplace_back(crashes::kSingleStores);
   command->add_option("--skip", options.skipped, "stages to leave out")
       ->delimiter(',')
       ->transform(CLI::IsMember(skippable, CLI::ignore_case));

@@ -6,10 +6,10 @@
 #include <sstream>
 
 #include "sim/base/known_secrets.h"
+#include "sim/programs/servers/compose/outside_values.h"
+#include "sim/programs/servers/compose/project.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/compose/outside_values.h"
-#include "sim/servers/compose/project.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 
@@ -144,12 +144,13 @@ std::string fill_in_services(const fs::path& file, const fs::path& folder,
        repairs.empty() && variables.empty()
            ? fmt::format("# To follow the changes of the original, replace `groups` with "
                          "`{}`.\ngroups:{}",
-                         named, groups_text(detail::groups_from(project.services), canonical(home)))
+                         named,
+                         groups_text(servers::groups_from(project.services), canonical(home)))
            : references + named}};
   for (NewFile& each : templates) {
     for (const auto& [placeholder, value] : values) fill_in(each.text, placeholder, value);
   }
-  const YamlNode groups = detail::groups_from(project.services);
+  const YamlNode groups = servers::groups_from(project.services);
   for (const YamlNode& group : groups.children) {
     const YamlNode *image = group.find("image"), *pull = group.find("pull");
     needs.has_images |= image != nullptr && image->text != "host";

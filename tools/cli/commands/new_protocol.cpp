@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <optional>
 
+#include "sim/base/os/platform.h"
 #include "sim/host/version.h"
-#include "sim/os/platform.h"
 #include "sim/protocol/protocol.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_line.h"
@@ -153,7 +153,7 @@ std::string write_project(const NewProtocolOptions& options, const std::vector<N
   const std::string& name = options.name;
   const fs::path folder = options.folder.empty() ? name : options.folder;
   // An installation, an unpacked archive and a build folder all have a CMake package below this.
-  const fs::path prefix = external::program_path().parent_path().parent_path();
+  const fs::path prefix = os::program_path().parent_path().parent_path();
   const std::string program = shell_quoted(program_called());
   const std::string where = shell_quoted(folder.string());
   const auto in_folder = [&](const std::string& file) {

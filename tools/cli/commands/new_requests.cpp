@@ -6,9 +6,9 @@
 #include "sim/base/list_text.h"
 #include "sim/base/url.h"
 #include "sim/host/errors.h"
+#include "sim/programs/servers/conversation/script.h"
+#include "sim/programs/servers/decoders/paths.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/conversation/script.h"
-#include "sim/servers/decoders/paths.h"
 #include "tools/cli/drafts/draft.h"
 
 namespace seedbed::cli {

@@ -12,10 +12,10 @@
 #include "sim/host/interrupts.h"
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
+#include "sim/programs/servers/checks/single_test.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/checks/single_test.h"
 #include "tools/cli/commands/fixes.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
@@ -139,7 +139,7 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   }
   if (!out) fmt::print("{}", document);
   fmt::print(stderr, "{}: {}\n", s.failure.check, s.failure.message);
-  if (s.failure.check == detail::kTestCheck && s.shrunk.failure.message != s.failure.message) {
+  if (s.failure.check == servers::kTestCheck && s.shrunk.failure.message != s.failure.message) {
     fmt::print(stderr, "after shrinking, {}\n", s.shrunk.failure.message);
     print_wrapped(stderr,
                   "note: if that is another failure, shrink with --set 'with.symptoms=\"TEXT\"', "

@@ -13,7 +13,7 @@
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/process.h"
-#include "sim/program_node/replay_warning.h"
+#include "sim/programs/nodes/replay_warning.h"
 
 namespace seedbed::cli {
 
@@ -43,7 +43,7 @@ class FailureReplay {
     if (result.contains("checks") ? std::ranges::none_of(result["checks"], is_same_failure)
                                   : !result.contains(row_.check))
       return "fails another check";
-    const Violation at_limit = {row_.check, {}, 0, {}, "", programs::kExceedsLimit};
+    const Violation at_limit = {row_.check, {}, 0, {}, "", nodes::kExceedsLimit};
     if (!row_.digest || row_.fingerprint == at_limit.fingerprint()) return "";
     if (result.value("digest", "") == fmt::format("{:016x}", *row_.digest)) return "";
     return "fails with another digest";
@@ -62,7 +62,7 @@ class FailureReplay {
 
 /// `objection` completes the sentence "it failed, but ...".
 RunRow as_unconfirmed(RunRow row, const std::string& objection) {
-  const auto warning = row.details.warnings.find(programs::kReplayWarning);
+  const auto warning = row.details.warnings.find(nodes::kReplayWarning);
   row.message = fmt::format(
       "this seed failed `{}`, but {} ({}). The failure was: {}", row.check, objection,
       warning != row.details.warnings.end() ? warning->second

@@ -9,13 +9,13 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/known_secrets.h"
+#include "sim/base/os/cache_folder.h"
+#include "sim/base/os/scratch.h"
 #include "sim/host/format.h"
 #include "sim/host/process.h"
-#include "sim/os/cache_folder.h"
-#include "sim/os/scratch.h"
+#include "sim/programs/servers/spec/reference_text.h"
 #include "sim/report/gap_report.h"
 #include "sim/scenario/yaml/yaml_line.h"
-#include "sim/servers/spec/reference_text.h"
 #include "tools/cli/commands/sweep_replays.h"
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/strict_values.h"
@@ -41,7 +41,7 @@ std::string bytes_of_file(const fs::path& file) {
   return text.str();
 }
 
-fs::path folder_of_tests() { return external::cache_folder() + "/tests"; }
+fs::path folder_of_tests() { return os::cache_folder() + "/tests"; }
 
 void create_in_cache(const fs::path& folder) {
   std::error_code error;
@@ -82,7 +82,7 @@ std::string text_of_test(const std::vector<std::string>& command,
     }
     values[variable.substr(0, equals)] = equals == variable.npos
                                              ? "${" + variable + "}"
-                                             : detail::literal_value(variable.substr(equals + 1));
+                                             : servers::literal_value(variable.substr(equals + 1));
   }
   std::string environment;
   for (const auto& [name, value] : values)
@@ -116,7 +116,7 @@ struct TestOutput {
 };
 
 TestOutput output_of(const ScenarioOptions& options, std::uint64_t seed) {
-  const fs::path logs = external::new_name("logs");
+  const fs::path logs = os::new_name("logs");
   const nlohmann::json result = run_again(options, seed, {"--logs", logs.string()});
   TestOutput output = {bytes_of_file(logs / "n1.log"), ""};
   for (const std::string& note : result.value("notes", std::vector<std::string>())) {

@@ -5,8 +5,8 @@
 #include "sim/explore/why/why.h"
 #include "sim/host/drivers/shrink_driver.h"
 #include "sim/host/limits.h"
+#include "sim/programs/tracer/turn_cache.h"
 #include "sim/run/doubt.h"
-#include "sim/tracer/turn_cache.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/commands/why_faults.h"
@@ -67,7 +67,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   // Scripts rely on the event numbers in the JSON being those of the run that they asked for,
   // and each run of a real program takes seconds.
   const bool by_default = !options.json && !options.event && options.check.empty() &&
-                          !scenario->protocol->traits().costly_runs;
+                          !scenario->protocol->traits.costly_runs;
   if (!options.shrink.value_or(by_default)) return {scenario, ""};
   const Pool pool{jobs_of(options.jobs), limits_of(options.scenario, jobs_of(options.jobs))};
   const RunRow failure = outcome_of(scenario, pool);
@@ -144,7 +144,7 @@ static int why(const WhyOptions& options) {
       run.shrunk.empty() ? repeat_command(options.scenario, seed)
                          : repeat_command(options.scenario, seed, "shrink") + " -o small.yaml";
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
-    external::TurnCache turns;  // The story repeats the run.
+    tracer::TurnCache turns;  // The story repeats the run.
     return print_why(options, place.begin(run.scenario), command, run.shrunk);
   }));
 }

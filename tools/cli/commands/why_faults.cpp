@@ -9,8 +9,8 @@
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/why/needed_faults.h"
 #include "sim/host/worker.h"
+#include "sim/programs/servers/checks/run_secrets.h"
 #include "sim/run/result.h"
-#include "sim/servers/checks/run_secrets.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/terminal.h"
@@ -102,7 +102,7 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
       "{}{} at {}: {}", styled(Style::kBold, shown(violation.check)),
       violation.is_doubt ? " is unknown" : "", to_text(violation.at), shown(violation.message));
   fmt::print("{}\n\n{}\n{}", wrapped(headline, kUsualWidth),
-             detail::secrets_of(failed).masked(why_of_servers(story, failed.world().names())),
+             servers::secrets_of(failed).masked(why_of_servers(story, failed.world().names())),
              conclusion_of(found, faults.size(), violation.is_doubt));
   fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
 }

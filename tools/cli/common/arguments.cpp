@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "sim/base/text.h"
-#include "sim/os/progress.h"
+#include "sim/programs/os/progress.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/common/main.h"
@@ -134,7 +134,7 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
 int run_program(const Commands& commands, int argc, char** argv) {
   fill_closed_standard_streams();
   report_plugins_that_crash();
-  external::report_progress = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
+  os::report_progress = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
   return exit_code_of([&] { return parse_and_run(commands, argc, argv); });
 }
 

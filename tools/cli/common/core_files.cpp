@@ -12,7 +12,7 @@
 
 namespace seedbed::cli {
 
-std::string gdb_command(const external::CoreFile& core) {
+std::string gdb_command(const tracer::CoreFile& core) {
   std::string text = "gdb -q";
   const auto set = [&](const std::string& setting) {
     text += " -iex " + shell_quoted("set " + setting);
@@ -28,7 +28,7 @@ CrashCores::CrashCores(std::string folder)
     : folder_(std::move(folder)), watch_([this](const auto& crash) { write(crash); }) {}
 
 /// An exception would change the run.
-void CrashCores::write(const external::CrashWatch::Crash& crash) {
+void CrashCores::write(const tracer::CrashWatch::Crash& crash) {
   if (std::ranges::count(nodes_, crash.node) > 0) return;
   nodes_.push_back(crash.node);
   try {

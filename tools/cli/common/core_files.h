@@ -4,13 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/tracer/core_file.h"
+#include "sim/programs/tracer/core_file.h"
 #include "tools/cli/common/outputs.h"
 
 namespace seedbed::cli {
 
 /// Returns the line of a shell that opens the file.
-std::string gdb_command(const external::CoreFile& core);
+std::string gdb_command(const tracer::CoreFile& core);
 
 /// While it exists, the first process that crashes on each node leaves FOLDER/NODE.core.
 class CrashCores {
@@ -21,11 +21,11 @@ class CrashCores {
   const std::string& lines() const { return lines_; }
 
  private:
-  void write(const external::CrashWatch::Crash& crash);
+  void write(const tracer::CrashWatch::Crash& crash);
 
   std::string folder_, lines_;
   std::vector<std::string> nodes_;
-  external::CrashWatch watch_;
+  tracer::CrashWatch watch_;
 };
 
 }  // namespace seedbed::cli

@@ -9,7 +9,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/os/platform.h"
+#include "sim/base/os/platform.h"
 #include "sim/host/errors.h"
 #include "tools/cli/common/main.h"
 
@@ -39,7 +39,7 @@ void on_signal_in_load(int number) {
     return;
   }
   if (number == SIGVTALRM) fail_to_load("took more than 10 s of CPU time", "");
-  fail_to_load("crashed with SIG", external::signal_name(number));
+  fail_to_load("crashed with SIG", os::signal_name(number));
 }
 
 /// Before a plugin is loaded, and with null afterwards.

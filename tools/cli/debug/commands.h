@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/tracer/real_node.h"
+#include "sim/programs/tracer/real_node.h"
 #include "tools/cli/debug/session.h"
 
 namespace seedbed::cli::debugger {
@@ -48,6 +48,6 @@ std::size_t number_in(std::string_view word, std::string_view noun, std::size_t 
 /// Returns one of the recording's lines as a row of the terminal.
 std::string row_of(const Session& session, const Recording::Line& line);
 /// Returns the machine of a node on which a program has been started.
-const external::RealNode& started_machine(const Session& session, const Run& run, NodeId node);
+const tracer::RealNode& started_machine(const Session& session, const Run& run, NodeId node);
 
 }  // namespace seedbed::cli::debugger

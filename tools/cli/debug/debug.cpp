@@ -93,9 +93,9 @@ bool execute_line(Session& session, std::string_view line) {
     throw BadInput(fmt::format("`{}` takes no arguments", command.name));
   try {
     if (command.execute != nullptr) command.execute(session, line);
-  } catch (const external::ProgramFailed& failed) {
+  } catch (const os::ProgramFailed& failed) {
     throw BadInput(fmt::format("{}: {}", command.name, failed.what()));
-  } catch (const external::NotSimulated& gap) {
+  } catch (const os::NotSimulated& gap) {
     throw BadInput(fmt::format("the command {}", gap.what()));
   } catch (const AssertionFailed& failed) {  // A program has exceeded a limit.
     throw BadInput(fmt::format("{}: {}", command.name, failed.what()));

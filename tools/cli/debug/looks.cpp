@@ -9,8 +9,8 @@
 #include "sim/base/known_secrets.h"
 #include "sim/base/text.h"
 #include "sim/explore/why/record.h"
-#include "sim/program_node/host.h"
-#include "sim/program_node/inspection.h"
+#include "sim/programs/nodes/host.h"
+#include "sim/programs/nodes/inspection.h"
 #include "sim/run/figures/figures.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
@@ -20,10 +20,10 @@ namespace seedbed::cli::debugger {
 
 namespace {
 
-using programs::Inspection;
+using nodes::Inspection;
 
 std::string ending_of(const Inspection::Outcome& outcome) {
-  if (outcome.status) return programs::exit_text(*outcome.status);
+  if (outcome.status) return nodes::exit_text(*outcome.status);
   return outcome.took < Inspection::kTimeout
              ? "was killed, because the node's program has exited"
              : fmt::format("did not end within {} of simulated time",
@@ -33,7 +33,7 @@ std::string ending_of(const Inspection::Outcome& outcome) {
 /// The replay of a node's programs is not part of the digest, so it has a check of its own.
 void warn_of_divergence(const Session& session, const Run& run) {
   for (NodeId n{1}; n.value <= run.world().nodes(); ++n.value) {
-    const external::RealNode* const machine = programs::machine_of(run.world(), n);
+    const tracer::RealNode* const machine = nodes::machine_of(run.world(), n);
     if (machine == nullptr || !machine->has_diverged()) continue;
     print_wrapped(stderr, fmt::format("warning: the programs on {} did not repeat what they did in "
                                       "the first run, so their state may differ\n",
@@ -104,7 +104,7 @@ Finding look(Session& session, Moment moment, NodeId node, const std::string& qu
   if (!session.recording().has_programs())
     return {true, state_text(session.present(), node, question)};
   const std::unique_ptr<Run> run = session.copy_present();
-  const external::RealNode* const machine = programs::machine_of(run->world(), node);
+  const tracer::RealNode* const machine = nodes::machine_of(run->world(), node);
   if (machine == nullptr || machine->last_program() == nullptr)
     return {false, "", "could not run, because the node had not started"};
   Finding finding;
@@ -127,7 +127,7 @@ void print_finding(std::string_view label, const Finding& finding) {
   if (rest.empty() && finding.ending.empty()) rest = "(no output)";
   for (std::size_t row = 0; !rest.empty() && row <= kMostRows; ++row) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
-    fmt::print("  {}\n", row < kMostRows ? shown(programs::printable(line, 200)) : "...");
+    fmt::print("  {}\n", row < kMostRows ? shown(nodes::printable(line, 200)) : "...");
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
   }
 }
@@ -193,10 +193,10 @@ void bisect(Session& session, NodeId node, const std::string& question) {
 
 }  // namespace
 
-const external::RealNode& started_machine(const Session& session, const Run& run, NodeId node) {
+const tracer::RealNode& started_machine(const Session& session, const Run& run, NodeId node) {
   if (!session.recording().has_programs())
     throw BadInput("the nodes of a model run no programs; try `state NODE` or `gdb`");
-  const external::RealNode* const machine = programs::machine_of(run.world(), node);
+  const tracer::RealNode* const machine = nodes::machine_of(run.world(), node);
   if (machine != nullptr && machine->last_program() != nullptr) return *machine;
   throw BadInput(fmt::format("{} has not started yet", session.name(node)));
 }

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "sim/base/text.h"
-#include "sim/program_node/log.h"
+#include "sim/programs/nodes/log.h"
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
@@ -123,7 +123,7 @@ std::string row_of(const Session& session, const Recording::Line& line) {
   row += fmt::format(" {} {}", line.node ? session.name(line.node) : "--", shown(line.text));
   std::ranges::replace(row, '\n', ' ');
   const std::size_t width = screen_width(stdout);
-  return (width == 0 ? row : programs::printable(row, 2 * width - 8)) + '\n';
+  return (width == 0 ? row : nodes::printable(row, 2 * width - 8)) + '\n';
 }
 
 void go_to(Session& session, std::string_view moment) {

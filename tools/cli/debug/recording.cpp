@@ -7,12 +7,12 @@
 
 #include "sim/base/text.h"
 #include "sim/host/limits.h"
-#include "sim/program_node/host.h"
+#include "sim/programs/nodes/host.h"
+#include "sim/programs/tracer/core_file.h"
 #include "sim/run/runtime.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/scenario/yaml/yaml_text.h"
 #include "sim/trace/span_trace.h"
-#include "sim/tracer/core_file.h"
 #include "tools/cli/text/node_logs.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
@@ -130,7 +130,7 @@ Recording record(Reproduction source, const WorkerLimits& limits, StatusLine& st
   run.observers().add(recorder);
   std::vector<Moment> before_faults;
   {
-    const external::CrashWatch watch([&](const external::CrashWatch::Crash& crash) {
+    const tracer::CrashWatch watch([&](const tracer::CrashWatch::Crash& crash) {
       recording.crashes.push_back({world.events(), crash.node, crash.process, crash.signal});
     });
     while (!run.over()) {
@@ -151,7 +151,7 @@ Recording record(Reproduction source, const WorkerLimits& limits, StatusLine& st
   for (const Recording::Crash& crash : recording.crashes) {
     recording.lines.push_back({crash.moment, kNobody,
                                fmt::format("process {} on {} {}", crash.process, crash.node,
-                                           programs::death_by(crash.signal))});
+                                           nodes::death_by(crash.signal))});
   }
   std::ranges::stable_sort(recording.lines, {}, &Recording::Line::moment);
   const Result result = judge(run);

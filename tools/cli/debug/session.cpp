@@ -8,8 +8,8 @@
 
 #include "sim/host/limits.h"
 #include "sim/host/process.h"
-#include "sim/program_node/inspection.h"
-#include "sim/tracer/real_node.h"
+#include "sim/programs/nodes/inspection.h"
+#include "sim/programs/tracer/real_node.h"
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/text/terminal.h"
 
@@ -59,7 +59,7 @@ const Run& Session::present() {
 std::unique_ptr<Run> Session::copy_present() {
   const World& world = present().world();
   for (NodeId n{1}; n.value <= recording().nodes; ++n.value) {
-    const external::RealNode* const machine = programs::machine_of(world, n);
+    const tracer::RealNode* const machine = nodes::machine_of(world, n);
     if (machine != nullptr && !machine->can_be_copied()) return std::move(run_);
   }
   return std::make_unique<Run>(*run_);

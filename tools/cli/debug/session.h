@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "sim/host/scenario_source.h"
-#include "sim/tracer/turn_cache.h"
+#include "sim/programs/tracer/turn_cache.h"
 #include "tools/cli/debug/recording.h"
 
 namespace seedbed::cli {
@@ -60,7 +60,7 @@ class Session {
 
  private:
   host::ScenarioOptions options_;
-  external::TurnCache turns_;
+  tracer::TurnCache turns_;
   std::vector<Recording> versions_;
   std::vector<std::string> files_ = {""};  // Where each version was saved.
   Moment moment_ = 0;

@@ -10,9 +10,9 @@
 #include <limits>
 #include <map>
 
+#include "sim/base/os/scratch.h"
 #include "sim/base/text.h"
-#include "sim/os/scratch.h"
-#include "sim/program_node/host.h"
+#include "sim/programs/nodes/host.h"
 #include "tools/cli/common/core_files.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
@@ -51,10 +51,10 @@ std::vector<Recording::Crash> crashes_on(const Session& session, NodeId node) {
 }
 
 /// A process that has crashed exists once more during a replay.
-external::CoreFile core_of_crash(Session& session, NodeId node, int process,
-                                 const std::string& path) {
-  external::CoreFile core;
-  const external::CrashWatch watch([&](const external::CrashWatch::Crash& crash) {
+tracer::CoreFile core_of_crash(Session& session, NodeId node, int process,
+                               const std::string& path) {
+  tracer::CoreFile core;
+  const tracer::CrashWatch watch([&](const tracer::CrashWatch::Crash& crash) {
     if (crash.node == session.name(node) && crash.process == process) core = crash.write_core(path);
   });
   session.return_to(session.moment());
@@ -66,11 +66,11 @@ external::CoreFile core_of_crash(Session& session, NodeId node, int process,
 
 /// Without a number, the process is one that has just crashed, or else the node's first.
 /// `path_of` receives a name for the file.
-external::CoreFile core_of(Session& session, std::string_view node_and_process,
-                           const std::function<std::string(const std::string&)>& path_of) {
+tracer::CoreFile core_of(Session& session, std::string_view node_and_process,
+                         const std::function<std::string(const std::string&)>& path_of) {
   const NodeId node = session.node(take_word(node_and_process));
-  const external::RealNode& machine = started_machine(session, session.present(), node);
-  const std::vector<external::ProcessInfo> running = machine.list_processes();
+  const tracer::RealNode& machine = started_machine(session, session.present(), node);
+  const std::vector<tracer::ProcessInfo> running = machine.list_processes();
   session.status.clear();
   const std::vector<Recording::Crash> crashes = crashes_on(session, node);
   const bool has_just_crashed =
@@ -82,13 +82,13 @@ external::CoreFile core_of(Session& session, std::string_view node_and_process,
         static_cast<int>(number_in(node_and_process, "a process", std::numeric_limits<int>::max()));
   }
   const std::string name = fmt::format("{}.{}.core", session.name(node), process);
-  const bool is_running = std::ranges::count(running, process, &external::ProcessInfo::id) > 0;
+  const bool is_running = std::ranges::count(running, process, &tracer::ProcessInfo::id) > 0;
   if (!is_running && std::ranges::count(crashes, process, &Recording::Crash::process) == 0) {
     throw BadInput(
         fmt::format("{0} has no such process at this moment; see `ps {0}`", session.name(node)));
   }
-  external::CoreFile core = is_running ? machine.write_core(process, path_of(name))
-                                       : core_of_crash(session, node, process, path_of(name));
+  tracer::CoreFile core = is_running ? machine.write_core(process, path_of(name))
+                                     : core_of_crash(session, node, process, path_of(name));
   overwrite_secrets_in(core.path);
   return core;
 }
@@ -96,12 +96,12 @@ external::CoreFile core_of(Session& session, std::string_view node_and_process,
 /// Each file replaces the previous one, and the last disappears with the debugger.
 std::string temporary_core(const std::string& /*name*/) {
   static const std::string kPath =
-      external::own_folder(std::filesystem::temp_directory_path().string()) + "/core";
+      os::own_folder(std::filesystem::temp_directory_path().string()) + "/core";
   return kPath;
 }
 
 /// "3 in futex, 1 in epoll_wait"
-std::string threads_text(const external::ProcessInfo& process) {
+std::string threads_text(const tracer::ProcessInfo& process) {
   std::map<std::string, int> counts;
   for (const std::string& call : process.waits) ++counts[call.empty() ? "running" : "in " + call];
   std::string text;
@@ -119,27 +119,27 @@ void list_processes(Session& session, std::string_view node_name) {
   session.status.clear();
   fmt::print("{:>7} {:>7}  {:<26} COMMAND\n", "PID", "PARENT", "THREADS");
   const std::size_t width = screen_width(stdout);
-  for (const external::ProcessInfo& process : running) {
+  for (const tracer::ProcessInfo& process : running) {
     const std::string row =
         fmt::format("{:>7} {:>7}  {:<26} {}", process.id, process.parent, threads_text(process),
                     shown(detail::without_secrets(process.command)));
-    fmt::print("{}\n", programs::printable(row, width == 0 ? row.size() : width - 4));
+    fmt::print("{}\n", nodes::printable(row, width == 0 ? row.size() : width - 4));
   }
   for (const Recording::Crash& crash : crashes_on(session, node)) {
-    fmt::print("{:>7} {:>7}  {} at {}\n", crash.process, "", programs::death_by(crash.signal),
+    fmt::print("{:>7} {:>7}  {} at {}\n", crash.process, "", nodes::death_by(crash.signal),
                to_text(session.recording().time_of(crash.moment)));
   }
 }
 
 void save_core(Session& session, std::string_view node_and_process) {
-  const external::CoreFile core = core_of(session, node_and_process, [](const std::string& name) {
+  const tracer::CoreFile core = core_of(session, node_and_process, [](const std::string& name) {
     return Outputs().open("core", name, FileKind::kCore).path();
   });
   fmt::print("{}\n", gdb_command(core));
 }
 
 void show_stacks(Session& session, std::string_view node_and_process) {
-  const external::CoreFile core = core_of(session, node_and_process, temporary_core);
+  const tracer::CoreFile core = core_of(session, node_and_process, temporary_core);
   run_gdb(gdb_command(core) +
           " -batch -iex 'set print thread-events off' -ex 'thread apply all -ascending backtrace'");
 }

@@ -4,10 +4,10 @@
 
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
+#include "sim/programs/servers/conversation/script.h"
+#include "sim/programs/servers/decoders/paths.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
-#include "sim/servers/conversation/script.h"
-#include "sim/servers/decoders/paths.h"
 #include "tools/cli/drafts/references.h"
 
 namespace seedbed::cli::drafts {

@@ -6,7 +6,7 @@
 
 #include "sim/base/ascii.h"
 #include "sim/host/errors.h"
-#include "sim/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/script.h"
 #include "tools/cli/drafts/schemas.h"
 
 namespace seedbed::cli::drafts {

@@ -6,8 +6,8 @@
 #include <cctype>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/markup.h"
-#include "sim/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/markup.h"
+#include "sim/programs/servers/conversation/script.h"
 
 namespace seedbed::cli::drafts {
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/forms.h"
-#include "sim/servers/conversation/text.h"
+#include "sim/programs/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/text.h"
 #include "tools/cli/drafts/recorded_secrets.h"
 
 namespace seedbed::cli::drafts {

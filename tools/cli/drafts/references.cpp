@@ -5,7 +5,7 @@
 #include <deque>
 
 #include "sim/host/errors.h"
-#include "sim/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/forms.h"
 
 namespace seedbed::cli::drafts {
 

@@ -6,7 +6,7 @@
 #include "sim/base/credentials.h"
 #include "sim/base/list_text.h"
 #include "sim/host/errors.h"
-#include "sim/servers/conversation/script.h"
+#include "sim/programs/servers/conversation/script.h"
 
 namespace seedbed::cli::drafts {
 

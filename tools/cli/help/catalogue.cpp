@@ -11,7 +11,7 @@
 #include "sim/check/history/check_report.h"
 #include "sim/host/installed.h"
 #include "sim/host/scenario_source.h"
-#include "sim/servers/checks/server_checks.h"
+#include "sim/programs/servers/checks/server_checks.h"
 #include "sim/scenario/scenario_reader.h"
 #include "sim/workload/workload.h"
 #include "tools/cli/help/topics.h"

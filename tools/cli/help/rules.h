@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/programs/verdict/program_rules.h"
 #include "sim/verdict/notes.h"
-#include "sim/verdict/rules.h"
 #include "tools/cli/help/catalogue.h"
 
 namespace seedbed::cli {

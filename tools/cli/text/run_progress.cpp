@@ -58,7 +58,7 @@ void run_to_end(Run& run, RunCosts& costs) {
     run.to_end();
   }
   costs.wall_s = wall_since(start);
-  costs.memory_bytes = external::peak_memory() - costs.before;
+  costs.memory_bytes = os::peak_memory() - costs.before;
 }
 
 }  // namespace seedbed::cli

@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "sim/host/run_costs.h"
-#include "sim/metrics/write_counts.h"
 #include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "sim/workload/metrics/write_counts.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/verdict_text.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "sim/base/known_secrets.h"
-#include "sim/os/descriptor.h"
+#include "sim/base/os/descriptor.h"
 #include "tools/cli/text/screen.h"
 
 namespace seedbed::cli {
@@ -17,14 +17,14 @@ inline bool overwrite_secrets_in(const std::string& path) {
   namespace fs = std::filesystem;
   const fs::perms permissions = fs::status(path).permissions();
   fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write);
-  const external::Descriptor file = external::open_own(path, O_RDWR);
+  const os::Descriptor file = os::open_own(path, O_RDWR);
   bool held_any = false;
-  for (const external::Extent extent : external::extents_of(*file)) {
-    std::string bytes = external::read_at(*file, extent.from, extent.size());
+  for (const os::Extent extent : os::extents_of(*file)) {
+    std::string bytes = os::read_at(*file, extent.from, extent.size());
     if (!detail::holds_secret(bytes)) continue;
     held_any = true;
     detail::overwrite_secrets(bytes);
-    external::write_at(*file, extent.from, bytes);
+    os::write_at(*file, extent.from, bytes);
   }
   fs::permissions(path, permissions);
   return held_any;

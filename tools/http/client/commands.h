@@ -1,5 +1,5 @@
 // The commands of the workload's client. In their arguments, REQUESTS stands for the words of
-// sim/servers/conversation/request.h. The others are in rounds.cpp.
+// sim/programs/servers/conversation/request.h. The others are in rounds.cpp.
 #pragma once
 
 #include "tools/http/client/session.h"

@@ -1,4 +1,5 @@
-// Evaluates the captures and assertions that sim/servers/conversation/expression.cpp has read.
+// Evaluates the captures and assertions that sim/programs/servers/conversation/expression.cpp has
+// read.
 #pragma once
 
 #include <map>

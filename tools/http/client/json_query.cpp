@@ -2,7 +2,7 @@
 
 #include <utf8cpp/utf8.h>
 
-#include "sim/servers/conversation/json_path.h"
+#include "sim/programs/servers/conversation/json_path.h"
 #include "tools/http/client/matching.h"
 
 namespace seedbed::http {

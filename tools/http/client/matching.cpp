@@ -7,8 +7,8 @@
 #include <pcre2.h>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/patterns.h"
-#include "sim/servers/conversation/text.h"
+#include "sim/programs/servers/conversation/patterns.h"
+#include "sim/programs/servers/conversation/text.h"
 #include "tools/http/required_library.h"
 
 #define SEEDBED_PCRE(function) \

@@ -7,7 +7,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/outcome.h"
@@ -17,7 +17,7 @@ namespace seedbed::http {
 
 namespace {
 
-using detail::PairIdentifiers;
+using servers::PairIdentifiers;
 using Sides = std::vector<std::size_t>;
 
 struct Pair {
@@ -61,7 +61,7 @@ class Trial {
   }
 
   void send_together() {
-    std::printf("%c\n", detail::kAttemptMark[0]);
+    std::printf("%c\n", servers::kAttemptMark[0]);
     std::fflush(stdout);
     std::array calls = {send(pair_.index[0], 0), send(pair_.index[1], 1)};
     for (const std::size_t side : {0U, 1U}) note_response(side, receive(calls[side], side));
@@ -243,7 +243,7 @@ int judge_pair(Arguments arguments) try {
   return anomaly.empty() ? 0 : (std::puts(anomaly.c_str()), 1);
 } catch (const std::runtime_error& error) {
   std::puts(error.what());
-  return detail::kUndecidedExitCode;
+  return servers::kUndecidedExitCode;
 }
 
 }  // namespace seedbed::http

@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "sim/base/ascii.h"
-#include "sim/servers/conversation/guesses.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/conversation/guesses.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/controls.h"
 #include "tools/http/client/identifiers.h"
@@ -110,7 +110,7 @@ class ReadBack {
   /// A pass says nothing of a write or a text that `verify` never shows.
   void note_what_is_unseen() const {
     const auto note = [](const std::string& what) {
-      report(detail::kGuessMark,
+      report(servers::kGuessMark,
              "not checked: `verify` shows " + what + "; add an assertion for it");
     };
     for (const Step* write : unproven_writes()) {
@@ -426,7 +426,7 @@ int read_back(Arguments arguments, Audit audit, bool samples) {
   if (audit != Audit::kFirst) append_line(kAudits, std::to_string(check.rounds()));
   if (found.weight == kNone && audit != Audit::kFirst) check.note_what_is_unseen();
   if (found.weight == kNone || (found.weight == kDoubt && audit == Audit::kFirst)) return 0;
-  return std::puts(found.text.c_str()), found.weight == kFailure ? 1 : detail::kUndecidedExitCode;
+  return std::puts(found.text.c_str()), found.weight == kFailure ? 1 : servers::kUndecidedExitCode;
 }
 
 }  // namespace seedbed::http

@@ -4,8 +4,8 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/servers/conversation/guesses.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/conversation/guesses.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/session.h"
@@ -32,7 +32,7 @@ class Round {
         if (interlude) interlude(*session);
       }
     } catch (const std::runtime_error& error) {
-      return report(0, detail::kNotConnected, false), error.what();
+      return report(0, servers::kNotConnected, false), error.what();
     }
     return session->record({index_}),
            "";  // If that throws, the command fails, and not its request.
@@ -43,17 +43,17 @@ class Round {
     Session session;
     std::unique_ptr<Transfer> transfer = {};
     std::optional<std::uint32_t> address = {};
-    unsigned status = detail::kNotConnected;
+    unsigned status = servers::kNotConnected;
     bool is_redirected = false;
     std::string error = {};
 
     /// A server may refuse one of two copies, so the one that is likelier to have an effect counts.
     int weight() const {
       if (error.empty()) return 3;
-      return status == detail::kNotConnected ? 0 : is_refused() ? 1 : 2;
+      return status == servers::kNotConnected ? 0 : is_refused() ? 1 : 2;
     }
     bool is_admitted() const {
-      return status != detail::kNotConnected &&
+      return status != servers::kNotConnected &&
              (is_redirected || (status != 401 && status != 403 && status != 429));
     }
     /// After a timeout of the server or of a proxy, the outcome is open.
@@ -118,7 +118,7 @@ class Round {
           conversation::with_variables(round[index_].url, [](auto&&...) { return "*"; });
       const std::string route =
           step.method + " " + std::string(url.starts_with('*') ? "/*" : traffic::path_in(url));
-      http::report(detail::kGuessMark,
+      http::report(servers::kGuessMark,
                    conversation::guess_note("refusable", "a refusal of " + route + " has no effect",
                                             "\"" + route + "\""));
     }
@@ -138,12 +138,12 @@ class Round {
     };
     for_each([&](Attempt& a) {
       const auto on_try = [&](std::uint32_t next) {
-        if (a.address) report(*a.address, detail::kFailedOver, false);
+        if (a.address) report(*a.address, servers::kFailedOver, false);
         a.address = next;
       };
       a.transfer = a.session.prepare(step);
       a.transfer->connect(on_try, /*skips_silent=*/!reports_);
-      a.status = detail::kNoResponse;
+      a.status = servers::kNoResponse;
     });
     const bool abandons = index_ < copies_.size() && copies_[index_] == '0';
     for_each([&](Attempt& a) { abandons ? a.transfer->abandon() : a.transfer->send(); });
@@ -156,7 +156,7 @@ class Round {
 
   void report(std::uint32_t address, unsigned status, bool is_accepted) const {
     if (!reports_) return;
-    std::printf("%c%zu %u %u %d\n", detail::kAttemptMark[0], index_, address, status,
+    std::printf("%c%zu %u %u %d\n", servers::kAttemptMark[0], index_, address, status,
                 int{is_accepted});
     std::fflush(stdout);  // Seedbed notes the time.
   }
@@ -168,7 +168,8 @@ class Round {
   std::size_t index_ = 0;  // Of the request that is being sent.
 };
 
-/// TIMEOUT REQUESTS: sends a round, and reports as sim/servers/decoders/round_report.h describes.
+/// TIMEOUT REQUESTS: sends a round, and reports as sim/programs/servers/decoders/round_report.h
+/// describes.
 int run_round(Arguments arguments, const std::string& copies = "", Clock::duration later = {}) {
   const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(1));
   const std::string error = Round(plan, true, copies, later).send();
@@ -196,7 +197,7 @@ int send_until_accepted(Arguments arguments, bool is_first) try {
        "`workload` if that is its success, or `logged_out: " +
        plan.logged_out[0].url + "` if it means that the login has failed")
           .c_str());
-  return detail::kUndecidedExitCode;
+  return servers::kUndecidedExitCode;
 } catch (const std::runtime_error& error) {
   return std::puts(error.what()), 1;
 }

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "sim/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/forms.h"
 #include "tools/http/client/transfer.h"
 
 namespace seedbed::http {

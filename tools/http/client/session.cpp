@@ -5,9 +5,9 @@
 #include <thread>
 
 #include "sim/base/url.h"
-#include "sim/servers/conversation/guesses.h"
-#include "sim/servers/decoders/paths.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/conversation/guesses.h"
+#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/fields.h"
 #include "tools/http/records.h"
@@ -35,7 +35,7 @@ std::string gist_of(const std::string& body) {
 
 void report_secret(const std::string& value) {
   std::istringstream lines(value);
-  for (std::string line; std::getline(lines, line);) report(detail::kSecretMark, line);
+  for (std::string line; std::getline(lines, line);) report(servers::kSecretMark, line);
 }
 
 std::string present_date() {
@@ -239,12 +239,12 @@ bool Session::is_logged_out(const Step& step, const Response& response) const {
   if (access(kStartedFile, F_OK) != 0 && has_status(step, response.status))
     append_line(refutation_file(step.stage).c_str(), "");
   if (has_refuted_guess(step.stage)) {
-    report(detail::kGuessMark,
+    report(servers::kGuessMark,
            conversation::guess_note("logged_out",
                                     "a redirect to " + sign->url + " can be a success", "none"));
     return false;
   }
-  report(detail::kGuessMark,
+  report(servers::kGuessMark,
          conversation::guess_note("logged_out", "a redirect to " + sign->url + " ends a session",
                                   sign->url));
   return true;

@@ -1,6 +1,6 @@
 // Starting a program costs several times as much as a round. So this process forks for each one,
 // and the tracer makes each child a job: see `JobOptions::parent` in
-// sim/tracer/running_program.h.
+// sim/programs/tracer/running_program.h.
 #include <fcntl.h>
 #include <netdb.h>
 #include <unistd.h>

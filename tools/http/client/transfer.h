@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "sim/servers/conversation/request.h"
+#include "sim/programs/servers/conversation/request.h"
 #include "tools/http/connection.h"
 
 struct curl_slist;

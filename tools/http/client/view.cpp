@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "sim/base/list_text.h"
-#include "sim/servers/decoders/round_report.h"
+#include "sim/programs/servers/decoders/round_report.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/sent_fields.h"
 
@@ -39,15 +39,15 @@ const std::vector<Response>& Viewer::fetch(const Session& session, const Step& s
     Response response;
     // An audit sends many requests at once, so it waits for a rate limit.
     for (int pause = 1; pause < 100 && !silent[index].contains(address); pause *= 2) {
-      if (reports_) report(detail::kReadMark, request_line(step));
+      if (reports_) report(servers::kReadMark, request_line(step));
       try {
         response = session.exchange(step, address);
       } catch (const std::runtime_error& failure) {
         response = {}, error = std::string(" failed: ") + failure.what();
       }
       if (reports_)
-        report(detail::kReadMark, std::to_string(response.status) + " " +
-                                      std::to_string(ntohl(inet_addr(address.c_str()))));
+        report(servers::kReadMark, std::to_string(response.status) + " " +
+                                       std::to_string(ntohl(inet_addr(address.c_str()))));
       if (response.status != 429) break;
       std::this_thread::sleep_for(std::chrono::seconds(pause));
     }

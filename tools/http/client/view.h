@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "sim/servers/conversation/forms.h"
+#include "sim/programs/servers/conversation/forms.h"
 #include "tools/http/client/session.h"
 
 namespace seedbed::http {

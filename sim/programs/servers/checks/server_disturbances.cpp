@@ -1,0 +1,116 @@
+#include "sim/programs/servers/checks/server_disturbances.h"
+
+#include "sim/programs/servers/faults/server_faults.h"
+#include "sim/programs/servers/node/server_journal.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+using Reach = verdict::Disturbance::Reach;
+
+void aim(verdict::Disturbance& fault, std::string_view subject, bool has_struck, Reach reach) {
+  fault.subject = subject;
+  fault.has_struck = has_struck;
+  fault.reach = has_struck ? reach : Reach::kNothing;
+}
+
+void add_request_fault(const ServerJournal& journal, const traffic::RequestFault& armed,
+                       verdict::Disturbance& fault) {
+  const bool repeats = fault.kind == &kRepeatRequest;
+  aim(fault, armed.pattern, armed.strikes > 0, repeats ? Reach::kOrder : Reach::kService);
+  Time end = repeats ? journal.request_struck_at : armed.struck_at;
+  if (fault.kind != &kDelayReply) fault.aftermath = armed.delay;
+  else end = std::min(end + armed.delay, fault.is_open ? Time::never() : fault.until);
+  fault.until = std::max(fault.from, end);
+  fault.is_open = false;
+}
+
+void add_race(const FaultRecord& race, bool has_struck, verdict::Disturbance& fault) {
+  if (race.info != &kHoldThreads) return aim(fault, race.detail, has_struck, Reach::kOrder);
+  // These holds can slow a server down as a stall does. Only listed ones are bound to happen.
+  const std::string& list = race.exact->own.get<SwitchOptions>().switches;
+  aim(fault, list.empty() || list == "none" ? std::string_view() : race.detail, has_struck,
+      fault.reach);
+  fault.only_delays = true;
+}
+
+bool is_slight(const FaultRecord& fault) {
+  if (fault.info == &kSkipTime)
+    return fault.exact->own.get<SkipOptions>().time.max <= verdict::kSlightDelay;
+  return fault.info == &faults::kStall && fault.until &&
+         *fault.until - fault.at <= verdict::kSlightDelay;
+}
+
+/// Without any error of a call, the fault may still have kept a machine from booting.
+Time first_disk_error(const ServerJournal& journal, const verdict::Disturbance& fault) {
+  Time first = Time::never();
+  for (const NodeId n : fault.nodes) {
+    if (n.value > journal.servers.size()) continue;
+    const std::vector<Time>& errors = journal.of(n).disk_errors;
+    const auto error = std::ranges::lower_bound(errors, fault.from);
+    if (error != errors.end()) first = std::min(first, *error);
+  }
+  return first == Time::never() ? fault.from : first;
+}
+
+}  // namespace
+
+void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
+  const ServerJournal journal = server_journal(run.world());
+  for (const traffic::RequestFault& armed : journal.shared_traffic->faults)
+    add_request_fault(journal, armed, record.faults.at(armed.record));
+  for (const auto& [i, strikes] : journal.races.strikes)
+    add_race(run.chaos().records()[i], strikes > 0, record.faults.at(i));
+  for (const races::Switch& made : journal.races.switches) {
+    // A fault lasts until the last thread that it has held runs again.
+    verdict::Disturbance& fault = record.faults.at(made.fault);
+    if (!fault.is_open) fault.until = std::max(fault.until, made.at + Duration(made.hold));
+  }
+  for (std::size_t i = 0; i < record.faults.size(); ++i) {
+    verdict::Disturbance& fault = record.faults[i];
+    if (fault.kind == &faults::kDiskError || fault.kind == &faults::kDiskFull)
+      fault.first_effect = first_disk_error(journal, fault);
+    // A member that stays away is lost, so the recovery time counts from the onset.
+    if (fault.kind == &kTakeAway && std::exchange(fault.persists, false)) fault.is_open = false;
+    fault.only_delays |= fault.kind == &faults::kStall;
+    if (is_slight(run.chaos().records()[i])) fault.reach = std::min(fault.reach, Reach::kOrder);
+  }
+  record.holds = journal.races.delays;
+  record.misuses = journal.races.misuses;
+  record.added_servers = journal.cluster.added;
+  for (const MemberChange& change : journal.cluster.changes) {
+    if (!change.has_succeeded) continue;
+    if (change.adds) record.removed_servers.erase(change.member);
+    else record.removed_servers.insert(change.member);
+  }
+
+  for (NodeId n{1}; n.value <= journal.servers.size(); ++n.value) {
+    const ServerRecord& server = journal.of(n);
+    if (!server.exits.empty() &&
+        (server.has_exited() || server.last_response < server.exits.back().at))
+      record.stopped.emplace_back(n, server.exits.back().at);
+    // A server may take its grace period after the end of the fault that stops it.
+    const auto stop =
+        std::find_if(record.faults.rbegin(), record.faults.rend(),
+                     [&](const auto& f) { return f.from <= server.stopped_at && f.hits(n); });
+    if (stop != record.faults.rend()) stop->until = std::max(stop->until, server.stopped_at);
+  }
+
+  // Nodes affect each other only through packets and shared volumes.
+  if (journal.links.empty() || !journal.shared_volumes.empty()) return;
+  auto& components = record.components;
+  for (const auto& [from, to] : journal.links) {
+    const std::uint32_t kept = components.try_emplace(from, from.value).first->second;
+    const std::uint32_t merged = components.try_emplace(to, to.value).first->second;
+    if (kept != merged) {
+      for (auto& [node, number] : components) number = number == merged ? kept : number;
+    }
+  }
+  for (verdict::Disturbance& fault : record.faults) {
+    if (std::ranges::none_of(fault.nodes, [&](NodeId n) { return components.contains(n); }))
+      fault.reach = std::min(fault.reach, Reach::kOwnNodes);
+  }
+}
+
+}  // namespace seedbed::servers

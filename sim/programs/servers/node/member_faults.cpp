@@ -1,0 +1,176 @@
+// Changes the members of a real cluster, one at a time:
+//
+//   remove:  it is no member --> the command, until it succeeds
+//   add:     its disk is emptied --> the command --+-- succeeds --> it starts, and is a member
+//                                       ^          |
+//                                       '----------+-- fails --> it starts, if it has not yet
+//
+// Some systems must be told of a server before it starts, and others can be told only afterwards.
+// A server is no member while the outcome is open, so nothing relies on it.
+#include <algorithm>
+
+#include "sim/chaos/common_fields.h"
+#include "sim/chaos/selector.h"
+#include "sim/programs/servers/faults/server_faults.h"
+#include "sim/programs/servers/node/server_journal.h"
+#include "sim/world/world.h"
+
+namespace seedbed::servers {
+
+namespace {
+
+constexpr FaultField kAddMemberFields[] = {
+    {"add_member", &Fault::who, true, "spares or removed servers to add; members are ignored"}};
+constexpr FaultField kRemoveMemberFields[] = {
+    {"remove_member", &Fault::who, true, "members to remove, which keep running"}};
+constexpr FaultField kTakeAwayFields[] = {{"take_away", &Fault::who, true, "members to take away"}};
+
+ServerJournal& journal_of(World& world) { return world.history().shared<ServerJournal>(); }
+
+std::vector<NodeId> members_other_than(const World& world, NodeId other) {
+  std::vector<NodeId> members;
+  for (NodeId n{1}; n.value <= world.servers(); ++n.value) {
+    if (n != other && world.is_member(n)) members.push_back(n);
+  }
+  return members;
+}
+
+void begin_change(World& world, Firing& firing) {
+  const bool adds = firing.fault.info == &kAddMember;
+  std::vector<MemberChange>& changes = journal_of(world).cluster.changes;
+  for (const NodeId n :
+       resolve(firing.fault.who, world, firing.rng, adds ? Pool::kSpares : Pool::kServers)) {
+    if (n.value > world.servers()) continue;
+    // The changes that are still waiting come first.
+    bool will_be_member = world.is_member(n);
+    for (const MemberChange& change : changes) {
+      if (change.member == n && !change.is_over()) will_be_member = change.adds;
+    }
+    if (will_be_member == adds) continue;
+    firing.record.on.push_back(n);
+    changes.push_back({firing.under_way.record, n, adds});
+  }
+}
+
+/// A cluster may refuse an older version than it has, so a new member gets the latest.
+void start_new_member(World& world, NodeId server) {
+  ServerJournal& journal = journal_of(world);
+  if (!journal.cluster.added.insert(server).second) return world.relaunch(server);
+  for (const NodeId n : members_other_than(world, server)) {
+    if (journal.of(n).upgrades.size() > journal.of(server).upgrades.size())
+      journal.of(server).upgrades = journal.of(n).upgrades;
+  }
+  world.is_spare(server) ? world.join(server) : world.restart(server);
+}
+
+void prepare_change(World& world, MemberChange& change) {
+  change.has_begun = true;
+  world.membership().exclude(change.member);
+  if (!change.adds) return;
+  world.crash(change.member, {});
+  world.wipe(change.member);
+  journal_of(world).cluster.added.erase(change.member);
+}
+
+/// The members take turns, because any of them may be cut off.
+void attempt_change(World& world, MemberChange& change) {
+  using Kind = RunClusterCommand::Kind;
+  std::vector<NodeId> hosts = members_other_than(world, change.member);
+  std::erase_if(hosts, [&](NodeId n) { return !is_available(world, n, {}); });
+  if (hosts.empty()) return void(change.error = "no other member was running");
+  change.ticket = ++journal_of(world).cluster.last_ticket;
+  change.attempted_at = world.now();
+  world.inject(
+      hosts[change.attempts++ % hosts.size()], ServiceId{},
+      RunClusterCommand{*change.ticket, change.adds ? Kind::kAdd : Kind::kRemove, change.member});
+}
+
+void advance_change(World& world, MemberChange& change) {
+  constexpr Duration kPause = 500_ms;
+  if (!change.has_begun) prepare_change(world, change);
+  const Duration passed = world.now() - change.attempted_at;
+  if (!change.ticket) {
+    if (change.attempts == 0 || passed >= kPause) attempt_change(world, change);
+    return;
+  }
+  const std::optional<MemberAnswer> answer = journal_of(world).cluster.collect(*change.ticket);
+  if (!answer && passed <= RunClusterCommand::kTimeout + kPause) return;
+  change.ticket.reset();
+  change.attempted_at = world.now();
+  change.has_succeeded = answer && answer->facts;
+  change.error = answer ? answer->error : "the member on which it ran has stopped";
+  if (!change.adds) return;
+  if (change.attempts == 1 || change.has_succeeded) start_new_member(world, change.member);
+  if (change.has_succeeded) world.membership().admit(change.member);
+}
+
+std::optional<Duration> advance_changes(World& world, UnderWay& fault) {
+  std::vector<MemberChange>& changes = journal_of(world).cluster.changes;
+  const auto next = std::ranges::find(changes, false, &MemberChange::is_over);
+  if (next != changes.end() && next->record == fault.record) advance_change(world, *next);
+  const auto is_left = [&](const MemberChange& c) {
+    return c.record == fault.record && !c.is_over();
+  };
+  return std::ranges::any_of(changes, is_left) ? std::optional(50_ms) : std::nullopt;
+}
+
+void abandon_changes(World& world, const UnderWay& fault) {
+  for (MemberChange& change : journal_of(world).cluster.changes)
+    change.is_abandoned |= change.record == fault.record && !change.has_succeeded;
+}
+
+/// For the others, a frozen machine is a lost one. Unlike that, it can return without any harm.
+void begin_take_away(World& world, Firing& firing) {
+  faults::kPause.begin(world, firing);
+  for (const NodeId n : firing.record.on) world.membership().exclude(n);
+}
+
+void end_take_away(World& world, const UnderWay& fault) {
+  faults::kPause.end(world, fault);
+  for (const UnderWay::Hit& hit : fault.hits) world.membership().admit(hit.node);
+}
+
+constexpr std::string_view kMembershipNemesis = "Jepsen, nemesis membership";
+
+}  // namespace
+
+constinit const FaultInfo kAddMember = {
+    .name = "add_member",
+    .about =
+        "A real server starts with an empty disk, and `with.add_member` adds it to the cluster. "
+        "Clients, selectors and the audit then treat it as a member.",
+    .source = kMembershipNemesis,
+    .fields = kAddMemberFields,
+    .begin = begin_change,
+    .end = abandon_changes,
+    .move = advance_changes,
+    .needs_servers = true,
+    .ends_itself = true,
+};
+
+constinit const FaultInfo kRemoveMember = {
+    .name = "remove_member",
+    .about =
+        "`with.remove_member` removes a real server from the cluster. It keeps running, but "
+        "clients, selectors and the audit ignore it.",
+    .source = kMembershipNemesis,
+    .fields = kRemoveMemberFields,
+    .begin = begin_change,
+    .end = abandon_changes,
+    .move = advance_changes,
+    .needs_servers = true,
+    .ends_itself = true,
+};
+
+constinit const FaultInfo kTakeAway = {
+    .name = "take_away",
+    .about = "The audit freezes healthy members, so that the quorum needs all the others.",
+    .source = "Schlichting, Schneider 1983, Fail-Stop Processors",
+    .fields = kTakeAwayFields,
+    .begin = begin_take_away,
+    .end = end_take_away,
+    .needs_servers = true,
+    .is_implicit = true,
+};
+
+}  // namespace seedbed::servers
