@@ -91,7 +91,7 @@ std::vector<LoadMeter::Totals> LoadMeter::totals_at(const World& world) const {
   return all;
 }
 
-std::uint32_t LoadMeter::cores_of(const World& world, std::uint32_t service) const {
+inline std::uint32_t LoadMeter::cores_of(const World& world, std::uint32_t service) const {
   const CpuConfig& cpu = world.config().cpu_of(graph_->first_of(service));
   return (*graph_)[service].cores.value_or(cpu.cores);
 }

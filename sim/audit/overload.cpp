@@ -164,13 +164,28 @@ std::size_t undisturbed_successes(const Run& run, Time due) {
       std::ranges::count_if(twin.world().history().operations(), counts));
 }
 
+/// Rules out a collapse without a copy of the history, if every success was owed.
+static bool has_mostly_succeeded(const History& history, const Workload& workload, Time since) {
+  if (!workload.of_one_server.empty() || workload.addressee != nullptr) return false;
+  std::size_t successes = 0, operations = history.invocations() - history.completions();
+  for (std::size_t i = 0; i < history.completions(); ++i) {
+    const History::Completed op = history.completed(i);
+    if (op.invoked_at <= since) continue;
+    ++operations;
+    if (op.completion == Completion::kOk) ++successes;
+  }
+  return 2 * successes >= operations;
+}
+
 std::optional<std::size_t> baseline_for_collapse(const Run& run) {
   const Scenario& scenario = run.scenario();
   if (!scenario.protocol->promise.sheds_load || !checks_recovery(run.as_planned().scenario()) ||
       !ending_of(run).is_complete())
     return std::nullopt;
-  const std::vector<Operation> operations = workload_operations(run);
   const verdict::Promise promise = promise_of(run);
+  const Time due = verdict::Case(promise, evidence_of(run, {})).due;
+  if (has_mostly_succeeded(run.world().history(), *promise.workload, due)) return std::nullopt;
+  const std::vector<Operation> operations = workload_operations(run);
   const verdict::Evidence evidence = evidence_of(run, operations);
   const verdict::Case c(promise, evidence);
   if (no_recovery_promised(c) || !collapse(c)) return std::nullopt;
