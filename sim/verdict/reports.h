@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/check/verdict/verdict.h"
+#include "sim/world/history.h"
 
 namespace seedbed::verdict {
 

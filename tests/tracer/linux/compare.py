@@ -1,7 +1,8 @@
 """Compares Seedbed's tracer with the kernel, and prints the differences and a summary.
 
 Without --probes or --random, all probes and a few random sequences run. The exit code is 1 if anything
-differs that sim/programs/tracer/differences.md does not accept, or if something that it accepts does not differ."""
+differs that sim/programs/tracer/differences.md does not accept, or if something that it accepts does not
+differ."""
 import argparse
 import collections
 import fnmatch
