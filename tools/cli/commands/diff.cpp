@@ -48,7 +48,12 @@ TraceLines lines_of(std::shared_ptr<std::istream> in, const std::string& name) {
     if (!decoded.error.empty()) throw BadInput(fmt::format("{}: {}", name, decoded.error));
     in = std::make_shared<std::istringstream>(std::move(decoded.text));
   }
-  return [in](std::string& line) { return static_cast<bool>(std::getline(*in, line)); };
+  return [in, name](std::string& line) {
+    if (!std::getline(*in, line)) return false;
+    if (line.contains('\0')) throw BadInput(fmt::format("{}: {}", name, decode_text(line).error));
+    if (line.ends_with('\r')) line.pop_back();
+    return true;
+  };
 }
 
 Side open_side(const std::string& text, const ScenarioOptions& changes) {

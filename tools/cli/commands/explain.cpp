@@ -10,10 +10,11 @@
 #include "sim/chaos/fault.h"
 #include "sim/check/history/check_report.h"
 #include "sim/protocol/word_list.h"
-#include "sim/scenario/migration/migration.h"
 #include "sim/scenario/keys/draft.h"
-#include "sim/scenario/keys/workload_fields.h"
 #include "sim/scenario/keys/formula_text.h"
+#include "sim/scenario/keys/workload_fields.h"
+#include "sim/scenario/migration/migration.h"
+#include "sim/scenario/migration/renames.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/help/catalogue.h"
 #include "tools/cli/help/explanations.h"
@@ -304,6 +305,9 @@ static int explain(const ExplainOptions& options) {
     std::set<std::string> renamed;
     for (const Protocol* protocol : all_protocols())
       renamed.insert(migration::current_path(name, protocol));
+    for (const migration::Rename& rename : migration::renames()) {
+      if (rename.former == name) renamed.emplace(rename.current);
+    }
     renamed.erase(name);
     for (const std::string& path : renamed) explain_all(path, options, texts);
   }
