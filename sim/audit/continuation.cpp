@@ -105,14 +105,11 @@ Diagnosis Continuation::await_service(const verdict::Case& failed) {
     if (const auto usual = failed.evidence.undisturbed_successes)
       evidence.undisturbed_successes = *usual * c.late.size() / failed.late.size();
     if (const auto since = serves_again(c, began_)) return {Liveness::kSlow, *since};
-    const SharedLog<Time>& late = copy_.world().history().late_responses();
-    const bool may_be_draining = conditions_ == Conditions::kPerfect && !late.empty() &&
-                                 late[late.last_index()] > now() - patience_;
     // At a low load, a rare kind of operation may not yet have had another attempt.
     const bool still_fails = std::ranges::any_of(
         c.since(now() - patience_ / 2),
         [&](const auto* op) { return op->failed_over || !has_worked(c.promise, *op); });
-    if (has_waited() && !may_be_draining && still_fails && c.since(began_).size() >= verdict::kMany)
+    if (has_waited() && still_fails && c.since(began_).size() >= verdict::kMany)
       return {Liveness::kStuck, now()};
     next = copy_.extension();
     std::ranges::copy(servers_to_try(c), std::back_inserter(next.tried));

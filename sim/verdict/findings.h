@@ -83,9 +83,7 @@ Found untaken_step(const Case& c);
 Found invariant_turned_off(const Case& c);
 Found violated_invariant(const Case& c);
 Found omitted_invariant(const Case& c);
-Found invariant_without_server(const Case& c);
 Found liveness_not_due(const Case& c);
-Found unfinished_work(const Case& c);
 Found skipped_invariant(const Case& c);
 Found final_state_not_reached(const Case& c);
 Found no_final_state(const Case& c);
@@ -100,7 +98,6 @@ Found no_final_read_promised(const Case& c);
 Found undecided_history(const Case& c);
 
 // targets.cpp
-Found no_operation(const Case& c);
 Found low_availability(const Case& c);
 Found no_objective_applies(const Case& c);
 Found missed_objective(const Case& c);

@@ -48,15 +48,6 @@ bool awaits_avoided_server(const Case& c) {
          c.evidence.now < c.evidence.faults.end + kWaitForSuccess && !avoided_servers(c).empty();
 }
 
-/// A rare kind of operation may have had too few attempts to tell bad luck from a bug.
-bool needs_more_attempts(const Case& c) {
-  constexpr std::int64_t kLongestWait = 8;
-  if (c.overtime() >= kWaitForSuccess * kLongestWait) return false;
-  return doubtful_duty(c) && std::ranges::all_of(c.duties, [&](const Duty& duty) {
-           return !is_in_breach(c, duty) || duty.failures.size() < kFew;
-         });
-}
-
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 Extension with_longer_bound(const Case& c, Extension next) {
   const Duration waited = std::min(next.calm, c.due - c.evidence.faults.end);
@@ -73,10 +64,6 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
   Extension next = evidence.extension;
   if (no_recovery_promised(c)) {
     const std::optional<Duration> bound = evidence.conditions.recovery_time_if_relieved;
-    // The servers that a fault kept down until now have not booted yet, and only seem to be lost.
-    const auto boots = [](const Server& s) { return !s.is_up && !s.is_harmed && !s.is_spare; };
-    if (!bound && next.calm == Duration{} && std::ranges::any_of(evidence.servers, boots))
-      next.calm = 1_s;
     if (!bound || next.relieved_at) return next;
     next.relieved_at = evidence.now;
     next.examined_from = evidence.now + *bound;
@@ -98,7 +85,7 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
     if (overload.sustains_itself && !next.relieved_at) next.relieved_at = evidence.now;
   }
   if (fails) return with_longer_bound(c, std::move(next));
-  if (has_waited && !needs_more_attempts(c)) return next;
+  if (has_waited) return next;
 
   const auto is_open = [&](const Duty& d) { return is_in_breach(c, d) || awaits_attempt(c, d); };
   const std::vector<NodeId> servers = servers_to_try(c);

@@ -45,17 +45,6 @@ bool has_only_sporadic_refusals(const Case& c) {
   return true;
 }
 
-/// The audit may send an operation that cannot fail over to a server that is passive by design.
-bool timed_out_at_standby(const Case& c, const Operation& op) {
-  if (!op.timed_out || op.invoked_at < c.evidence.conditions.audit_begins) return false;
-  if (c.promise.retry_after && c.promise.workload->addressee == nullptr) return false;
-  const auto is_active = [&](const Duty& duty) {
-    return duty.subject == Subject::kServer && duty.id == op.server.value && !duty.is_untried();
-  };
-  return std::ranges::count(c.evidence.extension.tried, op.server) > 0 &&
-         std::ranges::none_of(c.duties, is_active);
-}
-
 Finding not_recovered(const Case& c, Finding finding) {
   const Faults& faults = c.evidence.faults;
   std::string context =
@@ -130,7 +119,7 @@ Operations Case::since(Time from) const {
   for (const Operation& op : evidence.operations) {
     if (op.invoked_at <= from || !is_owed(promise, evidence, op)) continue;
     if (std::min(op.returned_at, op.invoked_at + promise.timeout) > evidence.now) continue;
-    if (!timed_out_at_standby(*this, op)) operations.push_back(&op);
+    operations.push_back(&op);
   }
   return operations;
 }

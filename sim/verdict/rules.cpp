@@ -34,14 +34,9 @@ std::vector<Rule> rules_of_invariants() {
       {kInvariant, "omitted", kNotChecked, omitted_invariant,
        "The protocol does not guarantee it with these settings or faults, or it is a rule "
        "invariant and `rules` is off."},
-      {kInvariant, "stopped server", kUnknown, invariant_without_server,
-       "It is a liveness invariant, and a server that the protocol needs has stopped, although no "
-       "fault removed it."},
       {kInvariant, "not due", kNotChecked, liveness_not_due,
        "It is a liveness invariant, and the run has no recovery phase, ended within the recovery "
        "time, or had faults from which no recovery is promised."},
-      {kInvariant, "unfinished work", kUnknown, unfinished_work,
-       "It could not examine all of the final state, because the protocol still had work to do."},
       {kInvariant, "skipped", kNotChecked, skipped_invariant,
        "It has given a reason of its own why it cannot pass."},
       {kInvariant, "stopped run", kUnknown, final_state_not_reached,
@@ -84,7 +79,6 @@ Rule rule_of_requests(std::string_view check) {
 std::vector<Rule> rules_of_targets() {
   return {
       rule_of_stop(kAvailability),
-      {kAvailability, "no operation", kNotChecked, no_operation, "No client began an operation."},
       {kAvailability, "too few served", kFail, low_availability,
        "A smaller fraction of the operations was served than `availability` requires."},
       rule_of_requests(kAvailability),

@@ -200,12 +200,6 @@ constexpr Example kExamples[] = {
        w.add(1, 30_s, "read", Reply::kRefused, kSecondClient);
        if (n > 0) w.promise.serving = PromisedServers::kAny;
      }},
-    {kServing, "no final read", 0, 1,
-     [](Written& w, int n) {
-       w.add(1, 49_s, "read", Reply::kOk);
-       w.add(1, 51_s, "read", Reply::kRefused);
-       w.add(n, 52_s, "read", Reply::kOk);
-     }},
     {kServing, "no server called", 0, 1,
      [](Written& w, int n) {
        w.drop_late_operations();
@@ -219,11 +213,6 @@ constexpr Example kExamples[] = {
        w.service().is_running = false;
        w.service().has_completed = n > 0;
      }},
-    {kRunning, "all lost", 1, 0,
-     [](Written& w, int n) {
-       w.service(1).is_removed = w.service().is_damaged = true;
-       if (n > 0) w.service().exit = {Time{} + 30_s, true, "exited"};
-     }},
     {kHealthy, "unhealthy service", 0, 1,
      [](Written& w, int n) {
        w.fail_health_check();
@@ -231,12 +220,6 @@ constexpr Example kExamples[] = {
        if (n > 0) w.service(1).exit = {Time{} + 30_s, true, "exited"};
      },
      "excused service"},
-    {kHealthy, "not healthy yet", 24, 25,
-     [](Written& w, int n) {
-       w.fail_health_check();
-       w.evidence.now = Time{} + 1_s * n;
-     },
-     "unhealthy service"},
     {kHealthy, "excused service", 0, 1,
      [](Written& w, int n) {
        w.fail_health_check();

@@ -86,26 +86,14 @@ Found service_not_restarted(const Case& c) {
                              c.evidence.names(service->node))};
 }
 
-Found all_services_lost(const Case& c) {
-  if (!std::ranges::all_of(application_of(c.evidence).services, is_lost)) return std::nullopt;
-  return Finding{"faults removed every server, or damaged its data"};
-}
-
 // --- healthy
 
+/// The run has waited for the recovery time before it ends with such a service.
 Found unhealthy_service(const Case& c) {
   const Service* const service = find_unhealthy(c);
-  if (service == nullptr ||
-      c.evidence.now < end_of_faults_at(c, *service) + c.promise.recovery_time)
-    return std::nullopt;
+  if (service == nullptr) return std::nullopt;
   return Finding{about_server(c, *service, service->unhealthy),
                  "a server is not healthy at the end", std::nullopt, service->node};
-}
-
-Found service_not_yet_healthy(const Case& c) {
-  const Service* const service = find_unhealthy(c);
-  if (service == nullptr) return std::nullopt;
-  return Finding{about_server(c, *service, "is not healthy yet; lengthen `settle`")};
 }
 
 Found excused_service(const Case& c) {

@@ -59,12 +59,8 @@ std::vector<Rule> rules_of_applications() {
        "fault has neither removed it nor damaged its data."},
       {kRunning, "not restarted", kUnknown, service_not_restarted,
        "The run ended before a server was started again."},
-      {kRunning, "all lost", kNotChecked, all_services_lost,
-       "Each server was removed, or refuses to work with damaged data."},
       {kHealthy, "unhealthy service", kFail, unhealthy_service,
        "A service fails its health check after the recovery time, and no fault excuses it."},
-      {kHealthy, "not healthy yet", kUnknown, service_not_yet_healthy,
-       "The run ended within the recovery time of such a service."},
       {kHealthy, "excused service", kNotChecked, excused_service,
        "A fault persists, or the service has peers while more servers are lost than "
        "`promise.survives` covers, or every service with a health check is lost."},
@@ -142,8 +138,6 @@ std::vector<Rule> rules_of_serving() {
        "A real server that had served is still silent after the recovery time."},
       {kServing, "idle server", kUnknown, idle_server,
        "A real server that clients call has never served, or has stopped serving."},
-      {kServing, "no final read", kUnknown, no_final_read,
-       "No final read succeeded, although no server is lost."},
       {kServing, "no server called", kNotChecked, no_server_called,
        "No request was served after the last fault."},
   };

@@ -57,9 +57,7 @@ Found unserved_request(const Case& c);
 // application.cpp
 Found exited_service(const Case& c);
 Found service_not_restarted(const Case& c);
-Found all_services_lost(const Case& c);
 Found unhealthy_service(const Case& c);
-Found service_not_yet_healthy(const Case& c);
 Found excused_service(const Case& c);
 Found no_driver_finished(const Case& c);
 Found unfinished_commands(const Case& c);
@@ -83,7 +81,6 @@ Found idle_without_workload(const Case& c);
 Found no_workload(const Case& c);
 Found unresponsive_server(const Case& c);
 Found idle_server(const Case& c);
-Found no_final_read(const Case& c);
 Found no_server_called(const Case& c);
 
 }  // namespace seedbed::verdict
