@@ -172,7 +172,7 @@ faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
   using namespace faults;
   const auto p = bind_parameters<Parameters>(d.parameters);
   const auto base = server_range(1, p.corrected ? p.successors + 1 : 0);
-  Copies copies{.in_the_end = std::min(p.replicas + 1, d.nodes),
+  Copies copies{.in_the_end = std::min({p.replicas, p.successors, d.nodes - 1}) + 1,
                 .are_in_memory = true,
                 .spread_in = p.rpc_timeout};
   copies.are_ready_at_once = p.founders == 0 || p.founders == d.nodes;
