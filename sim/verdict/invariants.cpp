@@ -12,12 +12,26 @@ Found violated_invariant(const Case& c) {
 
 Found omitted_invariant(const Case& c) { return because(c.evidence.invariant.why_omitted); }
 
+Found invariant_without_server(const Case& c) {
+  const NodeId n = c.evidence.invariant.stopped_server;
+  if (!n) return std::nullopt;
+  return Finding{.message = c.evidence.names(n) + " has stopped, although no fault removed it",
+                 .node = n};
+}
+
 Found liveness_not_due(const Case& c) {
   if (!c.evidence.invariant.is_liveness) return std::nullopt;
   if (!c.evidence.conditions.has_recovery_phase)
     return Finding{"the scenario has no recovery phase (`calm`)"};
   if (!c.evidence.ending.is_complete()) return incomplete_run(c);
   return because(c.evidence.invariant.why_not_settled);
+}
+
+/// A longer run might have ended in a violation.
+Found unfinished_work(const Case& c) {
+  const InvariantEvidence& invariant = c.evidence.invariant;
+  const bool is_open = invariant.is_at_end && invariant.has_examined && invariant.has_work_left;
+  return is_open ? skipped_invariant(c) : std::nullopt;
 }
 
 Found skipped_invariant(const Case& c) { return because(c.evidence.invariant.why_skipped); }

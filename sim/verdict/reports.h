@@ -41,6 +41,8 @@ struct InvariantEvidence {
   std::string why_skipped = {};             // Its own reason why it cannot pass.
   std::string why_not_settled = {};         // Why liveness is not due at the end of this run.
   std::optional<Duration> held_later = {};  // It held only this long after the end of the run.
+  NodeId stopped_server = {};               // The protocol needs it, and no fault has removed it.
+  bool has_work_left = false;               // The protocol says so.
 };
 
 struct HistoryEvidence {

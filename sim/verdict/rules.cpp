@@ -34,9 +34,14 @@ std::vector<Rule> rules_of_invariants() {
       {kInvariant, "omitted", kNotChecked, omitted_invariant,
        "The protocol does not guarantee it with these settings or faults, or it is a rule "
        "invariant and `rules` is off."},
+      {kInvariant, "stopped server", kUnknown, invariant_without_server,
+       "It is a liveness invariant, and a server that the protocol needs has stopped, although no "
+       "fault removed it."},
       {kInvariant, "not due", kNotChecked, liveness_not_due,
        "It is a liveness invariant, and the run has no recovery phase, ended within the recovery "
        "time, or had faults from which no recovery is promised."},
+      {kInvariant, "unfinished work", kUnknown, unfinished_work,
+       "It could not examine all of the final state, because the protocol still had work to do."},
       {kInvariant, "skipped", kNotChecked, skipped_invariant,
        "It has given a reason of its own why it cannot pass."},
       {kInvariant, "stopped run", kUnknown, final_state_not_reached,
@@ -282,7 +287,7 @@ Rule rule_of_late_recovery(std::string_view check) {
   return {check, "late recovery", kFail, late_recovery,
           fmt::format(
               "A kind of request that was reliable before the faults failed {} times in a row, "
-              "until after the time in `promise.recovery`, which counts from the latest fault, or "
+              "until after the time in `promise.recovery`, or "
               "in the `with.recovery` of a server with adapters. On a lossy network, it takes "
               "more failures than chance explains. One server is enough "
               "if several served it before the faults, or with "

@@ -79,6 +79,14 @@ inline constexpr Example kExamplesOfReports[] = {
        w.evidence.invariant.is_liveness = w.evidence.conditions.has_recovery_phase = true;
        w.evidence.invariant.why_not_settled = reason_if(n);
      }},
+    {kInvariant, "stopped server", 1, 0,
+     [](Written& w, int n) { w.evidence.invariant.stopped_server = NodeId{n == 1 ? 1U : 0U}; }},
+    {kInvariant, "unfinished work", 1, 0,
+     [](Written& w, int n) {
+       w.evidence.invariant = {
+           .is_at_end = true, .why_skipped = "too short", .has_work_left = n > 0};
+     },
+     "skipped"},
     {kInvariant, "skipped", 1, 0,
      [](Written& w, int n) { w.evidence.invariant.why_skipped = reason_if(n); }},
     {kInvariant, "stopped run", 1, 0,

@@ -200,6 +200,12 @@ constexpr Example kExamples[] = {
        w.add(1, 30_s, "read", Reply::kRefused, kSecondClient);
        if (n > 0) w.promise.serving = PromisedServers::kAny;
      }},
+    {kServing, "no final read", 0, 1,
+     [](Written& w, int n) {
+       w.add(1, 49_s, "read", Reply::kOk);
+       w.add(1, 51_s, "read", Reply::kRefused);
+       w.add(n, 52_s, "read", Reply::kOk);
+     }},
     {kServing, "no server called", 0, 1,
      [](Written& w, int n) {
        w.drop_late_operations();

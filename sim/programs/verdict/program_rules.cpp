@@ -138,6 +138,8 @@ std::vector<Rule> rules_of_serving() {
        "A real server that had served is still silent after the recovery time."},
       {kServing, "idle server", kUnknown, idle_server,
        "A real server that clients call has never served, or has stopped serving."},
+      {kServing, "no final read", kUnknown, no_final_read,
+       "No final read succeeded, although no server is lost."},
       {kServing, "no server called", kNotChecked, no_server_called,
        "No request was served after the last fault."},
   };

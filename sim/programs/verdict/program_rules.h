@@ -81,6 +81,7 @@ Found idle_without_workload(const Case& c);
 Found no_workload(const Case& c);
 Found unresponsive_server(const Case& c);
 Found idle_server(const Case& c);
+Found no_final_read(const Case& c);
 Found no_server_called(const Case& c);
 
 }  // namespace seedbed::verdict

@@ -88,6 +88,20 @@ Found idle_server(const Case& c) {
   });
 }
 
+/// A server that does not serve after a crash hides what it has lost. A read that is still waiting
+/// at the end of the run counts too, although its timeout may not have passed.
+Found no_final_read(const Case& c) {
+  Operations reads;
+  for (const Operation& op : c.evidence.operations) {
+    if (op.invoked_at > c.evidence.clients_stop() && is_owed(c.promise, c.evidence, op))
+      reads.push_back(&op);
+  }
+  const auto succeeded = [](const Operation* op) { return metrics::succeeded(*op); };
+  if (reads.empty() || std::ranges::any_of(reads, succeeded)) return std::nullopt;
+  if (std::ranges::any_of(c.evidence.servers, &Server::is_harmed)) return std::nullopt;
+  return Finding{"no final read succeeded: the servers did not recover, or need a longer `settle`"};
+}
+
 Found no_server_called(const Case& c) {
   const auto is_service = [&](const Operation& op) {
     return op.returned_at >= c.evidence.faults.end && has_worked(c.promise, op);

@@ -20,6 +20,9 @@ std::optional<Duration> recovery_time_if_relieved(const Run& run);
 bool has_lost(const Run& run, const FaultRecord& fault, NodeId node);
 /// Whether the scenario asks for the loss of a server, and no promise says what must follow.
 bool has_unstated_loss(const Run& run);
+/// Returns a server that the protocol cannot do without, and that has stopped although it tolerates
+/// the run's faults. Liveness invariants may rely on such a server, so they cannot be evaluated.
+NodeId stopped_essential_server(const Run& run);
 /// Why the protocol does not promise to have recovered from this run's faults by now, or "".
 std::string why_not_settled(const Run& run);
 

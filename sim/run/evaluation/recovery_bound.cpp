@@ -105,8 +105,7 @@ std::string detail::possible_exemption(const Run& run, std::string_view check) {
                               : fmt::format("list `{}` under `check:`", check));
 }
 
-/// Returns a server that the protocol needs, and that is down although no fault has removed it.
-static NodeId stopped_essential_server(const Run& run) {
+NodeId stopped_essential_server(const Run& run) {
   const std::vector<faults::Need> needs = detail::tolerance_of(run).needs;
   if (needs.empty() || !why_no_recovery(run).empty()) return kNobody;
   for (const faults::Need& need : needs) {

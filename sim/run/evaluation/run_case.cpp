@@ -209,6 +209,10 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
   if (seen.is_liveness && ending().is_complete() && evidence_.conditions.has_recovery_phase) {
     if (!why_not_settled_) why_not_settled_ = why_not_settled(run_);
     seen.why_not_settled = *why_not_settled_;
+    // A server that an error of its disk has stopped restarts after a delay.
+    const bool may_restart = evidence_.now - end_of_faults(run_) <= scenario_.world.disk.restart;
+    if (!seen.why_not_settled.empty() && !may_restart)
+      seen.stopped_server = stopped_essential_server(run_);
   }
   // Only the hook `when_settled` depends on the promise to recover.
   const bool has_not_settled = !seen.violations.empty() && (seen.is_liveness || !seen.is_at_end) &&
@@ -217,6 +221,9 @@ CheckOutcome RunCase::outcome_of(const InvariantInfo& invariant) {
   const auto& later = run_.extension().held_later;
   if (const auto held = later.find(invariant.name); held != later.end())
     seen.held_later = held->second - evidence_.now;
+  const auto unfinished = scenario_.protocol->unfinished;
+  seen.has_work_left = !seen.why_skipped.empty() && seen.is_at_end && unfinished != nullptr &&
+                       !unfinished(run_.world()).empty();
   return seedbed::outcome_of(verdict::decide(verdict::kInvariant, *case_), invariant.name,
                              "always");
 }

@@ -59,7 +59,7 @@ constexpr Choice<detail::PromisedFaults> kPromisedFaults[] = {
 template <class F>
 void fields(F& f, ScenarioPromise& promise) {
   f("recovery", promise,
-    "time after the last fault within which the service works again (default: the protocol's)",
+    "time after each fault within which the service works again (default: the protocol's)",
     RecoveryTimeForm{});
   f("survives", promise.survives,
     "number of servers whose permanent loss the service survives (default: the protocol's)",

@@ -5,6 +5,7 @@ The server named in VICTIM has the problem named in TROUBLE.
 import contextlib
 import json
 import os
+import select
 import signal
 import socket
 import sys
@@ -64,6 +65,8 @@ def run_server():
             time.sleep(1000)
         listener = socket.create_server((os.environ["ADDRESS"], PORT))
         for count in range(10**6):
+            if count > 0 and TROUBLE == "hangs-when-idle" and not select.select([listener], [], [], 1.5)[0]:
+                time.sleep(1000)
             with listener.accept()[0] as link:
                 body = json.loads(link.makefile().readline() or "null")
                 if count == 5 and not has_restarted:
