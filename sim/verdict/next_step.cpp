@@ -48,6 +48,15 @@ bool awaits_avoided_server(const Case& c) {
          c.evidence.now < c.evidence.faults.end + kWaitForSuccess && !avoided_servers(c).empty();
 }
 
+/// A rare kind of operation may have had too few attempts to tell bad luck from a bug.
+bool needs_more_attempts(const Case& c) {
+  constexpr std::int64_t kLongestWait = 8;
+  if (c.overtime() >= kWaitForSuccess * kLongestWait) return false;
+  return doubtful_duty(c) && std::ranges::all_of(c.duties, [&](const Duty& duty) {
+           return !is_in_breach(c, duty) || duty.failures.size() < kFew;
+         });
+}
+
 /// Gives a service that has not recovered more time, if it is overloaded or has promised no bound.
 Extension with_longer_bound(const Case& c, Extension next) {
   const Duration waited = std::min(next.calm, c.due - c.evidence.faults.end);
@@ -85,7 +94,7 @@ Extension decide_next(const Case& c, const std::function<Overload()>& diagnose) 
     if (overload.sustains_itself && !next.relieved_at) next.relieved_at = evidence.now;
   }
   if (fails) return with_longer_bound(c, std::move(next));
-  if (has_waited) return next;
+  if (has_waited && !needs_more_attempts(c)) return next;
 
   const auto is_open = [&](const Duty& d) { return is_in_breach(c, d) || awaits_attempt(c, d); };
   const std::vector<NodeId> servers = servers_to_try(c);

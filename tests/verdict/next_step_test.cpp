@@ -13,7 +13,9 @@ TEST(NextStep, ContinuesUntilEachDutyIsMetOrItsTimeIsUp) {
   w.fail_writes_of_a_client(1, Reply::kRefused);
   EXPECT_EQ(w.next().calm, 1_s);
   w.evidence.extension.calm = 40_s;
-  EXPECT_EQ(w.next().calm, 40_s);
+  EXPECT_EQ(w.next().calm, 50_s) << "one failure may be bad luck";
+  w.evidence.extension.calm = 320_s;
+  EXPECT_EQ(w.next().calm, 320_s);
   w.evidence.extension.calm = 2_s;
   w.add(1, 51_s, "write", Reply::kOk, kSecondClient);
   EXPECT_EQ(w.next().calm, 2_s);
