@@ -100,6 +100,7 @@ Found no_final_read_promised(const Case& c);
 Found undecided_history(const Case& c);
 
 // targets.cpp
+Found no_operation(const Case& c);
 Found low_availability(const Case& c);
 Found no_objective_applies(const Case& c);
 Found missed_objective(const Case& c);

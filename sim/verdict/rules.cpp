@@ -84,6 +84,7 @@ Rule rule_of_requests(std::string_view check) {
 std::vector<Rule> rules_of_targets() {
   return {
       rule_of_stop(kAvailability),
+      {kAvailability, "no operation", kNotChecked, no_operation, "No client began an operation."},
       {kAvailability, "too few served", kFail, low_availability,
        "A smaller fraction of the operations was served than `availability` requires."},
       rule_of_requests(kAvailability),

@@ -8,6 +8,10 @@
 
 namespace seedbed::verdict {
 
+Found no_operation(const Case& c) {
+  return c.evidence.operations.empty() ? because("there was no operation") : std::nullopt;
+}
+
 Found low_availability(const Case& c) {
   const Selection& selection = c.promise.selection;
   const std::span<const Operation> operations = c.evidence.operations;

@@ -39,7 +39,7 @@ std::string definitions_in(const std::string& folder) {
 }
 
 TEST(Needs, ANewRuleReplacesAnOldOne) {
-  EXPECT_LE(rules().size(), 154U);
+  EXPECT_LE(rules().size(), 156U);
   EXPECT_LE(std::ranges::count(rules(), kRecovery, &Rule::check), 20);
 }
 

@@ -132,6 +132,10 @@ inline constexpr Example kExamplesOfReports[] = {
      [](Written& w, int n) {
        if (n > 0) w.evidence.history.verdict = Verdict::kUnknown;
      }},
+    {kAvailability, "no operation", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) w.operations.clear();
+     }},
     {kAvailability, "too few served", 1, 0,
      [](Written& w, int n) {
        w.promise.selection.availability = Probability::percent(60);

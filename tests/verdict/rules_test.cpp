@@ -219,6 +219,11 @@ constexpr Example kExamples[] = {
        w.service().is_running = false;
        w.service().has_completed = n > 0;
      }},
+    {kRunning, "all lost", 1, 0,
+     [](Written& w, int n) {
+       w.service(1).is_removed = w.service().is_damaged = true;
+       if (n > 0) w.service().exit = {Time{} + 30_s, true, "exited"};
+     }},
     {kHealthy, "unhealthy service", 0, 1,
      [](Written& w, int n) {
        w.fail_health_check();

@@ -86,6 +86,11 @@ Found service_not_restarted(const Case& c) {
                              c.evidence.names(service->node))};
 }
 
+Found all_services_lost(const Case& c) {
+  if (!std::ranges::all_of(application_of(c.evidence).services, is_lost)) return std::nullopt;
+  return Finding{"faults removed every server, or damaged its data"};
+}
+
 // --- healthy
 
 /// The run has waited for the recovery time before it ends with such a service.

@@ -59,6 +59,8 @@ std::vector<Rule> rules_of_applications() {
        "fault has neither removed it nor damaged its data."},
       {kRunning, "not restarted", kUnknown, service_not_restarted,
        "The run ended before a server was started again."},
+      {kRunning, "all lost", kNotChecked, all_services_lost,
+       "Each server was removed, or refuses to work with damaged data."},
       {kHealthy, "unhealthy service", kFail, unhealthy_service,
        "A service fails its health check after the recovery time, and no fault excuses it."},
       {kHealthy, "excused service", kNotChecked, excused_service,

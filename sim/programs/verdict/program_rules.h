@@ -57,6 +57,7 @@ Found unserved_request(const Case& c);
 // application.cpp
 Found exited_service(const Case& c);
 Found service_not_restarted(const Case& c);
+Found all_services_lost(const Case& c);
 Found unhealthy_service(const Case& c);
 Found excused_service(const Case& c);
 Found no_driver_finished(const Case& c);
