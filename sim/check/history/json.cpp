@@ -3,6 +3,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "sim/check/history/comments.h"
 #include "sim/check/history/numbers.h"
 #include "sim/check/history/syntax.h"
 #include "sim/check/history/value_builder.h"
@@ -48,7 +49,7 @@ class JsonReader {
     for (skip_blank(); reached_ != end; skip_blank()) {
       const char* begin = reached_;
       Json::sax_parse(Cursor(begin, &reached_), Cursor(end, &reached_), this,
-                      Json::input_format_t::json, false);
+                      Json::input_format_t::json, /*strict=*/false, /*ignore_comments=*/true);
     }
     builder_.finish(at());
   }
@@ -91,13 +92,7 @@ class JsonReader {
   std::uint64_t at() const {
     return static_cast<std::uint64_t>(std::max<std::ptrdiff_t>(reached_ - text_.data(), 1) - 1);
   }
-  void skip_blank() {
-    const char* end = text_.data() + text_.size();
-    while (reached_ != end &&
-           (*reached_ == ' ' || *reached_ == ',' || (*reached_ >= '\t' && *reached_ <= '\r'))) {
-      ++reached_;
-    }
-  }
+  void skip_blank() { reached_ = skip_comments({reached_, text_.data() + text_.size()}).data(); }
   static std::string printable(const std::string& token) {
     return to_text(Value::of(Kind::kSymbol, token), 40);
   }

@@ -1,4 +1,5 @@
 #include "sim/check/history/recorded.h"
+#include "sim/check/history/comments.h"
 
 #include <fmt/format.h>
 
@@ -253,6 +254,8 @@ constexpr Format kFormats[] = {
 std::span<const Format> formats() { return kFormats; }
 
 std::string_view guess_format(std::string_view text) {
+  const std::string_view code = skip_comments(text);
+  if (begins_as_json(code)) text = code;
   while (text.starts_with("# ")) {  // Plume's comments
     text.remove_prefix(std::min(text.size(), text.find('\n')));
     text.remove_prefix(std::min(text.size(), text.find_first_not_of("\r\n")));
@@ -273,7 +276,7 @@ std::string_view guess_format(std::string_view text) {
   if (text.size() >= 8 && text.substr(0, 8).find('\0') != std::string_view::npos) return "dbcop";
   if (std::string_view("{[(;#").find(begin.front()) == std::string_view::npos) return "";
   const std::size_t inner = begin.find_first_not_of("{[( \t\r\n");
-  if (inner != std::string_view::npos && begin[inner] == '"') {
+  if (begins_as_json(code) || (inner != std::string_view::npos && begin[inner] == '"')) {
     return is_porcupine(begin) ? "porcupine" : "jepsen-json";
   }
   const bool keys = begin.find(":key ") != std::string_view::npos;
