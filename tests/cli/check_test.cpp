@@ -82,6 +82,14 @@ TEST_F(Check, OnePartOfAFileAndUnknown) {
             3);
 }
 
+TEST_F(Check, TheBudgetAlsoEndsAPassWithoutASearch) {
+  std::string text;
+  for (int i = 0; i < 500'000; ++i) text += "{:process 0 :type :ok :f :echo :value [1 1]}\n";
+  const Outcome o = seedbed("check " + write("long.edn", text) + " --model echo --budget 1ns");
+  EXPECT_EQ(o.code, 3) << o.err;
+  EXPECT_THAT(o.out, HasSubstr("the time ran out; raise --budget"));
+}
+
 TEST_F(Check, IndependentKeysAreJudgedOneByOne) {
   const std::string text =
       "{:process 0, :type :invoke, :f :write, :value [x 3]}\n"

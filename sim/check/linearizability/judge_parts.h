@@ -132,6 +132,7 @@ PartsVerdict judge_parts(const std::vector<Part<Model>>& parts, const history::R
       if (found.verdict != Verdict::kFail) continue;
       r.verdict = Verdict::kFail;
       r.label = open[i]->label;
+      budget.report_failure();
       detail::explain(*open[i], calls, found, budget, r);
       return r;
     }

@@ -18,6 +18,12 @@ struct SearchBudget {
   /// Polled every 4096 steps; true ends the search as kUnknown. For tools that bound real time:
   /// nothing else here depends on a clock.
   std::function<bool()> expired;
+  /// Called when a failure is certain, before the work of explaining it.
+  std::function<void()> failed{};
+
+  void report_failure() const {
+    if (failed) failed();
+  }
 };
 
 /// Tracks the use of one budget across several searches.
@@ -31,10 +37,12 @@ class Meter {
   std::size_t bytes() const { return budget_.bytes; }
   /// Allows at most `share` further steps.
   void allow(std::uint64_t share) { limit_ = steps_ + std::min(share, left()); }
+  /// Polls the clock now, for work that is not counted in steps.
+  bool is_expired() { return expired_ = expired_ || (budget_.expired && budget_.expired()); }
   /// Consumes one step. Returns false if none is left.
   bool take() {
     if (steps_ >= limit_ || expired_) return false;
-    if (steps_ % 4096 == 0 && budget_.expired && budget_.expired()) return expired_ = true, false;
+    if (steps_ % 4096 == 0 && is_expired()) return false;
     return ++steps_, true;
   }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <memory>
 #include <new>
 #include <nlohmann/json.hpp>
 
@@ -13,6 +14,7 @@
 #include "sim/check/history/maelstrom.h"
 #include "sim/check/history/recorded.h"
 #include "sim/host/input/history_file.h"
+#include "sim/host/input/timed_check.h"
 #include "sim/report/analysis/check_page.h"
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/common/command.h"
@@ -88,9 +90,12 @@ std::string_view format_of(const CheckHistoryOptions& options, const HistoryChec
   if (known != check.formats.end()) return *known;
   // Where a guess is wrong, the format that the check reads may be plain by itself.
   if (options.format.empty() && check.formats.size() == 1) return check.formats.front();
-  const std::string begins =
-      format.empty() ? fmt::format(" (the history begins with {})", beginning_of(text)) : "";
-  refuse(fmt::format("--format for {}{}", check.name, begins), format,
+  if (format.empty()) {
+    throw BadInput(fmt::format(
+        "cannot detect the format of a history that begins with {}; --format for {} is one of: {}",
+        beginning_of(text), check.name, fmt::join(check.formats, ", ")));
+  }
+  refuse(fmt::format("--format for {}", check.name), format,
          {check.formats.begin(), check.formats.end()});
 }
 
@@ -145,10 +150,11 @@ std::string json_of(const CheckReport& report, const HistoryCheck& check, std::s
 
 void print(const CheckReport& report, const HistoryCheck& check, std::string_view text,
            double wall_s) {
-  fmt::print("{}  {}{}: {}, {}\n",
-             styled(report.verdict, fmt::format("{}", name_of(report.verdict))), check.name,
-             report.level.empty() ? "" : " " + report.level,
-             count_of(report.operations, "operation"),
+  // A check that was abandoned has no count.
+  const bool is_counted = report.operations > 0 || !report.message.contains("--budget");
+  fmt::print("{}  {}{}: {}{}\n", styled(report.verdict, fmt::format("{}", name_of(report.verdict))),
+             check.name, report.level.empty() ? "" : " " + report.level,
+             is_counted ? count_of(report.operations, "operation") + ", " : "",
              brief(Duration(static_cast<std::int64_t>(wall_s * 1e9))));
   if (!report.message.empty()) fmt::print("  {}\n", report.message);
   for (const Anomaly& a : report.anomalies) {
@@ -181,15 +187,10 @@ CheckOptions check_options(const CheckHistoryOptions& options, const ModelChoice
                     "check each key separately",
                     o.level));
   }
-  const auto budget = parse_duration(options.budget);
-  if (!budget.value) throw BadInput(fmt::format("--budget: {}", budget.error));
   const auto memory = parse_size(options.memory);
   if (!memory.value) throw BadInput(fmt::format("--memory: {}", memory.error));
-  using Clock = std::chrono::steady_clock;
-  const auto end = Clock::now() + std::chrono::nanoseconds(budget.value->count());
   o.budget.steps = ~std::uint64_t{0};
   o.budget.bytes = static_cast<std::size_t>(*memory.value);
-  o.budget.expired = [end] { return Clock::now() > end; };
   return o;
 }
 
@@ -197,7 +198,9 @@ CheckOptions check_options(const CheckHistoryOptions& options, const ModelChoice
 
 static int check(const CheckHistoryOptions& options) {
   const auto [name, part] = file_and_part(options.file);
-  const HistoryFile file(name);
+  const auto shared_file = std::make_shared<const HistoryFile>(name);
+  const HistoryFile& file = *shared_file;
+  const auto begin = std::chrono::steady_clock::now();
   const Output page =
       Outputs(std::vector{name}).open("--report", options.report, FileKind::kReport);
   const ModelChoice choice = model_of(options, file.text());
@@ -206,11 +209,19 @@ static int check(const CheckHistoryOptions& options) {
   CheckOptions o = check_options(options, choice);
   if (!o.init) o.init = model.init;
   const std::string_view format = format_of(options, check, file.text());
-  const auto begin = std::chrono::steady_clock::now();
+  const auto budget = parse_duration(options.budget);
+  if (!budget.value) throw BadInput(fmt::format("--budget: {}", budget.error));
+  const auto judge = [shared_file, choice, format, part = part](const CheckOptions& timed) {
+    const std::string_view text = shared_file->text();
+    CheckReport found =
+        judge_levels(*choice.model.check, {text, format, part}, timed, choice.model.levels);
+    if (choice.is_of_maelstrom && part.empty()) require_successes({text, format}, found);
+    return found;
+  };
   CheckReport report;
   try {
-    report = judge_levels(check, {file.text(), format, part}, o, model.levels);
-    if (choice.is_of_maelstrom && part.empty()) require_successes({file.text(), format}, report);
+    const auto spent = std::chrono::steady_clock::now() - begin;
+    report = host::check_within(std::chrono::nanoseconds(budget.value->count()) - spent, o, judge);
   } catch (const history::BadHistory& e) {
     const history::Place place = history::place_of(file.text(), e.offset());
     const bool has_pairs = !o.independent && may_have_independent_keys({file.text(), format});
