@@ -23,6 +23,14 @@ PlainOrder plain_order(const Stack& model, std::span<const Call<Act>> calls, Met
 PlainOrder plain_order(const Bag& model, std::span<const Call<Act>> calls, Meter& meter);
 /// Nothing where it is not plain which append is at which offset.
 PlainOrder plain_order(const OffsetLog& model, std::span<const Call<Act>> calls, Meter& meter);
+/// Nothing unless there are only reads of the whole set and adds of distinct values.
+PlainOrder plain_order(const SetOfValues& model, std::span<const Call<Act>> calls, Meter& meter);
+/// Finds only failures: a read outside the bounds that additions and earlier reads allow.
+std::optional<Linearization<Counter::State>> plain_order(const Counter& model,
+                                                         std::span<const Call<Act>> calls,
+                                                         Meter& meter);
+/// Searches after deciding from the reads which of the calls without a return took effect.
+PlainOrder plain_order(const Registers& model, std::span<const Call<Act>> calls, Meter& meter);
 
 namespace detail {
 
