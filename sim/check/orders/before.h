@@ -22,10 +22,12 @@ struct Sorted {
 
 /// The roots and all before them, depth first. `source(v, i)` is the i-th node directly before v,
 /// kNoMore after the last one; other numbers that are no node say nothing.
+/// `state` has a zero for each node, also afterwards unless there is a cycle.
 template <class Source>
-Sorted sort_nodes(std::span<const std::uint32_t> roots, std::size_t nodes, const Source& source) {
+Sorted sort_nodes(std::span<const std::uint32_t> roots, std::vector<std::uint8_t>& state,
+                  const Source& source) {
   enum State : std::uint8_t { kNew, kOpen, kDone };
-  std::vector<std::uint8_t> state(nodes, kNew);
+  const std::size_t nodes = state.size();
   std::vector<std::pair<std::uint32_t, std::size_t>> path;
   Sorted sorted;
   for (const std::uint32_t root : roots) {
@@ -52,7 +54,14 @@ Sorted sort_nodes(std::span<const std::uint32_t> roots, std::size_t nodes, const
       }
     }
   }
+  for (const std::uint32_t v : sorted.order) state[v] = kNew;
   return sorted;
+}
+
+template <class Source>
+Sorted sort_nodes(std::span<const std::uint32_t> roots, std::size_t nodes, const Source& source) {
+  std::vector<std::uint8_t> state(nodes);
+  return sort_nodes(roots, state, source);
 }
 
 /// Edges into nodes, beside those that an instance has.

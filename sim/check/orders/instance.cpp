@@ -15,6 +15,10 @@ constexpr std::uint32_t kNobody = ~std::uint32_t{0} - 2;  // reads what nobody w
 
 /// The work of trying every reading: operations looked at.
 constexpr std::uint64_t kMostWork = 40'000'000;
+/// Above this many pairs of a read and a write of its value, a read is matched only with the latest
+/// writes. That can prove a pass, but no failure.
+constexpr std::uint64_t kMostPairs = 1'000'000;
+constexpr std::size_t kLatestWrites = 64;
 
 class Readings {
  public:
@@ -25,9 +29,19 @@ class Readings {
     for (std::uint32_t i = 0; i < ops.size(); ++i) {
       if (ops[i].writes != kNone) writers[ops[i].writes].push_back(i);
     }
+    std::uint64_t pairs = 0;
+    for (const Operation& op : ops) pairs += op.reads == kNone ? 0 : writers[op.reads].size();
     for (std::uint32_t i = 0; i < ops.size(); ++i) {
       if (ops[i].reads == kNone || (!ops[i].ok && !whole)) continue;
-      std::vector<std::uint32_t> candidates = writers[ops[i].reads];
+      std::span<const std::uint32_t> likely = writers[ops[i].reads];
+      if (pairs > kMostPairs && likely.size() > kLatestWrites) {
+        const auto later = std::ranges::upper_bound(
+            likely, ops[i].returned, {}, [&](std::uint32_t w) { return ops[w].invoked; });
+        const auto end = std::max(static_cast<std::size_t>(later - likely.begin()), kLatestWrites);
+        likely = likely.subspan(end - kLatestWrites, kLatestWrites);
+        is_complete_ = false;
+      }
+      std::vector<std::uint32_t> candidates(likely.begin(), likely.end());
       std::erase(candidates, i);
       if (history.initial[ops[i].key] == ops[i].reads) candidates.push_back(kInitially);
       if (candidates.size() > 1) {
@@ -41,6 +55,7 @@ class Readings {
   bool open() const { return !open_.empty(); }
   /// How many there are, or `most`.
   std::uint64_t count(std::uint64_t most) const {
+    if (!is_complete_) return most;
     std::uint64_t count = 1;
     for (const Open& o : open_) {
       count *= o.candidates.size();
@@ -136,23 +151,8 @@ class Readings {
   const History& history_;
   std::vector<std::uint32_t> from_;
   std::vector<Open> open_;
+  bool is_complete_ = true;  // Whether `open_` has all candidates.
 };
-
-void fill_slots(Instance& instance, std::size_t keys) {
-  instance.slots.assign(keys, {});
-  std::vector<std::pair<std::uint64_t, std::uint32_t>> writes;
-  for (std::uint32_t v = 0; v < instance.nodes.size(); ++v) {
-    const Node& n = instance.nodes[v];
-    if (n.writes) writes.emplace_back(std::uint64_t{n.key} << 32 | n.lane, v);
-  }
-  std::sort(writes.begin(), writes.end());
-  for (std::size_t i = 0; i < writes.size(); ++i) {
-    const Node& n = instance.nodes[writes[i].second];
-    auto& slots = instance.slots[n.key];
-    if (i == 0 || writes[i].first != writes[i - 1].first) slots.push_back({n.lane, {}});
-    slots.back().nodes.push_back(writes[i].second);
-  }
-}
 
 std::uint32_t Readings::make(Instance& instance) const {
   const std::vector<bool> happened = that_happened();
@@ -184,7 +184,7 @@ std::uint32_t Readings::make(Instance& instance) const {
     if (writer >= node_of.size()) continue;
     instance.nodes[n.from].due = std::min(instance.nodes[n.from].due, returned);
   }
-  fill_slots(instance, history_.initial.size());
+  instance.keys = static_cast<std::uint32_t>(history_.initial.size());
   return kNone;
 }
 
@@ -226,6 +226,7 @@ Outcome judge_readings(const History& history, const Judge& judge, bool whole, M
     for (const bool is_stale : {true, false}) {
       is_stale ? readings.guess_stale() : readings.guess();
       for (std::size_t i = 0; i < std::min(most, kMostRepairs); ++i) {
+        if (meter.is_expired()) return {Verdict::kUnknown, "", "the search budget ran out"};
         guessed = try_one(readings, judge, meter);
         if (guessed.verdict == Verdict::kPass) return guessed;
         if (!readings.repair(guessed.core, i)) break;
@@ -238,7 +239,8 @@ Outcome judge_readings(const History& history, const Judge& judge, bool whole, M
   Outcome worst;
   readings.first();
   do {
-    if (!meter.take()) return {Verdict::kUnknown, "", "the search budget ran out"};
+    if (meter.is_expired() || !meter.take())
+      return {Verdict::kUnknown, "", "the search budget ran out"};
     Outcome out = try_one(readings, judge, meter);
     if (out.verdict == Verdict::kPass) return out;
     if (worst.verdict != Verdict::kUnknown) worst = std::move(out);

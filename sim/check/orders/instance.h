@@ -28,17 +28,11 @@ struct Node {
   std::uint64_t due = ~std::uint64_t{0};  // it or one that read it returned then
 };
 
-/// The writes of one key in one lane.
-struct Slot {
-  std::uint32_t lane = 0;
-  std::vector<std::uint32_t> nodes;  // ascending
-};
-
 struct Instance {
   std::vector<Node> nodes;  // by invocation
   std::uint32_t lanes = 0;
   std::uint32_t processes = 0;
-  std::vector<std::vector<Slot>> slots;           // by key
+  std::uint32_t keys = 0;
   std::vector<std::vector<std::uint32_t>> order;  // by process: its operations that returned
 };
 

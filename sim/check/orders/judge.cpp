@@ -132,13 +132,15 @@ Outcome judge(const History& history, const Level& level, const SearchBudget& bu
   Meter meter(budget);
   Outcome out = decide(history, level, true, meter);
   if (out.verdict != Verdict::kFail) return out;
+  budget.report_failure();
   // Steps that do not depend on a clock; but whoever waits may have enough of it.
   const auto fails = [&](const History& part) {
     const SearchBudget to_shrink{2'000'000, budget.bytes, budget.expired};
     Meter shrinking(to_shrink);
     return decide(part, level, false, shrinking).verdict == Verdict::kFail;
   };
-  std::vector<std::uint32_t> core = shrink(history, out.core, fails);
+  std::vector<std::uint32_t> core = shrink(history, out.core, fails, meter);
+  if (meter.is_expired()) return out.core = std::move(core), out;
   const SearchBudget to_explain{2'000'000, budget.bytes, budget.expired};
   Meter explaining(to_explain);
   Outcome why = decide(part_of(history, core), level, false, explaining);

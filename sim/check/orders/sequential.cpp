@@ -25,7 +25,7 @@ class Replay {
         lanes_(instance.lanes),
         left_(instance.nodes.size(), 0),
         happened_(instance.nodes.size(), false),
-        keys_(instance.slots.size()) {
+        keys_(instance.keys) {
     for (std::uint32_t v = 0; v < instance.nodes.size(); ++v) {
       const Node& n = instance.nodes[v];
       lanes_[n.lane].nodes.push_back(v);
@@ -35,7 +35,11 @@ class Replay {
         ++left_[n.from];
       }
     }
-    for (std::uint32_t l = 0; l < lanes_.size(); ++l) open_.push_back(l);
+    for (std::uint32_t l = 0; l < lanes_.size(); ++l) {
+      if (!lanes_[l].nodes.empty()) waiting_.push_back(l);
+    }
+    std::ranges::sort(waiting_, std::greater{},
+                      [&](std::uint32_t l) { return lanes_[l].nodes[0]; });
     for (std::uint32_t v = 0; v < conflicts.size(); ++v) {
       for (const std::uint32_t w : conflicts[v]) followers_[w].push_back(v);
       waits_[v] = static_cast<std::uint32_t>(conflicts[v].size());
@@ -43,7 +47,13 @@ class Replay {
   }
 
   bool works(Meter& meter) {
-    for (;;) {
+    // Each timeout adds a lane, so only the earliest unfinished ones are considered, if they
+    // suffice.
+    constexpr std::size_t kFewLanes = 64;
+    for (std::size_t wanted = kFewLanes;;) {
+      for (; open_.size() < wanted && !waiting_.empty(); waiting_.pop_back()) {
+        open_.push_back(waiting_.back());
+      }
       for (std::size_t i = 0; i < open_.size();) {
         if (!meter.take()) return false;
         if (read_on(lanes_[open_[i]])) {
@@ -53,14 +63,16 @@ class Replay {
           open_.pop_back();
         }
       }
-      if (open_.empty()) return true;
+      if (open_.empty() && waiting_.empty()) return true;
       std::uint32_t best = kNone;
       for (const std::uint32_t l : open_) {
         const std::uint32_t v = lanes_[l].nodes[lanes_[l].at];
         const bool sooner = best == kNone || due(v) < due(best);
         if (sooner && may_happen(v)) best = v;
       }
-      if (best == kNone) return false;
+      if (best == kNone && waiting_.empty()) return false;
+      wanted = best == kNone ? 2 * wanted : kFewLanes;
+      if (best == kNone) continue;
       happen(best);
       ++lanes_[instance_.nodes[best].lane].at;
     }
@@ -112,11 +124,12 @@ class Replay {
   std::vector<bool> happened_;
   std::vector<Key> keys_;
   std::vector<std::uint32_t> open_;  // lanes
+  std::vector<std::uint32_t> waiting_;  // Lanes that are not open yet, the latest first.
 };
 
 /// Sessions are lanes; what comes before an operation that nobody heard of is a write that it read.
 txn::History transactions_of(const Instance& instance) {
-  txn::History history({.model = txn::Model::kRegister, .initial = "i"});
+  txn::History history({.model = txn::Model::kRegister, .initial = "i", .timed = true});
   std::vector<bool> told(instance.nodes.size(), false);
   for (const Node& n : instance.nodes) {
     const bool alone = n.before != kNone && instance.nodes[n.before].lane != n.lane;
@@ -126,7 +139,8 @@ txn::History transactions_of(const Instance& instance) {
   for (std::uint32_t v = 0; v < instance.nodes.size(); ++v) {
     const Node& n = instance.nodes[v];
     const std::string key = fmt::format("k{}", n.key);
-    history.begin({.session = n.lane});
+    // The level ignores real time, so these times only guide the search.
+    history.begin({.session = n.lane, .invoked = n.due, .returned = n.due});
     if (n.from != kNone) history.read(key, text(n.from));
     if (n.writes) history.write(key, text(v));
     if (told[v]) history.write(fmt::format("after {}", v), "1");
@@ -138,9 +152,10 @@ txn::History transactions_of(const Instance& instance) {
 
 Found search(const Instance& instance, Meter& meter) {
   const txn::TransactionBudget defaults;
-  const txn::TransactionBudget budget{.steps = std::min(meter.left(), defaults.steps),
-                                      .bytes = std::min(meter.bytes(), defaults.bytes),
-                                      .expired = [&meter] { return !meter.take(); }};
+  const txn::TransactionBudget budget{
+      .steps = std::min(meter.left(), defaults.steps),
+      .bytes = std::min(meter.bytes(), defaults.bytes),
+      .expired = [&meter] { return meter.is_expired() || !meter.take(); }};
   const txn::Judgement judged = check_transactions(
       transactions_of(instance), *txn::level_named("strong-session-serializable"), budget);
   if (judged.verdict == Verdict::kPass) return {};

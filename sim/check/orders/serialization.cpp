@@ -7,9 +7,11 @@
 // What is before the read at hand is kept as a graph from which everything is peeled off that does
 // not lead to it. In each lane it is a beginning, of which only the last write of a key matters.
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "sim/check/orders/before.h"
+#include "sim/check/orders/horizons.h"
 #include "sim/check/orders/judges.h"
 
 namespace seedbed::orders {
@@ -24,8 +26,18 @@ class Serialization {
         in_(instance.nodes.size(), 0),
         leads_(instance.nodes.size(), 0),
         told_(instance.nodes.size(), kNone),
-        edges_(instance.nodes.size()) {
-    for (const auto& slots : instance.slots) left_.emplace_back(slots.size());
+        edges_(instance.nodes.size()),
+        horizons_(instance),
+        last_writes_(instance.keys),
+        earlier_(instance.nodes.size(), kNone),
+        later_(instance.nodes.size(), kNone) {
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> last;  // By lane and key.
+    for (std::uint32_t v = 0; v < instance.nodes.size(); ++v) {
+      const Node& n = instance.nodes[v];
+      if (!n.writes) continue;
+      earlier_[v] = std::exchange(last.try_emplace({n.lane, n.key}, kNone).first->second, v);
+      if (earlier_[v] != kNone) later_[earlier_[v]] = v;
+    }
   }
 
   Found judge(std::uint32_t process, Meter& meter) {
@@ -54,44 +66,50 @@ class Serialization {
 
   /// Everything that is before the last read.
   void start() {
-    for (const std::uint32_t v : touched_)
+    for (const std::uint32_t v : touched_) {
       in_[v] = 0, leads_[v] = 0, told_[v] = kNone, edges_[v].clear();
+      last_writes_[instance_.nodes[v].key].clear();
+    }
     touched_.clear();
     alive_ = 0;
     const auto& order = instance_.order[process_];
     auto last = order.rbegin();
     while (last != order.rend() && instance_.nodes[*last].from == kNone) ++last;
-    if (last == order.rend()) return;
+    if (last == order.rend() || !horizons_.matters(process_, *last)) return;
     in_[*last] = 1;
     touched_.push_back(*last);
     for (std::size_t at = 0; at < touched_.size(); ++at) {
       for (std::size_t i = 0; i < 2; ++i) {
         const std::uint32_t u = source(touched_[at], i);
-        if (u >= in_.size()) continue;
+        if (!horizons_.matters(process_, u)) continue;
         ++leads_[u];
         if (in_[u] == 0) touched_.push_back(u);
         in_[u] = 1;
       }
     }
     alive_ = touched_.size();
+    std::vector<std::uint32_t> writes;
+    for (const std::uint32_t v : touched_) {
+      const bool is_last = later_[v] == kNone || in_[later_[v]] == 0;
+      if (instance_.nodes[v].writes && is_last) writes.push_back(v);
+    }
+    std::ranges::sort(writes, {}, [&](std::uint32_t w) { return instance_.nodes[w].lane; });
+    for (const std::uint32_t w : writes) last_writes_[instance_.nodes[w].key].push_back(w);
   }
 
   /// What follows from the value that `r` read.
   Found learn(std::uint32_t r, Meter& meter) {
     const Node& read = instance_.nodes[r];
     if (read.from == kNone) return {};
-    const auto& slots = instance_.slots[read.key];
-    for (std::size_t s = 0; s < slots.size(); ++s) {
+    std::vector<std::uint32_t>& writes = last_writes_[read.key];
+    for (std::uint32_t& w : writes) {
+      while (w != kNone && (in_[w] == 0 || w == r)) {
+        w = horizons_.matters(process_, earlier_[w]) ? earlier_[w] : kNone;
+      }
+    }
+    std::erase(writes, kNone);
+    for (const std::uint32_t w : writes) {
       if (!meter.take()) return unknown("the search budget ran out");
-      auto& [left, of] = left_[read.key][s];
-      if (std::exchange(of, process_) != process_) {
-        left = static_cast<std::uint32_t>(slots[s].nodes.size());
-      }
-      while (left > 0 && (in_[slots[s].nodes[left - 1]] == 0 || slots[s].nodes[left - 1] == r)) {
-        --left;
-      }
-      if (left == 0) continue;
-      const std::uint32_t w = slots[s].nodes[left - 1];
       if (w == read.from || told_[w] == read.from) continue;
       if (read.from == kInitially) {
         return {Verdict::kFail,
@@ -151,11 +169,9 @@ class Serialization {
   std::vector<std::uint32_t> leads_;  // by node: edges to others that are in
   std::vector<std::uint32_t> told_;   // by write: where its latest edge goes
   More edges_;                        // what was learned, into each node
-  struct Left {
-    std::uint32_t left = 0;
-    std::uint32_t process = kNone;  // of which that is true
-  };
-  std::vector<std::vector<Left>> left_;  // by slot: so many may be in
+  Horizons horizons_;
+  std::vector<std::vector<std::uint32_t>> last_writes_;  // By key: each lane's last that may be in.
+  std::vector<std::uint32_t> earlier_, later_;  // By write: its lane's adjacent writes of the key.
   std::vector<std::uint32_t> touched_;
   std::vector<std::uint32_t> ends_;
   std::size_t alive_ = 0;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "sim/check/orders/before.h"
+#include "sim/check/orders/horizons.h"
 #include "sim/check/orders/judges.h"
 
 namespace seedbed::orders {
@@ -90,11 +91,14 @@ class Seen {
       : instance_(instance),
         source_(source),
         anomaly_(anomaly),
+        horizons_(instance),
         in_(nodes, 0),
+        sorting_(nodes, 0),
         edges_(nodes),
-        keys_(instance.slots.size()) {}
+        keys_(instance.keys) {}
 
   Found judge(std::uint32_t process, Meter& meter) {
+    process_ = process;
     keys_.next_process();
     for (const std::uint32_t v : touched_) in_[v] = 0, edges_[v].clear();
     touched_.clear();
@@ -103,6 +107,7 @@ class Seen {
       const std::uint32_t from = instance_.nodes[r].from;
       if (from == kNone) continue;
       if (!meter.take()) return unknown("the search budget ran out");
+      if (from != kInitially && !matters(from)) continue;
       if (from != kInitially) see(from);
       Key& key = keys_[instance_.nodes[r].key];
       if (from == kInitially) {
@@ -118,8 +123,8 @@ class Seen {
       if (key.last != kNone && key.last != from) edges_[from].push_back(key.last);
       key.last = from;
     }
-    const Sorted sorted = sort_nodes(touched_, in_.size(),
-                                     [&](std::uint32_t v, std::size_t i) { return next(v, i); });
+    const Sorted sorted =
+        sort_nodes(touched_, sorting_, [&](std::uint32_t v, std::size_t i) { return next(v, i); });
     if (sorted.cycle.empty()) return {};
     return {Verdict::kFail, std::string(anomaly_),
             "a process observed writes in an impossible order", kNone,
@@ -140,7 +145,13 @@ class Seen {
   }
   /// First what was learned, then what is brought along.
   std::uint32_t next(std::uint32_t v, std::size_t i) const {
-    return i < edges_[v].size() ? edges_[v][i] : source_(v, i - edges_[v].size());
+    if (i < edges_[v].size()) return edges_[v][i];
+    const std::uint32_t u = source_(v, i - edges_[v].size());
+    return u == kNoMore || matters(u) ? u : kNone;
+  }
+  bool matters(std::uint32_t v) const {
+    const auto size = static_cast<std::uint32_t>(instance_.nodes.size());
+    return v < in_.size() && horizons_.matters(process_, v < size ? v : v - size);
   }
   void see(std::uint32_t write) {
     if (in_[write] != 0) return;
@@ -156,7 +167,7 @@ class Seen {
       for (std::size_t i = 0;; ++i) {
         const std::uint32_t u = source_(v, i);
         if (u == kNoMore) break;
-        if (u >= in_.size() || in_[u] != 0) continue;
+        if (!matters(u) || in_[u] != 0) continue;
         in_[u] = 1;
         touched_.push_back(u);
       }
@@ -180,7 +191,9 @@ class Seen {
   const Instance& instance_;
   const Source& source_;
   std::string_view anomaly_;
-  std::vector<std::uint8_t> in_;
+  Horizons horizons_;
+  std::uint32_t process_ = 0;
+  std::vector<std::uint8_t> in_, sorting_;
   std::vector<std::uint32_t> touched_;
   More edges_;  // what was learned, into each write
   ByKey<Key> keys_;
@@ -211,7 +224,7 @@ std::vector<std::uint32_t> nearest_before(const Instance& instance, const Wanted
 }  // namespace
 
 Found judge_read_your_writes(const Instance& instance, Meter& meter) {
-  ByKey<OwnKey> keys(instance.slots.size());
+  ByKey<OwnKey> keys(instance.keys);
   for (const auto& order : instance.order) {
     keys.next_process();
     for (const std::uint32_t v : order) {
@@ -231,7 +244,7 @@ Found judge_monotonic_reads(const Instance& instance, Meter& meter) {
   struct Key {
     std::uint32_t read = kNone;  // the latest
   };
-  ByKey<Key> keys(instance.slots.size());
+  ByKey<Key> keys(instance.keys);
   std::vector<std::uint32_t> left(instance.nodes.size(), kNone);  // who read on from this write
   std::vector<std::uint32_t> left_by(instance.nodes.size(), kNone);
   for (std::uint32_t p = 0; p < instance.processes; ++p) {

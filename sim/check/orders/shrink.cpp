@@ -9,15 +9,17 @@ namespace {
 
 using Indices = std::vector<std::uint32_t>;
 
+constexpr std::uint64_t kWork = 3'000'000;  // Operations, summed over all parts that are tried.
+constexpr std::size_t kLongHistory = kWork / 256;
+
 class Shrinking {
  public:
-  Shrinking(const History& history, const std::function<bool(const History&)>& fails,
-            std::uint64_t work)
-      : history_(history), fails_(fails), work_(work), dropped_(history.values, false) {}
+  Shrinking(const History& history, const std::function<bool(const History&)>& fails, Meter& meter)
+      : history_(history), fails_(fails), meter_(meter), dropped_(history.values, false) {}
 
   bool still_fails(const Indices& part) {
     if (part.empty()) return false;
-    if (work_ < part.size()) return work_ = 0, false;
+    if (work_ < part.size() || meter_.is_expired()) return work_ = 0, false;
     work_ -= part.size();
     return fails_(part_of(history_, part));
   }
@@ -96,7 +98,8 @@ class Shrinking {
 
   const History& history_;
   const std::function<bool(const History&)>& fails_;
-  std::uint64_t work_;
+  Meter& meter_;
+  std::uint64_t work_ = kWork;
   std::vector<bool> dropped_;  // values
 };
 
@@ -136,15 +139,25 @@ History part_of(const History& history, std::span<const std::uint32_t> operation
 }
 
 std::vector<std::uint32_t> shrink(const History& history, std::span<const std::uint32_t> hint,
-                                  const std::function<bool(const History&)>& fails,
-                                  std::uint64_t work) {
-  Shrinking shrinking(history, fails, work);
+                                  const std::function<bool(const History&)>& fails, Meter& meter) {
+  Shrinking shrinking(history, fails, meter);
+  const std::size_t size = history.operations.size();
+  const auto range = [](std::size_t begin, std::size_t end) {
+    Indices indices(end - begin);
+    std::iota(indices.begin(), indices.end(), static_cast<std::uint32_t>(begin));
+    return indices;
+  };
   Indices part = shrinking.with_writers(hint);
-  if (hint.empty() || !shrinking.still_fails(part)) {
-    part.resize(history.operations.size());
-    std::iota(part.begin(), part.end(), 0U);
+  if (shrinking.still_fails(part)) return shrinking.shrink(std::move(part));
+  if (!hint.empty() && size > kLongHistory) {
+    const auto [first, last] = std::ranges::minmax(hint);
+    for (std::size_t margin = 64; margin < size / 2; margin *= 8) {
+      part = shrinking.with_writers(
+          range(first - std::min<std::size_t>(first, margin), std::min(size, last + margin)));
+      if (shrinking.still_fails(part)) return shrinking.shrink(std::move(part));
+    }
   }
-  return shrinking.shrink(std::move(part));
+  return shrinking.shrink(range(0, size));
 }
 
 }  // namespace seedbed::orders

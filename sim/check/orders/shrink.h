@@ -2,7 +2,7 @@
 // 2002) over operations. With a write goes all that read its value, so what is left fails for a
 // reason of the whole, not for one that the cutting made.
 //
-//   auto core = shrink(history, hint, [&](const History& part) { return fails(part); });
+//   auto core = shrink(history, hint, [&](const History& part) { return fails(part); }, meter);
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,9 @@ namespace seedbed::orders {
 /// These operations, and no others.
 History part_of(const History& history, std::span<const std::uint32_t> operations);
 
-/// Starts from the hint, with all that its operations read, if that fails; else from all. `work`
-/// bounds the operations that are looked at.
+/// Starts from the hint, with all that its operations read, if that fails; else from all. In a long
+/// history, it first tries the operations around the hint. It stops when `meter` has expired.
 std::vector<std::uint32_t> shrink(const History& history, std::span<const std::uint32_t> hint,
-                                  const std::function<bool(const History&)>& fails,
-                                  std::uint64_t work = 3'000'000);
+                                  const std::function<bool(const History&)>& fails, Meter& meter);
 
 }  // namespace seedbed::orders

@@ -1,6 +1,7 @@
 #include "sim/check/orders/staleness.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "sim/base/hash.h"
@@ -44,6 +45,30 @@ constexpr std::uint64_t kMostMeasured = 12;
 /// Where any number will do, so many are tried.
 constexpr std::uint64_t kMostForAny = 64;
 
+/// Drops each write without a return whose value nothing read. One that alone explains a read must
+/// precede it, so it counts as returning with that read.
+void settle_timeouts(std::uint32_t initial, std::vector<Call<Act>>& calls) {
+  struct Uses {
+    std::uint32_t writes = 0, reads = 0;
+    std::uint64_t first_read = Operation::kNever;
+  };
+  std::map<std::int64_t, Uses> uses{{initial, {.writes = 1}}};
+  for (const Call<Act>& call : calls) {
+    if (call.op->code != RegisterCells::kRead) ++uses[call.op->n].writes;
+    if (call.op->code == RegisterCells::kWrite) continue;
+    Uses& use = uses[call.op->x];
+    ++use.reads;
+    use.first_read = std::min(use.first_read, call.returned);
+  }
+  for (Call<Act>& call : calls) {
+    if (call.returned != Operation::kNever || call.op->code == RegisterCells::kRead) continue;
+    const Uses& use = uses[call.op->n];
+    if (use.writes == 1 && use.first_read > call.invoked) call.returned = use.first_read;
+    if (use.reads == 0) call.op = nullptr;
+  }
+  std::erase_if(calls, [](const Call<Act>& call) { return call.op == nullptr; });
+}
+
 Verdict atomic(const History& history, const KeyCalls& key, std::uint64_t k, Meter& meter) {
   std::vector<Call<Act>> calls;
   for (std::size_t i = 0; i < key.acts.size(); ++i) {
@@ -51,6 +76,7 @@ Verdict atomic(const History& history, const KeyCalls& key, std::uint64_t k, Met
     calls.push_back({&key.acts[i], op.invoked, op.returned});
   }
   if (k == 1) return linearize(key.model, std::span<const Call<Act>>(calls), meter).verdict;
+  settle_timeouts(key.model.initial, calls);
   const Window model{key.model.initial, static_cast<std::size_t>(k)};
   return linearize(model, std::span<const Call<Act>>(calls), meter).verdict;
 }
@@ -165,6 +191,12 @@ Staleness judge_atomic(const History& history, std::uint64_t bound, bool measure
       return s;
     }
     const bool any = bound == Level::kAny;
+    if (bound > 1 && least.lo == 1 && least.hi >= bound) {
+      // The search for a plain register prunes far more, especially after timeouts.
+      meter.allow(meter.left() / 4);
+      if (atomic(history, key, 1, meter) == Verdict::kPass) least.hi = 1;
+      meter.allow(meter.left());
+    }
     if (any ? least.hi == Interval{}.hi : bound >= least.lo && bound < least.hi) {
       const std::uint64_t whole = key.operations.size() + 1;  // as good as any number
       const std::uint64_t k = std::min(any ? kMostForAny : bound, whole);

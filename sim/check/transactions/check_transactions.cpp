@@ -66,8 +66,9 @@ class Judge {
 void Judge::weak(Dependencies& d) {
   const bool adya = lists() && rules_.axioms == Axioms::kReadCommitted;
   const Id initial = d.nodes;  // saturate() adds this node for the initial state.
-  if (!adya && !saturate(history_, facts_, rules_.axioms, budget_.bytes, d)) {
-    undecided_ = "too many sessions for the memory limit";
+  if (!adya && !saturate(history_, facts_, rules_.axioms, budget_, d)) {
+    undecided_ = budget_.is_expired() ? "the search budget ran out"
+                                      : "too many sessions for the memory limit";
     return;
   }
   const Graph g = graph_of(d.edges, d.nodes, kNoReadsBeforeWrites);
@@ -98,19 +99,18 @@ void Judge::strong(Dependencies& d) {
                                   [](const Anomaly& a) { return !a.cycle.empty(); });
     if (!told) fail(anomaly_of(history_, shortest_cycle(g, d.edges), !serial));
   }
-  if (!found_.empty()) return;
-  if (d.too_many) {
-    undecided_ = "too many pairs of writes whose order was not observed";
-  } else if (!d.choices.empty()) {
-    search(d);
-  }
+  if (found_.empty() && !d.unordered.empty()) search(d);
 }
 
 void Judge::search(const Dependencies& d) {
   OrderSearch search(history_, facts_, d, rules_.axioms, budget_);
   const Verdict verdict = search.run();
   judgement_.steps = search.steps();
-  if (verdict == Verdict::kUnknown) undecided_ = "the search budget ran out";
+  if (verdict == Verdict::kUnknown) {
+    undecided_ = search.has_too_many_pairs()
+                     ? "too many pairs of writes whose order was not observed"
+                     : "the search budget ran out";
+  }
   if (verdict == Verdict::kFail) no_order(search);
 }
 
@@ -121,7 +121,8 @@ void Judge::no_order(OrderSearch& search) {
       .type = "no-order", .breaks = rules_.axioms, .message = {}, .transactions = {}, .cycle = {}};
   if (!budget_.explain) return fail(std::move(a));
   a.transactions = search.core();
-  std::array<std::vector<Step>, 2> ways = search.both_ways(a.transactions);
+  std::array<std::vector<Step>, 2> ways;
+  if (!budget_.is_expired()) ways = search.both_ways(a.transactions);
   if (!ways[0].empty() && !ways[1].empty()) {
     const bool events = rules_.axioms != Axioms::kSerializable;
     Anomaly one = anomaly_of(history_, std::move(ways[0]), events);
@@ -154,11 +155,9 @@ Judgement Judge::judge() {
   }
   const bool needs_choices =
       !is_weak() && (!lists() || rules_.axioms == Axioms::kSnapshotIsolation);
-  Dependencies d = dependencies_of(history_, facts_,
-                                   {.sessions = rules_.sessions,
-                                    .real_time = rules_.real_time,
-                                    .choices = needs_choices,
-                                    .bytes = budget_.bytes / 2});
+  Dependencies d = dependencies_of(
+      history_, facts_,
+      {.sessions = rules_.sessions, .real_time = rules_.real_time, .choices = needs_choices});
   if (is_weak()) {
     weak(d);
   } else {
@@ -204,7 +203,7 @@ std::vector<std::string_view> strongest_levels(const History& history,
   TransactionBudget quiet = budget;
   quiet.explain = false;
   std::vector<const Level*> holding;
-  for (std::size_t i = all_levels().size(); i-- > 0;) {
+  for (std::size_t i = all_levels().size(); i-- > 0 && !budget.is_expired();) {
     const Level& level = all_levels()[i];
     const bool implied = std::any_of(holding.begin(), holding.end(), [&](const Level* l) {
       return implies(rules_of(*l, model), rules_of(level, model));

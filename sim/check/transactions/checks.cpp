@@ -150,8 +150,10 @@ CheckReport judge(const CheckInput& in, const CheckOptions& options, Model model
   report.message = found.message;
   report.notes.emplace_back("transactions", fmt::format("{}", history.size()));
   if (found.verdict != Verdict::kFail) return report;
+  options.budget.report_failure();
   describe_failure(history, found, report);
   const auto holding = strongest_levels(history, budget);
+  if (budget.is_expired()) return report;  // The list is incomplete.
   report.notes.emplace_back("strongest levels that hold",
                             holding.empty()
                                 ? "none"

@@ -15,17 +15,11 @@
 
 namespace seedbed::txn {
 
-/// One of these two installs of a key comes first; which, is not known.
-struct Choice {
-  Id a = 0, b = 0;  // positions in Facts::installs
-};
-
 struct Dependencies {
   Id nodes = 0;  // those of Facts, and after them those of no transaction
   std::vector<Step> edges;
-  std::vector<Choice> choices;
-  /// Choices would have needed more than was allowed: there are none.
-  bool too_many = false;
+  /// For each key with several installs of unknown order: their positions in Facts::installs.
+  std::vector<std::vector<Id>> unordered;
   /// Who read each install: by position in Facts::installs, and one more.
   std::vector<std::size_t> first_reader;
   std::vector<Id> readers;
@@ -40,7 +34,6 @@ struct DependencyOptions {
   bool sessions = false;
   bool real_time = false;
   bool choices = false;
-  std::size_t bytes = std::size_t{1} << 30;  // that a search of the choices may take
 };
 
 Dependencies dependencies_of(const History& history, const Facts& facts,

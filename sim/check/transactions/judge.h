@@ -26,6 +26,8 @@ struct TransactionBudget {
   std::size_t bytes = std::size_t{3} << 30;
   std::function<bool()> expired{};  // polled now and then; true ends the search as unknown
   bool explain = true;              // a failed search looks for the few transactions that matter
+
+  bool is_expired() const { return expired && expired(); }
 };
 
 struct Judgement {

@@ -23,9 +23,10 @@ void for_each_event(const Step& s, Id nodes, Axioms axioms, const Visit& edge) {
 
 }  // namespace
 
-OrderProblem::OrderProblem(const History& history, const Facts& facts, const Dependencies& d,
-                           Axioms axioms, const std::vector<std::uint8_t>& within)
-    : history_(history), facts_(facts), d_(d), axioms_(axioms), within_(within) {
+OrderProblem::OrderProblem(const Facts& facts, const Dependencies& d, std::span<const Choice> open,
+                           std::span<const Choice> assumed, Axioms axioms,
+                           const std::vector<std::uint8_t>& within)
+    : facts_(facts), d_(d), axioms_(axioms), within_(within) {
   for (Id t = 0; t < facts.nodes && axioms != Axioms::kSerializable; ++t) {
     if (within[t] && facts.committed[t]) add_arc(t, d.nodes + t);
   }
@@ -34,8 +35,9 @@ OrderProblem::OrderProblem(const History& history, const Facts& facts, const Dep
     for_each_event(s, d.nodes, axioms, [&](Id a, Id b) { add_arc(a, b); });
   }
   number_events();
-  steps_ = arcs_.size() + d.choices.size();
-  for (const Choice& c : d.choices) {
+  for (const Choice& c : assumed) for_each_arc(c.a, c.b, [&](Id a, Id b) { add_arc(a, b); });
+  steps_ = arcs_.size() + open.size();
+  for (const Choice& c : open) {
     if (within[facts.installs[c.a].writer] && within[facts.installs[c.b].writer]) {
       open_.push_back(c);
     }
@@ -141,30 +143,22 @@ std::optional<std::size_t> OrderProblem::reduce() {
   return before - kept;
 }
 
-/// Sessions go forward side by side, where nothing else is known.
-std::vector<std::uint64_t> OrderProblem::ranks() const {
-  std::vector<std::uint64_t> count, seen, rank(events_, 0);
-  for (Id t = 0; t < history_.size(); ++t) {
-    const Id s = history_[t].session;
-    if (s >= count.size()) count.resize(s + std::size_t{1}, 0);
-    ++count[s];
+std::vector<std::uint64_t> OrderProblem::ranks_of(std::span<const std::uint64_t> times) const {
+  std::vector<std::uint64_t> ranks(events_, 0);
+  for (Id t = 0; t < facts_.nodes; ++t) {
+    if (event_[t] == kNone) continue;
+    ranks[event_[t]] = 2 * times[t];
+    if (event_.size() > d_.nodes) ranks[event_[d_.nodes + t]] = 2 * times[t] + 1;
   }
-  seen.resize(count.size(), 0);
-  constexpr std::uint64_t kWhole = std::uint64_t{1} << 40;
-  for (Id t = 0; t < history_.size(); ++t) {
-    const Id s = history_[t].session;
-    const std::uint64_t at = history_.options().timed ? std::min(history_[t].returned, kWhole)
-                                                      : kWhole / count[s] * ++seen[s];
-    if (event_[t] != kNone) rank[event_[t]] = 2 * at;
-    if (event_.size() > d_.nodes && event_[d_.nodes + t] != kNone) {
-      rank[event_[d_.nodes + t]] = 2 * at + 1;
-    }
-  }
-  return rank;
+  return ranks;
 }
 
-Verdict OrderProblem::search(const TransactionBudget& budget, std::uint64_t steps, bool reduced) {
-  OrderSolver solver(events_, ranks());
+Verdict OrderProblem::search(std::span<const std::uint64_t> ranks, const TransactionBudget& budget,
+                             std::uint64_t steps) {
+  OrderSolver solver(events_, ranks);
+  const auto rank_of = [&](Id install) { return ranks[event_[facts_.installs[install].writer]]; };
+  std::ranges::stable_sort(open_, {},
+                           [&](const Choice& c) { return std::max(rank_of(c.a), rank_of(c.b)); });
   for (const Arc& arc : arcs_) solver.fix(arc.from, arc.to);
   for (const Choice& c : open_) {
     solver.add_choice();
@@ -173,34 +167,31 @@ Verdict OrderProblem::search(const TransactionBudget& budget, std::uint64_t step
                    [&](Id from, Id to) { solver.add_edge(a_first, from, to); });
     }
   }
-  const Verdict verdict = solver.solve(
-      {.steps = steps, .bytes = budget.bytes, .probe = !reduced, .expired = budget.expired});
+  const Verdict verdict =
+      solver.solve({.steps = steps, .bytes = budget.bytes, .expired = budget.expired});
   steps_ += solver.steps();
   for (std::uint32_t i = 0; i < open_.size(); ++i) {
-    if (i == solver.contradiction()) {
-      contradiction_ = open_[i];
-    } else if (const int forced = solver.forced(i); forced >= 0) {
+    if (const int forced = solver.forced(i); forced >= 0) {
       decided_.push_back(forced != 0 ? open_[i] : Choice{open_[i].b, open_[i].a});
     }
   }
   return verdict;
 }
 
-Verdict OrderProblem::solve(const TransactionBudget& budget, std::uint64_t steps) {
-  const bool reduced = Reachability::bytes_for(events_) <= budget.bytes / 4;
-  while (reduced) {
-    if (!reach_.close(events_, arcs_)) return Verdict::kFail;
+Verdict OrderProblem::solve(std::span<const std::uint64_t> times, bool is_timed,
+                            const TransactionBudget& budget, std::uint64_t steps) {
+  constexpr std::size_t kNearEvents = 1024;
+  const std::vector<std::uint64_t> ranks = ranks_of(times);
+  const std::size_t affordable = budget.bytes / 4 / (events_ + std::size_t{1}) * 8;
+  const std::size_t distance = is_timed ? std::min(affordable, kNearEvents) : affordable;
+  for (;;) {
+    if (!reach_.close(arcs_, ranks, distance)) return Verdict::kFail;
+    if (open_.empty()) return Verdict::kPass;
+    if (this->steps() > steps || budget.is_expired()) return Verdict::kUnknown;
     const auto decided = reduce();
     if (!decided) return Verdict::kFail;
-    if (open_.empty()) {
-      return reach_.close(events_, arcs_) ? Verdict::kPass : Verdict::kFail;
-    }
-    if (*decided == 0 || *decided < open_.size() / 100) break;
-    if (this->steps() > steps || (budget.expired && budget.expired())) {
-      return Verdict::kUnknown;
-    }
+    if (*decided == 0 || *decided < open_.size() / 100) return search(ranks, budget, steps);
   }
-  return search(budget, steps, reduced);
 }
 
 std::vector<Step> OrderProblem::forced() const {

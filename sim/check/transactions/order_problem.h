@@ -2,8 +2,8 @@
 // what, and the choices that are left. First what reachability decides is decided, again and again
 // (as Biswas & Enea saturate, and PolySI prunes); what remains is OrderSolver's.
 //
-//   OrderProblem problem(history, facts, d, axioms, within);
-//   const Verdict v = problem.solve(budget, steps);
+//   OrderProblem problem(facts, d, choices.open, {}, axioms, within);
+//   const Verdict v = problem.solve(times, is_timed, budget, steps);
 //   for (const Step& s : problem.forced()) ...
 #pragma once
 
@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/check/transactions/dependencies.h"
+#include "sim/check/transactions/choices.h"
 #include "sim/check/transactions/judge.h"
 #include "sim/check/transactions/reachability.h"
 
@@ -19,11 +19,14 @@ namespace seedbed::txn {
 
 class OrderProblem {
  public:
-  /// `within`: by node, whether it takes part.
-  OrderProblem(const History& history, const Facts& facts, const Dependencies& d, Axioms axioms,
+  /// `within`: by node, whether it takes part. In each pair of `assumed`, `a` comes first.
+  OrderProblem(const Facts& facts, const Dependencies& d, std::span<const Choice> open,
+               std::span<const Choice> assumed, Axioms axioms,
                const std::vector<std::uint8_t>& within);
 
-  Verdict solve(const TransactionBudget& budget, std::uint64_t steps);
+  /// `times` are those of likely_times(), and `is_timed` says whether they are measured.
+  Verdict solve(std::span<const std::uint64_t> times, bool is_timed,
+                const TransactionBudget& budget, std::uint64_t steps);
   /// Orders that have no alternative: overwritings, and reads before them.
   std::vector<Step> forced() const;
   /// The choice that nothing is left for, where there is such a simple reason.
@@ -44,10 +47,10 @@ class OrderProblem {
   void force(Id first, Id second);
   /// One round; how many choices it decided, or nothing where one cannot be made.
   std::optional<std::size_t> reduce();
-  Verdict search(const TransactionBudget& budget, std::uint64_t steps, bool reduced);
-  std::vector<std::uint64_t> ranks() const;
+  Verdict search(std::span<const std::uint64_t> ranks, const TransactionBudget& budget,
+                 std::uint64_t steps);
+  std::vector<std::uint64_t> ranks_of(std::span<const std::uint64_t> times) const;
 
-  const History& history_;
   const Facts& facts_;
   const Dependencies& d_;
   Axioms axioms_;

@@ -11,7 +11,7 @@
 #include <span>
 #include <vector>
 
-#include "sim/check/transactions/dependencies.h"
+#include "sim/check/transactions/choices.h"
 #include "sim/check/transactions/judge.h"
 
 namespace seedbed::txn {
@@ -20,9 +20,16 @@ class OrderSearch {
  public:
   OrderSearch(const History& history, const Facts& facts, const Dependencies& d, Axioms axioms,
               const TransactionBudget& budget)
-      : history_(history), facts_(facts), d_(d), axioms_(axioms), budget_(budget) {}
+      : history_(history),
+        facts_(facts),
+        d_(d),
+        axioms_(axioms),
+        budget_(budget),
+        times_(likely_times(history, facts)) {}
 
   Verdict run();
+  /// Whether run() ended as unknown because the pairs of writes needed too much memory.
+  bool has_too_many_pairs() const { return !choices_; }
   /// A set of transactions that have no order whatever the others did, from which none that was
   /// tried could be left out within the budget.
   std::vector<Id> core();
@@ -32,7 +39,8 @@ class OrderSearch {
   std::uint64_t steps() const { return steps_; }
 
  private:
-  Verdict solve(const std::vector<std::uint8_t>& within, std::uint64_t steps);
+  Verdict solve(const std::vector<std::uint8_t>& within, std::span<const Choice> assumed,
+                std::uint64_t steps);
   std::vector<std::uint8_t> only(std::span<const Id> transactions) const;
 
   const History& history_;
@@ -40,6 +48,8 @@ class OrderSearch {
   const Dependencies& d_;
   Axioms axioms_;
   const TransactionBudget& budget_;
+  std::vector<std::uint64_t> times_;
+  std::optional<Choices> choices_;
   std::uint64_t steps_ = 0;
 };
 

@@ -1,11 +1,11 @@
 #include "sim/check/transactions/order_solver.h"
 
 #include <algorithm>
-#include <functional>
-#include <queue>
 #include <utility>
 
 namespace seedbed::txn {
+
+constexpr std::size_t kNearLevels = 256;  // The decisions that a backjump may undo.
 
 OrderSolver::OrderSolver(std::uint32_t nodes, std::span<const std::uint64_t> rank)
     : rank_(rank.begin(), rank.end()), graph_({}) {
@@ -30,32 +30,9 @@ void OrderSolver::add_edge(bool if_true, std::uint32_t from, std::uint32_t to) {
 }
 
 bool OrderSolver::sort_fixed() {
-  const auto nodes = static_cast<std::uint32_t>(rank_.size());
-  std::vector<std::size_t> first(nodes + std::size_t{2}, 0);
-  std::vector<std::uint32_t> waits(nodes, 0), targets(fixed_.size());
-  for (const Arc& arc : fixed_) {
-    ++first[arc.from + std::size_t{2}];
-    ++waits[arc.to];
-  }
-  for (std::size_t i = 1; i < first.size(); ++i) first[i] += first[i - 1];
-  for (const Arc& arc : fixed_) targets[first[arc.from + std::size_t{1}]++] = arc.to;
-  using Ranked = std::pair<std::uint64_t, std::uint32_t>;
-  std::priority_queue<Ranked, std::vector<Ranked>, std::greater<>> ready;
-  for (std::uint32_t n = 0; n < nodes; ++n) {
-    if (waits[n] == 0) ready.push({rank_[n], n});
-  }
-  std::vector<std::uint64_t> place(nodes, 0);
-  std::uint64_t next = 0;
-  for (; !ready.empty(); ++next) {
-    const std::uint32_t n = ready.top().second;
-    ready.pop();
-    place[n] = next;
-    for (std::size_t i = first[n]; i < first[n + std::size_t{1}]; ++i) {
-      if (--waits[targets[i]] == 0) ready.push({rank_[targets[i]], targets[i]});
-    }
-  }
-  if (next != nodes) return false;
-  graph_ = AcyclicGraph(place);
+  const std::vector<std::uint32_t> order = topological_order(fixed_, rank_);
+  if (order.size() < rank_.size()) return false;
+  graph_ = AcyclicGraph(std::vector<std::uint64_t>(std::from_range, places_in(order)));
   for (const Arc& arc : fixed_) graph_.insert(arc.from, arc.to, kNo);
   return true;
 }
@@ -86,34 +63,11 @@ bool OrderSolver::enqueue(Literal l, std::uint32_t reason) {
   return put_in(l);
 }
 
-/// By one edge. (By two of them only where one does: they lead to one transaction.)
-bool OrderSolver::closes_cycle(Literal l) {
-  const std::span<const Arc> arcs = arcs_of(l);
-  for (std::size_t i = 0; i < arcs.size();) {
-    const std::uint32_t to = arcs[i].to;
-    sources_.clear();
-    for (; i < arcs.size() && arcs[i].to == to; ++i) sources_.push_back(arcs[i].from);
-    if (graph_.leads_to_any(to, sources_)) return true;
-  }
-  return false;
-}
-
-/// What would close a cycle at once is decided before the search, as long as there is any.
-bool OrderSolver::probe(const OrderBudget& budget) {
-  for (std::uint32_t changed = choices(); changed > choices() / 64;) {
-    changed = 0;
-    for (std::uint32_t c = 0; c < choices(); ++c) {
-      if (value_[c] != 0) continue;
-      if (over(budget)) return true;
-      for (const Literal l : {2 * c, 2 * c + 1}) {
-        if (!closes_cycle(l)) continue;
-        if (!enqueue(l ^ 1, kNo)) return contradiction_ = c, false;
-        ++changed;
-        break;
-      }
-    }
-  }
-  return true;
+/// A fact depends on no decision, so it has level 0 wherever it is on the trail.
+bool OrderSolver::enqueue_fact(Literal l) {
+  const bool is_acyclic = enqueue(l, kNo);
+  level_of_[l >> 1] = 0;
+  return is_acyclic;
 }
 
 /// A clause that has lost one of its two watched literals finds another, or decides its last one.
@@ -152,6 +106,11 @@ bool OrderSolver::wake(Literal falsified) {
 }
 
 bool OrderSolver::propagate() {
+  while (!undone_facts_.empty()) {
+    const Literal l = undone_facts_.back();
+    undone_facts_.pop_back();
+    if (!enqueue_fact(l)) return false;
+  }
   while (propagated_ < trail_.size()) {
     if (!wake(trail_[propagated_++] ^ 1)) return false;
   }
@@ -193,7 +152,7 @@ void OrderSolver::analyze() {
   heap_.decay();
 }
 
-/// Back to the level where the learned clause decides its first literal, which is then enqueued.
+/// Back toward the level where the learned clause decides its first literal, which is enqueued.
 /// The caller looks at propagate() next, unless that enqueue itself closed a cycle.
 void OrderSolver::learn() {
   std::size_t back = 0;
@@ -205,7 +164,7 @@ void OrderSolver::learn() {
     back = at;
     std::swap(learned_[1], learned_[i]);
   }
-  undo_to(back);
+  undo_to(std::max(back, level() - std::min(level(), kNearLevels)));
   if (learned_.size() == 1) return;
   std::sort(levels.begin(), levels.end());
   const auto distinct = std::unique(levels.begin(), levels.end()) - levels.begin();
@@ -223,6 +182,7 @@ void OrderSolver::undo_to(std::size_t level) {
   for (std::size_t i = trail_.size(); i-- > begin;) {
     value_[trail_[i] >> 1] = 0;
     heap_.add(trail_[i] >> 1);
+    if (level_of_[trail_[i] >> 1] == 0) undone_facts_.push_back(trail_[i]);
   }
   trail_.resize(begin);
   edges_before_.resize(begin);
@@ -274,30 +234,44 @@ std::uint64_t luby(std::uint64_t i) {
 
 }  // namespace
 
+/// Returns false if the conflict depends on no decision.
+bool OrderSolver::resolve_conflict() {
+  std::uint32_t latest = 0;
+  for (const Literal l : conflict_) latest = std::max(latest, level_of_[l >> 1]);
+  if (latest == 0) return false;
+  ++conflicts_;
+  if (trail_.size() > longest_trail_) longest_trail_ = trail_.size(), stalls_ = 0;
+  undo_to(latest);
+  analyze();
+  learn();
+  conflicting_ = learned_.size() == 1
+                     ? !enqueue_fact(learned_[0])
+                     : !enqueue(learned_[0], static_cast<std::uint32_t>(clauses_.size() - 1));
+  return true;
+}
+
+/// Undoes twice as many decisions after each stall. Returns whether none is left.
+bool OrderSolver::restart() {
+  const std::size_t undone = kNearLevels << std::min<std::size_t>(stalls_++, 32);
+  undo_to(level() - std::min(level(), undone));
+  return level() == 0;
+}
+
 Verdict OrderSolver::solve(const OrderBudget& budget) {
-  if (!sort_fixed() || (budget.probe && !probe(budget))) return Verdict::kFail;
+  if (!sort_fixed()) return Verdict::kFail;
   for (std::uint32_t c = 0; c < choices(); ++c) heap_.add(c);
-  propagated_ = trail_.size();
   std::size_t most_clauses = 4000;
-  for (std::uint64_t restart = 0;; ++restart) {
-    const std::uint64_t until = conflicts_ + 64 * luby(restart);
-    while (conflicts_ < until) {
+  for (std::uint64_t round = 0;; ++round) {
+    const std::uint64_t until = conflicts_ + 64 * luby(round);
+    while (conflicts_ < until || conflicting_) {
       if (over(budget)) return Verdict::kUnknown;
       if (!std::exchange(conflicting_, false) && propagate()) {
         if (!decide()) return Verdict::kPass;
-        continue;
+      } else if (!resolve_conflict()) {
+        return Verdict::kFail;
       }
-      if (level() == 0) return Verdict::kFail;
-      ++conflicts_;
-      analyze();
-      learn();
-      const bool unit = learned_.size() == 1;
-      const auto reason = unit ? kNo : static_cast<std::uint32_t>(clauses_.size() - 1);
-      if (!enqueue(learned_[0], reason)) conflicting_ = true;
     }
-    if (conflicting_ && level() == 0) return Verdict::kFail;
-    conflicting_ = false;
-    undo_to(0);
+    if (!restart()) continue;
     if (!propagate()) return Verdict::kFail;
     if (clauses_.size() > most_clauses) {
       forget_some();

@@ -4,6 +4,9 @@
 // (Marques-Silva & Sakallah 1996; Moskewicz et al. 2001) over an order of the graph that is kept up
 // with each edge (Pearce & Kelly 2007). A cycle is a conflict: not all of its choices together.
 //
+// The conflicts of a long history are many, but each is local. Choices are therefore added in the
+// order of time, and backjumps and restarts undo only the latest decisions until the search stalls.
+//
 //   OrderSolver solver(nodes, keys_of_the_order_to_begin_with);
 //   solver.fix(a, b);                                    // always there
 //   const auto c = solver.add_choice();
@@ -20,7 +23,7 @@
 
 #include "sim/check/transactions/activity_heap.h"
 #include "sim/check/transactions/acyclic_graph.h"
-#include "sim/check/transactions/reachability.h"
+#include "sim/check/transactions/topological.h"
 #include "sim/check/verdict/verdict.h"
 
 namespace seedbed::txn {
@@ -28,7 +31,6 @@ namespace seedbed::txn {
 struct OrderBudget {
   std::uint64_t steps = 4'000'000'000;  // edges put in, and looked at
   std::size_t bytes = std::size_t{2} << 30;
-  bool probe = true;                // whether what would close a cycle at once is looked for
   std::function<bool()> expired{};  // polled now and then
 };
 
@@ -47,9 +49,6 @@ class OrderSolver {
   int forced(std::uint32_t choice) const {
     return value_[choice] == 0 || level_of_[choice] != 0 ? -1 : value_[choice] > 0;
   }
-  /// The choice that what is fixed and forced leaves no way to make; kNo where the search found no
-  /// such simple reason.
-  std::uint32_t contradiction() const { return contradiction_; }
   static constexpr std::uint32_t kNo = std::numeric_limits<std::uint32_t>::max();
   /// After a pass: a place for each node; every edge leads to a higher one.
   bool stands_before(std::uint32_t a, std::uint32_t b) const { return graph_.stands_before(a, b); }
@@ -64,15 +63,16 @@ class OrderSolver {
 
   /// A topological order of what is fixed, by rank where it is free; false if there is none.
   bool sort_fixed();
-  bool probe(const OrderBudget& budget);
   bool put_in(Literal l);
-  bool closes_cycle(Literal l);
   bool enqueue(Literal l, std::uint32_t reason);
+  bool enqueue_fact(Literal l);
   bool propagate();
   bool wake(Literal falsified);
   void analyze();
   void mark(Literal l);
   void learn();
+  bool resolve_conflict();
+  bool restart();
   void undo_to(std::size_t level);
   void forget_some();
   bool decide();
@@ -104,14 +104,15 @@ class OrderSolver {
   std::size_t propagated_ = 0;  // of the trail, through clauses
   std::vector<Clause> clauses_;
   std::vector<std::vector<std::uint32_t>> watches_;  // by literal: whom it wakes when it is false
-  std::vector<std::uint32_t> sources_;
+  std::vector<Literal> undone_facts_;  // Learned unit clauses that are not on the trail.
   std::vector<Literal> conflict_;  // all of them false
   std::vector<Literal> learned_;
   std::vector<std::uint8_t> marked_;
   std::uint32_t open_marks_ = 0;  // marked ones of the present level that are not resolved yet
   bool conflicting_ = false;      // the literal enqueued last closed a cycle
   ActivityHeap heap_;             // of open choices
-  std::uint32_t contradiction_ = kNo;
+  std::size_t longest_trail_ = 0;
+  std::size_t stalls_ = 0;  // Restarts since the trail was longest.
   std::uint64_t steps_ = 0, conflicts_ = 0, polls_ = 0;
   std::size_t bytes_ = 0;
 };

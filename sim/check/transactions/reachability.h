@@ -1,9 +1,9 @@
-// Who leads to whom in a graph, as a matrix of bits: quick to ask, and quick to make for some ten
-// thousands of nodes.
+// The paths of a graph, as a band of a bit matrix: each node has a bit for the nodes that closely
+// follow it in a topological order.
 //
 //   Reachability r;
-//   if (!r.close(nodes, arcs)) ...        // there is a cycle
-//   if (r.leads(a, b)) ...                // by one edge or more
+//   if (!r.close(arcs, ranks, distance)) ...  // There is a cycle.
+//   if (r.leads(a, b)) ...                    // By one edge or more.
 #pragma once
 
 #include <cstddef>
@@ -11,29 +11,26 @@
 #include <span>
 #include <vector>
 
-namespace seedbed::txn {
+#include "sim/check/transactions/topological.h"
 
-struct Arc {
-  std::uint32_t from = 0;
-  std::uint32_t to = 0;
-};
+namespace seedbed::txn {
 
 class Reachability {
  public:
-  static std::size_t bytes_for(std::size_t nodes) { return nodes * ((nodes + 63) / 64) * 8; }
-
-  /// False where there is a cycle; there is nothing to ask then.
-  bool close(std::uint32_t nodes, std::span<const Arc> arcs);
+  /// Finds the paths that span up to about `distance` nodes of topological_order(). Returns false
+  /// if there is a cycle of any length.
+  bool close(std::span<const Arc> arcs, std::span<const std::uint64_t> ranks, std::size_t distance);
+  /// False also if the nodes are too far apart.
   bool leads(std::uint32_t a, std::uint32_t b) const {
-    const std::size_t bit = place_[b];
-    return (bits_[place_[a] * words_ + bit / 64] >> (bit % 64)) & 1U;
+    const std::size_t from = place_[a], to = place_[b], word = to / 64 - from / 64;
+    return from < to && word < words_ && (bits_[from * words_ + word] >> (to % 64) & 1U) != 0;
   }
   /// Words looked at so far.
   std::uint64_t work() const { return work_; }
 
  private:
   std::vector<std::uint32_t> place_;  // in a topological order
-  std::vector<std::uint64_t> bits_;   // a row for each place: whom it leads to
+  std::vector<std::uint64_t> bits_;   // A row for each place, beginning at its own word.
   std::size_t words_ = 0;
   std::uint64_t work_ = 0;
 };

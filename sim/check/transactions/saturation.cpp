@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/check/transactions/causality.h"
+#include "sim/check/transactions/choices.h"
 #include "sim/check/transactions/graph.h"
 
 namespace seedbed::txn {
@@ -27,7 +29,7 @@ class Saturation {
 
   void read_committed();
   void read_atomic();
-  bool causal(std::size_t bytes);
+  bool causal(const TransactionBudget& budget);
 
  private:
   struct Writer {
@@ -163,52 +165,46 @@ std::vector<Id> Saturation::topological_order() const {
   return order;
 }
 
-/// Each transaction knows how much of each session happened before it.
-bool Saturation::causal(std::size_t bytes) {
+bool Saturation::causal(const TransactionBudget& budget) {
   place_nodes();
-  if (std::size_t{facts_.nodes} * sessions_ > bytes / sizeof(Id)) return false;
   const std::vector<Id> order = topological_order();
-  if (order.size() < d_.nodes) return true;  // a cycle, and no clocks
-  index_writers();
-  const Graph g = graph_of(d_.edges, d_.nodes, mask_of(Edge::kWr) | mask_of(Edge::kSession));
-  std::vector<Id> clocks(std::size_t{facts_.nodes} * sessions_, 0);
-  const auto clock = [&](Id n) {
-    return std::span(clocks).subspan(n * std::size_t{sessions_}, sessions_);
-  };
+  if (order.size() < d_.nodes) return true;  // The cycle is the anomaly.
+  Causality c;
+  c.ranks = likely_times(history_, facts_);
+  for (const Place& place : place_) c.lanes.push_back(place.session);
+  c.ranks.resize(d_.nodes, 0);
+  c.lanes.resize(d_.nodes, sessions_);  // The other nodes share a lane that has no accesses.
+  c.lane_count = sessions_ + 1;
+  c.keys = static_cast<Id>(history_.keys());
+  std::vector<Arc> known;
+  for (const Step& s : d_.edges) {
+    const bool is_causal = s.edge == Edge::kWr || s.edge == Edge::kSession;
+    if (s.edge != Edge::kRw) (is_causal ? c.arcs : known).push_back({s.from, s.to});
+  }
+  for (const Install& i : facts_.installs) c.writes.push_back({i.writer, i.key});
+  std::vector<const Seen*> reads;
   for (const Id t : order) {
     if (t >= facts_.nodes) continue;
     for (const Seen& r : facts_.reads_of(t)) {
-      const std::span<const Writer> all(writers_[r.key]);
-      for (std::size_t i = 0; i < all.size();) {
-        const Id session = all[i].session;
-        const auto end =
-            std::partition_point(all.begin() + static_cast<std::ptrdiff_t>(i), all.end(),
-                                 [&](const Writer& w) { return w.session <= session; });
-        const std::size_t size = static_cast<std::size_t>(end - all.begin()) - i;
-        const Writer* last = last_before(all.subspan(i, size), clock(t)[session]);
-        if (last != nullptr) add(last->node, r);
-        i += size;
-      }
-    }
-    for (std::size_t e = g.begin_of(t); e < g.end_of(t); ++e) {
-      const Id to = g.target[e];
-      if (to >= facts_.nodes) continue;
-      std::span<Id> theirs = clock(to);
-      const std::span<const Id> own = clock(t);
-      for (Id s = 0; s < sessions_; ++s) theirs[s] = std::max(theirs[s], own[s]);
-      Id& of_own = theirs[place_[t].session];
-      of_own = std::max(of_own, place_[t].at + 1);
+      const Id writer = facts_.committed_writer(r.version);
+      if (writer == kNone && !history_.is_initial(r.version)) continue;
+      c.reads.push_back({t, r.key, writer});
+      reads.push_back(&r);
     }
   }
+  const Visibles conflicts = write_conflicts(
+      c, known, first_slack(c), {budget.bytes, [&](std::size_t) { return !budget.is_expired(); }});
+  if (!conflicts) return false;
+  for (const Visible& v : *conflicts) add(v.writer, *reads[v.read]);
   return true;
 }
 
 }  // namespace
 
-bool saturate(const History& history, const Facts& facts, Axioms axioms, std::size_t bytes,
-              Dependencies& d) {
+bool saturate(const History& history, const Facts& facts, Axioms axioms,
+              const TransactionBudget& budget, Dependencies& d) {
   Saturation saturation(history, facts, d);
-  if (axioms == Axioms::kCausal) return saturation.causal(bytes);
+  if (axioms == Axioms::kCausal) return saturation.causal(budget);
   if (axioms == Axioms::kReadAtomic) {
     saturation.read_atomic();
   } else {

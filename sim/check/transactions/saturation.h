@@ -5,18 +5,17 @@
 // as in AWDIT, Moldrup & Pavlogiannis 2025).
 //
 //   steps: the session order and reads-from; afterwards also the order of writes
-//   if (!saturate(history, facts, Axioms::kCausal, bytes, d)) ...   // too large for `bytes`
+//   if (!saturate(history, facts, Axioms::kCausal, budget, d)) ...   // The budget ran out.
 #pragma once
 
-#include <cstddef>
-
 #include "sim/check/transactions/dependencies.h"
+#include "sim/check/transactions/judge.h"
 
 namespace seedbed::txn {
 
 /// For kReadCommitted, kReadAtomic and kCausal. Adds a node for the initial state where a write
 /// would have to come before that. `d` holds the session order where sessions count.
-bool saturate(const History& history, const Facts& facts, Axioms axioms, std::size_t bytes,
-              Dependencies& d);
+bool saturate(const History& history, const Facts& facts, Axioms axioms,
+              const TransactionBudget& budget, Dependencies& d);
 
 }  // namespace seedbed::txn
