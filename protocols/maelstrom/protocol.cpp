@@ -80,12 +80,6 @@ std::vector<std::string> notes(const World& world) {
 
 std::vector<external::Gap> gaps(const World& world) { return observations_of(world).all_gaps(); }
 
-constexpr ProtocolTraits own_traits() {
-  ProtocolTraits traits = kProgramTraits;
-  traits.maelstrom_workloads = true;
-  return traits;
-}
-
 constexpr Protocol kDescription = {
     .name = "maelstrom",
     .title = "Real programs as nodes",
@@ -104,11 +98,10 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .client = make_client<Client>,
     .notes = notes,
-    .hooks = {.runtime = programs::runtime},
+    .hooks = {.runtime = nodes::runtime},
     .real_programs = true,
     .helper = make_services,
     .message_aliases = kMessageAliases,
-    .traits = own_traits(),
     .gaps = gaps,
 };
 

@@ -64,7 +64,7 @@ bool is_in_a_spell(const verdict::Case& c) {
 /// violation the servers need not behave as their protocol says.
 bool Continuation::is_possible(const Run& run) {
   const Scenario& scenario = run.scenario();
-  return scenario.protocol->traits.can_copy && !scenario.schedule && run.violations().empty() &&
+  return !scenario.protocol->real_programs && !scenario.schedule && run.violations().empty() &&
          run.world().now() >= Time{} + scenario.duration;
 }
 

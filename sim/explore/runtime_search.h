@@ -54,8 +54,8 @@ class RuntimeSearch {
   virtual SwarmProfile profile(std::uint64_t drawn) const {
     return drawn < 4 ? SwarmProfile::kQuiet : SwarmProfile::kStorm;
   }
-  /// Whether the servers restart quickly enough for the adversary, and for tiny worlds.
-  virtual bool affords_adversary() const { return true; }
+  /// How many of a hundred seeds are left to the adversary. With none, there are no tiny worlds.
+  virtual std::uint32_t percent_of_episodes(const Scenario& scenario) const;
   /// Returns the least time between two outages in this window, if `wanted` is enough for a model.
   virtual Duration outage_gap(Duration wanted, Duration /*window*/) const { return wanted; }
   /// Whether servers may be lost for good. A model itself excludes the losses that would break it.

@@ -29,9 +29,13 @@ bool can_end_early(const Scenario& scenario) {
 
 }  // namespace
 
+std::uint32_t detail::RuntimeSearch::percent_of_episodes(const Scenario& scenario) const {
+  if (scenario.schedule) return 0;
+  return can_end_early(scenario) ? 96 : 80;
+}
+
 bool draws_episode(const Scenario& scenario, const SwarmDraws& draws) {
-  if (!detail::runtime_search(scenario).affords_adversary() || scenario.schedule) return false;
-  return draws.happens("episode", can_end_early(scenario) ? 96 : 80);
+  return draws.happens("episode", detail::runtime_search(scenario).percent_of_episodes(scenario));
 }
 
 bool draws_walk(const Scenario& scenario, const SwarmDraws& draws) {

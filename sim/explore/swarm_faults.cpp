@@ -74,7 +74,7 @@ class FaultDrawer {
   // --- Profiles
 
   void add_light_faults() {
-    std::vector<const FaultInfo*> kinds(all_faults().begin(), all_faults().end());
+    std::vector<const FaultInfo*> kinds(std::from_range, detail::engine_faults());
     std::erase_if(kinds, [&](const FaultInfo* kind) { return !is_transient(*kind); });
     for (std::uint64_t i = rng_.below(3) + 1; i > 0 && !kinds.empty(); --i) {
       const FaultInfo& kind = *pick(kinds);
@@ -107,7 +107,7 @@ class FaultDrawer {
   }
 
   void add_storm() {
-    for (const FaultInfo* kind : all_faults()) {
+    for (const FaultInfo* kind : detail::engine_faults()) {
       rng_ = draws_.of(kind->name);
       if (!is_transient(*kind) || !percent(22)) continue;
       FaultKeys keys;
@@ -142,7 +142,7 @@ class FaultDrawer {
   void add_outages(std::int64_t least, std::int64_t most, const std::string& condition = "") {
     using namespace faults;
     const std::string who =
-        !condition.empty() && percent(85) && !protocol_.traits.costly_runs ? "it" : victim();
+        !condition.empty() && percent(85) && !protocol_.real_programs ? "it" : victim();
     const FaultInfo* kind =
         pick_allowed({&kCrash, &kCrash, &kCrash, &kCrash, &kTornWrite, &kIsolate, &kIsolate,
                       &kIsolate, &kPause, &kOneWay, &kPartition, &kTerminate, &kTerminate});
@@ -324,7 +324,7 @@ class FaultDrawer {
   }
   bool is_transient(const FaultInfo& kind) const {
     return allows(kind) && kind.harm == Harm::kNone && &kind != &faults::kJoin &&
-           !kind.needs_servers && !kind.fields[0].swarm.empty();
+           !kind.fields[0].swarm.empty();
   }
   const FaultInfo* pick_allowed(FaultKinds kinds) {
     std::vector<const FaultInfo*> allowed(kinds);

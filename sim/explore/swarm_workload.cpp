@@ -70,8 +70,7 @@ std::vector<Setting> draw_workload(const Scenario& scenario, const WorkloadShape
   if (workload.rate_millihertz && workload.rates.empty() && !shape.is_episode)
     draw("rate", draw_rates(*workload.rate_millihertz, shape.duration, draws));
   // Clients without a backoff cause more duplicates, and more requests during a change of leader.
-  if (!workload.kind->asks_once && scenario.protocol->traits.has_request_ids)
-    draw("backoff", " | 0s | 0s");
+  if (scenario.clients_retry()) draw("backoff", " | 0s | 0s");
   const bool is_kv = workload.kind == &kKvWorkload;
   for (const auto& [key, values] : workload.kind->swarm) {
     const bool is_focused = shape.is_episode && is_kv && key == "keys";

@@ -64,7 +64,7 @@ bool allows_tiny_worlds(const Scenario& scenario, std::span<const Setting> pinne
   const auto chooses_faults = [](const Setting& setting) {
     return setting.path.starts_with("chaos") || setting.path.starts_with("adversary");
   };
-  return detail::runtime_search(scenario).affords_adversary() && !scenario.schedule &&
+  return detail::runtime_search(scenario).percent_of_episodes(scenario) > 0 &&
          std::ranges::none_of(pinned, chooses_faults) &&
          (adversary::may_inject(scenario, faults::kLoss) ||
           adversary::may_inject(scenario, faults::kDelay));

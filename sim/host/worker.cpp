@@ -128,8 +128,7 @@ class Alarm {
     now_.in_event = event == now_.event && event != 0 ? now_.in_event + now_.tick : kNone;
     now_.event = event;
     const auto over = [](auto time, auto limit) { return limit != kNone && time >= limit; };
-    // One event may be the whole boot of a real program. The tracer has its own limit for that.
-    const auto longest_event = now_.place->has_costly_runs() ? kNone : now_.longest_event;
+    const auto longest_event = now_.place->longest_event(now_.longest_event);
     if (!over(now_.passed, now_.timeout) && !over(now_.in_event, longest_event)) return;
     if (now_.in_event > kNone) now_.place->blame_event(now_.in_event);
     signal(SIGPROF, SIG_DFL);

@@ -9,7 +9,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/base/os/scratch.h"
+#include "sim/run/runtime.h"
 #include "sim/run/storm.h"
 
 namespace seedbed::host {
@@ -42,13 +42,13 @@ Workplace::Workplace() {
 
 Workplace::~Workplace() {
   if (begun_) end_run();
-  if (shared_->costly_runs) os::remove_abandoned_folders();
+  change_protocol(nullptr);
   munmap(shared_, sizeof(Shared));
 }
 
 Run& Workplace::begin(std::shared_ptr<const Scenario> scenario) {
   end_run();
-  if (scenario->protocol->traits.costly_runs) shared_->costly_runs = true;
+  change_protocol(scenario->protocol);
   const std::uint32_t number = shared_->begun;
   for (const Death& death : deaths_) {
     if (death.run != number) continue;
@@ -64,6 +64,18 @@ Run& Workplace::begin(std::shared_ptr<const Scenario> scenario) {
 
 void Workplace::end_run() {
   if (shared_->runs.exchange(false)) run().~Run();
+}
+
+void Workplace::change_protocol(const Protocol* next) {
+  const Protocol* const before = shared_->protocol.exchange(next);
+  if (before != nullptr && before != next) detail::runtime_of(*before).clean_up_after_process();
+}
+
+std::chrono::microseconds Workplace::longest_event(std::chrono::microseconds usual) const {
+  const Protocol* const protocol = shared_->protocol;
+  if (protocol == nullptr) return usual;
+  const Duration own = detail::runtime_of(*protocol).longest_event(1_us * usual.count());
+  return std::chrono::microseconds(own.count() / (1_us).count());
 }
 
 std::uint64_t Workplace::event() const {

@@ -77,7 +77,8 @@ class Workplace {
   std::uint64_t progress() const { return event() == 0 ? 0 : run().progress(); }
   /// The simulated time of the run in progress, if any.
   Time now() const { return event() == 0 ? Time{} : run().world().now(); }
-  bool has_costly_runs() const { return shared_->costly_runs; }
+  /// Adapts a limit for one event to the latest run.
+  std::chrono::microseconds longest_event(std::chrono::microseconds usual) const;
   /// Fills in the run's progress, and whether it was in a message storm.
   void describe(Death& death) const;
   /// Returns the number of runs before the current one.
@@ -104,10 +105,13 @@ class Workplace {
     std::atomic<std::int64_t> blamed = 0;
     std::atomic<std::int64_t> cpu_us = 0;
     std::atomic<int> exit_code = -1;
-    std::atomic<bool> costly_runs = false;  // These may leave processes and temporary folders.
+    std::atomic<const Protocol*> protocol = nullptr;  // That of the latest run.
     std::atomic<std::uint64_t> tiny_seed = 0;
   };
   Run& run() const { return *std::launder(reinterpret_cast<Run*>(shared_->run)); }
+
+  /// Cleans up after the runs of the previous protocol.
+  void change_protocol(const Protocol* next);
 
   Shared* shared_;
   bool begun_ = false;  // Whether this process has started a run.

@@ -1,17 +1,18 @@
 #include "sim/programs/program_runtime.h"
 
+#include "sim/base/os/scratch.h"
 #include "sim/base/text.h"
 #include "sim/explore/swarm_draws.h"
 #include "sim/programs/containment.h"
 #include "sim/programs/masked_result.h"
 #include "sim/programs/nodes/replay_warning.h"
-#include "sim/programs/nodes/runtime.h"
 #include "sim/programs/program_auditor.h"
 #include "sim/programs/servers/compose/project_env.h"
 #include "sim/programs/tracer/turn_cache.h"
 #include "sim/programs/verdict/program_rules.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/formula_text.h"
+#include "sim/workload/workload.h"
 
 namespace seedbed::programs {
 
@@ -26,7 +27,7 @@ void ProgramKeys::choose_defaults(const Cursor& root, Scenario& s) {
   const Cursor workload = root.nearest("workload");
   if (workload.node().find("timeout") == nullptr) s.workload->timeout = 5_s;
   for (const std::string_view key : {"retry", "backoff", "retry_budget"}) {
-    if (s.protocol->traits.has_request_ids || workload.node().find(key) == nullptr) continue;
+    if (workload.node().find(key) == nullptr) continue;
     workload.nearest(key).key_error(
         "has no effect, because requests to external programs are never retried");
   }
@@ -39,11 +40,14 @@ void ProgramKeys::resolve(YamlNode&, ReadContext& context) const {
 void ProgramKeys::settle(const Cursor& root, Draft& draft) const {
   Scenario& s = draft.scenario;
   choose_defaults(root, s);
-  if (!s.protocol->traits.opaque_messages || !s.workload || s.workload->kind->name != "bank")
-    return;
+  if (!s.workload || s.workload->kind->name != "bank") return;
   root.nearest("workload")
       .nearest("kind")
       .error("external programs do not support transfers; use `txn` for reads, writes and appends");
+}
+
+void ProgramKeys::check_adversary(const Cursor& key) const {
+  key.key_error("applies only to models and plugins, not to real programs");
 }
 
 void ProgramKeys::check_group(const Cursor& entry, const NodeGroup& group) const {
@@ -58,6 +62,12 @@ void ProgramKeys::check_clients(const Cursor& keys, const WorkloadConfig& worklo
 }
 
 void ProgramKeys::add_words(PropertyWords& words) const { words.has_logs = true; }
+
+/// Its state is elsewhere, so it cannot be booted here.
+void ProgramKeys::list_fields(const Protocol&, const std::shared_ptr<const ProcessBase>& prototype,
+                              FieldSink& sink) const {
+  prototype->fields(sink);
+}
 
 /// A model writes a few bytes where a real program writes whole pages.
 std::string_view ProgramSearch::swarm_values(const Scenario&, std::string_view path,
@@ -101,11 +111,6 @@ SwarmProfile ProgramSearch::profile(std::uint64_t drawn) const {
   return drawn < 42 ? SwarmProfile::kChurn : SwarmProfile::kAimed;
 }
 
-const detail::RuntimeKeys* ProgramRuntime::keys() const {
-  static const ProgramKeys kKeys;
-  return &kKeys;
-}
-
 const detail::RuntimeSearch* ProgramRuntime::search() const {
   static const ProgramSearch kSearch;
   return &kSearch;
@@ -119,6 +124,12 @@ std::unique_ptr<detail::Phases> ProgramRuntime::make_phases() const {
 
 std::shared_ptr<void> ProgramRuntime::remember_runs() const {
   return std::make_shared<tracer::TurnCache>();
+}
+
+void ProgramRuntime::clean_up_after_process() const { os::remove_abandoned_folders(); }
+
+bool ProgramRuntime::promises(const Scenario& scenario, std::string_view check) const {
+  return judges_clients_by(scenario, check);
 }
 
 bool ProgramRuntime::postpones_recovery(const Scenario&, const verdict::Disturbance& fault) const {
@@ -149,11 +160,6 @@ void ProgramRuntime::add_results(const Run& run, Result& result) const {
   if (program == nullptr) return;
   std::string warning = nodes::replay_warning(program->observations_in(world));
   if (!warning.empty()) result.warnings.emplace_back(nodes::kReplayWarning, std::move(warning));
-}
-
-const detail::Runtime& runtime() {
-  static const ProgramRuntime kRuntime;
-  return kRuntime;
 }
 
 }  // namespace seedbed::programs

@@ -48,6 +48,9 @@ namespace detail {
 
 class Runtime;
 
+inline constexpr std::string_view kStateIsOutside =
+    "its state lies outside its servers, where the search cannot copy it";
+
 struct BuiltInHooks {
   /// Why an exhaustive search would say nothing about its guarantees. It follows "because".
   std::string_view not_explorable = {};

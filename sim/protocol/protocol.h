@@ -167,22 +167,6 @@ class CannotRun : public std::runtime_error {
 inline constexpr std::string_view kReplaysExactly =
     "exact replay expected but not verified (use --verify)";
 
-/// What the engine must know about a protocol's nodes. The defaults describe a model.
-struct ProtocolTraits {
-  /// A process holds all of its state, so the engine can copy, compare and print it.
-  bool can_copy = true;
-  /// Its messages are bytes or text, without types and fields that a fault could select.
-  bool opaque_messages = false;
-  /// A run or a restart takes seconds, so searches make few of them.
-  bool costly_runs = false;
-  /// Servers recognise a repeated request, so clients may retry.
-  bool has_request_ids = true;
-  /// Clients generate their operations, and results count them, as the tool Maelstrom does.
-  bool maelstrom_workloads = false;
-};
-inline constexpr ProtocolTraits kProgramTraits = {
-    .can_copy = false, .opaque_messages = true, .costly_runs = true, .has_request_ids = false};
-
 /// Plugins list the members in this order, so those that the manual shows keep their places.
 struct Protocol {
   // --- What it is, and what a scenario can select
@@ -276,15 +260,14 @@ struct Protocol {
 
   // --- Real programs
 
-  /// Its nodes are programs outside of the simulator: they know no request ids, so clients ask for
-  /// each thing once, and how far a run can be replayed is a question.
+  /// Its nodes are programs outside of the simulator. The engine cannot copy or print their state,
+  /// their messages have no types, they know no request ids, and a run takes seconds.
   bool real_programs = false;
   /// A process beside the servers, which serves them, and which no fault hits; its node's id is the
   /// one after the last client's.
   std::unique_ptr<ProcessBase> (*helper)() = nullptr;
   const NetworkServers* network_servers = nullptr;
   std::span<const MessageAlias> message_aliases = {};
-  ProtocolTraits traits = {};
   /// Returns what its programs have used in a run that Seedbed does not simulate.
   std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
 

@@ -50,7 +50,7 @@ static bool is_constructed_at_each_boot(const Scenario& scenario) {
   constexpr std::uint32_t kMostDeployedAgain = 64;
   const Protocol& protocol = *scenario.protocol;
   const bool is_deployed = protocol.deploy != nullptr || protocol.use_groups != nullptr;
-  return protocol.traits.can_copy && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
+  return !protocol.real_programs && (!is_deployed || scenario.servers() <= kMostDeployedAgain);
 }
 
 static bool mentions(const temporal::Formula& formula, temporal::Happens what) {
@@ -140,7 +140,7 @@ static void add_clients(Run& run) {
   const Scenario& scenario = run.scenario();
   World& world = run.world();
   WorkloadConfig config = *scenario.workload;
-  if (!scenario.protocol->traits.has_request_ids) config.retry = config.timeout * 2;  // never
+  detail::runtime_of(scenario).adapt_clients(config);
   if (const auto believes = scenario.protocol->believes; config.believes == 0 && believes) {
     config.believes = believes(scenario.nodes);
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/list_text.h"
 #include "sim/verdict/declared.h"
 #include "sim/verdict/rules.h"
 #include "sim/workload/workload.h"
@@ -17,6 +18,16 @@ const detail::Runtime& detail::runtime_of(const Protocol& protocol) {
 }
 
 std::vector<verdict::DeclaredDuty> detail::Runtime::duties(const Run&, bool) const { return {}; }
+
+bool Scenario::clients_retry() const {
+  return workload && !workload->kind->asks_once && !protocol->real_programs;
+}
+
+bool detail::Runtime::promises(const Scenario& scenario, std::string_view check) const {
+  if (scenario.workload->kind != &kKvWorkload) return judges_clients_by(scenario, check);
+  const auto orders = scenario.protocol->promises;
+  return list_contains(orders ? orders(scenario.parameters) : "linearizable", check);
+}
 
 std::vector<const detail::Runtime*> detail::all_runtimes() {
   std::vector<const Runtime*> all;

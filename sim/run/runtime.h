@@ -58,6 +58,7 @@ class Runtime {
 
   /// The time before clients and repeating faults begin.
   virtual Duration warmup(const Scenario&) const { return {}; }
+  virtual void adapt_clients(WorkloadConfig&) const {}
   /// Adds the nodes of the clients, or returns false to leave that to the engine.
   virtual bool add_clients(World&, const Scenario&, const Deployment&) const { return false; }
   virtual void add_monitors(Run&) const {}
@@ -70,6 +71,10 @@ class Runtime {
   virtual void rethrow_own_error() const {}
   /// While the result lives, a replay in this thread repeats only what is new.
   virtual std::shared_ptr<void> remember_runs() const { return nullptr; }
+  /// The CPU time after which one event counts as stuck, or zero for no limit.
+  virtual Duration longest_event(Duration usual) const { return usual; }
+  /// Removes from the host what a process with such runs may have left when it died.
+  virtual void clean_up_after_process() const {}
 
   // --- Evidence
 
@@ -81,6 +86,8 @@ class Runtime {
     return protocol.recovery != nullptr || protocol.needs_every_server ||
            protocol.promise.tolerance != nullptr;
   }
+  /// Whether the clients may rely on what this check of their workload demands.
+  virtual bool promises(const Scenario&, std::string_view check) const;
   /// Whether the recovery time begins only when this fault has ended.
   virtual bool postpones_recovery(const Scenario&, const verdict::Disturbance& fault) const;
   /// Until when the disks and links had a backlog that the record of disturbances does not show.

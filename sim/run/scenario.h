@@ -179,6 +179,8 @@ struct Scenario {
 
   /// Whether the scenario can inject a fault.
   bool has_faults() const { return !chaos.empty() || adversary; }
+  /// Whether its clients repeat a request that gets no response.
+  bool clients_retry() const;
   Time clients_stop() const { return Time{} + duration + calm; }
   /// Later operations are Seedbed's own. A script and a suite of commands have none of those.
   Time own_operations_end() const {

@@ -28,6 +28,7 @@ struct Server {
   bool has_restarted = false;
   bool is_addressed = false;  // Clients call a name that it shares, so they meet it by chance.
   bool is_redundant = false;  // With `serving: any`, another instance serves in its place.
+  bool may_be_standby = false;  // It declines requests, and no key says whether it may.
 };
 
 /// What follows from the record of disturbances and the promise.

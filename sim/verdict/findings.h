@@ -178,7 +178,7 @@ Found no_verified_write(const Case& c);
 // servers.cpp
 Found halted_server(const Case& c);
 Found stopped_server(const Case& c);
-Found unexpected_halt(const Case& c);
 Found silent_server(const Case& c);
+Found passive_server(const Case& c);
 
 }  // namespace seedbed::verdict

@@ -173,11 +173,11 @@ std::vector<Rule> rules_of_recovery() {
                    to_text(kWaitForSuccess))},
       {kRecovery, "stopped server", kFail, stopped_server,
        "With `serving: all`, a server has stopped, although no fault removed or damaged it."},
-      {kRecovery, "halted server", kUnknown, unexpected_halt,
-       "The same without `serving: all`. `serving: any` allows it."},
-      {kRecovery, "silent server", kUnknown, silent_server,
-       fmt::format("A server has sent nothing after {} messages, or after the first request since "
-                   "its boot, and the messages of its peers change neither its disk nor its state.",
+      {kRecovery, "passive server", kUnknown, passive_server,
+       fmt::format("A server takes no part, and neither `serving` nor `workload.standbys` says "
+                   "whether it may. It has stopped, or it has declined the last call of a round. "
+                   "Or it has sent nothing after {} messages, or after the first request since its "
+                   "boot, and the messages of its peers change neither its disk nor its state.",
                    kEnough)},
       {kRecovery, "doubtful duty", kUnknown, doubtful_duty,
        "The audit ended with a failing duty that a design may explain: clients avoid the server, a "
@@ -187,7 +187,10 @@ std::vector<Rule> rules_of_recovery() {
        fmt::format("After the faults, a kind of operation of a model failed for more than {} times "
                    "`duration` and more than {}, and the scenario has no `promise.recovery`.",
                    kDurationsOfOutage, to_text(kLongOutage))},
-      rule_of_avoided_server(kRecovery),
+      {kRecovery, "avoided server", kUnknown, avoided_server,
+       "With `serving: all`, the last request to a real server failed, and it has served none "
+       "since the faults, for example because a proxy has ejected it. The audit waits for such "
+       "a server until 40s after the faults."},
       rule_of_intermittent_errors(kRecovery),
       {kRecovery, "open action", kUnknown, open_action,
        "A persistent action is not done, and the run ended sooner."},
@@ -310,13 +313,6 @@ Rule rule_of_intermittent_errors(std::string_view check) {
                   "explains so clean a start in at most 5% of the runs. Clients that retry, and "
                   "`serving: any`, turn this rule off.",
                   kEnough, kSpells)};
-}
-
-Rule rule_of_avoided_server(std::string_view check) {
-  return {check, "avoided server", kUnknown, avoided_server,
-          "With `serving: all`, the last request to a real server failed, and it has served none "
-          "since the faults, for example because a proxy has ejected it. The audit waits for such "
-          "a server until 40s after the faults."};
 }
 
 std::string_view name_of(Effect effect) {

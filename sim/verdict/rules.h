@@ -66,7 +66,6 @@ Rule rule_of_possible_exemption() {
 
 Rule rule_of_late_recovery(std::string_view check);
 Rule rule_of_intermittent_errors(std::string_view check);
-Rule rule_of_avoided_server(std::string_view check);
 
 struct Decision {
   const Rule* rule = nullptr;  // Null if the check passes.

@@ -22,12 +22,6 @@ Found stopped_server(const Case& c) {
   return c.promise.serving == PromisedServers::kAll ? halted_server(c) : std::nullopt;
 }
 
-Found unexpected_halt(const Case& c) {
-  Found found = c.promise.serving == PromisedServers::kAny ? std::nullopt : halted_server(c);
-  if (found) found->message += " (if that is correct, set `promise: { serving: any }`)";
-  return found;
-}
-
 Found silent_server(const Case& c) {
   if (!c.promise.is_audited || c.promise.serving == PromisedServers::kAny) return std::nullopt;
   if (c.evidence.traffic.empty()) return std::nullopt;
@@ -39,9 +33,25 @@ Found silent_server(const Case& c) {
     if (!ignores_clients && !fell_silent) return std::nullopt;
     const std::uint64_t received = own.from_clients + own.from_servers;
     return Finding{fmt::format(
-        "takes no part: it has received {} message{} since it {}, and sent none (if that is "
-        "correct, set `promise: {{ serving: any }}`)",
-        received, received == 1 ? "" : "s", own.has_sent ? "last responded" : "booted")};
+        "takes no part: it has received {} message{} since it {}, and sent none", received,
+        received == 1 ? "" : "s", own.has_sent ? "last responded" : "booted")};
+  });
+}
+
+Found passive_server(const Case& c) {
+  if (c.promise.serving == PromisedServers::kAny) return std::nullopt;
+  Found found = halted_server(c);
+  if (!found) found = silent_server(c);
+  if (found) {
+    found->message += " (if that is correct, set `promise: { serving: any }`)";
+    return found;
+  }
+  if (!c.evidence.faults.persistent.empty()) return std::nullopt;
+  return first_server(c, [](NodeId, const Server& server) -> Found {
+    if (!server.may_be_standby) return std::nullopt;
+    return Finding{
+        "does not serve; name its service in `workload.standbys` if it is a standby, or else set "
+        "`standbys: none`"};
   });
 }
 

@@ -7,12 +7,12 @@
 
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
-#include "sim/host/input/maelstrom_options.h"
+#include "sim/programs/maelstrom/options.h"
 #include "sim/host/input/unpack.h"
 #include "sim/lib/schema/encoding.h"
 #include "sim/programs/servers/conversation/script.h"
 #include "sim/programs/servers/conversation/secret_values.h"
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/scenario/files/graphml.h"
 #include "sim/scenario/files/latency_matrix.h"
 #include "sim/scenario/files/samples.h"
@@ -127,7 +127,7 @@ bool try_schema(std::string_view bytes) {
 }
 
 bool try_maelstrom(std::string_view bytes) {
-  host::MaelstromOptions o{.command = {"node", ""}};
+  maelstrom::MaelstromOptions o{.command = {"node", ""}};
   std::istringstream lines{std::string(bytes)};
   for (std::string* value :
        {&o.workload, &o.concurrency, &o.rate, &o.nemesis, &o.nemesis_interval, &o.topology,
@@ -139,7 +139,7 @@ bool try_maelstrom(std::string_view bytes) {
   std::erase_if(o.command[1], [](unsigned char c) { return c >= 0x80; });
   std::string text;
   try {
-    text = host::maelstrom_scenario(o);
+    text = maelstrom::maelstrom_scenario(o);
   } catch (const host::BadInput& refused) {
     require(std::string_view(refused.what()).starts_with("--"), "a refusal names the option");
     return false;

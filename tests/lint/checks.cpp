@@ -22,15 +22,16 @@ void checks_ask_the_record(const Source& source, Findings& out) {
       {"sim/run/evaluation/recovery.h", {"loses_messages"}},
       {"sim/audit/client_extension.cpp", {"loses_messages"}},
       {"sim/audit/auditor.cpp", {"chaos"}},
-      {"sim/programs/servers/checks/control_runs.cpp", {"chaos"}},
-      {"sim/programs/servers/checks/episode_audits.cpp", {"chaos"}},
-      {"sim/programs/servers/checks/episodes.cpp", kPlan},
+      {"sim/programs/servers/audit/control_runs.cpp", {"chaos"}},
+      {"sim/programs/servers/audit/episode_audits.cpp", {"chaos"}},
+      {"sim/programs/servers/audit/episodes.cpp", kPlan},
       {"sim/programs/servers/checks/leaks.cpp", kPlan},
-      {"sim/programs/servers/checks/phases.cpp", {"chaos"}},
-      {"sim/programs/servers/checks/quorum_walk.cpp", kPlan},
-      {"sim/programs/servers/checks/survival_audit.cpp", {"chaos"}}};
+      {"sim/programs/servers/audit/phases.cpp", {"chaos"}},
+      {"sim/programs/servers/audit/quorum_walk.cpp", kPlan},
+      {"sim/programs/servers/audit/survival_audit.cpp", {"chaos"}}};
   if (!source.in("sim/verdict/") && !source.in("sim/run/evaluation/") && !source.in("sim/audit/") &&
-      !source.in("sim/programs/verdict/") && !source.in("sim/programs/servers/checks/"))
+      !source.in("sim/programs/verdict/") && !source.in("sim/programs/servers/checks/") &&
+      !source.in("sim/programs/servers/audit/"))
     return;
   const auto allowed = kAllowed.find(source.path);
   for (const Token& t : source.tokens) {

@@ -15,8 +15,8 @@ namespace {
 
 /// Returns the lines that read such a flag. A declaration or an assignment does not.
 std::set<std::string> tests_of_flags(const Source& source) {
-  const std::set<std::string> flags = {"costly_runs", "has_costly_runs", "network_servers",
-                                       "of_programs", "real_programs"};
+  const std::set<std::string> flags = {"needs_servers", "network_servers", "of_programs",
+                                       "real_programs"};
   std::set<std::string> lines;
   for (std::size_t i = 0; i + 1 < source.tokens.size(); ++i) {
     const Token& token = source.tokens[i];

@@ -38,6 +38,7 @@ const std::map<std::string, int>& floors() {
                                                      {"sim/host", 12},
                                                      {"sim/report", 13},
                                                      {"sim/programs/crashes", 14},
+                                                     {"sim/programs/maelstrom", 14},
                                                      {"sim/public", 15},
                                                      {"tools", 15}};
   return kFloors;
@@ -146,13 +147,13 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
       {"nlohmann/",
        {"tools/", "sim/report/", "sim/programs/crashes/crash_report.", "sim/scenario/",
         "sim/check/history/json.cpp", "sim/lib/schema/json.cpp",
-        "sim/programs/servers/decoders/postgres_table.cpp",
+        "sim/programs/servers/traffic/postgres_table.cpp",
         "sim/programs/servers/image/manifest.cpp"}},
       {"boost/",
        {"sim/base/base64.h", "sim/base/flat_map.h", "sim/interfaces/kv_store.h",
         "sim/world/topology.cpp", "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp",
         "sim/check/", "sim/base/identity.h", "sim/explore/exhaust/model.h",
-        "sim/programs/servers/decoders/http.cpp", "tools/http/", "sim/base/small_vector.h",
+        "sim/programs/servers/traffic/http.cpp", "tools/http/", "sim/base/small_vector.h",
         "sim/host/comparison/significance.cpp"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
       {"zlib.h", {"sim/host/input/", "tools/http/"}},

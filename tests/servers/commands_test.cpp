@@ -1,7 +1,7 @@
 // The phases of the workload `commands`. Its other tests are in cases/commands.
 #include <gmock/gmock.h>
 
-#include "sim/programs/servers/checks/phases.h"
+#include "sim/programs/servers/audit/phases.h"
 #include "sim/programs/servers/node/server_journal.h"
 #include "sim/scenario/scenario_reader.h"
 #include "tests/support/paths.h"

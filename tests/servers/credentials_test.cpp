@@ -6,7 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/known_secrets.h"
-#include "sim/programs/servers/decoders/sql.h"
+#include "sim/programs/servers/traffic/sql.h"
 
 namespace seedbed::testing {
 namespace {

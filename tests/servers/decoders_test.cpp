@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 
 #include "sim/base/hash.h"
-#include "sim/programs/servers/decoders/sql.h"
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/sql.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "tests/cli/command_line.h"
 #include "tests/support/paths.h"
 

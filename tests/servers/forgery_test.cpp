@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/base/rng.h"
-#include "sim/programs/servers/decoders/forgery.h"
+#include "sim/programs/servers/traffic/forgery.h"
 
 namespace seedbed::testing {
 namespace {

@@ -1,7 +1,7 @@
 // The patterns that select routes. See also cases/routes.
 #include <gmock/gmock.h>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::testing {
 namespace {

@@ -39,8 +39,8 @@ std::string definitions_in(const std::string& folder) {
 }
 
 TEST(Needs, ANewRuleReplacesAnOldOne) {
-  EXPECT_LE(rules().size(), 156U);
-  EXPECT_LE(std::ranges::count(rules(), kRecovery, &Rule::check), 20);
+  EXPECT_LE(rules().size(), 153U);
+  EXPECT_LE(std::ranges::count(rules(), kRecovery, &Rule::check), 19);
 }
 
 TEST(Needs, EachRuleNamesATest) {

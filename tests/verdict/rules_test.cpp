@@ -168,15 +168,15 @@ constexpr Example kExamples[] = {
        w.evidence.servers[1].is_up = false;
        if (n > 0) w.promise.serving = PromisedServers::kAll;
      },
-     "halted server"},
-    {kRecovery, "halted server", 0, 1,
+     "passive server"},
+    {kRecovery, "passive server", 0, 1,
      [](Written& w, int n) {
        w.evidence.servers[1].is_up = false;
        if (n > 0) w.promise.serving = PromisedServers::kAny;
      }},
-    {kRecovery, "silent server", 10, 9,
+    {kRecovery, "passive server", 10, 9,
      [](Written& w, int n) { w.traffic[2].from_clients = static_cast<std::uint64_t>(n); }},
-    {kRecovery, "silent server", 0, 1,
+    {kRecovery, "passive server", 0, 1,
      [](Written& w, int n) { w.traffic[2] = {.from_clients = 10, .follows_peers = n > 0}; }},
 
     {kDurability, "allowed loss", 2, 1,
@@ -262,7 +262,7 @@ constexpr Example kExamples[] = {
        w.evidence.disturbances = {{{&faults::kPause, Time{} + 10_s, Time{} + 20_s, kHit}}};
        w.add(5, 1_s * n, "read", Reply::kRefused);
      }},
-    {kRecoveryOfCommands, "silent service", 20, 19,
+    {kRecoveryOfCommands, "failing service", 20, 19,
      [](Written& w, int n) { w.service().unanswered = {Time{} + 1_s * n, Time{} + 40_s}; }},
     {kRecoveryOfCommands, "failing service", 5, 4,
      [](Written& w, int n) { w.add(n, 31_s, "read", Reply::kRefused); }},
@@ -275,7 +275,7 @@ constexpr Example kExamples[] = {
      }},
     {kRecovery, "intermittent errors", 3, 2, add_spells_of_errors},
     {kRecoveryOfCommands, "intermittent errors", 3, 2, add_spells_of_errors},
-    {kRecoveryOfCommands, "not reached again", 19, 20,
+    {kRecoveryOfCommands, "avoided server", 19, 20,
      [](Written& w, int n) {
        w.promise.serving = PromisedServers::kAll;
        w.service().last_reached = Time{} + 1_s * n;

@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "sim/programs/servers/conversation/guesses.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/arrivals.h"
 #include "tools/http/connection.h"
 #include "tools/http/records.h"

@@ -39,7 +39,7 @@ std::vector<Call> calls_of(const std::string& stub);
 /// Returns them as the stub has stored them.
 std::string records_of(const std::string& stub);
 
-/// Prints a line for Seedbed, with a mark of sim/programs/servers/decoders/round_report.h.
+/// Prints a line for Seedbed, with a mark of sim/programs/servers/traffic/round_report.h.
 inline void report(std::string_view mark, const std::string& text) {
   std::puts((std::string(mark) + text).c_str());
   std::fflush(stdout);  // Seedbed notes the time.

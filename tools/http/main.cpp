@@ -3,7 +3,7 @@
 #include <exception>
 
 #include "sim/base/os/errors.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/commands.h"
 
 int main(int count, char** words) try {

@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "sim/base/os/shared_library.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 
 namespace seedbed::http {
 

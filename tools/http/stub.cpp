@@ -9,8 +9,8 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/stub_port.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/stub_port.h"
 #include "tools/http/commands.h"
 #include "tools/http/connection.h"
 #include "tools/http/fields.h"

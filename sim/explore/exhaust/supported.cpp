@@ -23,9 +23,7 @@ bool has_identities(const Protocol& protocol) {
 
 /// Returns "" if it is supported.
 std::string_view reason_against(const Protocol& protocol) {
-  if (!protocol.traits.can_copy || protocol.helper != nullptr) {
-    return "its state lies outside its servers, where the search cannot copy it";
-  }
+  if (protocol.helper != nullptr) return detail::kStateIsOutside;
   if (!protocol.hooks.not_explorable.empty()) return protocol.hooks.not_explorable;
   if (!is_built_in(protocol) || has_identities(protocol)) return "";
   return "the search has to recognise equal states, and this model does not define its own";

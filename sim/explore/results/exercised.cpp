@@ -12,7 +12,7 @@ static constexpr std::string_view kPairsField = "\tpairs\t";
 HandlerWatch::HandlerWatch(Run& run) : handled_(HandledTypes::record(run)) {
   const Scenario& scenario = run.scenario();
   // The process that stands in for a real program has none of that program's handlers.
-  if (scenario.protocol->traits.opaque_messages) return;
+  if (scenario.protocol->real_programs) return;
   for (const auto& server : scenario.protocol->make_each(scenario.parameters)) {
     for (std::size_t i = 0; !server->handled(i).empty(); ++i) {
       if (std::ranges::count(listed_, server->handled(i)) > 0) continue;

@@ -107,7 +107,7 @@ std::vector<std::string> faults_of(const Run& run) {
       continue;
     }
     add_lines(record, exact, run.scenario().node_names(), lines);
-    if (!run.scenario().protocol->traits.costly_runs && shrinking::has_random_effects(exact))
+    if (!run.scenario().protocol->real_programs && shrinking::has_random_effects(exact))
       lines.back() = shrinking::with_draws(std::move(lines.back()), record.draws);
     // Its nodes are now fixed, but it may still match no message.
     const bool is_generated =

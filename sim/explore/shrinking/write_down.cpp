@@ -116,8 +116,7 @@ std::optional<Reproduction> write_down(const Reproduction& drawn, const Failing&
     listed.lists =
         std::make_shared<const Lists>(Lists{lists.chaos, done.operations, lists.decisions});
     if (still_fails(listed, failing)) return listed;
-    if (as_drawn->workload && !as_drawn->workload->kind->asks_once &&
-        as_drawn->protocol->traits.has_request_ids) {
+    if (as_drawn->clients_retry()) {
       // By default, the clients of a script have no backoff.
       const auto [first, most] = detail::pauses_of(*as_drawn->workload);
       listed.root = with(listed.root, "workload", "backoff",

@@ -9,7 +9,7 @@ namespace seedbed {
 
 DescribedState state_of(const Run& run, NodeId server) {
   const ProcessBase* const process = run.world().process(server);
-  if (process == nullptr || !run.scenario().protocol->traits.can_copy) return {};
+  if (process == nullptr || run.scenario().protocol->real_programs) return {};
   return {*process, run.world().names()};
 }
 
@@ -90,8 +90,7 @@ void Record::follow_writes(std::size_t earlier_faults) {
 void Record::await_disk() {
   constexpr int kMostEvents = 2'000;
   const bool threw = std::ranges::count(run_.violations(), "assert", &Violation::check) > 0;
-  if (effects_.empty() || threw || scenario().breakdown || !scenario().protocol->traits.can_copy)
-    return;
+  if (effects_.empty() || threw || scenario().breakdown || !has_states()) return;
   const NodeId node = handlers().back().node;
   World& world = run_.world();
   try {

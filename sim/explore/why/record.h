@@ -4,6 +4,7 @@
 //   record.effects(h).changes;  // role follower -> leader, current_term 3 -> 4
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -53,6 +54,10 @@ class Record {
   std::uint64_t event_of(std::size_t fault) const { return fault_events_.at(fault); }
   /// Returns a server's last described state. Its role is "down" if it has crashed since.
   Fields state(NodeId server) const;
+  /// Whether any server has described its state.
+  bool has_states() const {
+    return std::ranges::any_of(states_, [](const auto& entry) { return !entry.second.empty(); });
+  }
   /// Returns the leaves of a server's last described state.
   Fields last_leaves(NodeId server) const { return states_.at(server).leaves(); }
   /// Returns the handlers since which the nodes that this fault has stopped had unsynced writes.

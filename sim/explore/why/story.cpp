@@ -53,7 +53,7 @@ class Teller {
       : record_(record),
         focus_(focus),
         mattered_(mattered),
-        has_kinds_(!is_brief && record.scenario().protocol->traits.can_copy),
+        has_kinds_(!is_brief && record.has_states()),
         reversals_(detail::reversals_in(record)),
         divergence_(detail::find_divergence(record, focus)),
         weights_(record.handlers().size(), 0) {}

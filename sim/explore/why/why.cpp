@@ -147,7 +147,7 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
     last = std::max(last, history[id].returned_in);
   }
   Why found;
-  const bool can_replay = scenario->protocol->traits.can_copy;
+  const bool can_replay = !scenario->protocol->real_programs;
   found.first_event = can_replay ? window_before(last) : 1;
   if (found.first_event > 1 && !operations.empty()) {
     const Time begin = std::ranges::min(operations, {}, &Operation::id).invoked_at;

@@ -10,6 +10,7 @@
 #include "sim/host/format.h"
 #include "sim/protocol/tolerance.h"
 #include "sim/run/evaluation/fault_history.h"
+#include "sim/run/runtime.h"
 #include "sim/workload/workload.h"
 
 namespace seedbed::host {
@@ -20,12 +21,7 @@ using Phrases = std::vector<std::string>;
 
 /// Whether the clients may rely on what this check of a workload demands.
 bool promises(const Scenario& scenario, std::string_view check) {
-  if (!scenario.workload) return false;
-  const Protocol& protocol = *scenario.protocol;
-  if (scenario.workload->kind != &kKvWorkload || protocol.real_programs)
-    return judges_clients_by(scenario, check);
-  return list_contains(protocol.promises ? protocol.promises(scenario.parameters) : "linearizable",
-                       check);
+  return scenario.workload && detail::runtime_of(scenario).promises(scenario, check);
 }
 
 void compare_consistency(const Scenario& own, const Scenario& rival, Phrases& out) {
@@ -45,7 +41,7 @@ void compare_consistency(const Scenario& own, const Scenario& rival, Phrases& ou
 std::map<std::string, std::size_t> survivable_losses(const Scenario& scenario,
                                                      const faults::Tolerance& tolerance) {
   if (scenario.promise.survives) return {{"", *scenario.promise.survives}};
-  if (scenario.protocol->real_programs) return {};
+  if (!detail::runtime_of(scenario).declares_losses(*scenario.protocol)) return {};
   if (scenario.protocol->needs_every_server) return {{"", 0}};
   const auto spare = [](std::size_t all, std::size_t needed) {
     return all - std::min(all, needed);

@@ -241,7 +241,7 @@ bool can_be_written_down(const RunRow& failure) {
 Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Pool& pool,
                       const ShrinkBudget& budget, Listener* listener, const shrinking::Fix& fix) {
   const Shrinker shrinker{start, failure, pool, budget, listener, fix};
-  return scenario_of(start)->protocol->traits.costly_runs ? shrinker.in_few_runs()
+  return scenario_of(start)->protocol->real_programs ? shrinker.in_few_runs()
                                                           : shrinker.thoroughly();
 }
 

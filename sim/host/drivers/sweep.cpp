@@ -11,6 +11,7 @@
 #include "sim/explore/results/exercised.h"
 #include "sim/explore/requested_experiments.h"
 #include "sim/explore/runtime_search.h"
+#include "sim/explore/tiny_worlds.h"
 #include "sim/host/drivers/boot_failure.h"
 #include "sim/host/drivers/tiny_runs.h"
 #include "sim/host/limits.h"
@@ -143,7 +144,7 @@ class Loaded {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
     const Scenario& scenario = *scenarios_[job.scenario];
-    if (swarm_ && !options.like && detail::runtime_search(scenario).affords_adversary()) {
+    if (swarm_ && !options.like && detail::allows_tiny_worlds(scenario, sources_[job.scenario].pinned())) {
       RunRow row = run_with_tiny_worlds(
           scenario, sources_[job.scenario].pinned(), job.seed, place,
           [&](std::uint64_t seed) { return run({seed, job.scenario}, place, {}); });

@@ -136,7 +136,7 @@ std::optional<Job> Workers::take() {
 std::optional<std::pair<Job, Time>> Workers::oldest_run() const {
   std::optional<std::pair<Job, Time>> oldest;
   for (const auto& worker : workers_) {
-    if (worker->asked.empty() || !worker->place->has_costly_runs()) continue;
+    if (worker->asked.empty()) continue;
     const Job job = worker->asked.front();
     if (!oldest || job < oldest->first) oldest = {job, worker->place->now()};
   }

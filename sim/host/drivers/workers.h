@@ -52,7 +52,7 @@ class Workers {
   /// can wait for an earlier one. `dealt` supplies Workplace::experiments.
   std::vector<Unfinished> run(const Next& next, const Found& found,
                               const std::function<bool()>& stop, Dealt dealt = {});
-  /// The oldest run of real programs that is in progress, and its simulated time.
+  /// The oldest run that is in progress, and its simulated time.
   std::optional<std::pair<Job, Time>> oldest_run() const;
 
  private:

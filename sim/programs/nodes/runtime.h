@@ -3,9 +3,9 @@
 
 #include "sim/protocol/built_in_hooks.h"
 
-namespace seedbed::programs {
+namespace seedbed::nodes {
 
-/// sim/programs/program_runtime.cpp defines it, because it needs the layers above the protocols.
+/// sim/programs/maelstrom/runtime.cpp defines it, because it needs the layers above the protocols.
 const detail::Runtime& runtime();
 
-}  // namespace seedbed::programs
+}  // namespace seedbed::nodes

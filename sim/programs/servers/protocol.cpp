@@ -259,10 +259,9 @@ constexpr Protocol kDescription = {
     .topics = kTopics,
     .needs_every_server = true,
     .notes = notes,
-    .hooks = {.runtime = runtime},
+    .hooks = {.not_explorable = detail::kStateIsOutside, .runtime = runtime},
     .real_programs = true,
     .network_servers = &kNetworkServers,
-    .traits = kProgramTraits,
     .gaps = gaps,
 };
 

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/programs/program_runtime.h"
+#include "sim/programs/servers/audit/phases.h"
 #include "sim/programs/servers/checks/application_case.h"
 #include "sim/programs/servers/checks/cluster_checks.h"
 #include "sim/programs/servers/checks/command_targets.h"
@@ -11,8 +12,6 @@
 #include "sim/programs/servers/checks/everyday_checks.h"
 #include "sim/programs/servers/checks/lost_history.h"
 #include "sim/programs/servers/checks/own_tests.h"
-#include "sim/programs/servers/checks/phases.h"
-#include "sim/programs/servers/checks/race_checks.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/checks/request_results.h"
 #include "sim/programs/servers/checks/retry_storms.h"
@@ -20,12 +19,14 @@
 #include "sim/programs/servers/checks/server_checks.h"
 #include "sim/programs/servers/checks/server_disturbances.h"
 #include "sim/programs/servers/checks/single_test.h"
+#include "sim/programs/servers/checks/standbys.h"
 #include "sim/programs/servers/checks/unreached.h"
 #include "sim/programs/servers/checks/unstruck.h"
 #include "sim/programs/servers/checks/waivers.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/keys/server_keys.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/races/race_checks.h"
 #include "sim/programs/servers/search/server_search.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/http_workload.h"
@@ -117,6 +118,7 @@ class ServerRuntime final : public programs::ProgramRuntime {
     // The final commands begin with a round.
     evidence.has_unrecorded_success = journal.tests.has_passed_final_check;
     add_rounds(run, run.scenario().promise.serving == PromisedServers::kAny, evidence);
+    mark_possible_standbys(run, evidence);
   }
   std::string doubt_about(const Run& run, std::string_view check) const override {
     return check == verdict::kHistory ? why_history_is_lost(run) : why_requests_miss(run, check);

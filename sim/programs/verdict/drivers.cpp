@@ -8,6 +8,7 @@
 namespace seedbed::verdict {
 
 Found failing_service(const Case& c) {
+  if (Found found = silent_service(c)) return found;
   if (Found found = outage_or_bad_luck(c)) return found;
   if (!owes_recovery(c) && !c.evidence.faults.loss_is_unstated) return std::nullopt;
   const bool must_all_serve = c.promise.serving == PromisedServers::kAll;

@@ -19,6 +19,10 @@ Found run_without_end(const Case& c) {
   return c.evidence.ending.is_complete() ? std::nullopt : because(kStoppedEarly);
 }
 
+Found unused_server(const Case& c) {
+  return avoided_server(c).or_else([&] { return service_not_reached_again(c); });
+}
+
 /// These precede the other rules of their checks.
 std::vector<Rule> rules_of_programs() {
   std::vector<Rule> rules = {
@@ -78,20 +82,19 @@ std::vector<Rule> rules_of_applications() {
       {kRecoveryOfCommands, "failed service", kNotChecked, service_known_to_fail,
        "`running` or `healthy` already reports a service."},
       rule_of_late_recovery(kRecoveryOfCommands),
-      {kRecoveryOfCommands, "silent service", kUnknown, silent_service,
-       fmt::format("After the last fault, a service has left the requests of its last 2 "
-                   "connections unanswered, or of {} if it has a health check.",
-                   kFew)},
       {kRecoveryOfCommands, "failing service", kUnknown, failing_service,
        fmt::format(
-           "A server's last {} requests of a route failed after the faults. If the drivers ended "
-           "within the recovery time, a later health check or final command can excuse that. One "
-           "failure after that time is enough if none has succeeded since the faults.",
+           "After the last fault, a service has left the requests of its last 2 connections "
+           "unanswered, or of {0} if it has a health check. Or a server's last {0} requests of a "
+           "route failed. If the drivers ended within the recovery time, a later health check or "
+           "final command can excuse those. One failure after that time is enough if none has "
+           "succeeded since the faults.",
            kFew)},
-      rule_of_avoided_server(kRecoveryOfCommands),
+      {kRecoveryOfCommands, "avoided server", kUnknown, unused_server,
+       "With `serving: all`, commands have not reached a server since the faults, or its last "
+       "request failed and it has served none since then. The audit waits for such a server until "
+       "40s after the faults."},
       rule_of_intermittent_errors(kRecoveryOfCommands),
-      {kRecoveryOfCommands, "not reached again", kUnknown, service_not_reached_again,
-       "With `serving: all`, commands have reached a server only before the last fault."},
       {kRecoveryOfCommands, "no promise", kNotChecked, no_recovery_promised,
        "The promise does not cover a persistent fault, or the servers that are lost."},
       {kRecoveryOfCommands, "nothing audited", kNotChecked, nothing_audited,

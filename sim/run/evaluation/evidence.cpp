@@ -82,7 +82,7 @@ verdict::Promise promise_of(const Run& run) {
       .may_starve_clients = is_custom || workload.kind == &detail::kLockWorkload,
       .has_maelstrom_clients = workload.maelstrom.is_used};
   if (scenario.steady) promise.longest_silence = scenario.steady->within;
-  if (!workload.kind->asks_once && protocol.traits.has_request_ids) {
+  if (scenario.clients_retry()) {
     promise.retry_after = workload.retry_after();
     promise.clients_fail_over = workload.retry_after() * 2 <= workload.timeout;
   }

@@ -11,25 +11,6 @@
 
 namespace seedbed {
 
-namespace {
-
-MaelstromFigures maelstrom_figures(const Run& run, const std::vector<Operation>& operations) {
-  MaelstromFigures figures;
-  figures.operations = operations.size();
-  figures.ok = metrics::count_outcomes(operations).succeeded;
-  for (const auto& [name, count] : run.world().metrics()) {
-    if (name == "server_messages") figures.server_messages = count;
-    if (name == "client_messages") figures.client_messages = count;
-  }
-  const std::string_view service = run.scenario().workload->kind->service;
-  if (service == "broadcast" || service == "set") {
-    figures.stable_latencies = metrics::stable_quantiles(metrics::stable_latencies(operations));
-  }
-  return figures;
-}
-
-}  // namespace
-
 Time clients_start(const Scenario& scenario) {
   return Time{} + detail::runtime_of(scenario).warmup(scenario);
 }
@@ -77,9 +58,6 @@ void add_figures(const Run& run, const std::vector<Operation>& operations, Resul
   result.curve = answered_over_time(operations, scenario.duration + scenario.calm);
   if (scenario.workload && scenario.workload->kind->service == "broadcast")
     result.spread = metrics::spread_of(ended_as_planned(run).world(), operations);
-  if (scenario.protocol->traits.maelstrom_workloads && !operations.empty()) {
-    result.maelstrom = maelstrom_figures(run.as_planned(), operations);
-  }
 }
 
 }  // namespace seedbed

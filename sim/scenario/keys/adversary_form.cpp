@@ -6,6 +6,7 @@
 #include "sim/chaos/fault_effects.h"
 #include "sim/scenario/forms/reader.h"
 #include "sim/scenario/keys/fault_form.h"
+#include "sim/scenario/keys/runtime_keys.h"
 
 namespace seedbed {
 
@@ -50,9 +51,8 @@ void AdversaryForm::read(const Cursor& at, Scenario& out) const {
   AdversaryConfig config;
   at.node().is_scalar() ? BooleanForm{}.read(at, is_on) : kAdversaryMap.read(at, config);
   if (!is_on || !at.errors().clean(at.path())) return;
-  if (out.protocol != nullptr && out.protocol->traits.opaque_messages) {
-    return at.key_error("applies only to models and plugins, not to real programs");
-  }
+  if (out.protocol != nullptr) detail::runtime_keys(*out.protocol).check_adversary(at);
+  if (!at.errors().clean(at.path())) return;
   for (std::size_t i = 0; i < config.without.size(); ++i) {
     check_left_out(at.nearest("without").item(i), config.without[i], out.protocol);
   }

@@ -218,10 +218,7 @@ void check_way(const Cursor& at, const Fault& fault, const Who& who) {
     if (how != kAsLiar) at.nearest("field").key_error("requires `how: lies`");
     return;
   }
-  std::vector<std::string_view> ways = {kAsMute};
-  const ProtocolTraits traits = who.protocol->traits;
-  if (traits.can_copy) ways.push_back(kAsTwins);
-  if (!traits.opaque_messages) ways.insert(ways.end(), {kAsForger, kAsReplayer});
+  std::vector<std::string_view> ways = detail::runtime_keys(*who.protocol).betrayals();
   for (const TraitorInfo& traitor : who.protocol->traitors) ways.push_back(traitor.name);
   if (std::find(ways.begin(), ways.end(), how) != ways.end()) return;
   if (how == kAsLiar) return at.missing("field", "the message field to falsify");
@@ -302,8 +299,8 @@ void read_fault(Reader& reader, const Who& who, Fault& out) {
     at.nearest(meant.name()).key_error("requires `protocol: servers`");
   }
   for (const FaultField& field : std::span(detail::kRollingRestartOfModelFields).subspan(1)) {
-    const bool is_real = out.info->needs_servers && written == faults::kRollingRestartOfModel.name;
-    if (is_real && at.node().find(field.name) != nullptr)
+    const FaultInfo& of_model = faults::kRollingRestartOfModel;
+    if (written == of_model.name && out.info != &of_model && at.node().find(field.name) != nullptr)
       at.nearest(field.name).key_error("applies only to models");
   }
   if (good) reader.finish(written, keys_of_entries());

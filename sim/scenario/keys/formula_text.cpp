@@ -407,27 +407,16 @@ class FormulaParser {
   int depth_ = 0;
 };
 
-/// What it says of itself when it has just booted: before that it may not be able to.
 void ask_a_process(const Protocol& protocol, const std::shared_ptr<const ProcessBase>& prototype,
                    PropertyWords& words) {
   for (std::size_t i = 0; !prototype->handled(i).empty(); ++i) {
     if (std::ranges::count(words.messages, prototype->handled(i)) > 0) continue;
     words.messages.push_back(prototype->handled(i));
   }
-  if (!protocol.traits.can_copy) {  // Its state is elsewhere, so it cannot be booted here.
-    FieldNames names(words.fields);
-    return prototype->fields(names);
-  }
-  World world({}, protocol.min_nodes);
-  for (std::uint32_t i = 0; i < protocol.min_nodes; ++i) world.add_node({prototype});
   FieldNames names(words.fields);
   const std::size_t known = words.fields.size();
   try {
-    while (world.process({1}) == nullptr && world.step()) continue;
-    if (const ProcessBase* process = world.process({1})) {
-      process->fields(names);
-      process->measured_fields(world, names);
-    }
+    detail::runtime_keys(protocol).list_fields(protocol, prototype, names);
   } catch (const AssertionFailed&) {
     words.fields.resize(known);  // it cannot stand on its own, and tells of nothing
   }
@@ -452,9 +441,7 @@ PropertyWords words_of_properties(const Protocol& protocol) {
   };
   for (const Workload* workload : all_workloads()) {
     if (!protocol.offers(workload->service)) continue;
-    if (!protocol.traits.maelstrom_workloads) {
-      add(words.messages, workload->replies);
-    }
+    add(words.messages, detail::runtime_keys(protocol).replies_of(*workload));
     add(words.functions, workload->functions);
   }
   for (const MessageAlias& alias : protocol.message_aliases) {

@@ -57,7 +57,8 @@ std::shared_ptr<const Scenario> idle_version_of(const Scenario& scenario) {
 MessageNames::MessageNames(const Scenario& scenario) : scenario_(scenario) {
   const Protocol& protocol = *scenario.protocol;
   // The built-in hosts of real programs take the sender of every message that crosses the network.
-  const bool takes_senders = protocol.traits.opaque_messages && is_built_in(protocol);
+  const bool takes_senders = protocol.real_programs;
+  has_searched_ = takes_senders;
   std::set<std::string_view>& others = takes_senders ? timers_ : undecided_;
   for (const auto& process : protocol.make_each(scenario.parameters)) add(*process, others);
   for (const TraitorInfo& traitor : protocol.traitors) {
@@ -103,7 +104,7 @@ void MessageNames::add_clients() {
 /// Lets the servers idle for a moment. A type that fires as a timer and is not sent is a timer. The
 /// remaining types count as messages, and a run reports a fault that matches none of them.
 void MessageNames::find_timers() {
-  if (std::exchange(has_searched_, true) || scenario_.protocol->traits.opaque_messages) return;
+  if (std::exchange(has_searched_, true)) return;
   const std::uint32_t clients = scenario_.workload ? scenario_.workload->clients : 0;
   if (scenario_.servers() + clients > kMostProbedNodes) return;
   TypeUses uses;

@@ -221,43 +221,11 @@ void check_called_servers(const Cursor& root, const Scenario& s) {
   root.nearest("workload").nearest("servers").key_error("requires `protocol: servers`");
 }
 
-/// The polls of a log never overlap.
-bool has_open_loop(const Scenario& s) {
-  const auto& parameters = s.protocol->parameters;
-  const auto found = std::ranges::find(parameters, "open_loop", &Parameter::name);
-  const Value& value = s.parameters.at(static_cast<std::size_t>(found - parameters.begin()));
-  return value != Value{} && s.workload->kind != &kLogWorkload;
-}
-
-/// Gives the keys that the scenario leaves out the values that Maelstrom's generators use.
-void choose_for_maelstrom(const Cursor& root, Scenario& s) {
-  if (s.protocol == nullptr || !s.workload) return;
+void check_keys_of_maelstrom(const Cursor& root, const Scenario& s) {
+  if (s.protocol == nullptr || !s.workload || s.workload->maelstrom.is_used) return;
   const Cursor workload = root.nearest("workload");
-  const auto has = [&](std::string_view key) { return workload.node().find(key) != nullptr; };
-  if (!s.protocol->traits.maelstrom_workloads) {
-    if (!has("max_writes_per_key")) return;
-    return workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
-  }
-  WorkloadConfig& w = *s.workload;
-  w.maelstrom.is_used = true;
-  w.maelstrom.allows_duplicates = !s.names("no_duplication");
-  w.maelstrom.open_loop = has_open_loop(s);
-  if (!has("arrivals") && !w.maelstrom.open_loop) w.arrivals = Arrivals::kUniform;
-  // A grow-only counter is a counter whose decrements are left out, so reads outnumber adds.
-  const bool only_grows = w.kind == &kCounterWorkload && !w.counter.decrements;
-  if (!has("reads")) w.broadcast.reads = {only_grows ? 666'666'667U : 500'000'000U};
-  if (w.kind == &kTxnWorkload || w.kind == &kLogWorkload) {
-    if (!has("keys")) w.keys = 10;
-    if (!has("distribution")) w.distribution = KeyDistribution::kExponential;
-    if (has("key_lifetime") && !has("max_writes_per_key")) w.maelstrom.writes_per_key = 0;
-  }
-  if (w.kind != &kKvWorkload) return;
-  w.maelstrom.unique_values = std::ranges::any_of(w.kind->checks, [&](const WorkloadCheck& check) {
-    return check.only_if_listed && s.names(check.name);
-  });
-  w.maelstrom.groups = !has("keys") && !has("mix") && !has("distribution") &&
-                       !w.maelstrom.unique_values && w.clients % (2 * s.nodes) == 0;
-  if (!has("mix")) w.mix = {{500'000'000}, {166'666'667}, {333'333'333}, {}};
+  if (workload.node().find("max_writes_per_key") == nullptr) return;
+  workload.nearest("max_writes_per_key").key_error("requires `protocol: maelstrom`");
 }
 
 void check_times(const Cursor& root, const Scenario& s) {
@@ -391,7 +359,7 @@ void settle_draft(const Cursor& root, Draft& draft) {
   check_workload(root, draft);
   if (draft.scenario.protocol) detail::runtime_keys(*draft.scenario.protocol).settle(root, draft);
   check_called_servers(root, draft.scenario);
-  choose_for_maelstrom(root, draft.scenario);
+  check_keys_of_maelstrom(root, draft.scenario);
   if (root.errors().none()) detail::settle_uneven_keys(root, draft.scenario);
   if (root.errors().none()) detail::settle_hardware(root, draft.scenario);
   if (draft.calm_is_auto && root.errors().none()) draft.scenario.calm = calm_for(draft.scenario);

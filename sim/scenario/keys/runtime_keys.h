@@ -34,11 +34,19 @@ class RuntimeKeys {
   virtual void settle(const Cursor& /*root*/, Draft&) const {}
   /// Takes a key that only `protocol: servers` has.
   virtual void check_key_of_servers(const Cursor& key) const;
+  virtual void check_adversary(const Cursor& /*key*/) const {}
   virtual void check_group(const Cursor& /*entry*/, const NodeGroup&) const {}
   virtual void check_clients(const Cursor& /*workload*/, const WorkloadConfig&) const {}
   /// Returns the fault that a key means here, if that is not the one in `all_faults()`.
   virtual const FaultInfo* own_fault(std::string_view key) const;
+  /// The values of a Byzantine fault's `how` that need no code of the protocol.
+  virtual std::vector<std::string_view> betrayals() const;
   virtual void add_words(PropertyWords&) const {}
+  /// The names of the responses that a property may mention.
+  virtual std::span<const std::string_view> replies_of(const Workload& workload) const;
+  /// Shows the fields that a server has just after its boot: before that it may not be able to.
+  virtual void list_fields(const Protocol&, const std::shared_ptr<const ProcessBase>& prototype,
+                           FieldSink&) const;
   /// Whether `expect` may name a check that is known only once the user's tests run.
   virtual bool may_name_test(const Workload*, std::string_view /*name*/,
                              const std::vector<std::string_view>& /*known*/) const {

@@ -13,7 +13,7 @@ namespace seedbed {
 
 namespace {
 
-std::string text_of(Range<Duration> range) {
+std::string range_text(Range<Duration> range) {
   if (range.min == range.max) return to_text(range.min);
   return to_text(range.min) + ".." + to_text(range.max);
 }
@@ -69,10 +69,9 @@ struct FieldText {
   std::string operator()(const Rate& value) const { return fmt::format("{}bps", value.bits); }
   std::string operator()(const Probability& value) const { return to_text(value); }
   std::string operator()(const HeldBack& value) const {
-    return fmt::format("{{ chance: {}, by: {} }}", to_text(value.chance),
-                       text_of(value.by));
+    return fmt::format("{{ chance: {}, by: {} }}", to_text(value.chance), range_text(value.by));
   }
-  std::string operator()(const Range<Duration>& value) const { return text_of(value); }
+  std::string operator()(const Range<Duration>& value) const { return range_text(value); }
   std::string operator()(const std::uint64_t& value) const {
     return value == 0 ? "" : fmt::format("{}", value);
   }
@@ -113,7 +112,7 @@ struct FieldText {
   }
   std::string operator()(bool) const { return "all"; }
   std::string operator()(const std::optional<Range<Duration>>& value) const {
-    return value ? text_of(*value) : "";
+    return value ? range_text(*value) : "";
   }
 };
 

@@ -7,7 +7,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/text_encoding.h"
 #include "sim/host/format.h"
-#include "sim/host/input/maelstrom_options.h"
+#include "sim/programs/maelstrom/options.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
@@ -16,7 +16,7 @@ namespace seedbed::cli {
 
 namespace {
 
-struct MaelstromTestOptions : MaelstromOptions {
+struct MaelstromTestOptions : maelstrom::MaelstromOptions {
   std::string bin;
   std::string node_list;
   std::string nodes_file;
@@ -52,9 +52,9 @@ std::string scenario_text(const MaelstromTestOptions& options) {
       throw BadInput(fmt::format("--nodes-file: {}: {}", shown(options.nodes_file), error));
     listed = decoded.text + "," + listed;
   }
-  const std::vector<std::string> names = split_option_list(listed);
+  const std::vector<std::string> names = maelstrom::split_option_list(listed);
   test.nodes.insert(test.nodes.begin(), names.begin(), names.end());
-  return maelstrom_scenario(test);
+  return maelstrom::maelstrom_scenario(test);
 }
 
 /// Named after the scenario and the seed, so that another test cannot break this one's commands.

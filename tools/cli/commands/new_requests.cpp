@@ -7,7 +7,7 @@
 #include "sim/base/url.h"
 #include "sim/host/errors.h"
 #include "sim/programs/servers/conversation/script.h"
-#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/traffic/paths.h"
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/drafts/draft.h"
 

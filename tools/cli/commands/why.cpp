@@ -67,7 +67,7 @@ RunToExplain shrink_first(const WhyOptions& options,
   // Scripts rely on the event numbers in the JSON being those of the run that they asked for,
   // and each run of a real program takes seconds.
   const bool by_default = !options.json && !options.event && options.check.empty() &&
-                          !scenario->protocol->traits.costly_runs;
+                          !scenario->protocol->real_programs;
   if (!options.shrink.value_or(by_default)) return {scenario, ""};
   const Pool pool{jobs_of(options.jobs), limits_of(options.scenario, jobs_of(options.jobs))};
   const RunRow failure = outcome_of(scenario, pool);

@@ -31,8 +31,7 @@ YamlNode tree_of(const std::string& text, const std::string& path, const Scenari
 }
 
 bool retry_alike(const Scenario& a, const Scenario& b) {
-  if (!b.workload || b.workload->kind->asks_once || !b.protocol->traits.has_request_ids)
-    return true;
+  if (!b.clients_retry()) return true;
   return detail::pauses_of(*a.workload).max == detail::pauses_of(*b.workload).max;
 }
 

@@ -5,7 +5,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
 #include "sim/programs/servers/conversation/script.h"
-#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/traffic/paths.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 #include "tools/cli/drafts/references.h"

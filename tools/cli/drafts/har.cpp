@@ -11,7 +11,7 @@
 #include "sim/host/errors.h"
 #include "sim/programs/servers/conversation/forms.h"
 #include "sim/programs/servers/conversation/script.h"
-#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/traffic/paths.h"
 #include "tools/cli/drafts/draft.h"
 #include "tools/cli/drafts/recorded_secrets.h"
 #include "tools/cli/drafts/recorded_values.h"

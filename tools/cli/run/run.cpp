@@ -148,7 +148,7 @@ std::vector<std::string> explanations_of(const Run& run, const Violation& violat
   constexpr std::uint64_t kMostEvents = 500'000;
   constexpr WhyBudget kQuick{.story = 300'000, .no_return = 600'000, .is_brief = true};
   const auto scenario = initial_scenario(run);
-  if (run.world().events() > kMostEvents || scenario->protocol->traits.costly_runs) return {};
+  if (run.world().events() > kMostEvents || scenario->protocol->real_programs) return {};
   if (violation.is_message_storm) return {};
   const Why found = seedbed::why(scenario, violation, kQuick);
   const WhyStory story{.run = run, .command = "", .violation = violation, .found = found};
@@ -283,7 +283,7 @@ void print_result(const RunOptions& options, const LoadedRun& loaded, const Run&
                   : std::vector<std::string>{};
   std::string commands = cores + next_commands(options, run, result, can_explain);
   const std::string changed = changed_parameters(fmt::format("{}", fmt::join(loaded.drawn, "\n")));
-  const bool is_model = !run.scenario().protocol->traits.costly_runs;
+  const bool is_model = !run.scenario().protocol->real_programs;
   if (result.verdict != Verdict::kPass && is_model && !options.verbose && !changed.empty())
     commands.insert(0, wrapped(shown(changed), screen_width(stdout)) + '\n');
   if (options.verbose) {

@@ -101,7 +101,7 @@ void add_roles(const Run& run, std::vector<Moment>& moments) {
     const RoleChange& change = changes[i];
     if (change.role != roles.front().name) continue;
     std::string text = fmt::format("{} {}", run.world().names()(change.node), change.role);
-    if (change.epoch > 0 && run.scenario().protocol->traits.can_copy) {
+    if (change.epoch > 0 && !run.scenario().protocol->real_programs) {
       text += fmt::format(", term {}", change.epoch);
     }
     moments.push_back({change.at, styled(Style::kCyan, text), true});

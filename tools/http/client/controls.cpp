@@ -2,7 +2,7 @@
 
 #include <cctype>
 
-#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/traffic/paths.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/mentions.h"

@@ -7,7 +7,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/outcome.h"

@@ -7,7 +7,7 @@
 
 #include "sim/base/ascii.h"
 #include "sim/programs/servers/conversation/guesses.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/controls.h"
 #include "tools/http/client/identifiers.h"

@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "sim/programs/servers/conversation/guesses.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/client/commands.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/session.h"
@@ -168,7 +168,7 @@ class Round {
   std::size_t index_ = 0;  // Of the request that is being sent.
 };
 
-/// TIMEOUT REQUESTS: sends a round, and reports as sim/programs/servers/decoders/round_report.h
+/// TIMEOUT REQUESTS: sends a round, and reports as sim/programs/servers/traffic/round_report.h
 /// describes.
 int run_round(Arguments arguments, const std::string& copies = "", Clock::duration later = {}) {
   const Plan plan(milliseconds_in(arguments[0]), arguments.subspan(1));

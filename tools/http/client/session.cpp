@@ -6,8 +6,8 @@
 
 #include "sim/base/url.h"
 #include "sim/programs/servers/conversation/guesses.h"
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/fields.h"
 #include "tools/http/records.h"

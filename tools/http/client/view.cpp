@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "sim/base/list_text.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "tools/http/client/identifiers.h"
 #include "tools/http/client/sent_fields.h"
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/programs/servers/checks/control_runs.h"
+#include "sim/programs/servers/audit/control_runs.h"
 #include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/verdict/program_rules.h"
 #include "sim/run/evaluation/disturbances.h"

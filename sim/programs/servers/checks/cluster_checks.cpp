@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/programs/servers/audit/replica_audit.h"
+#include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/checks/outage_log.h"
-#include "sim/programs/servers/checks/replica_audit.h"
-#include "sim/programs/servers/checks/survival_audit.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/verdict/program_rules.h"

@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "sim/programs/servers/decoders/round_report.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "sim/verdict/disturbances.h"
 
 namespace seedbed::servers {

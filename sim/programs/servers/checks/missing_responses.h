@@ -3,7 +3,7 @@
 
 #include <deque>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/run/run.h"
 
 namespace seedbed::servers {

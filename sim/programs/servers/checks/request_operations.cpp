@@ -11,11 +11,11 @@
 #include "sim/base/url.h"
 #include "sim/programs/servers/checks/standbys.h"
 #include "sim/programs/servers/conversation/guesses.h"
-#include "sim/programs/servers/decoders/round_report.h"
 #include "sim/programs/servers/node/server_journal.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/programs/servers/spec/http_workload.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"
 

@@ -12,7 +12,6 @@
 #include "sim/programs/servers/checks/route_tallies.h"
 #include "sim/programs/servers/checks/server_checks.h"
 #include "sim/programs/servers/checks/spared_volumes.h"
-#include "sim/programs/servers/checks/standbys.h"
 #include "sim/programs/servers/checks/unreached.h"
 #include "sim/programs/servers/checks/unstruck.h"
 #include "sim/programs/servers/checks/waivers.h"
@@ -145,7 +144,6 @@ void add_request_tallies(const Run& run, Result& result) {
     result.undecoded.push_back({std::get<0>(key), std::get<1>(key), std::get<2>(key), bytes});
   std::ranges::move(notes_about_unreached(run), std::back_inserter(result.notes));
   std::ranges::copy(server_journal(run.world()).tests.guesses, std::back_inserter(result.notes));
-  std::ranges::move(notes_about_standbys(run), std::back_inserter(result.notes));
   result.notes.append_range(notes_about_spared_volumes(run));
   // A test may ask for what must be refused, so this is no duty.
   const auto is_refused = [](const detail::RouteTally& tally) {

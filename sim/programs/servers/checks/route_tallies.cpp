@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "sim/programs/servers/checks/request_operations.h"
-#include "sim/programs/servers/decoders/paths.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/traffic/paths.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/recovery.h"
 #include "sim/run/figures/figures.h"

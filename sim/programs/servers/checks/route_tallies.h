@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/run/route_tally.h"
 #include "sim/run/run.h"
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/run/run.h"
 #include "sim/verdict/rules.h"
 

@@ -19,26 +19,23 @@ std::optional<bool> is_stated_standby(const Run& run, NodeId server) {
   return standbys ? std::optional(std::ranges::count(*standbys, server) > 0) : std::nullopt;
 }
 
-std::vector<std::string> notes_about_standbys(const Run& run) {
+void mark_possible_standbys(const Run& run, verdict::Evidence& evidence) {
   const Scenario& scenario = run.scenario();
-  if (!sends_rounds(scenario) || scenario.workload->suite->standbys || scenario.promise.serving)
-    return {};
+  if (scenario.workload->suite->standbys || scenario.promise.serving) return;
   const auto traffic = server_journal(run.world()).shared_traffic;
-  std::map<NodeId, bool> declines;
-  for (const auto& [id, connect] : traffic->connects)
-    declines[connect.callee] = !connect.is_accepted;
-  std::map<NodeId, bool> last_is_503;
-  for (const traffic::Exchange& e : traffic->exchanges()) last_is_503[e.callee] = e.status == "503";
-  std::set<std::string> services;
-  std::vector<std::string> notes;
-  for (NodeId n{1}; n.value <= run.world().servers(); ++n.value) {
-    const std::string name = run.world().names()(n), service = service_at(run, n);
-    if (name == service || !(declines[n] || last_is_503[n]) || !services.insert(service).second)
-      continue;
-    notes.push_back(conversation::guess_note(
-        "standbys", name + ", which does not serve, may be a standby", service));
+  std::map<NodeId, bool> refuses, is_unavailable;
+  for (const auto& [id, connect] : traffic->connects) {
+    if (connect.sent_at >= evidence.faults.end && connect.ended_at != Time::never())
+      refuses[connect.callee] = !connect.is_accepted;
   }
-  return notes;
+  for (const traffic::Exchange& e : traffic->exchanges()) {
+    if (e.sent_at >= evidence.faults.end && e.received_at)
+      is_unavailable[e.callee] = e.status == "503";
+  }
+  for (NodeId n{1}; n.value <= evidence.servers.size(); ++n.value) {
+    const bool has_peers = run.world().names()(n) != service_at(run, n);
+    evidence.servers[n.value - 1].may_be_standby = has_peers && (refuses[n] || is_unavailable[n]);
+  }
 }
 
 Time time_of_first_fault(const Run& run) {

@@ -7,13 +7,14 @@
 #include <vector>
 
 #include "sim/run/run.h"
+#include "sim/verdict/evidence.h"
 
 namespace seedbed::servers {
 
 /// Returns whether `workload.standbys` names the server, or nothing without that key.
 std::optional<bool> is_stated_standby(const Run& run, NodeId server);
-/// Without that key, returns a note for each service that has an instance which no longer serves.
-std::vector<std::string> notes_about_standbys(const Run& run);
+/// Without that key, marks each instance that has declined its last call after the faults.
+void mark_possible_standbys(const Run& run, verdict::Evidence& evidence);
 
 /// It is `never` for a run without faults.
 Time time_of_first_fault(const Run& run);

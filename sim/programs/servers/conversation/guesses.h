@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/programs/servers/conversation/request.h"
-#include "sim/programs/servers/decoders/paths.h"
+#include "sim/programs/servers/traffic/paths.h"
 
 namespace seedbed::conversation {
 

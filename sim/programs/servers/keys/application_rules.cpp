@@ -8,7 +8,6 @@
 
 #include "sim/base/text.h"
 #include "sim/programs/servers/checks/server_errors.h"
-#include "sim/programs/servers/decoders/forgery.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/keys/commands_in_image.h"
 #include "sim/programs/servers/node/calendar.h"
@@ -16,6 +15,7 @@
 #include "sim/programs/servers/races/interleaver.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/http_workload.h"
+#include "sim/programs/servers/traffic/forgery.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/scenario/forms/reader.h"
 

@@ -40,7 +40,7 @@ struct MemberAnswer {
   std::string error = {};
 };
 
-/// sim/programs/servers/checks/replica_audit.h describes it.
+/// sim/programs/servers/audit/replica_audit.h describes it.
 struct ReplicaAudit {
   enum class Stage : std::uint8_t { kNotBegun, kAskingEarly, kAsking, kPausing, kRereading, kOver };
   struct Question {
@@ -58,7 +58,7 @@ struct ReplicaAudit {
   verdict::MemberReadings replicas = {}, views = {};  // Those of the latest round.
 };
 
-/// sim/programs/servers/checks/survival_audit.h describes it.
+/// sim/programs/servers/audit/survival_audit.h describes it.
 struct SurvivalAudit {
   bool is_decided = false;          // The present episode or run will not take members away again.
   bool has_tested = false;          // Some audit of this run has taken members away.
@@ -80,7 +80,7 @@ struct MemberChange {
   bool is_over() const { return has_succeeded || is_abandoned; }
 };
 
-/// sim/programs/servers/checks/quorum_walk.h describes it.
+/// sim/programs/servers/audit/quorum_walk.h describes it.
 struct WalkState {
   std::size_t record = 0;  // Of the fault `walk`.
   std::uint64_t seed = 0, steps_taken = 0;

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
 

@@ -11,10 +11,10 @@
 #include <optional>
 #include <vector>
 
-#include "sim/programs/servers/decoders/traffic.h"
 #include "sim/programs/servers/node/host.h"
 #include "sim/programs/servers/node/job_output.h"
 #include "sim/programs/servers/spec/http_workload.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/workload/client_timers.h"
 
 namespace seedbed::servers {

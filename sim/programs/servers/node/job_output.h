@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/programs/nodes/log.h"
-#include "sim/programs/servers/decoders/round_report.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "sim/programs/tracer/turn_cache.h"
 
 namespace seedbed::servers {

@@ -2,8 +2,8 @@
 // the workload `http`, the rounds give way to jobs that send and judge the pairs of an interleaver.
 #include <fmt/format.h>
 
-#include "sim/programs/servers/decoders/round_report.h"
 #include "sim/programs/servers/node/command_runner.h"
+#include "sim/programs/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
 

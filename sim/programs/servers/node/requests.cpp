@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "sim/programs/servers/decoders/forgery.h"
 #include "sim/programs/servers/node/host.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/traffic/forgery.h"
 
 namespace seedbed::servers {
 

@@ -6,9 +6,9 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/programs/servers/decoders/round_report.h"
 #include "sim/programs/servers/node/command_runner.h"
 #include "sim/programs/servers/spec/http_workload.h"
+#include "sim/programs/servers/traffic/round_report.h"
 
 namespace seedbed::servers {
 

@@ -9,13 +9,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/programs/servers/decoders/traffic.h"
 #include "sim/programs/servers/faults/supervisor.h"
 #include "sim/programs/servers/node/calendar.h"
 #include "sim/programs/servers/node/cluster_record.h"
 #include "sim/programs/servers/node/leak_record.h"
 #include "sim/programs/servers/node/test_record.h"
 #include "sim/programs/servers/races/race_record.h"
+#include "sim/programs/servers/traffic/traffic.h"
 #include "sim/protocol/observations.h"
 #include "sim/world/context.h"
 
@@ -97,7 +97,7 @@ struct BootState {
   Time clock(Time now) const { return now + gained; }
 };
 
-/// sim/programs/servers/checks/episodes.h describes it.
+/// sim/programs/servers/audit/episodes.h describes it.
 struct EpisodeState {
   enum class Stage : std::uint8_t { kNotBegun, kStriking, kEnding, kWaiting, kAudit, kOver };
   Stage stage = Stage::kNotBegun;
@@ -111,12 +111,12 @@ struct EpisodeState {
   Time least_end;  // The load of a written scenario goes on until then, after its last episode.
   std::uint32_t passed = 0;  // The latest episode that has passed an audit of its own.
   std::uint32_t last = 0;    // If it is set, this is a control run, which omits the later episodes.
-  /// See sim/programs/servers/checks/early_audit.h.
+  /// See sim/programs/servers/audit/early_audit.h.
   struct EarlyAudit {
     std::optional<Time> reads_at = {};
     bool is_over = false;
   } early;
-  bool is_brief = false;  // See sim/programs/servers/checks/episode_audits.h.
+  bool is_brief = false;  // See sim/programs/servers/audit/episode_audits.h.
 };
 
 /// Only the owner of the phases changes this.
@@ -130,7 +130,7 @@ struct PhaseState {
   /// When the servers were available after the faults, or the wait for that was over.
   std::optional<Time> back_at = {};
   std::uint64_t digest_at_audit = 0;
-  bool is_control = false;  // The run is one of sim/programs/servers/checks/control_runs.h.
+  bool is_control = false;  // The run is one of sim/programs/servers/audit/control_runs.h.
 };
 
 struct ServerJournal {

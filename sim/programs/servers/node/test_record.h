@@ -14,7 +14,7 @@
 
 namespace seedbed::servers {
 
-/// sim/programs/servers/checks/phases.h describes them.
+/// sim/programs/servers/audit/phases.h describes them.
 enum class Phase : std::uint8_t { kBoot, kSetUp, kFaults, kRecover, kAudit, kDone };
 
 /// Tells the machine of the test commands to do its part of a phase.

@@ -1,4 +1,4 @@
-// The fault `walk` only begins a quorum walk. sim/programs/servers/checks/quorum_walk.cpp takes its
+// The fault `walk` only begins a quorum walk. sim/programs/servers/audit/quorum_walk.cpp takes its
 // steps.
 #include "sim/chaos/selector.h"
 #include "sim/programs/servers/faults/server_faults.h"

@@ -4,7 +4,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/check/temporal/point_pattern.h"
-#include "sim/programs/servers/decoders/access.h"
+#include "sim/programs/servers/traffic/access.h"
 
 namespace seedbed::races {
 

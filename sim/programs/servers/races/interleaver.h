@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::races {
 

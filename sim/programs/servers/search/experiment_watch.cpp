@@ -4,7 +4,7 @@
 #include <map>
 
 #include "sim/programs/nodes/log.h"
-#include "sim/programs/servers/checks/episode_audits.h"
+#include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/checks/unstruck.h"
 #include "sim/programs/servers/search/experiments.h"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/programs/servers/decoders/traffic.h"
 #include "sim/programs/servers/search/log_excerpts.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::servers {
 

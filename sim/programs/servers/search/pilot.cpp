@@ -9,13 +9,13 @@
 #include <utility>
 
 #include "sim/programs/nodes/log.h"
-#include "sim/programs/servers/checks/episode_audits.h"
-#include "sim/programs/servers/checks/phases.h"
+#include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/audit/phases.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/races/conflicts.h"
 #include "sim/programs/servers/search/catch_up.h"
-#include "sim/programs/servers/search/conflicts.h"
 #include "sim/programs/servers/search/experiment_table.h"
 #include "sim/programs/servers/search/point_counter.h"
 #include "sim/programs/servers/search/variable_words.h"

@@ -4,9 +4,9 @@
 #include <sstream>
 #include <tuple>
 
-#include "sim/programs/servers/decoders/forgery.h"
 #include "sim/programs/servers/search/experiment_table.h"
 #include "sim/programs/servers/search/point.h"
+#include "sim/programs/servers/traffic/forgery.h"
 
 namespace seedbed::servers {
 

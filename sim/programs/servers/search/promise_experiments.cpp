@@ -1,7 +1,7 @@
 // The experiments without which a sweep has not tested a promise of its scenario.
 #include <fmt/format.h>
 
-#include "sim/programs/servers/checks/survival_audit.h"
+#include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/servers/search/experiment_table.h"
 

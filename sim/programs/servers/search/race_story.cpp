@@ -7,9 +7,9 @@
 
 #include "sim/base/text.h"
 #include "sim/programs/servers/checks/request_operations.h"
-#include "sim/programs/servers/decoders/access.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/programs/servers/traffic/access.h"
 
 namespace seedbed::servers {
 

@@ -2,8 +2,8 @@
 // become test commands that run the program of tools/http.
 #pragma once
 
-#include "sim/programs/servers/decoders/round_report.h"
 #include "sim/programs/servers/spec/commands.h"
+#include "sim/programs/servers/traffic/round_report.h"
 #include "sim/run/scenario.h"
 
 namespace seedbed::servers {

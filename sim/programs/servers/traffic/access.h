@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::traffic {
 

@@ -1,14 +1,14 @@
-#include "sim/programs/servers/search/conflicts.h"
+#include "sim/programs/servers/races/conflicts.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "sim/programs/servers/checks/request_operations.h"
-#include "sim/programs/servers/decoders/access.h"
 #include "sim/programs/servers/node/server_journal.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/http_workload.h"
+#include "sim/programs/servers/traffic/access.h"
 
 namespace seedbed::races {
 

@@ -1,9 +1,9 @@
-#include "sim/programs/servers/decoders/access.h"
+#include "sim/programs/servers/traffic/access.h"
 
 #include <sstream>
 
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/sql.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/sql.h"
 
 namespace seedbed::traffic {
 

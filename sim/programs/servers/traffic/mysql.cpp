@@ -1,10 +1,10 @@
-#include "sim/programs/servers/decoders/mysql.h"
+#include "sim/programs/servers/traffic/mysql.h"
 
 #include <utility>
 
 #include "sim/base/credentials.h"
-#include "sim/programs/servers/decoders/mysql_fields.h"
-#include "sim/programs/servers/decoders/sql.h"
+#include "sim/programs/servers/traffic/mysql_fields.h"
+#include "sim/programs/servers/traffic/sql.h"
 
 namespace seedbed::traffic {
 

@@ -1,9 +1,9 @@
-#include "sim/programs/servers/checks/early_audit.h"
+#include "sim/programs/servers/audit/early_audit.h"
 
 #include "sim/audit/auditor.h"
+#include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/audit/replica_audit.h"
 #include "sim/programs/servers/checks/boot.h"
-#include "sim/programs/servers/checks/episode_audits.h"
-#include "sim/programs/servers/checks/replica_audit.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/checks.h"
 #include "sim/workload/client_timers.h"

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 #include <fmt/format.h>
 
@@ -8,10 +8,10 @@
 #include "sim/base/credentials.h"
 #include "sim/base/known_secrets.h"
 #include "sim/programs/nodes/log.h"
-#include "sim/programs/servers/decoders/forgery.h"
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/route_secrets.h"
-#include "sim/programs/servers/decoders/stub_port.h"
+#include "sim/programs/servers/traffic/forgery.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/route_secrets.h"
+#include "sim/programs/servers/traffic/stub_port.h"
 
 namespace seedbed::traffic {
 

@@ -1,7 +1,7 @@
 // HTTP/2 without TLS, as in RFC 9113, and gRPC on it. nghttp2 decompresses the headers. It is
 // loaded on demand, so that programs that link Seedbed do not depend on it.
 #include "sim/base/credentials.h"
-#include "sim/programs/servers/decoders/decoder.h"
+#include "sim/programs/servers/traffic/decoder.h"
 
 #if __has_include(<nghttp2/nghttp2.h>)
 #include <dlfcn.h>

@@ -17,8 +17,8 @@
 #include "sim/base/list_text.h"
 #include "sim/base/time.h"
 #include "sim/interfaces/packets.h"
-#include "sim/programs/servers/decoders/decoder.h"
-#include "sim/programs/servers/decoders/mysql.h"
+#include "sim/programs/servers/traffic/decoder.h"
+#include "sim/programs/servers/traffic/mysql.h"
 
 namespace seedbed::traffic {
 

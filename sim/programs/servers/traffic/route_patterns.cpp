@@ -1,8 +1,8 @@
 // Matches routes against a scenario's patterns. The reader needs this without any decoder.
 #include "sim/base/ascii.h"
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/route_secrets.h"
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/route_secrets.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::traffic {
 

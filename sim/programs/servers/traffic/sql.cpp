@@ -1,12 +1,12 @@
-#include "sim/programs/servers/decoders/sql.h"
+#include "sim/programs/servers/traffic/sql.h"
 
 #include <charconv>
 #include <utility>
 
 #include "sim/base/credentials.h"
 #include "sim/base/list_text.h"
-#include "sim/programs/servers/decoders/decoder.h"
-#include "sim/programs/servers/decoders/postgres_table.h"
+#include "sim/programs/servers/traffic/decoder.h"
+#include "sim/programs/servers/traffic/postgres_table.h"
 
 namespace seedbed::traffic {
 

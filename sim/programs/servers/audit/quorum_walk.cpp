@@ -1,4 +1,4 @@
-#include "sim/programs/servers/checks/quorum_walk.h"
+#include "sim/programs/servers/audit/quorum_walk.h"
 
 #include <algorithm>
 

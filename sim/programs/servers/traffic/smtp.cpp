@@ -1,7 +1,7 @@
 // SMTP, as in RFC 5321.
 #include <utility>
 
-#include "sim/programs/servers/decoders/decoder.h"
+#include "sim/programs/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
 

@@ -1,4 +1,4 @@
-#include "sim/host/input/maelstrom_options.h"
+#include "sim/programs/maelstrom/options.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,7 +15,10 @@
 #include "sim/scenario/yaml/yaml_line.h"
 #include "sim/workload/workload.h"
 
-namespace seedbed::host {
+namespace seedbed::maelstrom {
+
+using host::BadInput;
+using host::shown;
 
 namespace {
 
@@ -200,4 +203,4 @@ std::string maelstrom_scenario(const MaelstromOptions& o) {
   return text + check_lines(o);
 }
 
-}  // namespace seedbed::host
+}  // namespace seedbed::maelstrom

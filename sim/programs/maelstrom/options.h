@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace seedbed::host {
+namespace seedbed::maelstrom {
 
 struct MaelstromOptions {
   std::vector<std::string> command = {};  // --bin and its arguments.
@@ -39,4 +39,4 @@ std::string maelstrom_scenario(const MaelstromOptions& options);
 /// Splits a list at commas and white space.
 std::vector<std::string> split_option_list(const std::string& text);
 
-}  // namespace seedbed::host
+}  // namespace seedbed::maelstrom

@@ -1,10 +1,10 @@
-#include "sim/programs/servers/checks/control_runs.h"
+#include "sim/programs/servers/audit/control_runs.h"
 
 #include <algorithm>
 #include <exception>
 #include <memory>
 
-#include "sim/programs/servers/checks/episode_audits.h"
+#include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/node/server_journal.h"
 
 namespace seedbed::servers {

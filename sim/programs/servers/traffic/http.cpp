@@ -4,9 +4,9 @@
 #include <boost/beast/http/parser.hpp>
 #include <charconv>
 
-#include "sim/programs/servers/decoders/decoder.h"
-#include "sim/programs/servers/decoders/paths.h"
-#include "sim/programs/servers/decoders/route_secrets.h"
+#include "sim/programs/servers/traffic/decoder.h"
+#include "sim/programs/servers/traffic/paths.h"
+#include "sim/programs/servers/traffic/route_secrets.h"
 
 namespace seedbed::traffic {
 

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/checks/replica_audit.h"
+#include "sim/programs/servers/audit/replica_audit.h"
 
 #include <algorithm>
 #include <set>

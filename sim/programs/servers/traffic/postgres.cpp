@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "sim/base/credentials.h"
-#include "sim/programs/servers/decoders/decoder.h"
-#include "sim/programs/servers/decoders/sql.h"
+#include "sim/programs/servers/traffic/decoder.h"
+#include "sim/programs/servers/traffic/sql.h"
 
 namespace seedbed::traffic {
 

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/checks/phases.h"
+#include "sim/programs/servers/audit/phases.h"
 
 #include <fmt/format.h>
 
@@ -7,17 +7,17 @@
 
 #include "sim/audit/auditor.h"
 #include "sim/programs/os/costs.h"
+#include "sim/programs/servers/audit/control_runs.h"
+#include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/audit/episodes.h"
+#include "sim/programs/servers/audit/quorum_walk.h"
+#include "sim/programs/servers/audit/replica_audit.h"
+#include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/checks/activity.h"
 #include "sim/programs/servers/checks/application_case.h"
 #include "sim/programs/servers/checks/boot.h"
-#include "sim/programs/servers/checks/control_runs.h"
-#include "sim/programs/servers/checks/episode_audits.h"
-#include "sim/programs/servers/checks/episodes.h"
 #include "sim/programs/servers/checks/own_tests.h"
-#include "sim/programs/servers/checks/quorum_walk.h"
-#include "sim/programs/servers/checks/replica_audit.h"
 #include "sim/programs/servers/checks/single_test.h"
-#include "sim/programs/servers/checks/survival_audit.h"
 #include "sim/programs/servers/node/server_journal.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/recovery.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/base/credentials.h"
-#include "sim/programs/servers/decoders/decoder.h"
+#include "sim/programs/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
 

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/decoders/forgery.h"
+#include "sim/programs/servers/traffic/forgery.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/assert.h"
-#include "sim/programs/servers/decoders/mysql_fields.h"
+#include "sim/programs/servers/traffic/mysql_fields.h"
 
 namespace seedbed::traffic {
 

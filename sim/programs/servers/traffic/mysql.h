@@ -2,7 +2,7 @@
 // prepared statement. The server answers commands in their order.
 #pragma once
 
-#include "sim/programs/servers/decoders/decoder.h"
+#include "sim/programs/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
 

@@ -1,13 +1,13 @@
-#include "sim/programs/servers/checks/episode_audits.h"
+#include "sim/programs/servers/audit/episode_audits.h"
 
 #include <algorithm>
 
 #include "sim/base/hash.h"
-#include "sim/programs/servers/checks/early_audit.h"
-#include "sim/programs/servers/checks/phases.h"
+#include "sim/programs/servers/audit/early_audit.h"
+#include "sim/programs/servers/audit/phases.h"
+#include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/checks/retry_storms.h"
 #include "sim/programs/servers/checks/server_checks.h"
-#include "sim/programs/servers/checks/survival_audit.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/programs/verdict/program_rules.h"
 #include "sim/run/evaluation/checks.h"

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/decoders/postgres_table.h"
+#include "sim/programs/servers/traffic/postgres_table.h"
 
 #include <algorithm>
 #include <set>
@@ -7,7 +7,7 @@
 
 #include "sim/base/ascii.h"
 #include "sim/base/list_text.h"
-#include "sim/programs/servers/decoders/decoder.h"
+#include "sim/programs/servers/traffic/decoder.h"
 
 namespace seedbed::traffic {
 

@@ -1,11 +1,11 @@
-#include "sim/programs/servers/checks/episodes.h"
+#include "sim/programs/servers/audit/episodes.h"
 
 #include <algorithm>
 #include <span>
 
+#include "sim/programs/servers/audit/control_runs.h"
+#include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/checks/boot.h"
-#include "sim/programs/servers/checks/control_runs.h"
-#include "sim/programs/servers/checks/episode_audits.h"
 #include "sim/programs/servers/checks/leaks.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/recovery.h"

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/checks/survival_audit.h"
+#include "sim/programs/servers/audit/survival_audit.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,8 +8,8 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
-#include "sim/programs/servers/checks/episode_audits.h"
-#include "sim/programs/servers/checks/phases.h"
+#include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/audit/phases.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/checks.h"

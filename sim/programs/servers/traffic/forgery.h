@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/programs/servers/decoders/traffic.h"
+#include "sim/programs/servers/traffic/traffic.h"
 
 namespace seedbed::traffic {
 
